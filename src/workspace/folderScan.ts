@@ -39,6 +39,7 @@ import { collectPayloads } from './analysis/topicPayloads.ts';
 import { findEnclosingProject } from './files/findEnclosingProject.ts';
 import { readAssignmentFile } from './files/readAssignmentFile.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
+import { ConfiguredTopics } from './linker/configuredTopics.ts';
 import { FolderLinker } from './linker/folderLinker.ts';
 import type { AssignmentFile } from './model/assignment.ts';
 import type { Service } from './model/service.ts';
@@ -227,7 +228,9 @@ export class FolderScan {
       projects.map((folder) => ({ folder, dependencies: [], isApplication: () => true })),
     );
     const settings = new FolderSettings(this.#folder, files, modules, this.#parsedSettings);
-    const linker = new FolderLinker([...analysis.results.values()], modules, origins.connectorRules);
+    const results = [...analysis.results.values()];
+    const configured = new ConfiguredTopics(results, modules, settings, analysis.binders);
+    const linker = new FolderLinker(results, modules, origins.connectorRules, configured);
     this.#lastScan = { analysis, linker };
     const uses = files.flatMap((file) => linker.linkUses(analysis.results.get(file)?.uses ?? []));
     this.#scannedFiles = { files, projects, uses, settings };

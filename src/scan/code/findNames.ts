@@ -123,6 +123,7 @@ export function findNames(
       for (const piece of separator === undefined ? [text] : splitLiteral(text, separator))
         findings.add(piece, site);
     if (use === undefined) continue;
+    findings.addListItems(site, values);
     const siteSinks =
       file === undefined ? [] : findSinks(site, file).filter((sink) => !hasRule(sink, language));
     sinks.add(siteSinks, use.supplies);

@@ -1,16 +1,25 @@
 /** Collects the topic names, topic uses and setting keys that are found in one program. */
+
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import type { Expression, LiteralOrigin, StringLiteral } from './program.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
 import { unknownPrefix } from './sections.ts';
+import { readTemplate } from './springPlaceholder.ts';
 import { hasFormatPlaceholder } from './stringLiterals.ts';
+import type { ValueResolver } from './valueResolver.ts';
 
 /** A call site that uses a topic. The topic's name may be declared elsewhere. */
 export interface TopicUse extends TopicCallSite {
   /** The topic name. It is empty if it comes from the configuration or is known only at run time. */
   readonly name: string;
   /** The key of the setting that contains the name. */
-  readonly setting?: string;
+  readonly setting?: string | undefined;
+  /** The name with its placeholders, such as `${app.topic:orders}-dlq`. */
+  readonly template?: string | undefined;
+  /** The key of the setting that overrides `name`. */
+  readonly defaultOf?: string | undefined;
+  /** True for one of several listed topics. It is unknown even if the others are known. */
+  readonly isListItem?: true;
   /**
    * If the name is unknown, the IDs of the parameters and properties through which other code may supply it.
    * See `sinkId`.
@@ -56,15 +65,22 @@ export class FindingsCollector {
   }
 
   add(text: StringLiteral, { through, use, tentative = use?.tentative }: Omit<TopicSite, 'value'>): void {
+    if (use?.isChannel) {
+      this.#addUse(use, { name: text.value });
+      return;
+    }
+    const template = readTemplate(text);
     const expanded =
       text.setting === undefined ? this.#expand(text) : { names: [], topicProperties: [text.setting] };
     for (const setting of expanded.topicProperties ?? []) {
       if (!setting.startsWith(unknownPrefix) && tentative === undefined) this.#topicProperties.add(setting);
-      this.#addUse(use, { name: '', setting });
+      this.#addUse(use, { name: '', setting, template });
     }
-    const { origin } = text;
+    const [key] = expanded.topicProperties ?? [];
+    if (key === undefined && template !== undefined) this.#addUse(use, { name: '', template });
+    const { origin, defaultOf = key } = text;
     for (const occurrence of expanded.names.filter(({ name }) => !isNotAName(name))) {
-      this.#addUse(use, { name: occurrence.name });
+      this.#addUse(use, { name: occurrence.name, defaultOf });
       if (origin === undefined)
         this.#addName({ ...occurrence, ...(through && { through }), ...(tentative && { tentative }) });
       else if (origin.path !== '')
@@ -85,6 +101,19 @@ export class FindingsCollector {
       suppliedBy: [...(previous?.suppliedBy ?? []), ...suppliedBy],
       recordOffsets: [...(previous?.recordOffsets ?? []), ...recordOffsets],
     });
+  }
+
+  /** Records the items of a list such as `{ORDERS, "${app.topic}"}` that may stay unknown. */
+  addListItems({ value, use }: TopicSite, values: ValueResolver): void {
+    if (value.kind !== 'sequence' || value.items.length < 2 || use?.role === undefined) return;
+    for (const item of value.items) {
+      const [first, ...others] = values.resolve(item);
+      if (first === undefined) this.#addUse(use, { name: '', isListItem: true });
+      if (first?.kind !== 'text' || others.length > 0) continue;
+      const template = readTemplate(first);
+      const [setting] = this.#expand(first).topicProperties ?? [];
+      if (template !== undefined) this.#addUse(use, { name: '', setting, template, isListItem: true });
+    }
   }
 
   hasNameAt(start: number): boolean {
@@ -113,15 +142,18 @@ export class FindingsCollector {
     if (name.tentative === undefined || !this.#names.has(key)) this.#names.set(key, name);
   }
 
-  #addUse(use: TopicCallSite | undefined, topic: Pick<TopicUse, 'name' | 'setting'>): void {
+  #addUse(use: TopicCallSite | undefined, topic: Omit<TopicUse, keyof TopicCallSite>): void {
     if (use === undefined || use.certainty === 'nameOnly') return;
     // If the prefix of a setting key is unknown, the key is only a guess and may not match any setting.
     if (use.tentative === undefined && topic.setting?.startsWith(unknownPrefix) !== true)
       this.#resolvedOffsets.add(use.offset);
-    this.#uses.set(`${use.offset} ${use.role} ${use.tentative} ${topic.name} ${topic.setting}`, {
-      ...use,
-      ...topic,
-    });
+    this.#uses.set(
+      `${use.offset} ${use.role} ${use.tentative} ${topic.name} ${topic.template ?? topic.setting}`,
+      {
+        ...use,
+        ...topic,
+      },
+    );
   }
 }
 

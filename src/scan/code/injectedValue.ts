@@ -12,6 +12,8 @@ export function readInjectedValue(node: SyntaxNode, read: ReadExpression): Expre
   const modifiers = node.type === 'parameter_modifiers' ? node : findChild(node, 'modifiers');
   for (const modifier of namedChildren(modifiers)) {
     const annotation = read(modifier);
+    // `getChannelRole` finds the declaration by this value.
+    if (annotation.kind === 'call' && simpleName(annotation.callee) === 'Channel') return annotation;
     const value =
       annotation.kind === 'call'
         ? getInjectedValue(simpleName(annotation.callee), annotation.arguments)
@@ -29,5 +31,7 @@ function getInjectedValue(annotation: string | undefined, args: readonly Argumen
   const placeholder = key?.kind === 'text' ? { ...key, value: `\${${key.value}}` } : undefined;
   const fallback = findArgument('defaultValue');
   if (fallback === undefined) return placeholder;
-  return { kind: 'choice', options: [fallback, placeholder ?? unknownValue], isDefaulted: true };
+  const marked =
+    fallback.kind === 'text' && key?.kind === 'text' ? { ...fallback, defaultOf: key.value } : fallback;
+  return { kind: 'choice', options: [marked, placeholder ?? unknownValue], isDefaulted: true };
 }

@@ -26,4 +26,11 @@ export const jvmAnnotationRules: readonly LibraryRule[] = [
     topicAt: ['0', 'value', 'topic', 'name'],
   },
   { form: 'annotation', name: /^(?:InputTopic|OutputTopic)$/, topicAt: ['0', 'value', 'topic'] },
+  {
+    form: 'annotation',
+    name: /^(?:Incoming|Outgoing|Channel)$/,
+    topicAt: ['0', 'value'],
+    library: /\.reactive\.messaging\b/,
+    isChannel: true,
+  },
 ];

@@ -29,6 +29,8 @@ export interface StringLiteral {
    * The key of the setting that supplies the value, if this is a placeholder and not a literal in the code.
    */
   readonly setting?: string | undefined;
+  /** The key of the setting that overrides this value. */
+  readonly defaultOf?: string | undefined;
   /** The origin of a literal from another file. Undefined for a literal of this file. */
   readonly origin?: LiteralOrigin | undefined;
 }

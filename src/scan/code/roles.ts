@@ -1,7 +1,7 @@
 /** Infers from the name of a call whether it writes to a topic, reads from it or manages it. */
 import { startsWithAny } from '../patterns.ts';
 import type { TopicRole } from '../recogniser.ts';
-import { type Call, type Mapping, simpleName, simpleTypeName } from './program.ts';
+import { type Call, type Mapping, type Program, simpleName, simpleTypeName } from './program.ts';
 
 const writeCall = startsWithAny({
   verbs: /a?send|produce|publish|asyncpublish|emit|deliver|buffer|write|push/,
@@ -35,11 +35,21 @@ const adminCall = startsWithAny({
   operations: /(?:create|describe|delete|alter|list|fetch)\w*(?:topic|partition|offset|config)/,
 });
 
+/** Returns the role of a call that matches a library rule. */
+export function getRole(
+  rule: { readonly role?: TopicRole | 'none'; readonly isChannel?: true },
+  site: Call | Mapping,
+  declarations: Program['declarations'],
+): TopicRole | undefined {
+  if (rule.role === 'none') return undefined;
+  return rule.role ?? inferRole(site) ?? (rule.isChannel && getChannelRole(site, declarations));
+}
+
 /**
  * Returns whether a call writes to a topic or reads from it. Returns undefined if it does neither, or if its
  * name does not indicate a direction.
  */
-export function inferRole(site: Call | Mapping): TopicRole | undefined {
+function inferRole(site: Call | Mapping): TopicRole | undefined {
   const name = normaliseName(site);
   if (clientResult.test(name)) return undefined;
   if (writeCall.test(name)) return 'writes';
@@ -52,6 +62,19 @@ export function inferRole(site: Call | Mapping): TopicRole | undefined {
  */
 export function isAdministrative(site: Call | Mapping): true | undefined {
   return adminCall.test(normaliseName(site)) || undefined;
+}
+
+/** Returns the role of a `@Channel` annotation. It injects either an emitter or a stream to read. */
+function getChannelRole(
+  { offset }: Call | Mapping,
+  declarations: Program['declarations'],
+): TopicRole | undefined {
+  const type = [...declarations.values()].flat().find(({ value }) => {
+    const annotation = value?.kind === 'choice' ? value.options[0] : value;
+    return annotation?.kind === 'call' && annotation.offset === offset;
+  })?.type;
+  if (type === undefined) return undefined;
+  return type.includes('Emitter') ? 'writes' : 'reads';
 }
 
 function normaliseName(site: Call | Mapping): string {

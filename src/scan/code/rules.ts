@@ -21,7 +21,7 @@ import {
   simpleTypeName,
   unknownValue,
 } from './program.ts';
-import { inferRole, isAdministrative } from './roles.ts';
+import { getRole, isAdministrative } from './roles.ts';
 import type { TopicExtractor } from './topicExtractors.ts';
 import type { TypeResolver } from './typeResolver.ts';
 import type { ValueResolver } from './valueResolver.ts';
@@ -42,6 +42,8 @@ export interface TopicCallSite extends UsePurpose {
    * The ID of the wrapper parameter or property (the sink) that this call passes the topic to. See `sinkId`.
    */
   readonly supplies?: string;
+  /** True if the name is that of a MicroProfile channel, which the settings map to a topic. */
+  readonly isChannel?: true | undefined;
   /** True if the call writes to a dead-letter or retry topic whose full name is unknown. */
   readonly isDeadLetter?: true | undefined;
   /**
@@ -128,6 +130,7 @@ export interface LibraryRule {
   /** The role, if the call's name does not indicate it. `none` overrides a misleading name. */
   readonly role?: TopicRole | 'none';
   readonly tentative?: TentativeReason;
+  readonly isChannel?: true;
 }
 
 /** The library rules of a language, and the settings for matching them. */
@@ -185,7 +188,7 @@ export const topicComparisonRule: LibraryRule = {
  * names.
  */
 export function findTopicSites(
-  { imports, structs, calls }: Program,
+  { imports, structs, calls, declarations }: Program,
   { rules, libraries, neutralModules = localModule, hasNoOptionObjects = false }: LanguageRules,
   values: ValueResolver,
   types: TypeResolver,
@@ -210,7 +213,8 @@ export function findTopicSites(
       const use = isUse
         ? {
             offset: candidate.offset,
-            role: rule.role === 'none' ? undefined : (rule.role ?? inferRole(candidate)),
+            role: getRole(rule, candidate, declarations),
+            isChannel: rule.isChannel,
             tentative: rule.tentative,
             isAdministrative: isAdministrative(candidate),
           }

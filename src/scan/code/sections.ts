@@ -36,7 +36,7 @@ const keyValueStore = /^(?:Properties|I?Configuration)$/;
  * Returns the configuration section that a field, parameter or variable is bound to, if any. `values` are the
  * values that this file assigns to it.
  */
-export function sectionFromDeclaration(
+function sectionFromDeclaration(
   { name, owner, type, parameter, isFunction }: Declaration,
   scopes: SymbolTable,
   values: readonly Expression[],
@@ -64,6 +64,26 @@ export function sectionFromName({ name }: Pick<Reference, 'name'>): readonly Con
 export function sectionToSetting({ prefix, keys }: ConfigSection): StringLiteral | undefined {
   if (keys.length === 0) return undefined;
   return createSettingValue([prefix, ...keys].filter((part) => part !== '').join('.'));
+}
+
+/** Returns a literal unchanged, or the placeholder of a setting whose whole key is known. */
+export function toKnownText(value: Expression): StringLiteral | undefined {
+  if (value.kind === 'text') return value;
+  return value.kind === 'section' && !value.prefix.startsWith(unknownPrefix)
+    ? sectionToSetting(value)
+    : undefined;
+}
+
+/** Adds the section that a declaration is bound to, and marks its values as the defaults of that setting. */
+export function bindToSettings(
+  declaration: Declaration,
+  scopes: SymbolTable,
+  values: readonly Expression[],
+): readonly Expression[] {
+  const [section] = sectionFromDeclaration(declaration, scopes, values);
+  if (section === undefined) return values;
+  const defaultOf = toKnownText(section)?.setting;
+  return [...values.map((value) => (value.kind === 'text' ? { ...value, defaultOf } : value)), section];
 }
 
 /** Returns the prefixes that Spring, Micronaut and Quarkus annotations declare, by class name. */

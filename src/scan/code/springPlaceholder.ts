@@ -26,7 +26,7 @@ export function expandPlaceholders({ value, start, end }: StringLiteral): Recogn
   const topicProperties: string[] = [];
   const match = /^(?:#\{.*)?\\?\$\{([^{}:]+)(:[^{}]*)?\}/.exec(value);
   const [, key, fallback] = match ?? [];
-  // With text around the placeholder, the name is known only at run time.
+  // With text around the placeholder, the name is resolved by the linker. See `readTemplate`.
   const isWholeValue = match !== null && (value.startsWith('#{') || match[0].length === value.length);
   if (key === undefined || !isWholeValue) return { names };
   topicProperties.push(key.trim());
@@ -40,4 +40,11 @@ export function expandPlaceholders({ value, start, end }: StringLiteral): Recogn
     }
   }
   return { names, topicProperties };
+}
+
+/** Returns the text that the service's settings can expand, or undefined if it has no placeholder. */
+export function readTemplate({ value, setting }: StringLiteral): string | undefined {
+  if (setting !== undefined || !value.includes('${')) return undefined;
+  const text = value.replaceAll('\\$', '$');
+  return text.includes('#{') ? /^#\{\s*'([^']+)'(?:\.split\([^()]*\))?\s*\}$/.exec(text)?.[1] : text;
 }

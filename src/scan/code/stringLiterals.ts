@@ -8,7 +8,14 @@ import type { WorkBudget } from './workBudget.ts';
  */
 function concatenate(left: StringLiteral, right: StringLiteral, isRightLiteral: boolean): StringLiteral {
   const { start, end, origin } = isRightLiteral && right.value !== '' ? right : left;
-  return { kind: 'text', value: left.value + right.value, start, end, origin };
+  return {
+    kind: 'text',
+    value: left.value + right.value,
+    start,
+    end,
+    origin,
+    defaultOf: left.defaultOf ?? right.defaultOf,
+  };
 }
 
 /** The maximum number of values of one expression. */

@@ -32,7 +32,7 @@ import {
   unknownValue,
 } from './program.ts';
 import { deduplicateAndLimit, isConcrete, isSupplied, type ResolvedValues } from './resolvedValues.ts';
-import { sectionFromDeclaration, sectionFromName, sectionToSetting } from './sections.ts';
+import { bindToSettings, sectionFromName, sectionToSetting, toKnownText } from './sections.ts';
 import { createSettingValue, getSettingKey } from './settingLookups.ts';
 import { concatenateAll } from './stringLiterals.ts';
 import { substituteArguments } from './substituteArguments.ts';
@@ -112,7 +112,7 @@ export class ValueResolver {
 
   /** Returns one string for each combination of the parts' values. */
   join(parts: readonly Expression[]): ResolvedValues {
-    const texts = parts.map((part) => this.resolve(part).filter((value) => value.kind === 'text'));
+    const texts = parts.map((part) => this.resolve(part).flatMap((value) => toKnownText(value) ?? []));
     const isLiteralPart = parts.map(({ kind }) => kind === 'text');
     // In `prefix + topic`, the prefix may be empty, so the result may equal `topic`. If only one part cannot
     // be empty, also return the values that callers or other files supply for that part.
@@ -251,12 +251,11 @@ export class ValueResolver {
     const entries =
       knownValues.length > 0 || type === undefined ? [] : this.scopes.getEnumEntries(simpleTypeName(type));
     return [
-      ...knownValues,
+      ...bindToSettings(declaration, this.scopes, knownValues),
       // An enum value of unknown origin may be any entry of the enum.
       ...entries.flatMap((entry) => this.resolve(entry.value ?? unknownValue)),
       ...(parameter === undefined ? [] : [{ kind: 'parameter', declaration, access: [] } as const]),
       ...(entries.length > 0 || knownValues.some(isConcrete) ? [] : this.#resolveType(type)),
-      ...sectionFromDeclaration(declaration, this.scopes, knownValues),
     ];
   }
 

@@ -1,4 +1,4 @@
-/** Reads from the build files which Spring Cloud Stream binders a module depends on. */
+/** Reads from the build files which Spring Cloud Stream binders and Quarkus connectors a module depends on. */
 import { join, posix } from 'node:path';
 import { mentionsKafka } from '../../scan/text/brokerKeywords.ts';
 import { isOtherBinder } from '../../scan/text/streamBindings.ts';
@@ -7,6 +7,8 @@ import { readText } from './nameOrigins.ts';
 const buildFiles = ['pom.xml', 'build.gradle', 'build.gradle.kts'];
 /** Matches the artifact of a binder, or its alias in a Gradle version catalog. */
 const binderArtifact = /\bcloud[-.](?:starter[-.]|azure[-.])?stream[-.][\w.-]{1,40}/g;
+const connectorArtifact = /\b(?:quarkus|reactive)[-.]messaging[-.](?:kafka|amqp|mqtt|pulsar|rabbitmq|jms)/g;
+const anyArtifact = new RegExp(`${binderArtifact.source}|${connectorArtifact.source}`, 'g');
 /** The files of a configuration server are in other folders, and configure other modules. */
 const moduleConfiguration = /(?:^|\/)resources\/(?:config\/)?(?:application|bootstrap)[\w.-]*$/;
 
@@ -28,6 +30,11 @@ export class ModuleBinders {
     return artifacts.some(isOtherBinder) && !artifacts.some(mentionsKafka);
   }
 
+  hasOnlyKafkaConnector(path: string): boolean {
+    const artifacts = this.#getArtifacts(posix.dirname(path));
+    return artifacts.length > 0 && artifacts.every(mentionsKafka);
+  }
+
   /** Includes the artifacts of the parent modules. */
   #getArtifacts(folder: string): readonly string[] {
     const cached = this.#artifactsByFolder.get(folder);
@@ -41,6 +48,6 @@ export class ModuleBinders {
 
   #readArtifacts(folder: string): readonly string[] {
     if (!this.#projects.has(folder)) return [];
-    return buildFiles.flatMap((name) => readText(join(this.#root, folder, name)).match(binderArtifact) ?? []);
+    return buildFiles.flatMap((name) => readText(join(this.#root, folder, name)).match(anyArtifact) ?? []);
   }
 }

@@ -13,12 +13,14 @@ import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 import type { TopicSetting } from '../analysis/findTopicSettings.ts';
 import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
+import type { ConfiguredTopics } from './configuredTopics.ts';
 import { SinkDirections } from './sinkDirections.ts';
 import { TopicSettings } from './topicSettings.ts';
 
 export class FolderLinker {
   readonly #modules: ModuleGraph;
   readonly #settings: TopicSettings;
+  readonly #configured: ConfiguredTopics | undefined;
   readonly #directions: SinkDirections;
   /** The names that are certainly Kafka topics. */
   readonly #topics = new Set<string>();
@@ -50,7 +52,13 @@ export class FolderLinker {
    */
   readonly #sharedModuleRoles = new Map<string, TopicRole[]>();
 
-  constructor(analyses: readonly FileAnalysis[], modules: ModuleGraph, connectors: readonly ConnectorRule[]) {
+  constructor(
+    analyses: readonly FileAnalysis[],
+    modules: ModuleGraph,
+    connectors: readonly ConnectorRule[],
+    configured?: ConfiguredTopics,
+  ) {
+    this.#configured = configured;
     this.#modules = modules;
     const routes = connectors.filter(({ setting }) => setting === 'route.topic.replacement');
     this.#outboxRoutes = [
@@ -120,7 +128,8 @@ export class FolderLinker {
     );
     const locatedUses = resolvedUses.flatMap(({ use, topics }) => {
       const { role, path, line, isAdministrative } = use;
-      const isUnknown = !linesWithTopic.has(line) && this.#isUnknown(use);
+      const hasTopic = use.isListItem ? topics.length > 0 : linesWithTopic.has(line);
+      const isUnknown = !hasTopic && use.name === '' && this.#isUnknown(use);
       const names = isUnknown ? [''] : topics.filter((name) => !this.#isRedundant(use, name));
       const serviceFolder = this.#modules.findModule(path);
       return names.map((name) => ({
@@ -138,6 +147,8 @@ export class FolderLinker {
 
   #resolveTopics(use: UnresolvedUse): readonly string[] {
     if (isDeclaredTopic(use)) return this.#resolveDeclaredTopic(use.path);
+    const exactNames = this.#configured?.resolve(use, this.#modules.findModule(use.path));
+    if (exactNames !== undefined) return exactNames;
     const configuredNames = this.#findSettings(use).map(({ name }) => name);
     if (configuredNames.length > 0 || use.name === '') return [...new Set(configuredNames)];
     if (use.tentative === undefined) return [use.name];

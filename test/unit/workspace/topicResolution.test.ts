@@ -99,6 +99,76 @@ describe('the topics of publishers and listeners', () => {
     assert.deepEqual(files.map(({ path }) => path).sort(), ['label.ts', 'main.ts']);
   });
 
+  const settingsPath = 'src/main/resources/application.properties';
+  for (const [topics, names] of [
+    [`"\${trip.name}-dlq"`, ['sailed-dlq']],
+    [`"\${zone:eu}.\${trip.name}"`, ['eu.sailed']],
+    [`"\${other:\${trip.name}}"`, ['sailed']],
+    [`"\${trip.name:flown}"`, ['sailed']],
+    [`"\${trip.secret:flown}"`, ['?']],
+    [`"\${trip.late}"`, ['sailed.late']],
+    [`{"flown", "\${missing}"}`, ['?', 'flown']],
+    ['{"flown", Library.NAME}', ['?', 'flown']],
+  ] as const) {
+    it(`resolves ${topics} with the service's settings`, async () => {
+      const arrows = await listArrows({
+        [settingsPath]: `trip.name=sailed\ntrip.late=\${trip.name}.late\ntrip.secret=\${FROM_OUTSIDE}`,
+        'Desk.java': listener(`topics = ${topics}`),
+      });
+      assert.deepEqual(
+        arrows,
+        names.map((name) => `reads ${name}`),
+      );
+    });
+  }
+
+  it('uses the default of a properties class only if no setting overrides it', async () => {
+    const arrows = await listArrows({
+      [settingsPath]: 'trip.sea=sailed',
+      'Trips.kt':
+        '@ConfigurationProperties("trip")\ndata class Trips(val sea: String = "rowed", val air: String = "flown")',
+      'Sender.java': publisher(`Trips trips; void go() { kafka.send(trips.getSea(), "");
+        kafka.send(trips.getSea() + ".late", "");
+        kafka.send(trips.getAir(), ""); }`),
+    });
+    assert.deepEqual(arrows, ['writes flown', 'writes sailed', 'writes sailed.late']);
+  });
+
+  describe('of Quarkus channels', () => {
+    const header = 'import org.eclipse.microprofile.reactive.messaging.*;\n';
+    const files = {
+      'build.gradle': "dependencies { implementation 'io.quarkus:quarkus-messaging-kafka' }",
+      [settingsPath]: `mp.messaging.incoming.renamed.topic=flown
+mp.messaging.incoming.mail.connector=smallrye-amqp
+mp.messaging.incoming.docked.connector=smallrye-kafka`,
+      'Port.java': `${header}class Port { record Trip(String ship) {}
+        @Channel("sailed") Emitter<Trip> sailed;
+        @Incoming("booked") @Outgoing("inner") Trip book(Trip trip) { return trip; }
+        @Incoming("inner") @Incoming("renamed") @Incoming("mail") void log(Trip trip) {} }`,
+      'Pier.kt': `${header}class Pier(@Channel("docked") val docked: Multi<String>, @Channel("left") val left: Emitter<String>)`,
+    };
+
+    it('are the names of the Kafka channels that have no topic setting', async () => {
+      assert.deepEqual(await listArrows(files), [
+        'reads booked',
+        'reads docked',
+        'reads flown',
+        'writes left',
+        'writes sailed',
+      ]);
+      for (const topic of ['booked', 'sailed'])
+        assert.match(JSON.stringify(await folderScan.findTopicPayloads(topic)), /"ship"/);
+    });
+
+    it('need a connector setting if the build has another connector', async () => {
+      const build = files['build.gradle'].replace('kafka', 'rabbitmq');
+      assert.deepEqual(await listArrows({ ...files, 'build.gradle': build }), [
+        'reads docked',
+        'reads flown',
+      ]);
+    });
+  });
+
   describe('with two similar names', () => {
     async function listMismatches(members: string, files: Files = {}): Promise<readonly string[]> {
       const { uses } = await scan({

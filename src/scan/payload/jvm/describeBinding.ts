@@ -43,7 +43,11 @@ export function describeBinding({ topic }: TopicSite, config: ServiceConfig): re
   });
 }
 
-function describeChannel(direction: string, channel: string, config: ServiceConfig): readonly PayloadSite[] {
+export function describeChannel(
+  direction: string,
+  channel: string,
+  config: ServiceConfig,
+): readonly PayloadSite[] {
   const { index } = config;
   const values = config.settings.getBelow([
     'kafka',

@@ -2,7 +2,7 @@
 import { LineIndex } from '../../../base/lineIndex.ts';
 import type { PayloadLanguage, PayloadSite, SourceWorkspace, TopicSite } from '../payloadType.ts';
 import { ClassIndex } from './classIndex.ts';
-import { describeBinding } from './describeBinding.ts';
+import { describeBinding, describeChannel } from './describeBinding.ts';
 import { describeListener } from './describeListener.ts';
 import { describePublisher } from './describePublisher.ts';
 import { type CodeSite, findListeners } from './findListeners.ts';
@@ -24,6 +24,11 @@ function findSites(topicSite: TopicSite, workspace: SourceWorkspace): readonly P
       lines.positionAt(startIndex).line <= line && line <= lines.positionAt(endIndex).line,
   };
   const config = new ServiceConfig(index, topicSite);
+  // A channel without a `topic` setting has the name of its topic.
+  if (workspace.read(path)?.includes('.reactive.messaging')) {
+    const channels = describeChannel(role === 'writes' ? 'outgoing' : 'incoming', topic, config);
+    if (channels.length > 0) return channels;
+  }
   if (role === 'writes') return describePublisher(site, config);
   return findListeners(site, config).flatMap((listener) => describeListener(listener, config));
 }
