@@ -39,7 +39,6 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     rules: project.nameRules,
     explainNaming: () => project.openNamingSettings?.(),
     loadTemplates: () => project.templates.load(),
-    findSerializers: (topic) => project.findSerializers(topic),
     findPayloads: (topic, listener) => project.findPayloads(topic, listener),
     // Publish has its own instance, so that its decoders do not affect when Messages reloads.
     createDecoder: createTopicSchemas(inputs).createDecoder,

@@ -76,7 +76,7 @@ export interface DashboardConnection {
 }
 
 /** The code and files of the workspace, or of the current folder. */
-export interface DashboardProject extends Pick<AdvisorDependencies, 'findSerializers' | 'findPayloads'> {
+export interface DashboardProject extends Pick<AdvisorDependencies, 'findPayloads'> {
   /** Returns the absolute paths of the root folders. Relative schema paths start at the first one. */
   folders(): readonly string[];
   /** Returns true if Publish may read schema files outside the first folder. By default, it may not. */

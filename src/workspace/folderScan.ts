@@ -36,6 +36,7 @@ import {
   SourceFile,
 } from './analysis/sourceFile.ts';
 import { collectPayloads } from './analysis/topicPayloads.ts';
+import { findTopicSerializers } from './analysis/topicSerializers.ts';
 import { findEnclosingProject } from './files/findEnclosingProject.ts';
 import { readAssignmentFile } from './files/readAssignmentFile.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
@@ -124,7 +125,7 @@ export interface FolderScanOptions {
   readonly limits?: ScanLimits;
 }
 
-type ScannedUses = ScannedFiles & Pick<FolderScanResult, 'uses'>;
+type ScannedUses = ScannedFiles & Pick<FolderScanResult, 'uses'> & { readonly settings: FolderSettings };
 
 interface FileListing {
   readonly files: readonly SourceFile[];
@@ -192,11 +193,13 @@ export class FolderScan {
     options: ScanOptions = {},
   ): Promise<TopicPayloads> {
     const scanned = await this.#getScannedFiles(options);
-    return await collectPayloads(topic, scanned.uses, preferred, async (site) => {
+    const found = await collectPayloads(topic, scanned.uses, preferred, async (site) => {
       await setImmediate();
       options.signal?.throwIfAborted();
       return await readPayloads(site, scanned, this.#grammars);
     });
+    const serializers = findTopicSerializers(topic, scanned.uses, found.payloads, scanned.settings);
+    return serializers === undefined ? found : { ...found, serializers };
   }
 
   /** Waits for a running scan, because it may follow a change of the listener. */

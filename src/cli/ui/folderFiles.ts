@@ -1,12 +1,11 @@
-/** Finds the configuration and schema files of the current folder, and reports changes of schema files. */
+/** Finds the schema files of the current folder, and reports changes of schema files. */
 import { stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { Poller } from '../../base/poller.ts';
 import { choicesPath } from '../../client/schemas/topicChoices.ts';
-import { configFileNames, excludedFolders } from '../../project/serializerFinder.ts';
 import { walkFiles } from '../../workspace/files/walk.ts';
 
 const maxVisitedFiles = 50_000;
@@ -15,14 +14,6 @@ const maxWalkMs = 2_000;
 const filesPerYield = 200;
 const maxSchemaFiles = 500;
 const schemaFilePattern = /\.(?:avsc|proto|schema\.json)$/;
-const configFilePattern = new RegExp(
-  `^(?:${configFileNames.join('|').replaceAll('.', '\\.').replaceAll('*', '.*')})$`,
-);
-
-export function findConfigFiles(folder: string, maxFiles: number): Promise<readonly string[]> {
-  const isExcluded = (path: string) => path.split('/').some((name) => excludedFolders.includes(name));
-  return findFiles(folder, (path) => configFilePattern.test(basename(path)) && !isExcluded(path), maxFiles);
-}
 
 /** Returns absolute paths, sorted. */
 async function findSchemaFiles(folder: string): Promise<readonly string[]> {

@@ -1,6 +1,6 @@
 /** The code and files of the current folder, for the dashboards of all tabs. */
 
-import { basename, relative, sep } from 'node:path';
+import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
 import { readSmallFile } from '../../base/readSmallFile.ts';
 import type { DashboardProject } from '../../dashboard/dashboardInputs.ts';
@@ -12,10 +12,9 @@ import { WorkspaceSuggestions, withQualifier } from '../../naming/suggestionInde
 import { conventionFor } from '../../naming/teamConfig.ts';
 import type { CodeReference } from '../../project/locateFinding.ts';
 import { readPartitionCounts } from '../../project/readPartitionCounts.ts';
-import { SerializerFinder } from '../../project/serializerFinder.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
 import { scannedFolder, TopicOrigins } from '../../workspace/model/topicOrigins.ts';
-import { findConfigFiles, SchemaFileWatcher } from './folderFiles.ts';
+import { SchemaFileWatcher } from './folderFiles.ts';
 import { FolderIndex, type FolderScanner } from './folderIndex.ts';
 import { FolderSettings } from './folderSettings.ts';
 
@@ -24,7 +23,6 @@ export class FolderProject {
   readonly #folder: string;
   readonly #index: FolderIndex;
   readonly #flowCode: IndexedFlowCode;
-  readonly #serializers: SerializerFinder;
   readonly #schemaFiles: SchemaFileWatcher;
   readonly templates = new TemplateFunctionLoader();
   /** The services that topic names come from, for suggestions. It is built on first use after each scan. */
@@ -41,13 +39,6 @@ export class FolderProject {
       getStatus: () => index.status,
       getReferences: () => index.uses.references,
       startScan: () => void index.refresh(),
-    });
-    this.#serializers = new SerializerFinder({
-      // The settings of an unrelated project in a folder that is not scanned would be misleading.
-      findConfigFiles: async (max) =>
-        index.status === 'unavailable' ? [] : await findConfigFiles(folder, max),
-      findReferences: () => this.findReferences(),
-      toRelativePath: (file) => relative(folder, file).split(sep).join('/'),
     });
     index.onDidScan(() => {
       this.#origins = undefined;
@@ -75,7 +66,6 @@ export class FolderProject {
       },
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,
-      findSerializers: (topic) => this.#serializers.find(topic),
       findPayloads: (topic, listener) => this.#index.findPayloads(topic, listener),
       findSchemaFiles: () => this.#schemaFiles.list(),
       readText: readSmallFile,

@@ -23,12 +23,7 @@ import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft } from './publishRequests.ts';
-import {
-  type ConfiguredSerializers,
-  type SourcedSuggestion,
-  suggestFromMessages,
-  suggestWithoutMessages,
-} from './suggestDraft.ts';
+import { type SourcedSuggestion, suggestFromMessages, suggestWithoutMessages } from './suggestDraft.ts';
 
 export interface AdvisorDependencies {
   readonly formSchemas: FormSchemas;
@@ -36,7 +31,6 @@ export interface AdvisorDependencies {
   createDecoder(topic: string): Promise<{ readonly decoder: RecordDecoder }>;
   /** Loads the template functions when a record first needs them. */
   loadTemplates(): Promise<TemplateFunctions>;
-  findSerializers(topic: string): Promise<ConfiguredSerializers | undefined>;
   /** Returns undefined if the code cannot be read in time. Never rejects. */
   findPayloads(topic: string, listener?: CodeLocation): Promise<TopicPayloads | undefined>;
   openCode(location: CodeLocation): Promise<void>;
@@ -161,7 +155,7 @@ export class DraftAdvisor {
     };
     const [key, value] = await Promise.all([loadDefault('key'), loadDefault('value')]);
     if (shape !== undefined) return suggestFromMessages(shape, { key, value }, l10n);
-    const serializers = await this.#deps.findSerializers(topic);
+    const serializers = (await found)?.serializers;
     const sample = createKnownSample(topic, await found, { now: this.#frame.now(), preferred });
     return suggestWithoutMessages({ key, value }, sample, serializers, l10n);
   }

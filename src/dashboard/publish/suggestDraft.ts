@@ -3,26 +3,18 @@
  * Without them, the value comes from the topic's schema, or else from the types in the code. The serializers
  * in the workspace only add formats and headers.
  */
+
 import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
 import type { TopicEncoder } from '../../client/schemas/encoder.ts';
-import type { HeaderText } from '../../kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../kafkaFile/schemaExample.ts';
-import type { CodeLocation } from '../../messages/shape/declaredPayload.ts';
+import type { CodeLocation, ConfiguredSerializers } from '../../messages/shape/declaredPayload.ts';
 import { typeIdHeader } from '../../messages/shape/listeners.ts';
 import type { PayloadSample } from '../../messages/shape/payloadSample.ts';
 import type { TopicShape } from '../../messages/shape/topicShape.ts';
 import { formatNameByKind } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { DraftSuggestion } from './publishProtocol.ts';
-
-/** The formats and headers that the workspace's producer configuration implies. */
-export interface ConfiguredSerializers {
-  readonly keyFormat: string | undefined;
-  readonly valueFormat: string | undefined;
-  readonly headers: readonly HeaderText[];
-  readonly file: string;
-}
 
 /** The encoders of the topic's default schemas. */
 type TopicEncoders = { readonly [side in RecordSide]: TopicEncoder | undefined };

@@ -98,6 +98,17 @@ export interface TopicPayloads {
   readonly useCount: number;
   /** The number of those places that were not examined because of a limit. */
   readonly unreadCount: number;
+  readonly serializers?: ConfiguredSerializers | undefined;
+}
+
+/** The formats and headers that follow from the serializers in the services' settings. */
+export interface ConfiguredSerializers {
+  readonly keyFormat: string | undefined;
+  readonly valueFormat: string | undefined;
+  /** A header has an empty value if the consumers require it but its value is unknown. */
+  readonly headers: readonly { readonly key: string; readonly value: string }[];
+  /** The relative path of the configuration file. */
+  readonly file: string;
 }
 
 export interface PayloadGap {

@@ -17,7 +17,6 @@ import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 import { findSchemaFiles, listVisibleSchemaFiles } from '../schemaFiles/pickers.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
-import { findWorkspaceSerializers } from '../schemas/workspaceSerializers.ts';
 
 export interface DashboardDependencies {
   readonly live: LiveCluster;
@@ -70,7 +69,6 @@ function createProject(
     flowCode,
     nameRules,
     templates,
-    findSerializers: findWorkspaceSerializers,
     findPayloads: (topic, listener) => payloads.find(topic, listener),
     findSchemaFiles,
     listVisibleSchemaFiles,

@@ -6,7 +6,6 @@ import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { languageId } from '../common/blocks.ts';
-import { registerTopicIndex } from '../schemas/workspaceSerializers.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -54,7 +53,6 @@ export function registerKafkaFiles(
     diagnostics,
     schemaChecks,
     new ShapeChecks(dependencies, environments, lensOwner),
-    registerTopicIndex(dependencies.names),
     registerLanguage(dependencies, environments, lensOwner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, diagnostics, {

@@ -9,7 +9,6 @@ import { createKnownSample } from '../../messages/shape/createKnownSample.ts';
 import { languageId } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { createWorkspaceScope, getFileAccess } from '../schemas/encoders.ts';
-import { findWorkspaceSerializers } from '../schemas/workspaceSerializers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 
 type Sources = ShapeSource & Pick<KafkaFileDependencies, 'payloads'>;
@@ -38,11 +37,8 @@ export async function writeKafkaFile(source: Sources, topic: string): Promise<st
 /** A format in `.eddy/schemas.json` takes precedence over the serializers in the workspace. */
 async function suggestWithoutMessages({ registry, payloads }: Sources, topic: string): Promise<Suggestion> {
   const context = { ...getFileAccess(), registry, choices: await readWorkspaceSchemaChoices() };
-  const [loaded, serializers, found] = await Promise.all([
-    loadTopicEncoders(topic, context),
-    findWorkspaceSerializers(topic),
-    payloads.find(topic),
-  ]);
+  const [loaded, found] = await Promise.all([loadTopicEncoders(topic, context), payloads.find(topic)]);
+  const serializers = found?.serializers;
   const encoders = 'encoders' in loaded ? loaded.encoders : undefined;
   const schemas = { key: encoders?.get('key')?.schema, value: encoders?.get('value')?.schema };
   const sample = createKnownSample(topic, found, { now: Date.now() });

@@ -10,7 +10,7 @@ export function readQuarkusSources(
   selectedProfile?: string,
 ): ProfiledSources {
   const read = (...parts: string[]) => files.read(joinPath(...parts)) ?? [];
-  const roots = [...classpath.toReversed(), joinPath(folder, 'config')];
+  const roots = [folder, ...classpath.toReversed(), joinPath(folder, 'config')];
   // Unlike Spring, Quarkus merges the files of all libraries, and YAML overrides properties.
   const readAll = (names: readonly string[]) => [
     ...roots.flatMap((root) => read(root, 'META-INF/microprofile-config.properties')),

@@ -126,7 +126,6 @@ describe('DashboardSession', () => {
       problemText: ({ code }) => code,
       formSchemas: formSchemas(),
       createDecoder: noSchemas.createDecoder,
-      findSerializers: async () => undefined,
       findPayloads: async () => undefined,
       openCode: async () => undefined,
       isExampleTopic: () => false,

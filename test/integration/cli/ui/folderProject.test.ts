@@ -39,7 +39,7 @@ describe('the folder of eddy ui', function () {
     assert.match(JSON.stringify(serviceIds), /invoices/);
     assert.deepEqual([...(await project.flowCode.readPartitionCounts(['orders']))], [['orders', 7]]);
     assert.match(JSON.stringify(await project.findPayloads('orders')), /amount/);
-    const { keyFormat, file } = (await project.findSerializers('orders')) ?? {};
+    const { keyFormat, file } = (await project.findPayloads('orders'))?.serializers ?? {};
     assert.deepEqual([keyFormat, file], ['long', 'billing/src/main/resources/application.properties']);
   });
 
@@ -69,7 +69,6 @@ describe('the folder of eddy ui', function () {
     const { project, warnings } = await open((await startEddy()).profile, { scanner, folder: homedir() });
     await eventually('the status', () => project.flowCode.read().status === 'unavailable' || undefined);
     assert.equal(await project.findPayloads('orders'), undefined);
-    assert.equal(await project.findSerializers('orders'), undefined);
     assert.equal(warnings.filter((warning) => /contains your home folder/.test(warning)).length, 1);
   });
 

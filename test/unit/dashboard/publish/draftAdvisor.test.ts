@@ -4,7 +4,7 @@ import { createTopicDecoder } from '../../../../src/client/formats/createTopicDe
 import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
 import type { DashboardUpdate, Draft } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { DraftAdvisor } from '../../../../src/dashboard/publish/draftAdvisor.ts';
-import type { ConfiguredSerializers } from '../../../../src/dashboard/publish/suggestDraft.ts';
+import type { ConfiguredSerializers } from '../../../../src/messages/shape/declaredPayload.ts';
 import { initialDraft } from '../../../../webview/publish/publishState.ts';
 import { countingFunctions } from '../../kafkaFile/countingFunctions.ts';
 import { noPayloads, parcelPayloads } from '../../messages/shape/parcelPayload.ts';
@@ -35,8 +35,7 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
     formSchemas: formSchemas(),
     createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options) }),
     loadTemplates: async () => countingFunctions(),
-    findSerializers: async () => configured,
-    findPayloads: async () => found,
+    findPayloads: async () => ({ ...found, serializers: configured }),
     openCode: async (location) => void opened.push(location),
     isExampleTopic: () => false,
   });

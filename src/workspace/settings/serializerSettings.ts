@@ -3,12 +3,11 @@
  * clients, and maps them to the formats of `.kafka` files. It does no I/O.
  */
 import { findSerializerFormat, relaxKey } from '../../base/clientConfig.ts';
-import { lookUpPlaceholder, resolvePlaceholders } from './placeholders.ts';
-import { readProperties } from './propertiesFile.ts';
-import type { ClientSettings, ConfigFile } from './settings.ts';
-import { readYaml } from './yamlFile.ts';
+import { getValue, type ServiceSettings } from './serviceSettings.ts';
 
 export interface SerializerSetting {
+  /** The configuration file. */
+  readonly path: string;
   readonly side: 'key' | 'value';
   /** Undefined for a serde, which does both. */
   readonly role: 'reads' | 'writes' | undefined;
@@ -29,41 +28,33 @@ const serializerKeyPattern = /(?:^|\.)(key|value)\.?(?:serializer|deserializer|s
 const delegateKeyPattern = /spring\.deserializer\.(key|value)\.delegate\.class$/;
 const springJsonPattern = /^org\.springframework\..*Json(?:Serializer|Deserializer|Serde)$/;
 
-/**
- * Returns the settings of all profiles, because the active profile is often set outside the file.
- * @throws {YamlSyntaxError}
- */
-export async function readSerializerSettings(file: ConfigFile): Promise<readonly SerializerSetting[]> {
-  if (!/serializer|serde/i.test(file.text)) return [];
-  const documents = /\.ya?ml$/i.test(file.name) ? await readYaml(file) : readProperties(file);
-  return documents.flatMap((document) => {
-    // A profile's document extends the first one.
-    const merged = new Map([...(documents[0] ?? []), ...document]);
-    const lookUp = (name: string) =>
-      lookUpPlaceholder(name, { typed: new Map(), environment: {}, file: merged });
-    const { settings } = resolvePlaceholders(merged, lookUp, 'spring');
-    const relaxed = new Map([...settings].map(([key, value]) => [relaxKey(key), value.trim()]));
-    return [...document.keys()].flatMap((key) => toSetting(key, relaxed) ?? []);
-  });
+export function readSerializerSettings(settings: ServiceSettings): readonly SerializerSetting[] {
+  const all = [...settings.variants, settings].flatMap((variant) => variant.list());
+  const paths = new Map(all.map(({ key, source }) => [key, source.path]));
+  return [...paths].flatMap(([key, path]) => toSetting(key, path, settings) ?? []);
 }
 
-function toSetting(originalKey: string, settings: ClientSettings): SerializerSetting | undefined {
+function toSetting(
+  originalKey: string,
+  path: string,
+  settings: ServiceSettings,
+): SerializerSetting | undefined {
   const key = relaxKey(originalKey);
   const side = (serializerKeyPattern.exec(key) ?? delegateKeyPattern.exec(key))?.[1] as
     | SerializerSetting['side']
     | undefined;
   if (side === undefined) return undefined;
-  const className = settings.get(key) ?? '';
+  const className = getValue(settings.get(key)) ?? '';
   const suffix = /(?:Serializer|Deserializer|Serde)$/.exec(className)?.[0];
   const format = findSerializerFormat(className);
   if (format === undefined) return undefined;
   const role = suffix === 'Serde' ? undefined : suffix === 'Serializer' ? 'writes' : 'reads';
   const typeIds = springJsonPattern.test(className) ? findTypeIds(key, side, role, settings) : undefined;
-  return { side, role, format, topics: findTopics(originalKey, settings), typeIds };
+  return { path, side, role, format, topics: findTopics(originalKey, settings), typeIds };
 }
 
 /** Returns the topics of a SmallRye channel or a Spring Cloud Stream binding. Both default to its name. */
-function findTopics(key: string, settings: ClientSettings): readonly string[] | undefined {
+function findTopics(key: string, settings: ServiceSettings): readonly string[] | undefined {
   const [channelKey, channel] = /mp\.messaging\.(?:incoming|outgoing)\.("[^"]+"|[^.]+)/.exec(key) ?? [];
   const binding = /^spring\.cloud\.stream\.kafka\.(?:streams\.)?bindings\.([^.]+)/.exec(key)?.[1];
   const name = channel?.replaceAll('"', '') ?? binding;
@@ -72,7 +63,9 @@ function findTopics(key: string, settings: ClientSettings): readonly string[] | 
     channelKey === undefined
       ? [`spring.cloud.stream.bindings.${name}.destination`]
       : [`${channelKey}.topic`, `${channelKey}.topics`];
-  const [topics = name] = topicKeys.flatMap((topicKey) => settings.get(relaxKey(topicKey)) ?? []);
+  const [fact] = topicKeys.flatMap((topicKey) => settings.get(topicKey) ?? []);
+  if (fact?.kind === 'unknown') return [];
+  const topics = fact?.value ?? name;
   return topics.split(',').map((topic) => topic.trim());
 }
 
@@ -80,7 +73,7 @@ function findTypeIds(
   serializerKey: string,
   side: SerializerSetting['side'],
   role: SerializerSetting['role'],
-  settings: ClientSettings,
+  settings: ServiceSettings,
 ): readonly string[] | undefined {
   // The properties of the same client override the common ones.
   const client =
@@ -93,7 +86,7 @@ function findTypeIds(
     '',
   ];
   const property = (name: string): string | undefined =>
-    prefixes.map((prefix) => settings.get(`${prefix}spring.json.${name}`)).find(Boolean);
+    prefixes.map((prefix) => getValue(settings.get(`${prefix}spring.json.${name}`))).find(Boolean);
   if (property(role === 'writes' ? 'add.type.headers' : 'use.type.headers') === 'false') return undefined;
   const tokens = (property('type.mapping') ?? '')
     .split(',')

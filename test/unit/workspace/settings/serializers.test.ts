@@ -1,20 +1,19 @@
 /** Tests how the serializers in configuration files become the formats and headers of a topic. */
 import assert from 'node:assert/strict';
-import { chooseSerializers, type TopicUse } from '../../../../src/connection/import/chooseSerializers.ts';
-import { findListenerClass } from '../../../../src/connection/import/listenerClass.ts';
-import { readSerializerSettings } from '../../../../src/connection/import/serializerSettings.ts';
+import { FolderScan } from '../../../../src/workspace/folderScan.ts';
+import { installedGrammars } from '../../lint/installedGrammars.ts';
+import { TestFolder } from '../../lint/testFolder.ts';
 
 const kafka = 'org.apache.kafka.common.serialization';
 const spring = 'org.springframework.kafka.support.serializer';
 
 /** Returns the key format, the value format and the headers for the topic `orders`. */
-async function choose(files: Readonly<Record<string, string>>, uses: readonly TopicUse[] = []) {
-  const settings = await Promise.all(
-    Object.entries(files).map(async ([path, text]) =>
-      (await readSerializerSettings({ name: path, text })).map((setting) => ({ ...setting, path })),
-    ),
-  );
-  const chosen = chooseSerializers('orders', settings.flat(), uses);
+async function choose(files: Readonly<Record<string, string>>, code: Readonly<Record<string, string>> = {}) {
+  const folder = new TestFolder();
+  folder.create();
+  folder.write({ 'a/pom.xml': '', 'b/pom.xml': '', 'c/pom.xml': '', ...files, ...code });
+  const scan = new FolderScan(folder.root, installedGrammars);
+  const chosen = (await scan.findTopicPayloads('orders').finally(() => folder.remove())).serializers;
   return (
     chosen && [
       chosen.keyFormat,
@@ -24,9 +23,13 @@ async function choose(files: Readonly<Record<string, string>>, uses: readonly To
   );
 }
 
+const listener = `import shop.Sale;
+import org.springframework.kafka.annotation.KafkaListener;
+class Sales { @KafkaListener(topics = "orders") void on(Sale sale) {} }`;
+
 describe('the serializers of a workspace', () => {
   const jsonConsumer = (...properties: readonly string[]) => ({
-    '/a/application.yml': [
+    'a/application.yml': [
       'spring.kafka.consumer:',
       `  keyDeserializer: ${kafka}.LongDeserializer`,
       `  value-deserializer: ${spring}.ErrorHandlingDeserializer`,
@@ -41,8 +44,12 @@ describe('the serializers of a workspace', () => {
     assert.deepEqual(await choose(jsonConsumer(mapping)), ['long', 'string', '__TypeId__=order']);
     const defaultType = 'spring.json.value.default.type: shop.Order';
     assert.deepEqual(await choose(jsonConsumer(defaultType)), ['long', 'string', '__TypeId__=shop.Order']);
-    const listener = { folder: '/a/', act: 'reads', valueClass: 'shop.Sale' } as const;
-    assert.deepEqual(await choose(jsonConsumer(), [listener]), ['long', 'string', '__TypeId__=shop.Sale']);
+    const trusting = jsonConsumer('spring.json.trusted.packages: shop');
+    assert.deepEqual(await choose(trusting, { 'a/Sales.java': listener }), [
+      'long',
+      'string',
+      '__TypeId__=shop.Sale',
+    ]);
   });
 
   it('leaves an unknown type header empty, and omits one that the consumer ignores', async () => {
@@ -52,7 +59,7 @@ describe('the serializers of a workspace', () => {
 
   it('reads serdes, plain client properties and placeholders', async () => {
     const text = `default.key.serde=${kafka}.Serdes$IntegerSerde\nvalue.serializer=\${FORMAT:io.confluent.kafka.serializers.KafkaAvroSerializer}`;
-    assert.deepEqual(await choose({ '/client.properties': text }), ['integer', 'avro']);
+    assert.deepEqual(await choose({ 'client.properties': text }), ['integer', 'avro']);
   });
 
   it('uses only the channel or binding of the topic', async () => {
@@ -62,39 +69,30 @@ describe('the serializers of a workspace', () => {
       `mp.messaging.outgoing.orders.key.serializer=${kafka}.UUIDSerializer`,
       `mp.messaging.outgoing.prices.value.serializer=${kafka}.FloatSerializer`,
     ];
-    assert.deepEqual(await choose({ '/application.properties': channels.join('\n') }), ['string', 'double']);
+    assert.deepEqual(await choose({ 'application.properties': channels.join('\n') }), ['string', 'double']);
     const bindings = [
       'spring.cloud.stream.bindings.sell-in-0.destination=refunds, orders',
       `spring.cloud.stream.kafka.streams.bindings.sell-in-0.consumer.keySerde=${kafka}.Serdes$LongSerde`,
     ];
-    assert.deepEqual(await choose({ '/application.properties': bindings.join('\n') }), ['long', undefined]);
+    assert.deepEqual(await choose({ 'application.properties': bindings.join('\n') }), ['long', undefined]);
   });
 
   it('prefers the services that use the topic, and omits a side on which they disagree', async () => {
     const files = {
-      '/a/client.properties': `key.serializer=${kafka}.LongSerializer\nvalue.serializer=${kafka}.StringSerializer`,
-      '/b/client.properties': `key.deserializer=${kafka}.ShortDeserializer\nkey.serializer=${kafka}.FloatSerializer`,
+      'a/client.properties': `key.serializer=${kafka}.LongSerializer\nvalue.serializer=${kafka}.StringSerializer`,
+      'b/client.properties': `key.deserializer=${kafka}.ShortDeserializer\nkey.serializer=${kafka}.FloatSerializer`,
     };
     assert.deepEqual(await choose(files), [undefined, 'string']);
-    assert.deepEqual(await choose(files, [{ folder: '/a/', act: 'named' }]), ['long', 'string']);
-    assert.deepEqual(await choose(files, [{ folder: '/b/', act: 'reads' }]), ['short', undefined]);
-    assert.equal(await choose(files, [{ folder: '/c/', act: 'reads' }]), undefined);
+    assert.deepEqual(await choose(files, { 'a/application.properties': 'kafka.topic=orders' }), [
+      'long',
+      'string',
+    ]);
+    assert.deepEqual(await choose(files, { 'b/Sales.java': listener }), ['short', undefined]);
+    assert.equal(await choose(files, { 'c/Sales.java': listener }), undefined);
   });
 
   it('suggests nothing for classes with an unknown format', async () => {
     const text = `key.serializer=${kafka}.ByteArraySerializer\nvalue.serializer=shop.OrderSerializer`;
-    assert.equal(await choose({ '/client.properties': text }), undefined);
-  });
-
-  it('finds the imported class of a listener in Java and Kotlin', () => {
-    const find = (method: string) =>
-      findListenerClass(
-        `import shop.Order;\nimport org.apache.kafka.clients.consumer.ConsumerRecord;\n@KafkaListener(topics = {"#{name()}"})\n${method}`,
-        2,
-      );
-    assert.equal(find('public void on(@Header(KEY) Long key, @Payload Order order) {}'), 'shop.Order');
-    assert.equal(find('fun on(record: ConsumerRecord<Long, Order>) {}'), 'shop.Order');
-    assert.equal(find('void on(String text) {}'), undefined);
-    assert.equal(find('class Handlers { void on(Order order) {} }'), undefined);
+    assert.equal(await choose({ 'client.properties': text }), undefined);
   });
 });

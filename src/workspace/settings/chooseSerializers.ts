@@ -1,27 +1,14 @@
 /** Chooses the formats and headers of one topic from the serializer settings of several services. */
+
+import type { ConfiguredSerializers } from '../../messages/shape/declaredPayload.ts';
 import type { SerializerSetting } from './serializerSettings.ts';
 
-export interface LocatedSerializer extends SerializerSetting {
-  /** The full path of the configuration file, with `/` as separator. */
-  readonly path: string;
+interface TopicUse {
+  readonly serviceFolder: string;
+  readonly role?: SerializerSetting['role'];
 }
 
-/** A place in the code that refers to the topic. */
-export interface TopicUse {
-  /** The full path of the service's folder, with a trailing `/`. */
-  readonly folder: string;
-  readonly act: 'writes' | 'reads' | 'named' | 'unknown';
-  /** The class of the values, if the code declares it. */
-  readonly valueClass?: string | undefined;
-}
-
-export interface ChosenSerializers {
-  readonly keyFormat: string | undefined;
-  readonly valueFormat: string | undefined;
-  /** A header has an empty value if the consumers require it but its value is unknown. */
-  readonly headers: readonly { readonly key: string; readonly value: string }[];
-  readonly path: string;
-}
+type LocatedSerializer = SerializerSetting & TopicUse;
 
 const typeHeaders = { key: '__Key_TypeId__', value: '__TypeId__' } as const;
 
@@ -30,7 +17,8 @@ export function chooseSerializers(
   topic: string,
   settings: readonly LocatedSerializer[],
   uses: readonly TopicUse[],
-): ChosenSerializers | undefined {
+  listenerClasses: readonly string[],
+): ConfiguredSerializers | undefined {
   const choose = (side: SerializerSetting['side']): readonly LocatedSerializer[] => {
     const ofSide = settings.filter((setting) => setting.side === side);
     const candidates = findCandidates(topic, ofSide, uses);
@@ -40,7 +28,7 @@ export function chooseSerializers(
   const source = chosen.value[0] ?? chosen.key[0];
   if (source === undefined) return undefined;
   const headers = (['key', 'value'] as const).flatMap((side) => {
-    const classes = side === 'value' ? uses.flatMap(({ valueClass }) => valueClass ?? []) : [];
+    const classes = side === 'value' ? listenerClasses : [];
     const value = chooseTypeId(topic, chosen[side], classes);
     return value === undefined ? [] : [{ key: typeHeaders[side], value }];
   });
@@ -48,7 +36,7 @@ export function chooseSerializers(
     keyFormat: chosen.key[0]?.format,
     valueFormat: chosen.value[0]?.format,
     headers,
-    path: source.path,
+    file: source.path,
   };
 }
 
@@ -64,12 +52,14 @@ function findCandidates(
   const specific = settings.filter(({ topics }) => topics?.includes(topic));
   if (specific.length > 0) return specific;
   const general = settings.filter(({ topics }) => topics === undefined);
-  const directedUses = uses.filter(({ act }) => act === 'reads' || act === 'writes');
+  const directedUses = uses.filter(({ role }) => role !== undefined);
   if (directedUses.length > 0)
-    return general.filter(({ path, role }) =>
-      directedUses.some(({ folder, act }) => path.startsWith(folder) && act === (role ?? act)),
+    return general.filter(({ serviceFolder, role }) =>
+      directedUses.some((use) => use.serviceFolder === serviceFolder && use.role === (role ?? use.role)),
     );
-  const mentioned = general.filter(({ path }) => uses.some(({ folder }) => path.startsWith(folder)));
+  const mentioned = general.filter(({ serviceFolder }) =>
+    uses.some((use) => use.serviceFolder === serviceFolder),
+  );
   return mentioned.length > 0 ? mentioned : general;
 }
 
