@@ -44,9 +44,10 @@ import { ConfiguredTopics } from './linker/configuredTopics.ts';
 import { FolderLinker } from './linker/folderLinker.ts';
 import type { AssignmentFile } from './model/assignment.ts';
 import type { Service } from './model/service.ts';
-import { isManifest } from './model/services.ts';
-import { findProgramPackages, type ProgramPackage } from './modules/goPrograms.ts';
+import { BuildFiles } from './modules/buildFiles.ts';
 import { ModuleGraph } from './modules/moduleGraph.ts';
+import { readModules } from './modules/readModules.ts';
+import { ServiceAssigner } from './modules/serviceAssigner.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
 
 /**
@@ -84,10 +85,10 @@ export interface FolderScanResult {
   readonly skipped: readonly SkippedFile[];
   /** The uses of topics. The name of a topic may be declared in a different file than its use. */
   readonly uses: readonly LocatedUse[];
-  /** The folders with a build file, as relative paths with forward slashes. Each one is a service. */
+  /** The folders with a build file, as relative paths with forward slashes. */
   readonly projects: readonly string[];
-  /** The packages of the Go programs that are services of their own. */
-  readonly programPackages: readonly ProgramPackage[];
+  /** The service of each folder that contains names. A library of several services stands for itself. */
+  readonly programPackages: readonly (readonly [folder: string, service: string])[];
   /** The services that use or name a topic. */
   readonly services: readonly Service[];
   /** The absolute path of the nearest folder with a build file, at or above the scanned one. */
@@ -130,7 +131,7 @@ type ScannedUses = ScannedFiles & Pick<FolderScanResult, 'uses'> & { readonly se
 interface FileListing {
   readonly files: readonly SourceFile[];
   readonly paths: readonly string[];
-  readonly projects: readonly string[];
+  readonly build: BuildFiles;
   readonly skipped: readonly SkippedFile[];
   /** The number of files that had to be read. */
   readonly readCount: number;
@@ -152,7 +153,7 @@ export class FolderScan {
     this.#grammars = grammars;
     this.#options = options;
     this.#lastScan = {
-      analysis: this.#createAnalysis([], [], async () => undefined),
+      analysis: this.#createAnalysis([], new BuildFiles(folder), async () => undefined),
       linker: new FolderLinker([], new ModuleGraph(), []),
     };
   }
@@ -211,11 +212,12 @@ export class FolderScan {
 
   async #scan(options: ScanOptions): Promise<FolderScanResult> {
     const { signal, progress } = options;
-    const { files, paths, projects, skipped, readCount } = await this.#listFiles(options);
+    const { files, paths, build, skipped, readCount } = await this.#listFiles(options);
+    const projects = [...build.projects];
     const unfinishedPaths = new Set(
       files.flatMap(({ path, record }) => (record.mayNameTopics ? [path] : [])),
     );
-    const analysis = this.#createAnalysis(files, projects, async (path) => {
+    const analysis = this.#createAnalysis(files, build, async (path) => {
       await setImmediate();
       signal?.throwIfAborted();
       progress?.({ finished: paths.length - unfinishedPaths.size, total: paths.length, path });
@@ -224,16 +226,30 @@ export class FolderScan {
     await analysis.run();
     await readPropertySources(files, this.#grammars);
     progress?.({ finished: paths.length, total: paths.length });
-    if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
-      this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
     const origins = readNameOrigins(this.#folder, { projects, paths });
-    const modules = new ModuleGraph(
-      projects.map((folder) => ({ folder, dependencies: [], isApplication: () => true })),
-    );
+    const unresolvedUses = [...analysis.results.values()].flatMap(({ uses }) => uses);
+    const modules = readModules(build, files, unresolvedUses);
     const settings = new FolderSettings(this.#folder, files, modules, this.#parsedSettings);
     const results = [...analysis.results.values()];
     const configured = new ConfiguredTopics(results, modules, settings, analysis.binders);
-    const linker = new FolderLinker(results, modules, origins.connectorRules, configured);
+    const assigner = new ServiceAssigner({
+      modules,
+      build,
+      files,
+      grammars: this.#grammars,
+      getSettings: settings.getSettings,
+    });
+    for (const use of unresolvedUses) await assigner.prepare(use);
+    if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
+      this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
+    const linker = new FolderLinker(
+      results,
+      modules,
+      origins.connectorRules,
+      assigner.assign,
+      build.projects,
+      configured,
+    );
     this.#lastScan = { analysis, linker };
     const uses = files.flatMap((file) => linker.linkUses(analysis.results.get(file)?.uses ?? []));
     this.#scannedFiles = { files, projects, uses, settings };
@@ -247,7 +263,9 @@ export class FolderScan {
       }),
       uses,
       projects,
-      programPackages: findProgramPackages(this.#folder, files, projects, uses),
+      programPackages: files
+        .filter((file) => analysis.results.has(file) || file.record.labelledNames.length > 0)
+        .map(({ path }) => [posix.dirname(path), modules.findOwner(path)]),
       services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((folder) => ({
         folder,
         libraries: modules.listLibraries(folder),
@@ -276,7 +294,7 @@ export class FolderScan {
       skipped: [] as SkippedFile[],
       readCount: 0,
     };
-    const projects = new Set<string>();
+    const build = new BuildFiles(this.#folder);
     const indexedFamilies = new Set<LanguageFamily | undefined>();
     let seenCount = 0;
     let finished = 0;
@@ -288,7 +306,7 @@ export class FolderScan {
         await setImmediate();
         signal?.throwIfAborted();
       }
-      if (isManifest(path)) projects.add(posix.dirname(path));
+      build.add(path);
       const recogniser = findRecogniser(path);
       if (recogniser === undefined) continue;
       listing.paths.push(path);
@@ -307,16 +325,16 @@ export class FolderScan {
       else finished += 1;
     }
     this.#records = new Map(listing.files.map(({ path, record }) => [path, record]));
-    return { ...listing, projects: [...projects] };
+    return { ...listing, build };
   }
 
   #createAnalysis(
     files: readonly SourceFile[],
-    projects: readonly string[],
+    build: BuildFiles,
     beforeFile: (path: string) => Promise<void>,
   ): FolderAnalysis {
     const { backgroundParser, limits = defaultLimits } = this.#options;
-    const binders = new ModuleBinders(this.#folder, projects);
+    const binders = new ModuleBinders(build);
     return new FolderAnalysis(files, {
       grammars: this.#grammars,
       backgroundParser,

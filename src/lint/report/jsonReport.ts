@@ -17,6 +17,9 @@ interface JsonName {
 
 interface JsonLocation {
   readonly service: string;
+  /** The path relative to the scanned folder. */
+  readonly serviceFolder: string | undefined;
+  readonly isServiceInferred: true | undefined;
   readonly file: string;
   /** The one-based line. */
   readonly line: number;
@@ -51,8 +54,14 @@ export function formatJsonReport({ names, topics, skipped }: LintReport, all: bo
   return `${JSON.stringify(report, undefined, 2)}\n`;
 }
 
-function toJsonLocation({ service, file, line }: ReportedUse): JsonLocation {
-  return { service, file, line: line + 1 };
+function toJsonLocation({
+  service,
+  serviceFolder,
+  isServiceInferred,
+  file,
+  line,
+}: ReportedUse): JsonLocation {
+  return { service, serviceFolder, isServiceInferred, file, line: line + 1 };
 }
 
 function toJsonMismatches({ file, location, findings }: CheckedName): readonly object[] {

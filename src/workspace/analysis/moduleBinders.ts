@@ -1,10 +1,9 @@
 /** Reads from the build files which Spring Cloud Stream binders and Quarkus connectors a module depends on. */
-import { join, posix } from 'node:path';
+import { posix } from 'node:path';
 import { mentionsKafka } from '../../scan/text/brokerKeywords.ts';
 import { isOtherBinder } from '../../scan/text/streamBindings.ts';
-import { readText } from './nameOrigins.ts';
+import type { BuildFiles } from '../modules/buildFiles.ts';
 
-const buildFiles = ['pom.xml', 'build.gradle', 'build.gradle.kts'];
 /** Matches the artifact of a binder, or its alias in a Gradle version catalog. */
 const binderArtifact = /\bcloud[-.](?:starter[-.]|azure[-.])?stream[-.][\w.-]{1,40}/g;
 const connectorArtifact = /\b(?:quarkus|reactive)[-.]messaging[-.](?:kafka|amqp|mqtt|pulsar|rabbitmq|jms)/g;
@@ -13,14 +12,11 @@ const anyArtifact = new RegExp(`${binderArtifact.source}|${connectorArtifact.sou
 const moduleConfiguration = /(?:^|\/)resources\/(?:config\/)?(?:application|bootstrap)[\w.-]*$/;
 
 export class ModuleBinders {
-  readonly #root: string;
-  readonly #projects: ReadonlySet<string>;
+  readonly #build: BuildFiles;
   readonly #artifactsByFolder = new Map<string, readonly string[]>();
 
-  /** @param projects the folders with a build file, relative to `root` */
-  constructor(root: string, projects: readonly string[]) {
-    this.#root = root;
-    this.#projects = new Set(projects);
+  constructor(build: BuildFiles) {
+    this.#build = build;
   }
 
   /** See `RecogniserInput.hasOtherBinder`. */
@@ -41,13 +37,8 @@ export class ModuleBinders {
     if (cached !== undefined) return cached;
     const parent = posix.dirname(folder);
     const inherited = parent === folder ? [] : this.#getArtifacts(parent);
-    const artifacts = [...inherited, ...this.#readArtifacts(folder)];
+    const artifacts = [...inherited, ...(this.#build.readJvmBuild(folder).match(anyArtifact) ?? [])];
     this.#artifactsByFolder.set(folder, artifacts);
     return artifacts;
-  }
-
-  #readArtifacts(folder: string): readonly string[] {
-    if (!this.#projects.has(folder)) return [];
-    return buildFiles.flatMap((name) => readText(join(this.#root, folder, name)).match(anyArtifact) ?? []);
   }
 }

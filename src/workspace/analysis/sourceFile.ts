@@ -18,6 +18,7 @@ import { createWordSet, type WordSet } from '../../scan/code/wordSet.ts';
 import { isGenerated } from '../../scan/generated.ts';
 import type { Recogniser } from '../../scan/recogniser.ts';
 import { describeError, type SkippedFile } from '../files/walk.ts';
+import type { JvmMember } from '../modules/jvmMembers.ts';
 import type { PropertySource } from '../settings/springSources.ts';
 import type { CachedAnalysis } from './analysisCache.ts';
 import { mayNameTopics } from './findNamesInFile.ts';
@@ -54,6 +55,8 @@ export interface FileRecord {
    * The declarations and words of the file. They are only computed when the cross-file analysis needs them.
    */
   index?: FileIndex;
+  /** Only computed for the files that decide where the code of a library runs. */
+  members?: readonly JvmMember[];
   analyses: readonly CachedAnalysis[];
   /** True if the text passes the prefilter for `propertySources`. */
   readonly hasPropertySource?: boolean;

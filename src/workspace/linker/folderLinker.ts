@@ -13,12 +13,15 @@ import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 import type { TopicSetting } from '../analysis/findTopicSettings.ts';
 import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
+import type { AssignServices, ServiceAssignment } from '../modules/serviceAssigner.ts';
 import type { ConfiguredTopics } from './configuredTopics.ts';
 import { SinkDirections } from './sinkDirections.ts';
 import { TopicSettings } from './topicSettings.ts';
 
+type ServiceUse = UnresolvedUse & ServiceAssignment;
+
 export class FolderLinker {
-  readonly #modules: ModuleGraph;
+  readonly #assignServices: AssignServices;
   readonly #settings: TopicSettings;
   readonly #configured: ConfiguredTopics | undefined;
   readonly #directions: SinkDirections;
@@ -32,7 +35,7 @@ export class FolderLinker {
    */
   readonly #outboxRoutes: readonly string[];
   /** The uses that create or manage a topic. */
-  readonly #declarations: readonly UnresolvedUse[];
+  readonly #declarations: readonly ServiceUse[];
   /**
    * The IDs of the sinks that receive a topic from non-test code. A sink is, for example, the topic parameter
    * of a wrapper function.
@@ -56,10 +59,12 @@ export class FolderLinker {
     analyses: readonly FileAnalysis[],
     modules: ModuleGraph,
     connectors: readonly ConnectorRule[],
+    assignServices: AssignServices = () => [{ serviceFolder: '.' }],
+    projects: ReadonlySet<string> = new Set(),
     configured?: ConfiguredTopics,
   ) {
     this.#configured = configured;
-    this.#modules = modules;
+    this.#assignServices = assignServices;
     const routes = connectors.filter(({ setting }) => setting === 'route.topic.replacement');
     this.#outboxRoutes = [
       `outbox.event.${routedValue}`,
@@ -67,7 +72,8 @@ export class FolderLinker {
     ];
     this.#settings = new TopicSettings(
       analyses.flatMap(({ settings }) => settings),
-      modules.folders,
+      projects,
+      modules,
     );
     for (const { name, mention, tentative } of analyses.flatMap(({ names }) => names))
       if (!mention && tentative === undefined) this.#topics.add(name);
@@ -75,7 +81,7 @@ export class FolderLinker {
     const allUses = analyses.flatMap((analysis) => analysis.uses).map(this.#directions.verify);
     for (const { path, tentative } of allUses)
       if (tentative === undefined) this.#kafkaServices.add(this.#settings.getService(path));
-    const uses = allUses.filter(({ path }) => !isTestPath(path));
+    const uses = allUses.filter(({ path }) => !isTestPath(path)).flatMap((use) => this.#expand(use));
     this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
     for (const use of uses) {
       if (use.supplies !== undefined) this.#suppliedSinks.add(use.supplies);
@@ -91,6 +97,8 @@ export class FolderLinker {
       for (const target of targets.get(sink) ?? []) this.#suppliedSinks.add(target);
     for (const { setting: key, role, path, tentative } of uses) {
       if (key === undefined || role === undefined || tentative !== undefined) continue;
+      // The build files show which services use this module.
+      if (!modules.findServices(path).includes(modules.findModule(path))) continue;
       for (const setting of this.#settings.lookUpInOtherServices(key, path))
         if (!this.#usedSettings.has(locationKey(setting)))
           addTo(this.#sharedModuleRoles, locationKey(setting), role);
@@ -122,32 +130,44 @@ export class FolderLinker {
       .flatMap(
         (use) => this.#sharedModuleRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use],
       )
+      .flatMap((use) => this.#expand(use))
       .map((use) => ({ use, topics: this.#resolveTopics(use) }));
     const linesWithTopic = new Set(
-      resolvedUses.flatMap(({ use, topics }) => (topics.length > 0 ? [use.line] : [])),
+      resolvedUses.flatMap(({ use, topics }) =>
+        topics.length > 0 ? [`${use.serviceFolder} ${use.line}`] : [],
+      ),
     );
     const locatedUses = resolvedUses.flatMap(({ use, topics }) => {
-      const { role, path, line, isAdministrative } = use;
-      const hasTopic = use.isListItem ? topics.length > 0 : linesWithTopic.has(line);
+      const { role, path, line, isAdministrative, serviceFolder, isServiceInferred } = use;
+      const hasTopic = use.isListItem ? topics.length > 0 : linesWithTopic.has(`${serviceFolder} ${line}`);
       const isUnknown = !hasTopic && use.name === '' && this.#isUnknown(use);
       const names = isUnknown ? [''] : topics.filter((name) => !this.#isRedundant(use, name));
-      const serviceFolder = this.#modules.findModule(path);
       return names.map((name) => ({
         name,
         role,
         serviceFolder,
         path,
         line,
+        ...(isServiceInferred && { isServiceInferred }),
         ...(isAdministrative && { isAdministrative }),
         ...(use.isDeadLetter && { isDeadLetter: true as const }),
       }));
     });
-    return [...new Map(locatedUses.map((use) => [`${use.role} ${locationKey(use)}`, use])).values()];
+    return [
+      ...new Map(
+        locatedUses.map((use) => [`${use.role} ${use.serviceFolder} ${locationKey(use)}`, use]),
+      ).values(),
+    ];
   }
 
-  #resolveTopics(use: UnresolvedUse): readonly string[] {
-    if (isDeclaredTopic(use)) return this.#resolveDeclaredTopic(use.path);
-    const exactNames = this.#configured?.resolve(use, this.#modules.findModule(use.path));
+  /** Returns one use for each service that runs the code. */
+  #expand(use: UnresolvedUse): readonly ServiceUse[] {
+    return this.#assignServices(use).map((assignment) => ({ ...use, ...assignment }));
+  }
+
+  #resolveTopics(use: ServiceUse): readonly string[] {
+    if (isDeclaredTopic(use)) return this.#resolveDeclaredTopic(use.serviceFolder);
+    const exactNames = this.#configured?.resolve(use, use.serviceFolder);
     if (exactNames !== undefined) return exactNames;
     const configuredNames = this.#findSettings(use).map(({ name }) => name);
     if (configuredNames.length > 0 || use.name === '') return [...new Set(configuredNames)];
@@ -160,17 +180,17 @@ export class FolderLinker {
   }
 
   /** Resolves an injected `NewTopic`. This is possible only if its service declares exactly one topic. */
-  #resolveDeclaredTopic(path: string): readonly string[] {
+  #resolveDeclaredTopic(serviceFolder: string): readonly string[] {
     const serviceDeclarations = this.#declarations.filter(
-      (use) => !isDeclaredTopic(use) && this.#settings.isSameService(use.path, path),
+      (use) => !isDeclaredTopic(use) && use.serviceFolder === serviceFolder,
     );
     const names = new Set(serviceDeclarations.flatMap((use) => this.#resolveTopics(use)));
     return names.size === 1 ? [...names] : [];
   }
 
-  #findSettings({ setting, tentative, name, path }: UnresolvedUse): readonly TopicSetting[] {
+  #findSettings({ setting, tentative, name, path, serviceFolder }: ServiceUse): readonly TopicSetting[] {
     const key = setting ?? (tentative === 'binding' && name !== '' ? destinationKey(name) : undefined);
-    return key === undefined ? [] : this.#settings.lookUp(key, path);
+    return key === undefined ? [] : this.#settings.lookUpInService(key, path, serviceFolder);
   }
 
   #isTopic({ name, tentative }: LocatedName, path: string): boolean {

@@ -6,12 +6,12 @@
 
 import { posix } from 'node:path';
 import { addTo } from '../../base/multimap.ts';
-import { nearestFiles } from '../../base/projectPaths.ts';
+import { isTestPath, nearestFiles } from '../../base/projectPaths.ts';
 import { unknownPrefix } from '../../scan/code/sections.ts';
 import { createKeyPattern, normaliseKey } from '../../scan/text/topicKeyIndex.ts';
 import type { TopicSetting } from '../analysis/findTopicSettings.ts';
 import type { LocatedName } from '../analysis/locatedName.ts';
-import { ServiceResolver } from '../model/services.ts';
+import { findEnclosingFolder, type ModuleGraph } from '../modules/moduleGraph.ts';
 
 /** The maximum number of parts in an indexed key suffix. */
 const maxSuffixParts = 5;
@@ -21,12 +21,13 @@ export class TopicSettings {
   /** The settings, by normalised key and by each normalised key suffix. */
   readonly #bySuffix = new Map<string, TopicSetting[]>();
   readonly #lookups = new Map<string, readonly TopicSetting[]>();
-  readonly #services: ServiceResolver;
+  readonly #projects: ReadonlySet<string>;
+  readonly #modules: ModuleGraph;
   /** The services that have topic settings. */
   readonly #configuredServices: ReadonlySet<string>;
 
   /** @param projects the folders with a build file, as relative paths with forward slashes */
-  constructor(settings: readonly TopicSetting[], projects: readonly string[]) {
+  constructor(settings: readonly TopicSetting[], projects: ReadonlySet<string>, modules: ModuleGraph) {
     this.#all = settings;
     for (const setting of settings) {
       const parts = setting.key.split(/\.|__|:/);
@@ -35,10 +36,8 @@ export class TopicSettings {
         addTo(this.#bySuffix, suffix, setting);
       }
     }
-    this.#services = new ServiceResolver([
-      '',
-      ...projects.filter((project) => project !== '.').map((project) => `/${project}`),
-    ]);
+    this.#projects = projects;
+    this.#modules = modules;
     this.#configuredServices = new Set(settings.map(({ path }) => this.getService(path)));
   }
 
@@ -47,6 +46,22 @@ export class TopicSettings {
     return this.#getOrCompute(`own ${key}`, path, () =>
       key.startsWith(unknownPrefix) ? this.#lookUpSuffix(key, path) : this.#lookUpKey(key, path),
     );
+  }
+
+  /** Like `lookUp`, for code that runs in `service`. Its own settings override those of its libraries. */
+  lookUpInService(key: string, path: string, service: string): readonly TopicSetting[] {
+    const libraries = this.#modules.listLibraries(service);
+    if (libraries.length === 0) return this.lookUp(key, path);
+    const module = this.#modules.findModule(path);
+    const lookUpFrom = (folder: string) =>
+      this.lookUp(key, folder === module ? path : posix.join(folder, '*'));
+    for (const folder of [service, ...libraries]) {
+      const own = lookUpFrom(folder).filter((setting) => this.#modules.findModule(setting.path) === folder);
+      if (own.some((setting) => isTestPath(path) || !isTestPath(setting.path))) return own;
+    }
+    // A configuration server or a deployment may set the key, but another user of the library cannot.
+    const others = this.#modules.findServices(path).filter((other) => other !== service);
+    return lookUpFrom(service).filter((setting) => !others.includes(this.#modules.findOwner(setting.path)));
   }
 
   /** Caches a lookup per folder, because the result does not depend on the file name. */
@@ -64,7 +79,7 @@ export class TopicSettings {
     // A configuration server has one file per service. The file name starts with the service name.
     const service = this.getService(path).replace(/.*\//, '');
     const fromConfigServer = matches.filter(
-      (setting) => service !== '' && getFileName(setting).startsWith(service),
+      (setting) => service !== '.' && getFileName(setting).startsWith(service),
     );
     if (fromConfigServer.length > 0 || this.#configuredServices.has(this.getService(path)))
       return fromConfigServer;
@@ -153,7 +168,7 @@ export class TopicSettings {
   }
 
   getService(path: string): string {
-    return this.#services.serviceForFile(`/${path}`);
+    return findEnclosingFolder(path, this.#projects);
   }
 }
 

@@ -105,7 +105,7 @@ function buildFolderModel(
   const locate = <Item extends Pick<UsedTopic, 'path' | 'serviceFolder'>>(item: Item): Item & ServiceFile => {
     let project = getParent(item.path);
     while (project !== '.' && !projects.has(project)) project = getParent(project);
-    const serviceFolder = programs.get(getParent(item.path)) ?? item.serviceFolder ?? project;
+    const serviceFolder = item.serviceFolder ?? programs.get(getParent(item.path)) ?? project;
     const pathInService = toServicePath(scan, item.path).slice(toServicePath(scan, project).length + 1);
     const file = toAbsolutePath(root, item.path);
     return { ...item, root, file, service: getName(serviceFolder), serviceFolder, pathInService };

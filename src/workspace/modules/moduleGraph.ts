@@ -49,6 +49,13 @@ export class ModuleGraph {
     return services.length === 0 ? [module] : services;
   }
 
+  /** Returns the only service that contains a file, or else the file's module. */
+  findOwner(path: string): string {
+    const module = this.findModule(path);
+    const [service = module, other] = this.findServices(path);
+    return other === undefined && !containsFolder(module, service) ? service : module;
+  }
+
   /** Returns the direct and indirect dependencies of a service, in classpath order. */
   listLibraries(serviceFolder: string): readonly string[] {
     return listReachable(serviceFolder, (folder) => this.#modules.get(folder)?.dependencies).slice(1);
@@ -66,6 +73,10 @@ export function findEnclosingFolder(path: string, folders: { has(folder: string)
   for (let folder = posix.dirname(path); folder !== '.' && folder !== '/'; folder = posix.dirname(folder))
     if (folders.has(folder)) return folder;
   return '.';
+}
+
+export function containsFolder(outer: string, inner: string): boolean {
+  return outer === '.' || `${inner}/`.startsWith(`${outer}/`);
 }
 
 /** Searches breadth-first. The result begins with `start`. */

@@ -1,0 +1,128 @@
+/**
+ * Splits a Go module into its programs. One module often builds several services, such as `cmd/api` and
+ * `cmd/worker`, whose code is in packages below `internal`.
+ */
+import { posix } from 'node:path';
+import { addTo } from '../../base/multimap.ts';
+import type { FileRecord, SourceFile } from '../analysis/sourceFile.ts';
+import type { BuildFiles } from './buildFiles.ts';
+import { containsFolder, findEnclosingFolder, listReachable, type Module } from './moduleGraph.ts';
+import { groupSources } from './moduleSources.ts';
+
+interface GoHeader {
+  readonly isMain: boolean;
+  readonly imports: readonly string[];
+}
+
+/** A record is replaced when its file changes, so later scans do not read unchanged files again. */
+const headersByRecord = new WeakMap<FileRecord, GoHeader>();
+
+export function readGoModules(
+  build: BuildFiles,
+  files: readonly SourceFile[],
+  usingPaths: readonly string[],
+): readonly Module[] {
+  const usingFolders = new Set(usingPaths.filter((path) => path.endsWith('.go')).map(posix.dirname));
+  if (usingFolders.size === 0) return [];
+  const listSources = groupSources(
+    files.filter(({ family }) => family === 'go'),
+    build.projects,
+  );
+  const usingProjects = [...usingFolders].map((folder) => findEnclosingFolder(`${folder}/*`, build.projects));
+  const roots = new Set([...usingProjects, ...build.list(/^go\.mod$/).map(posix.dirname)]);
+  const manifests = [...roots].map((folder) => {
+    const text = build.read(posix.join(folder, 'go.mod'));
+    return {
+      folder,
+      importPath: /^module\s+(\S+)/m.exec(text)?.[1] ?? '',
+      words: new Set(text.match(/\S+/g)),
+    };
+  });
+  return manifests.flatMap(({ folder, importPath, words }) => {
+    const packages = new Map<string, SourceFile[]>();
+    for (const file of listSources(folder)) addTo(packages, posix.dirname(file.path), file);
+    const programs = [...packages]
+      .filter(([path, sources]) => isProgram(sources, usingFolders.has(path)))
+      .map(([path]) => path);
+    const required = manifests.filter(
+      (other) => other.importPath !== importPath && words.has(other.importPath),
+    );
+    const module = {
+      folder,
+      dependencies: required.map((other) => other.folder),
+      isApplication: () => programs.length > 0,
+    };
+    if (programs.length < 2 || usingFolders.size < 2) return [module];
+    const listImports = (path: string): readonly string[] =>
+      (packages.get(path) ?? [])
+        .flatMap((file) => readHeader(file).imports)
+        .filter((imported) => `${imported}/`.startsWith(`${importPath}/`))
+        .map((imported) => posix.join(folder, imported.slice(importPath.length)));
+    return splitModule(
+      module,
+      new Map(programs.map((path) => [path, listReachable(path, listImports)])),
+      usingFolders,
+    );
+  });
+}
+
+/** Splits a module only if several programs use topics in packages that they do not share. */
+function splitModule(
+  module: Module,
+  packagesByProgram: ReadonlyMap<string, readonly string[]>,
+  usingFolders: ReadonlySet<string>,
+): readonly Module[] {
+  const importers = new Map<string, string[]>();
+  for (const [program, packages] of packagesByProgram)
+    for (const path of packages) addTo(importers, path, program);
+  const owners = new Set(
+    [...usingFolders]
+      .map((path) => importers.get(path) ?? [])
+      .filter(({ length }) => length === 1)
+      .flat(),
+  );
+  if (owners.size < 2) return [module];
+  const programs = [...packagesByProgram].map(([program, packages]): Module => {
+    // The service of `shelf/cmd` or `shelf/cmd/server` is `shelf`, unless that folder has further services.
+    const parent = program.replace(/\/cmd(?:\/[^/]+)?$/, '');
+    const isShared =
+      parent === module.folder ||
+      [...owners].some((other) => other !== program && containsFolder(parent, other));
+    const folder = isShared || !owners.has(program) ? program : parent;
+    const libraries = packages.filter(
+      (path) => !containsFolder(folder, path) || importers.get(path)?.length !== 1,
+    );
+    return { folder, dependencies: [...libraries, ...module.dependencies], isApplication: () => true };
+  });
+  const libraries = programs
+    .flatMap(({ dependencies }) => dependencies)
+    .filter((path) => importers.has(path));
+  return [
+    ...[module.folder, ...libraries].map((folder) => ({
+      folder,
+      dependencies: [],
+      isApplication: () => false,
+    })),
+    ...programs,
+  ];
+}
+
+/** Reads only the packages that are likely to be programs, because a module may have thousands of files. */
+function isProgram(sources: readonly SourceFile[], usesTopics: boolean): boolean {
+  if (sources.some(({ path }) => posix.basename(path) === 'main.go')) return true;
+  const isLikely = usesTopics || sources.some(({ path }) => /(?:^|\/)cmd\//.test(path));
+  return isLikely && sources.every((file) => readHeader(file).isMain);
+}
+
+function readHeader(file: SourceFile): GoHeader {
+  const cached = headersByRecord.get(file.record);
+  if (cached !== undefined) return cached;
+  const [text = ''] = file.readText().split(/^(?:func|type|var|const)\b/m, 1);
+  const lines = text.matchAll(/^[ \t]*(?:import[ \t(]+)?(?:[\w.]+[ \t]+)?"([^"\n]+)"/gm);
+  const header = {
+    isMain: /^package\s+main\b/m.test(text),
+    imports: [...lines].map(([, path = '']) => path),
+  };
+  headersByRecord.set(file.record, header);
+  return header;
+}

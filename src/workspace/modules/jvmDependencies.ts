@@ -1,0 +1,153 @@
+/**
+ * Reads the run-time dependencies between the Gradle and Maven modules of a folder. Build scripts are not
+ * executed, so a dependency that a plugin, a loop or a condition adds is not found.
+ */
+import { posix } from 'node:path';
+import { addTo } from '../../base/multimap.ts';
+import { nearestFiles } from '../../base/projectPaths.ts';
+import type { BuildFiles } from './buildFiles.ts';
+import { containsFolder, findEnclosingFolder, listReachable } from './moduleGraph.ts';
+
+interface Coordinates {
+  readonly name: string;
+  /** Undefined if it is not a literal. */
+  readonly group?: string | undefined;
+}
+
+interface Artifact extends Coordinates {
+  /** The module's folder. */
+  readonly path: string;
+  readonly dependencies: (Coordinates | string)[];
+  readonly parent?: Coordinates;
+}
+
+const unusedPomSections =
+  /<!--.*?-->|<(dependencyManagement|build|profiles|exclusions|reporting)>.*?<\/\1>/gs;
+const stringOrComment = /("[^"\n]*"|'[^'\n]*')|\/\/.*|\/\*[\s\S]*?\*\//g;
+const include = /\binclude\b[\s(]*((?:["'][^"'\n]+["'][\s,]*)+)/g;
+const projectProperty = /[pP]roject\(["']([^"']+)["']\)[?!]*\.(name|projectDir)\s*=[^"'\n]*["']([^"']+)/g;
+const gradleToken =
+  /\bproject\(["']([^"']+)["']\)\s*\{|\b((?:sub|all)projects\s*\{)|\b(?:api|implementation|compile|runtimeOnly)\b["']?[ (]\s*((?:,\s*\n|\$\{[^}\n]*\}|[^\n;{}])+)|\bdependencies\s*\{|[{}]/g;
+const gradleDependency =
+  /\bproject\s*\((?:mapOf\("path" to|path\s*[:=])?\s*["']([^"']+)|\bprojects\.([\w.]+)|["']([\w.-]+):([\w.-]+)/g;
+
+/** Returns the folders of the direct dependencies, by the folder of each module. */
+export function readJvmDependencies(build: BuildFiles): ReadonlyMap<string, readonly string[]> {
+  const poms = build.list(/^pom\.xml$/).map((path) => readPom(path, build));
+  const artifacts = [...poms, ...readGradleBuilds(build)];
+  const byName = new Map<string, Artifact[]>();
+  for (const artifact of artifacts) addTo(byName, artifact.name, artifact);
+  const find = ({ name, group }: Coordinates, from: Artifact): readonly Artifact[] => {
+    const matches = (byName.get(name) ?? []).filter(
+      (other) => !group || !other.group || other.group === group,
+    );
+    const nearest = nearestFiles(`${from.path}/`, matches);
+    return new Set(nearest.map(({ path }) => path)).size === 1 ? nearest : [];
+  };
+  const result = new Map<string, readonly string[]>();
+  for (const artifact of artifacts) {
+    const folders = listReachable(artifact, (child) => child.parent && find(child.parent, child))
+      .flatMap(({ dependencies }) => dependencies)
+      .flatMap((target) =>
+        typeof target === 'string' ? target : find(target, artifact).map(({ path }) => path),
+      )
+      .filter((folder) => folder !== artifact.path);
+    result.set(artifact.path, [...(result.get(artifact.path) ?? []), ...folders]);
+  }
+  return result;
+}
+
+function readPom(path: string, build: BuildFiles): Artifact {
+  const text = build.read(path).replace(unusedPomSections, '');
+  const parent = readCoordinates(/<parent>.*?<\/parent>/s.exec(text)?.[0] ?? '');
+  const { name, group = parent.group } = readCoordinates(
+    text.replace(/<(parent|dependencies)>.*?<\/\1>/gs, ''),
+  );
+  const dependencies = (text.match(/<dependency>.*?<\/dependency>/gs) ?? [])
+    .filter((dependency) => !/<scope>\s*test/.test(dependency))
+    .map(readCoordinates);
+  return { path: posix.dirname(path), name: name || path, group, parent, dependencies };
+}
+
+function readCoordinates(xml: string): Coordinates {
+  return {
+    name: /<artifactId>\s*([^<\s]+)/.exec(xml)?.[1] ?? '',
+    group: /<groupId>\s*([\w.-]+)\s*</.exec(xml)?.[1],
+  };
+}
+
+function readGradleBuilds(build: BuildFiles): readonly Artifact[] {
+  const read = (path: string): string => build.read(path).replace(stringOrComment, '$1');
+  const readAll = (name: RegExp) =>
+    new Map(build.list(name).map((path) => [posix.dirname(path), read(path)]));
+  const scripts = readAll(/^build\.gradle/);
+  const settings = readAll(/^settings\.gradle/);
+  const builds = new Map([...settings].map(([root, text]) => [root, readProjectFolders(root, text)]));
+  const included = [...builds.values()].flatMap((projects) => [...projects.values()]);
+  const artifacts = new Map<string, Artifact>();
+  for (const path of new Set([...scripts.keys(), ...included])) {
+    const name = /rootProject\.name\s*=\s*["']([^"']+)/.exec(settings.get(path) ?? '')?.[1];
+    const ownAndRoot = `${scripts.get(path)}\n${scripts.get(findEnclosingFolder(path, builds))}`;
+    const group = /^[ \t]*group[ =]+["']([\w.-]+)["']/m.exec(ownAndRoot)?.[1];
+    artifacts.set(path, { path, name: name ?? posix.basename(path), group, dependencies: [] });
+  }
+  for (const [folder, script] of scripts) {
+    // A generated module often has a leftover settings file, so the enclosing builds are searched too.
+    const roots = listReachable(folder, (inner) => [findEnclosingFolder(inner, builds)]);
+    const findProject = (name: string): readonly string[] =>
+      roots
+        .filter((root) => builds.has(root) || root === '.' || !name.startsWith(':'))
+        .map((root) => builds.get(root)?.get(toProjectKey(name)) ?? posix.join(root, ...name.split(':')))
+        .filter((path) => artifacts.has(path))
+        .slice(0, 1);
+    addGradleDependencies(folder, script, artifacts, findProject);
+  }
+  return [...artifacts.values()];
+}
+
+/** Returns the folders of a build's projects, by `toProjectKey`. */
+function readProjectFolders(root: string, settings: string): ReadonlyMap<string, string> {
+  const folders = new Map<string, string>();
+  for (const [, list = ''] of settings.matchAll(include)) {
+    for (const name of list.match(/[^"',\s]+/g) ?? [])
+      folders.set(toProjectKey(name), posix.join(root, ...name.split(':')));
+  }
+  for (const [, name = '', property, value = ''] of settings.matchAll(projectProperty)) {
+    const key = toProjectKey(name);
+    const folder = folders.get(key);
+    if (property === 'projectDir') folders.set(key, posix.join(root, value.replace(/^\$[^/]+/, ''), '.'));
+    else if (folder !== undefined) folders.set(key.replace(/[^:]*$/, toProjectKey(value)), folder);
+  }
+  return folders;
+}
+
+/** Gives `:libs:event-bus` and its type-safe accessor `libs.eventBus` the same key. */
+function toProjectKey(name: string): string {
+  return name
+    .replaceAll(/^:|[-_]/g, '')
+    .replaceAll('.', ':')
+    .toLowerCase();
+}
+
+function addGradleDependencies(
+  folder: string,
+  script: string,
+  artifacts: ReadonlyMap<string, Artifact>,
+  findProject: (name: string) => readonly string[],
+): void {
+  const isBelow = (path: string): boolean => path !== folder && containsFolder(folder, path);
+  // The projects that each open block configures.
+  const blocks: (readonly string[])[] = [[folder]];
+  for (const [token, project, subprojects, notation] of script.matchAll(gradleToken)) {
+    const owners = blocks.at(-1) ?? [];
+    if (notation !== undefined) {
+      for (const [, path, accessor, group, name] of notation.matchAll(gradleDependency)) {
+        const targets = name === undefined ? findProject(path ?? accessor ?? '') : [{ group, name }];
+        for (const owner of owners) artifacts.get(owner)?.dependencies.push(...targets);
+      }
+    } else if (project !== undefined) blocks.push(findProject(project));
+    else if (subprojects !== undefined) blocks.push([...artifacts.keys()].filter(isBelow));
+    else if (token === '}') blocks.pop();
+    else blocks.push(token === '{' ? [] : owners);
+  }
+}

@@ -1,0 +1,172 @@
+/**
+ * Assigns a line of a library to the applications that run it. Java and Kotlin are decided per method, and
+ * other languages per file. Code that no application seems to run is never dropped: its service is inferred.
+ */
+import { posix } from 'node:path';
+import { findExportedNames } from '../../scan/code/outline.ts';
+import { GrammarNotLoaded, type Grammars } from '../analysis/grammars.ts';
+import type { LocatedUse } from '../analysis/locatedName.ts';
+import type { SourceFile } from '../analysis/sourceFile.ts';
+import type { Fact, SourceLine } from '../model/fact.ts';
+import type { BuildFiles } from './buildFiles.ts';
+import { type Activation, JvmActivation } from './jvmActivation.ts';
+import { type JvmMember, readJvmMembers } from './jvmMembers.ts';
+import { containsFolder, type ModuleGraph } from './moduleGraph.ts';
+import { groupSources, type ListSources, mentions, mentionsName } from './moduleSources.ts';
+
+export type ServiceAssignment = Pick<LocatedUse, 'serviceFolder' | 'isServiceInferred'>;
+export type AssignServices = (source: SourceLine) => readonly ServiceAssignment[];
+
+interface AssignerInput {
+  readonly modules: ModuleGraph;
+  readonly build: BuildFiles;
+  readonly files: readonly SourceFile[];
+  readonly grammars: Grammars;
+  readonly getSettings: (serviceFolder: string) => { get(key: string): Fact<string> | undefined };
+}
+
+/** Beyond these limits, the service is inferred. */
+const maxFollowedFiles = 100;
+const maxParsedFiles = 2_000;
+const javaOrKotlin = /\.(?:java|kt)$/;
+const autoConfigurationLists = [
+  'spring.factories',
+  'spring/org.springframework.boot.autoconfigure.AutoConfiguration.imports',
+];
+
+export class ServiceAssigner {
+  readonly #input: AssignerInput;
+  readonly #listSources: ListSources;
+  readonly #activations = new Map<string, JvmActivation>();
+  readonly #assignments = new Map<string, readonly ServiceAssignment[]>();
+  readonly #parsedFiles = new Set<SourceFile>();
+
+  constructor(input: AssignerInput) {
+    this.#input = input;
+    this.#listSources = groupSources(input.files, new Set(input.modules.folders));
+  }
+
+  /** Loads the grammars that `assign` needs for a line. */
+  async prepare(source: SourceLine): Promise<void> {
+    try {
+      this.#assign(source);
+    } catch (error) {
+      if (!(error instanceof GrammarNotLoaded)) return;
+      await this.#input.grammars.load(error.grammar);
+      await this.prepare(source);
+    }
+  }
+
+  /** Returns at least one service. If a file cannot be parsed, all possible services are inferred. */
+  readonly assign: AssignServices = (source) => {
+    try {
+      return this.#assign(source);
+    } catch {
+      return this.#input.modules.findServices(source.path).map(infer);
+    }
+  };
+
+  #assign(source: SourceLine): readonly ServiceAssignment[] {
+    const key = `${source.path}:${source.line}`;
+    const assignments = this.#assignments.get(key) ?? this.#decide(source);
+    this.#assignments.set(key, assignments);
+    return assignments;
+  }
+
+  #decide({ path, line }: SourceLine): readonly ServiceAssignment[] {
+    const module = this.#input.modules.findModule(path);
+    const services = this.#input.modules.findServices(path);
+    const others = services.filter((service) => service !== module);
+    const own = services.includes(module) ? [{ serviceFolder: module }] : [];
+    if (others.length === 0) return own;
+    const file = this.#listSources(module).find((source) => source.path === path);
+    if (file === undefined || !javaOrKotlin.test(path))
+      return own.length > 0 ? own : this.#decideByFile(file, module, others);
+    const member = this.#readMembers(file).findLast(
+      ({ firstLine, lastLine }) => firstLine <= line && line <= lastLine,
+    );
+    const running = others.flatMap((serviceFolder) => {
+      const activation: Activation = member?.name
+        ? this.#getActivation(serviceFolder).decide(member)
+        : 'possible';
+      return { active: [{ serviceFolder }], possible: [infer(serviceFolder)], inactive: [] }[activation];
+    });
+    if (own.length + running.length > 0) return [...own, ...running];
+    return others.length === 1 ? others.map(infer) : [infer(module)];
+  }
+
+  /** @param file undefined for a file that is not a program */
+  #decideByFile(
+    file: SourceFile | undefined,
+    module: string,
+    services: readonly string[],
+  ): readonly ServiceAssignment[] {
+    // The folder around the programs also holds unrelated scripts.
+    const isAround = services.some((service) => containsFolder(module, service));
+    if (services.length === 1 && !isAround) return services.map((serviceFolder) => ({ serviceFolder }));
+    const users = services.filter((service) => file !== undefined && this.#refersTo(service, file));
+    if (users.length === 0) return [isAround ? { serviceFolder: module } : infer(module)];
+    return users.length > 1 || isAround
+      ? users.map(infer)
+      : users.map((serviceFolder) => ({ serviceFolder }));
+  }
+
+  /** Returns true if the service mentions a declaration of the file, directly or through other files. */
+  #refersTo(service: string, start: SourceFile): boolean {
+    const candidates = this.#listCode(service).filter(({ family }) => family === start.family);
+    const files = new Set([start]);
+    for (const file of files) {
+      if (files.size > maxFollowedFiles || this.#input.modules.findModule(file.path) === service) return true;
+      const names = listPublicNames(file);
+      const importName = file.family === 'python' ? (file.index.outline?.module.at(-1) ?? '') : '';
+      for (const other of candidates)
+        if (mentions(other, names) && mentionsName(other, importName)) files.add(other);
+    }
+    return false;
+  }
+
+  #listCode(service: string): readonly SourceFile[] {
+    return [service, ...this.#input.modules.listLibraries(service)].flatMap(this.#listSources);
+  }
+
+  #getActivation(service: string): JvmActivation {
+    const { modules, build, getSettings } = this.#input;
+    const activation =
+      this.#activations.get(service) ??
+      new JvmActivation({
+        files: this.#listCode(service).filter(({ path }) => javaOrKotlin.test(path)),
+        readMembers: (file) => this.#readMembers(file),
+        isOwnFile: (path) => modules.findModule(path) === service,
+        getSetting: (key) => getSettings(service).get(key),
+        isAutoConfiguration: ({ path, packageName, name }) =>
+          autoConfigurationLists
+            .map((list) =>
+              build.read(posix.join(modules.findModule(path), 'src/main/resources/META-INF', list)),
+            )
+            .some((text) => text.match(/#.*|[\w.]+/g)?.includes(`${packageName}.${name}`)),
+      });
+    this.#activations.set(service, activation);
+    return activation;
+  }
+
+  #readMembers(file: SourceFile): readonly JvmMember[] {
+    if (this.#parsedFiles.add(file).size > maxParsedFiles) throw new RangeError('too many files to parse');
+    const grammar = file.path.endsWith('.java') ? 'java' : 'kotlin';
+    file.record.members ??= readJvmMembers(
+      file.path,
+      this.#input.grammars.parseLoaded(grammar, file.readText()),
+    );
+    return file.record.members;
+  }
+}
+
+function infer(serviceFolder: string): ServiceAssignment {
+  return { serviceFolder, isServiceInferred: true };
+}
+
+function listPublicNames(file: SourceFile): readonly string[] {
+  const names = file.index.outline?.names ?? [];
+  if (file.family === 'go') return names.filter((name) => /^[A-Z]/.test(name));
+  const exported = file.family === 'javascript' ? findExportedNames(file.readText()) : undefined;
+  return names.filter((name) => exported?.has(name) !== false);
+}

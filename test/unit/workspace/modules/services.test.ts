@@ -1,0 +1,236 @@
+/** The service that each use belongs to. In the expectations, `?` marks an inferred service. */
+import assert from 'node:assert/strict';
+import { FolderScan } from '../../../../src/workspace/folderScan.ts';
+import { installedGrammars } from '../../lint/installedGrammars.ts';
+import { TestFolder } from '../../lint/testFolder.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const imports =
+  'import org.springframework.kafka.annotation.KafkaListener;\nimport org.springframework.kafka.core.KafkaTemplate;\n';
+const java = (name: string, code: string) => `package shop.${name};\n${imports}${code}\n`;
+const application = (name: string, annotations = '@ComponentScan("shop")') =>
+  java(name, `@SpringBootApplication ${annotations} class Main {}`);
+const listener = (annotations = '', topic = 'paid') =>
+  java(
+    'bus',
+    `@Component ${annotations} class Inbox {\n@KafkaListener(topics = "${topic}") void on(String text) {}\n}`,
+  );
+const sender = (methods: string) =>
+  java(
+    'bus',
+    `@Component class Sender implements Events {\nKafkaTemplate<String, String> template;\n${methods}\n}`,
+  );
+const dependencies = (line: string) => `dependencies {\n  ${line}\n}\n`;
+const pom = (name: string, rest = '') => `<project><artifactId>${name}</artifactId>${rest}</project>`;
+const busDependency = '<dependencies><dependency><artifactId>events</artifactId></dependency></dependencies>';
+const goReader = (name: string, topic: string) =>
+  `package ${name}\nimport "github.com/segmentio/kafka-go"\nfunc Read() { kafka.NewReader(kafka.ReaderConfig{Topic: "${topic}"}) }\n`;
+const pythonReader = (topic: string) =>
+  `from kafka import KafkaConsumer\ndef read():\n    KafkaConsumer("${topic}")\n`;
+const nodeSender =
+  "import { Kafka } from 'kafkajs';\nexport function announce() { new Kafka({}).producer().send({ topic: 'paid', messages: [] }); }";
+const settings = 'src/main/resources/application.properties';
+
+const code: Files = {
+  'till/Main.java': application('till'),
+  'mail/Main.java': application('mail'),
+  'bus/Inbox.java': listener(),
+};
+const gradle: Files = {
+  ...code,
+  'settings.gradle': "include 'till', 'mail', 'bus'",
+  'till/build.gradle': '',
+  'mail/build.gradle': '',
+  'bus/build.gradle': '',
+};
+const shared: Files = { ...gradle, 'build.gradle': `subprojects { ${dependencies("api project(':bus')")} }` };
+const unscanned: Files = { ...shared, 'mail/Main.java': application('mail', '') };
+const till = ['till reads paid'];
+const both = ['mail reads paid', 'till reads paid'];
+
+const cases: readonly (readonly [title: string, files: Files, uses: readonly string[]])[] = [
+  ['keeps the name of an unused library', gradle, ['bus reads paid']],
+  ...[
+    'implementation project(":bus")',
+    'api(project(path = ":bus"))',
+    'runtimeOnly(projects.bus)',
+    'api("shop:bus:1.0")',
+  ].map((line) => [`follows ${line}`, { ...gradle, 'till/build.gradle': dependencies(line) }, till] as const),
+  [
+    'ignores comments and test dependencies',
+    {
+      ...gradle,
+      'till/build.gradle': dependencies('testImplementation project(":bus") // api project(":bus")'),
+    },
+    ['bus reads paid'],
+  ],
+  [
+    'follows a renamed project from the root build file',
+    {
+      ...gradle,
+      'settings.gradle': "include 'till', 'bus'\nproject(':bus').name = 'events'",
+      'build.gradle': `project(':till') { ${dependencies("api project(':events')")} }`,
+    },
+    till,
+  ],
+  [
+    'inherits Maven dependencies, but not managed ones',
+    {
+      ...code,
+      'base/pom.xml': pom('base', busDependency),
+      'bus/pom.xml': pom('events'),
+      'till/pom.xml': pom('till', '<parent><artifactId>base</artifactId></parent>'),
+      'mail/pom.xml': pom('mail', `<dependencyManagement>${busDependency}</dependencyManagement>`),
+    },
+    till,
+  ],
+  ['gives a listener to every application that scans it', shared, both],
+  ['skips an application that does not scan the package', unscanned, till],
+  [
+    'follows an auto-configuration',
+    {
+      ...unscanned,
+      'bus/Setup.java': java('bus', '@Import(Inbox.class) class Setup {}'),
+      'bus/src/main/resources/META-INF/spring.factories': 'key=shop.bus.Setup',
+    },
+    both,
+  ],
+  [
+    'reads the scanned packages in Kotlin',
+    {
+      ...shared,
+      'mail/Main.java': '',
+      'mail/Main.kt':
+        'package shop.mail\n\n@SpringBootApplication(scanBasePackages = ["shop.bus"])\nclass Main\n\nfun main(args: Array<String>) {\n  runApplication<Main>(*args)\n}\n',
+    },
+    both,
+  ],
+  [
+    'evaluates a condition on a property',
+    {
+      ...shared,
+      'bus/Inbox.java': listener('@ConditionalOnProperty(prefix = "inbox", name = "on")'),
+      [`till/${settings}`]: 'inbox.on=true',
+    },
+    till,
+  ],
+  [
+    'infers the services behind another condition',
+    { ...shared, 'bus/Inbox.java': listener('@Conditional(Leader.class)') },
+    ['mail? reads paid', 'till? reads paid'],
+  ],
+  [
+    "does not use another application's setting",
+    {
+      ...shared,
+      'bus/Inbox.java': listener('', `\${inbox.topic}`),
+      [`till/${settings}`]: 'inbox.topic=paid',
+    },
+    ['mail reads ', 'till reads paid'],
+  ],
+  [
+    'gives each method of a publisher to its callers, through an interface',
+    {
+      ...shared,
+      'bus/Inbox.java': sender(
+        'void pay() { template.send("paid", ""); }\nvoid post() { template.send("sent", ""); }',
+      ),
+      'bus/Events.java': java('bus', 'interface Events { void pay(); void post(); }'),
+      'till/Till.java': java('till', 'class Till { Events events; void run() { events.pay(); } }'),
+      'mail/Mail.kt': 'class Mail(val events: Events) {\n  fun run() = events.post()\n}\n',
+    },
+    ['mail writes sent', 'till writes paid'],
+  ],
+  [
+    'runs a scheduled relay where it is loaded',
+    { ...unscanned, 'bus/Inbox.java': sender('@Scheduled void relay() { template.send("paid", ""); }') },
+    ['till writes paid'],
+  ],
+  [
+    'leaves a publisher without callers in its library',
+    { ...shared, 'bus/Inbox.java': sender('void pay() { template.send("paid", ""); }') },
+    ['bus? writes paid'],
+  ],
+  [
+    'splits a Nest monorepo',
+    {
+      'package.json': '{}',
+      'nest-cli.json': JSON.stringify({
+        projects: {
+          till: { root: 'apps/till' },
+          mail: { root: 'apps/mail' },
+          bus: { root: 'libs/bus', type: 'library' },
+        },
+      }),
+      'libs/bus/index.ts': nodeSender,
+      'apps/till/main.ts': "import { announce } from '@app/bus';",
+      'apps/mail/main.ts': "import { other } from '@app/bus';",
+    },
+    ['apps/till writes paid'],
+  ],
+  [
+    'follows npm workspaces',
+    {
+      'bus/package.json': '{"name":"@shop/bus","main":"index.ts"}',
+      'bus/index.ts': nodeSender,
+      'till/package.json': '{"dependencies":{"@shop/bus":"*"}}',
+    },
+    ['till writes paid'],
+  ],
+  [
+    'follows a project reference of .NET',
+    {
+      'Bus/Bus.csproj': '',
+      'Bus/Inbox.cs':
+        'using Confluent.Kafka;\nclass Inbox(IConsumer<string, string> consumer) { void Run() => consumer.Subscribe("paid"); }',
+      'Till/Till.csproj':
+        '<Project Sdk="Microsoft.NET.Sdk.Web"><ProjectReference Include="..\\Bus\\Bus.csproj" /></Project>',
+    },
+    ['Till reads paid'],
+  ],
+  [
+    'names a Go program after the folder above cmd',
+    {
+      'go.mod': 'module shop',
+      'till/cmd/main.go': 'package main\nimport "shop/inbox"\n',
+      'inbox/inbox.go': goReader('inbox', 'paid'),
+      'mail/cmd/main.go': goReader('main', 'paid'),
+    },
+    both,
+  ],
+  [
+    'splits a project into the folders that have a Dockerfile',
+    {
+      'requirements.txt': '',
+      'till/Dockerfile': '',
+      'till/app/main.py': pythonReader('paid'),
+      'mail/Dockerfile': '',
+      'mail/main.py': `from common.inbox import read\n${pythonReader('paid')}`,
+      'common/inbox.py': pythonReader('sent'),
+      'tool.py': pythonReader('lost'),
+    },
+    ['. reads lost', 'mail reads paid', 'mail? reads sent', 'till reads paid'],
+  ],
+  [
+    'keeps the name of a project with one Dockerfile',
+    { 'package.json': '', 'src/Dockerfile': '', 'src/main.ts': nodeSender },
+    ['. writes paid'],
+  ],
+];
+
+describe('services and their libraries', () => {
+  const folder = new TestFolder();
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+
+  for (const [title, files, expected] of cases)
+    it(title, async () => {
+      folder.write(files);
+      const { uses } = await new FolderScan(folder.root, installedGrammars).scan();
+      const arrows = uses
+        .filter(({ role }) => role !== undefined)
+        .map((use) => `${use.serviceFolder}${use.isServiceInferred ? '?' : ''} ${use.role} ${use.name}`);
+      assert.deepEqual(arrows.sort(), expected);
+    });
+});
