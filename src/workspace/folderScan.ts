@@ -42,6 +42,7 @@ import { readAssignmentFile } from './files/readAssignmentFile.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { ConfiguredTopics } from './linker/configuredTopics.ts';
 import { FolderLinker } from './linker/folderLinker.ts';
+import { IdLinker } from './linker/idLinker.ts';
 import type { AssignmentFile } from './model/assignment.ts';
 import type { Service } from './model/service.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
@@ -144,7 +145,7 @@ export class FolderScan {
   readonly #parsedSettings: ParsedSettings = new Map();
   #records: Map<string, FileRecord> | undefined;
   /** The last completed scan. The analysis of an unsaved text uses its information about the other files. */
-  #lastScan: { readonly analysis: FolderAnalysis; readonly linker: FolderLinker };
+  #lastScan: { readonly analysis: FolderAnalysis; readonly linker: FolderLinker; readonly ids?: IdLinker };
   #scannedFiles: ScannedUses | undefined;
   #latestScanPromise: Promise<unknown> | undefined;
 
@@ -160,13 +161,14 @@ export class FolderScan {
 
   /** Finds the names in a text that may not be saved yet. */
   async scanText(path: string, text: string): Promise<TextScanResult> {
-    const { linker } = this.#lastScan;
+    const { linker, ids } = this.#lastScan;
     const recogniser = findRecogniser(path);
     const findings = withoutInvalidTestInputs(path, text, await this.#analyseText(path, text));
     const analysis = toFileAnalysis(path, text, findings);
+    const uses = linker.linkUses(analysis.uses);
     return {
       names: linker.linkNames(path, analysis.names, recogniser ? findLabelledNames(recogniser, text) : []),
-      uses: linker.linkUses(analysis.uses),
+      uses: ids?.linkUses(uses, analysis) ?? uses,
       skipReason: analysis.skipReason ?? (analysis.isIncomplete ? 'incomplete' : undefined),
     };
   }
@@ -250,8 +252,17 @@ export class FolderScan {
       build.projects,
       configured,
     );
-    this.#lastScan = { analysis, linker };
-    const uses = files.flatMap((file) => linker.linkUses(analysis.results.get(file)?.uses ?? []));
+    const ids = new IdLinker({
+      root: this.#folder,
+      files,
+      results: analysis.results,
+      modules,
+      getSettings: settings.getSettings,
+    });
+    this.#lastScan = { analysis, linker, ids };
+    const uses = files.flatMap((file) =>
+      ids.linkUses(linker.linkUses(analysis.results.get(file)?.uses ?? []), analysis.results.get(file)),
+    );
     this.#scannedFiles = { files, projects, uses, settings };
     return {
       files: files.flatMap((file) => {
@@ -269,6 +280,7 @@ export class FolderScan {
       services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((folder) => ({
         folder,
         libraries: modules.listLibraries(folder),
+        ...ids.listIds(folder, uses),
       })),
       enclosingProject: await findEnclosingProject(this.#folder),
       origins,

@@ -1,5 +1,6 @@
 /** Formats the report as one JSON object, for scripts. */
 import type { NameVerdict } from '../../naming/check.ts';
+import { getIdValue } from '../../workspace/model/ids.ts';
 import { buildTopicMap, unknownTopics } from '../../workspace/model/topicMap.ts';
 import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './lintReport.ts';
 
@@ -16,6 +17,7 @@ interface JsonName {
 }
 
 interface JsonLocation {
+  readonly groupId: object | undefined;
   readonly service: string;
   /** The path relative to the scanned folder. */
   readonly serviceFolder: string | undefined;
@@ -60,8 +62,17 @@ function toJsonLocation({
   isServiceInferred,
   file,
   line,
+  groupId,
 }: ReportedUse): JsonLocation {
-  return { service, serviceFolder, isServiceInferred, file, line: line + 1 };
+  const reason = groupId?.kind === 'inferred' ? groupId.reason : undefined;
+  return {
+    service,
+    serviceFolder,
+    isServiceInferred,
+    file,
+    line: line + 1,
+    groupId: groupId && { kind: groupId.kind, value: getIdValue(groupId), reason },
+  };
 }
 
 function toJsonMismatches({ file, location, findings }: CheckedName): readonly object[] {

@@ -3,6 +3,8 @@ import type { GrammarName, Recogniser } from '../recogniser.ts';
 import { toPropertyKey } from './accessPath.ts';
 import { createExcerpt, type Excerpt, wordPatterns } from './excerpt.ts';
 import { type FileContext, findNames } from './findNames.ts';
+import { mayDeclareFactory } from './ids/factoryBeans.ts';
+import { idPrefilter } from './ids/idSites.ts';
 import { declaresOutbox } from './outboxes.ts';
 import { type LanguageSyntax, readProgram } from './readProgram.ts';
 import { RulePrefilter, wordPattern } from './rulePrefilter.ts';
@@ -51,12 +53,13 @@ export function createCodeRecogniser(definition: LanguageDefinition): Recogniser
     ),
     ...sinkPatterns(sinks),
     topicComparison,
+    idPrefilter,
     ...(hasSqlStatement(text) ? [sqlStatementPattern] : []),
   ];
   const language: Language = {
     ...definition,
     excerpt: (text, context) =>
-      hasExcerpts && text.length >= minExcerptedLength
+      hasExcerpts && text.length >= minExcerptedLength && !mayDeclareFactory(text)
         ? createExcerpt(text, grammar === 'java', context ? getExcerptPatterns(text, context) : [])
         : undefined,
   };
@@ -66,6 +69,8 @@ export function createCodeRecogniser(definition: LanguageDefinition): Recogniser
     findCallPatterns(text).next().done !== true ||
     (hasExcerpts && topicComparison.test(text)) ||
     hasSqlStatement(text) ||
+    idPrefilter.test(text) ||
+    mayDeclareFactory(text) ||
     clientType?.test(text) === true ||
     projectWide?.declaration.test(text) === true;
   return {

@@ -10,6 +10,7 @@ import { formatAccessPath } from './accessPath.ts';
 import { messageWord } from './callPatterns.ts';
 import { anchorAtTopLevel, CrossFileResolver, type OpenFile, type Project } from './crossFileResolver.ts';
 import { type ExternalLiteral, FindingsCollector, type TopicUse } from './findingsCollector.ts';
+import { findIds, type ProgramIds } from './ids/findIds.ts';
 import type { ImportContext } from './imports.ts';
 import { markDeadLetter } from './markDeadLetter.ts';
 import { findOutboxProperties } from './outboxes.ts';
@@ -69,6 +70,7 @@ export interface FileExports {
 
 export interface ProgramFindings extends RecogniserResult, FileExports {
   readonly uses: readonly TopicUse[];
+  readonly ids?: ProgramIds | undefined;
   /** See `ExternalSymbols.dependencies`. */
   readonly dependencies: readonly string[];
 }
@@ -117,6 +119,7 @@ export function findNames(
   const sinks = new SinkCollector();
   const untracedUses: TopicCallSite[] = [];
   for (const site of sites) {
+    if (site.use?.id !== undefined) continue;
     const { value, separator, use } = site;
     const texts = values.resolveStrings(value);
     for (const text of texts)
@@ -138,6 +141,7 @@ export function findNames(
   return {
     ...findings.result(),
     ...(budget.cutoffs > 0 ? { isIncomplete: true } : {}),
+    ids: file && findIds(file, sites, sinks),
     ...sinks.result(),
     contradictedSinks: findContradictedSinks(program, untracedUses, context?.sinks ?? []),
     projectWideModules: sourceProgram.imports

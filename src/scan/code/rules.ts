@@ -8,6 +8,7 @@ import { addTo } from '../../base/multimap.ts';
 import { validateTopicName } from '../../naming/validity.ts';
 import { equalsAny } from '../patterns.ts';
 import type { NameOccurrence, RecogniserResult, TentativeReason, TopicRole } from '../recogniser.ts';
+import type { IdKind } from './ids/idSites.ts';
 import {
   type Argument,
   type Call,
@@ -28,6 +29,8 @@ import type { ValueResolver } from './valueResolver.ts';
 
 /** Describes how code uses a topic: whether it reads, writes or manages the topic. */
 export interface UsePurpose {
+  /** Set if the value is an ID instead of a topic. */
+  readonly id?: IdKind;
   readonly role: TopicRole | undefined;
   /** Set if the value counts as a topic only when other files confirm it. */
   readonly tentative?: TentativeReason | undefined;

@@ -100,7 +100,7 @@ export function storageId(sink: WrapperSink | PropertySink): string | undefined 
 export function sinkId(sink: Sink): string {
   const { path, owner = '' } = sink;
   if (sink.kind === 'client') return `${path} ${owner}.${sink.name}`;
-  const { role = '', tentative = '' } = sink.purpose;
+  const { id = '', role = id, tentative = '' } = sink.purpose;
   const target =
     sink.kind === 'wrapper' ? `.${sink.name} ${sink.parameter.parameter?.index}/${sink.parameterCount}` : '';
   return `${path} ${owner}${target}${formatAccessPath(sink.access)} ${role} ${tentative}`;

@@ -71,7 +71,8 @@ export function findWrapperSites(
       const argument = findArgument(wrapper.parameter, call.arguments);
       // If a library rule already matched the call, prefer the rule. It handles overloaded methods better
       // than an analysis of the wrapper's code.
-      if (matchedByRules.has(call.offset) && !/topic/i.test(wrapper.parameter.name)) return [];
+      const isCertain = wrapper.purpose.id !== undefined || /topic/i.test(wrapper.parameter.name);
+      if (matchedByRules.has(call.offset) && !isCertain) return [];
       if (argument === undefined || !callsWrapper(call, wrapper, file, types)) return [];
       const { name, owner, path, access, purpose } = wrapper;
       return [

@@ -28,6 +28,7 @@ export interface FileAnalysis extends FileExports {
   readonly dependencies: readonly string[];
   readonly skipReason: TextSkipReason | undefined;
   readonly isIncomplete: boolean;
+  readonly ids: FileFindings['ids'];
 }
 
 /** Finds the names in a parsed program, and counts the steps of the analysis. */
@@ -94,6 +95,7 @@ export function toFileAnalysis(path: string, text: string, result: FileFindings)
     sinkLinks,
     contradictedSinks,
     projectWideModules,
+    ids: result.ids,
     skipReason: result.skipReason,
     isIncomplete: result.isIncomplete === true,
   });

@@ -52,7 +52,7 @@ export function withSettingKeys(text: string, names: readonly LocatedName[]): re
   });
 }
 
-function parseConfigTrees(path: string, text: string): readonly ConfigNode[] {
+export function parseConfigTrees(path: string, text: string): readonly ConfigNode[] {
   if (/\.ya?ml/.test(path)) return parseYamlTrees(text);
   if (/\.json/.test(path)) return [parseJsonTree(text) ?? []].flat();
   if (/\.properties/.test(path)) return [parsePropertiesTree(text)];

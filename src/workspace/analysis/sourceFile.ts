@@ -21,6 +21,7 @@ import { describeError, type SkippedFile } from '../files/walk.ts';
 import type { JvmMember } from '../modules/jvmMembers.ts';
 import type { PropertySource } from '../settings/springSources.ts';
 import type { CachedAnalysis } from './analysisCache.ts';
+import type { ConfiguredId } from './findConfiguredIds.ts';
 import { mayNameTopics } from './findNamesInFile.ts';
 import { type LocatedName, locateNames } from './locatedName.ts';
 
@@ -57,6 +58,8 @@ export interface FileRecord {
   index?: FileIndex;
   /** Only computed for the files that decide where the code of a library runs. */
   members?: readonly JvmMember[];
+  /** Computed only for the configuration of a service that publishes or reads. */
+  configuredIds?: readonly ConfiguredId[];
   analyses: readonly CachedAnalysis[];
   /** True if the text passes the prefilter for `propertySources`. */
   readonly hasPropertySource?: boolean;

@@ -1,5 +1,7 @@
+import type { DeclaredIds } from './ids.ts';
+
 /** An application of the user's project, or a library that no application in the folder uses. */
-export interface Service {
+export interface Service extends Partial<DeclaredIds> {
   /** The path relative to the scanned folder, with forward slashes. The scanned folder itself is `.`. */
   readonly folder: string;
   /** The folders of the modules that the service depends on, directly or not, in classpath order. */

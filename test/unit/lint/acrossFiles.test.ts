@@ -329,7 +329,7 @@ describe('topic names across files', () => {
     const { uses } = await scan.scan();
     assert.deepEqual(uses, [
       { name: 'letters', role: 'writes', path: 'send.ts', line: 3 },
-      { name: 'letters', role: 'reads', path: 'shop.ts', line: 2 },
+      { name: 'letters', role: 'reads', path: 'shop.ts', line: 2, groupId: { kind: 'unknown' } },
     ]);
   });
 

@@ -192,7 +192,7 @@ describe('eddy lint', () => {
         {
           name: 'orders',
           writes: [{ service: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
-          reads: [{ service: 'web', file: pathTo('web/b.ts'), line: 3 }],
+          reads: [{ service: 'web', file: pathTo('web/b.ts'), line: 3, groupId: { kind: 'unknown' } }],
           named: [{ service: basename(folder.root), file: pathTo('topics.ts'), line: 1 }],
         },
       ]);

@@ -1,0 +1,102 @@
+/** Adds IDs to the uses and services of a folder. It examines only services that publish or read. */
+import { basename, join } from 'node:path';
+import { addTo } from '../../base/multimap.ts';
+import { isTestPath } from '../../base/projectPaths.ts';
+import { readManifestName } from '../../scan/declaredNames.ts';
+import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
+import { findConfiguredIds } from '../analysis/findConfiguredIds.ts';
+import type { LocatedUse } from '../analysis/locatedName.ts';
+import { readText } from '../analysis/nameOrigins.ts';
+import type { SourceFile } from '../analysis/sourceFile.ts';
+import type { DeclaredIds } from '../model/ids.ts';
+import type { ModuleGraph } from '../modules/moduleGraph.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
+import { ServiceIdLinker } from './serviceIdLinker.ts';
+
+interface ScannedFolder {
+  readonly root: string;
+  readonly files: readonly SourceFile[];
+  readonly results: ReadonlyMap<SourceFile, FileAnalysis>;
+  readonly modules: ModuleGraph;
+  readonly getSettings: (serviceFolder: string) => ServiceSettings;
+}
+
+const maxConfigFilesPerService = 60;
+const configPath = /(?:^|\/)(?:\.env[^/]*|appsettings[^/]*\.json)$|\.(?:ya?ml|properties|toml|ini|conf|env)$/;
+/** Such files configure several services. */
+const deploymentPath = /compose[^/]*$|(?:^|\/)(?:k8s|kubernetes|helm|charts|deploy\w*|\.github)\//;
+
+export class IdLinker {
+  readonly #folder: ScannedFolder;
+  readonly #filesByModule = new Map<string, SourceFile[]>();
+  readonly #services = new Map<string, ServiceIdLinker>();
+
+  constructor(folder: ScannedFolder) {
+    this.#folder = folder;
+    for (const file of folder.files) {
+      const { path } = file;
+      const mayHaveIds = file.isProgram()
+        ? folder.results.get(file)?.ids
+        : configPath.test(path) && !deploymentPath.test(path);
+      if (mayHaveIds && !isTestPath(path)) addTo(this.#filesByModule, folder.modules.findModule(path), file);
+    }
+  }
+
+  /** @param analysis the analysis of the file that contains the uses */
+  linkUses(uses: readonly LocatedUse[], analysis: FileAnalysis | undefined): readonly LocatedUse[] {
+    return uses.map((use) => {
+      const { role, path, line } = use;
+      if (role === undefined || analysis === undefined || isTestPath(path)) return use;
+      const isInLine = (item: { readonly line: number }) => item.line === line;
+      const service = this.#getService(use.serviceFolder);
+      const client = { ...analysis.ids?.clients.find(isInLine), path, line };
+      if (role === 'writes') {
+        const clientId = service.findClientId(client);
+        return clientId === undefined ? use : { ...use, clientId };
+      }
+      const topicKey = analysis.settings.find(isInLine)?.key ?? analysis.uses.find(isInLine)?.setting ?? '';
+      return { ...use, groupId: service.findGroupId(client, topicKey) ?? { kind: 'unknown' } };
+    });
+  }
+
+  /** @param uses the results of `linkUses` */
+  listIds(folder: string, uses: readonly LocatedUse[]): DeclaredIds {
+    const service = this.#services.get(folder);
+    if (service === undefined) return { groupIds: [], clientIds: [], transactionalIds: [] };
+    return service.list(
+      uses.filter((use) => use.serviceFolder === folder).flatMap((use) => use.groupId ?? []),
+    );
+  }
+
+  #getService(folder: string): ServiceIdLinker {
+    const cached = this.#services.get(folder);
+    if (cached !== undefined) return cached;
+    const { root, modules, results, getSettings } = this.#folder;
+    const files = [folder, ...modules.listLibraries(folder)].flatMap(
+      (module) => this.#filesByModule.get(module) ?? [],
+    );
+    const programs = files.map((file) => ({ path: file.path, ...results.get(file)?.ids }));
+    const configs = files.filter((file) => file.language === undefined).slice(0, maxConfigFilesPerService);
+    for (const file of configs) file.record.configuredIds ??= findConfiguredIds(file.path, file.readText());
+    const service = new ServiceIdLinker({
+      settings: getSettings(folder),
+      declarations: programs.flatMap(({ path, declarations = [] }) =>
+        declarations.map((id) => ({ ...id, path })),
+      ),
+      factories: programs.flatMap(({ path, factories = [] }) => factories.map((bean) => ({ ...bean, path }))),
+      configured: configs.flatMap(({ record }) => record.configuredIds ?? []),
+      readArtifactName: () => readQuarkusArtifact(join(root, folder)),
+    });
+    this.#services.set(folder, service);
+    return service;
+  }
+}
+
+/** Other implementations of Reactive Messaging generate a random group. */
+function readQuarkusArtifact(folder: string): string | undefined {
+  const read = (name: string) => readText(join(folder, name)) || readText(join(folder, `${name}.kts`));
+  const pom = read('pom.xml');
+  if (pom.includes('quarkus')) return readManifestName('pom.xml', () => pom);
+  if (!read('build.gradle').includes('quarkus')) return undefined;
+  return /rootProject\.name\s*=\s*["']([^"']+)/.exec(read('settings.gradle'))?.[1] ?? basename(folder);
+}
