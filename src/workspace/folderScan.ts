@@ -228,7 +228,7 @@ export class FolderScan {
     await analysis.run();
     await readPropertySources(files, this.#grammars);
     progress?.({ finished: paths.length, total: paths.length });
-    const origins = readNameOrigins(this.#folder, { projects, paths });
+    const origins = readNameOrigins(this.#folder, build, paths);
     const unresolvedUses = [...analysis.results.values()].flatMap(({ uses }) => uses);
     const modules = readModules(build, files, unresolvedUses);
     const settings = new FolderSettings(this.#folder, files, modules, this.#parsedSettings);

@@ -4,12 +4,13 @@
  */
 
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, posix, resolve } from 'node:path';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { findConnectorRules, mayDefineConnector } from '../../naming/derivedNames.ts';
 import { asLiteralName, readManifestName } from '../../scan/declaredNames.ts';
 import { isManifest } from '../model/services.ts';
 import type { NameOrigins } from '../model/topicOrigins.ts';
+import type { BuildFiles } from '../modules/buildFiles.ts';
 import { readServiceSettings } from '../settings/readServiceSettings.ts';
 import { getValue } from '../settings/serviceSettings.ts';
 import { SettingsFiles } from '../settings/settingsFiles.ts';
@@ -20,17 +21,17 @@ const maxFileBytes = 256 * 1024;
 const resources = 'src/main/resources';
 const springConfigPattern = /\/(?:application|bootstrap)\.(?:properties|ya?ml)$/;
 
-/** `projects` and `paths` are relative to `folder`. Files that cannot be read are skipped. */
-export function readNameOrigins(
-  folder: string,
-  { projects, paths }: { readonly projects: readonly string[]; readonly paths: readonly string[] },
-): NameOrigins {
-  const modules = projects.map((project) => [project, readDeclaredNames(join(folder, project))] as const);
+/** `paths` are relative to `folder`. Files that cannot be read are skipped. */
+export function readNameOrigins(folder: string, build: BuildFiles, paths: readonly string[]): NameOrigins {
+  const modules = [...build.projects].map((project) => {
+    const read = (name: string): string => build.read(posix.join(project, name));
+    return [project, readDeclaredNames(join(folder, project), read)] as const;
+  });
   // If the folder contains several modules, use its name as a project name, even if it has no build manifest
   // and is not a Git repository.
   const rootNames = [
     ...findRootNames(resolve(folder)),
-    ...(projects.length > 1 ? [basename(resolve(folder))] : []),
+    ...(build.projects.size > 1 ? [basename(resolve(folder))] : []),
   ];
   return {
     serviceNames: { ...Object.fromEntries(modules), '.': rootNames },
@@ -62,12 +63,15 @@ function isRepository(folder: string): boolean {
   return existsSync(join(folder, '.git'));
 }
 
-function readDeclaredNames(module: string): readonly string[] {
+function readDeclaredNames(
+  module: string,
+  read = (name: string) => readText(join(module, name)),
+): readonly string[] {
   return [
     asLiteralName(readApplicationName(module)),
     ...listFileNames(module)
       .filter(isManifest)
-      .map((name) => readManifestName(name, () => readText(join(module, name)))),
+      .map((name) => readManifestName(name, () => read(name))),
   ].filter((name) => name !== undefined);
 }
 

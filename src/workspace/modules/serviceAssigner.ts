@@ -3,6 +3,7 @@
  * other languages per file. Code that no application seems to run is never dropped: its service is inferred.
  */
 import { posix } from 'node:path';
+import { isTestPath } from '../../base/projectPaths.ts';
 import { findExportedNames } from '../../scan/code/outline.ts';
 import { GrammarNotLoaded, type Grammars } from '../analysis/grammars.ts';
 import type { LocatedUse } from '../analysis/locatedName.ts';
@@ -78,7 +79,8 @@ export class ServiceAssigner {
     const services = this.#input.modules.findServices(path);
     const others = services.filter((service) => service !== module);
     const own = services.includes(module) ? [{ serviceFolder: module }] : [];
-    if (others.length === 0) return own;
+    if (others.length === 0)
+      return javaOrKotlin.test(path) && this.#isUnusedLibrary(module, path) ? [infer(module)] : own;
     const file = this.#listSources(module).find((source) => source.path === path);
     if (file === undefined || !javaOrKotlin.test(path))
       return own.length > 0 ? own : this.#decideByFile(file, module, others);
@@ -93,6 +95,12 @@ export class ServiceAssigner {
     });
     if (own.length + running.length > 0) return [...own, ...running];
     return others.length === 1 ? others.map(infer) : [infer(module)];
+  }
+
+  #isUnusedLibrary(module: string, path: string): boolean {
+    const { modules } = this.#input;
+    if (module === '.' || isTestPath(path) || modules.isApplication(module)) return false;
+    return modules.folders.some((folder) => modules.isApplication(folder));
   }
 
   /** @param file undefined for a file that is not a program */

@@ -50,7 +50,7 @@ const till = ['till reads paid'];
 const both = ['mail reads paid', 'till reads paid'];
 
 const cases: readonly (readonly [title: string, files: Files, uses: readonly string[]])[] = [
-  ['keeps the name of an unused library', gradle, ['bus reads paid']],
+  ['keeps the name of an unused library', gradle, ['bus? reads paid']],
   ...[
     'implementation project(":bus")',
     'api(project(path = ":bus"))',
@@ -63,7 +63,7 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
       ...gradle,
       'till/build.gradle': dependencies('testImplementation project(":bus") // api project(":bus")'),
     },
-    ['bus reads paid'],
+    ['bus? reads paid'],
   ],
   [
     'follows a renamed project from the root build file',
