@@ -88,9 +88,8 @@ function createServices(context: vscode.ExtensionContext) {
   const findings = new LiveFindings();
   const topics = new KnownTopics(live);
   const conventions = new Conventions();
-  const lintThread = createLintThread(context);
-  const names = new WorkspaceNames(lintThread, conventions, log);
-  const payloads = new WorkspacePayloads(lintThread, log);
+  const names = new WorkspaceNames(createLintThread(context), conventions, log);
+  const payloads = new WorkspacePayloads(names.index, log);
   const naming = new TopicNaming(conventions);
   const activities = new Activities();
   const explorer = new Explorer(live, findings, clusters, remotes, naming, activities, context.globalState);

@@ -39,7 +39,7 @@ const allowedImports: Readonly<Record<string, string>> = {
   learn: 'diagnosis commands dashboard clusters client messages',
   mcp: 'workspace faults diagnosis project lint host run connection client naming messages kafkaFile schema',
   cli: 'workspace mcp dashboard clusters host diagnosis project server lint run connection client naming messages kafkaFile schema',
-  ui: 'workspace/model flow faults diagnosis commands learn dashboard sidebar clusters project run connection client host naming messages kafkaFile schema',
+  ui: 'workspace/workspaceIndex.ts workspace/model flow faults diagnosis commands learn dashboard sidebar clusters project run connection client host naming messages kafkaFile schema',
   'extension.ts': 'ui dashboard clusters run host',
   'extensionLauncher.ts': 'extension.ts',
 };

@@ -10,7 +10,7 @@ import { describeLateStarts } from '../client/diagnosis/describeLateStarts.ts';
 import type { FindingsReader, FindingsReport } from '../client/diagnosis/findingsReader.ts';
 import { probeConnection } from '../client/probeConnection.ts';
 import { formatFinding } from '../connection/formatFinding.ts';
-import { WorkspaceCode } from '../lint/workspaceCode.ts';
+import { getFolderIndex } from '../lint/folderIndexes.ts';
 import type { ClusterFile } from '../project/clusterFile.ts';
 import { ClusterFileError, findClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
 import { WorkspaceFindingsReader } from '../project/workspaceFindingsReader.ts';
@@ -41,10 +41,10 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
   const file = await readClusterFile(path);
   return await withCluster({ ...values, project: file }, async (service) => {
     if (!(await checkConnection(service))) return 3;
-    const code = new WorkspaceCode(findProjectFolder(path));
+    const code = getFolderIndex(findProjectFolder(path));
     const reader = new WorkspaceFindingsReader(service, {
       disabledRules: () => file.disabledRules ?? [],
-      findReferences: async () => (await code.findTopicUses()).references,
+      findReferences: async () => (await code.read()).references,
     });
     const report = await observe(reader, durationMs);
     for (const note of describeGaps(report, 'Heal the cluster')) printError(note);

@@ -3,7 +3,7 @@ import { dirname, relative, resolve } from 'node:path';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { type PlainFinding, toPlainFinding } from '../diagnosis/plainFinding.ts';
 import type { Finding } from '../diagnosis/rule.ts';
-import { WorkspaceCode } from '../lint/workspaceCode.ts';
+import { getFolderIndex } from '../lint/folderIndexes.ts';
 import { locateFinding } from '../project/locateFinding.ts';
 import { printError } from './output.ts';
 
@@ -18,7 +18,7 @@ export async function locateFindings(
   clusterFile: string | undefined,
 ): Promise<readonly LocatedFinding[]> {
   if (findings.length === 0) return [];
-  const { references, problem } = await new WorkspaceCode(findProjectFolder(clusterFile)).findTopicUses();
+  const { references, problem } = await getFolderIndex(findProjectFolder(clusterFile)).read();
   if (problem !== undefined)
     printError(
       'the findings have no file and line, because the scan of the code failed or was too slow. Run "eddy lint ." to check it',

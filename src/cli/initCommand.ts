@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
-import { WorkspaceCode } from '../lint/workspaceCode.ts';
+import { getFolderIndex } from '../lint/folderIndexes.ts';
 import { clusterFilePath } from '../project/clusterFile.ts';
 import { quoteArgument, readCommandFiles } from '../project/compose/composeCommand.ts';
 import { overridePath } from '../project/compose/composeOverride.ts';
@@ -20,6 +20,7 @@ import { ComposeError, ProjectFolder } from '../project/compose/projectFolder.ts
 import { ClusterFileError, loadClusterFile } from '../project/loadClusterFile.ts';
 import { readPartitionCounts } from '../project/readPartitionCounts.ts';
 import { configRules } from '../server/configRules.ts';
+import type { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
 import { type PromptStreams, prompt } from './confirm.ts';
 import { escapeControls, getTerminal, writeStdout, writeStyled } from './output.ts';
 
@@ -34,7 +35,7 @@ export interface InitDependencies {
   /** Without a terminal, the command does not prompt. */
   readonly terminal?: PromptStreams | undefined;
   /** Without it, no topics are offered. */
-  readonly code?: Pick<WorkspaceCode, 'findTopicUses'>;
+  readonly code?: Pick<WorkspaceIndex, 'read' | 'declarations'>;
   readonly environment?: NodeJS.ProcessEnv;
 }
 
@@ -50,7 +51,7 @@ export async function initCommand(args: readonly string[]): Promise<number> {
   try {
     const text = await initFolder(root, args, {
       terminal,
-      code: new WorkspaceCode(root),
+      code: getFolderIndex(root),
       environment: process.env,
     });
     if (!getTerminal()?.isColoured) await writeStdout(text);
@@ -145,12 +146,12 @@ async function offerTopics(
   { code, terminal }: InitDependencies,
 ): Promise<{ topics: CodeTopics; hints: readonly string[]; warnings: readonly string[] }> {
   const none = { topics: new Map(), hints: [], warnings: [] };
-  const { references = [], declarations = [], problem } = (await code?.findTopicUses()) ?? {};
+  const { references = [], problem } = (await code?.read()) ?? {};
   if (problem !== undefined) {
     const warning = `Your code was not searched for topics ("eddy init --add-topics"). ${problem}`;
     return { ...none, warnings: [warning] };
   }
-  const scanned = { references, readPartitionCounts: () => readPartitionCounts(declarations) };
+  const scanned = { references, readPartitionCounts: () => readPartitionCounts(code?.declarations ?? []) };
   const topics = await findCodeTopics(scanned, content);
   if (topics.size === 0)
     return { ...none, hints: hasAddTopics ? ['Found no further topics in your code.'] : [] };

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { getUserCacheFolder } from '../base/userCacheFolder.ts';
 import { LintThread } from '../host/lintThread.ts';
 import type { TopicPayloads } from '../workspace/control.ts';
+import { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
 import { runLintCommand } from './command.ts';
 import type { TerminalInfo } from './report/terminalReport.ts';
 
@@ -20,11 +21,11 @@ export function runLint(args: readonly string[], terminal: TerminalInfo | undefi
 }
 
 export async function findPayloads(folder: string, topic: string): Promise<TopicPayloads> {
-  const scanner = openScanner(true);
+  const index = new WorkspaceIndex([folder], () => openScanner(true));
   try {
-    return await scanner.findPayloads(folder, topic);
+    return await index.findPayloads(folder, topic);
   } finally {
-    await scanner.close();
+    await index.close();
   }
 }
 

@@ -6,11 +6,11 @@ import type { ClusterService } from '../client/clusterService.ts';
 import type { ClusterProfile, ClusterSecurity } from '../client/model.ts';
 import { readOnlyService } from '../client/readOnly.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
+import { getFolderIndex } from '../lint/folderIndexes.ts';
 import { serversVariable } from '../project/clusterVariables.ts';
 import { type EditorCluster, findEditorCluster } from '../project/editorCluster.ts';
 import { findClusterFile, type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
 import { WorkspaceFindingsReader } from '../project/workspaceFindingsReader.ts';
-import { getWorkspaceCode } from './codeIndex.ts';
 import type { Secrets } from './secrets.ts';
 
 export interface ClusterSources {
@@ -166,7 +166,7 @@ export class McpClusters {
       registry: schemaRegistry && new RegistryClient(schemaRegistry, readOnly ? reason : undefined),
       findings: new WorkspaceFindingsReader(service, {
         disabledRules: () => this.#file?.content.disabledRules ?? [],
-        findReferences: async () => (await getWorkspaceCode(this.#sources.root).findTopicUses()).references,
+        findReferences: async () => (await getFolderIndex(this.#sources.root).read()).references,
       }),
     };
   }

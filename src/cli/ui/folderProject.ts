@@ -1,6 +1,7 @@
 /** The code and files of the current folder, for the dashboards of all tabs. */
 
-import { basename } from 'node:path';
+import { homedir } from 'node:os';
+import { containsPath } from '../../base/containsPath.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { readSmallFile } from '../../base/readSmallFile.ts';
 import type { DashboardProject } from '../../dashboard/dashboardInputs.ts';
@@ -13,43 +14,52 @@ import { conventionFor } from '../../naming/teamConfig.ts';
 import type { CodeReference } from '../../project/locateFinding.ts';
 import { readPartitionCounts } from '../../project/readPartitionCounts.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
-import { scannedFolder, TopicOrigins } from '../../workspace/model/topicOrigins.ts';
+import type { CodeLocation, TopicPayloads } from '../../workspace/control.ts';
+import { type FolderScanner, WorkspaceIndex, waitForPayloads } from '../../workspace/workspaceIndex.ts';
 import { SchemaFileWatcher } from './folderFiles.ts';
-import { FolderIndex, type FolderScanner } from './folderIndex.ts';
 import { FolderSettings } from './folderSettings.ts';
+
+const scanTimeoutMs = 60_000;
 
 export class FolderProject {
   readonly settings: FolderSettings;
   readonly #folder: string;
-  readonly #index: FolderIndex;
+  readonly #index: WorkspaceIndex;
+  readonly #warn: (message: string) => void;
+  /** Set until a view first needs the code of a folder that is too large to be a project. */
+  #needsHomeWarning: boolean;
   readonly #flowCode: IndexedFlowCode;
   readonly #schemaFiles: SchemaFileWatcher;
   readonly templates = new TemplateFunctionLoader();
-  /** The services that topic names come from, for suggestions. It is built on first use after each scan. */
-  #origins: TopicOrigins | undefined;
   #suggestions: WorkspaceSuggestions | undefined;
 
   constructor(folder: string, scanner: FolderScanner, warn: (message: string) => void) {
-    const index = new FolderIndex(folder, scanner, warn);
+    this.#warn = warn;
+    this.#needsHomeWarning = containsPath(folder, homedir());
+    const index = new WorkspaceIndex(this.#needsHomeWarning ? [] : [folder], () => scanner, {
+      runInBackground: (scan) => scan({ signal: AbortSignal.timeout(scanTimeoutMs) }),
+      afterScan: ({ failure }) => {
+        if (failure?.count === 1) this.#warnUnread(`${failure.reason}. Eddy will try again`);
+      },
+    });
     this.#folder = folder;
     this.#index = index;
     this.settings = new FolderSettings(folder, warn);
     this.#schemaFiles = new SchemaFileWatcher(folder);
     this.#flowCode = new IndexedFlowCode({
       getStatus: () => index.status,
-      getReferences: () => index.uses.references,
-      startScan: () => void index.refresh(),
+      getReferences: () => index.model.references,
+      startScan: () => void this.#refresh(),
     });
-    index.onDidScan(() => {
-      this.#origins = undefined;
+    index.onDidChange(() => {
       this.#suggestions = undefined;
       this.#flowCode.invalidate();
     });
   }
 
   async findReferences(): Promise<readonly CodeReference[]> {
-    await this.#index.refresh();
-    return this.#index.uses.references;
+    await this.#refresh();
+    return this.#index.model.references;
   }
 
   /** Returns the project for a tab with this language. */
@@ -60,13 +70,11 @@ export class FolderProject {
         read: () => this.#flowCode.read(),
         onDidChange: this.#flowCode.onDidChange,
         readPartitionCounts: (topics) =>
-          readPartitionCounts(
-            (this.#index.uses.declarations ?? []).filter(({ name }) => topics.includes(name)),
-          ),
+          readPartitionCounts(this.#index.declarations.filter(({ name }) => topics.includes(name))),
       },
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,
-      findPayloads: (topic, listener) => this.#index.findPayloads(topic, listener),
+      findPayloads: (topic, listener) => this.#findPayloads(topic, listener),
       findSchemaFiles: () => this.#schemaFiles.list(),
       readText: readSmallFile,
       onDidSaveFile: (listener) => this.#schemaFiles.watch(listener),
@@ -78,6 +86,27 @@ export class FolderProject {
     this.#schemaFiles.dispose();
     this.#flowCode.dispose();
     await this.#index.close();
+  }
+
+  /** Repeated scans replace a file watcher, which needs a handle for every folder on Linux. */
+  #refresh(): Promise<void> {
+    if (this.#needsHomeWarning) this.#warnUnread('it contains your home folder');
+    this.#needsHomeWarning = false;
+    return this.#index.refresh();
+  }
+
+  #warnUnread(reason: string): void {
+    this.#warn(
+      `the code in ${this.#folder} is not read: ${reason}. To see your services in Flow, run the command in a project's folder`,
+    );
+  }
+
+  #findPayloads(topic: string, preferred: CodeLocation | undefined): Promise<TopicPayloads | undefined> {
+    const isRead = () => this.#index.status === 'read';
+    const find = () => (isRead() ? this.#index.findPayloads(this.#folder, topic, { preferred }) : undefined);
+    return waitForPayloads(this.#refresh().then(find), (reason) => {
+      if (isRead()) this.#warn(`the message types of ${topic} could not be read: ${reason}`);
+    });
   }
 
   #createNameRules(l10n: Localizer): DashboardProject['nameRules'] {
@@ -104,9 +133,8 @@ export class FolderProject {
   #checkName(name: string, existing: readonly string[]) {
     const config = this.settings.naming;
     const convention = config === undefined ? defaultConvention : conventionFor(config, '');
-    const scan = this.#index.result;
-    this.#origins ??= new TopicOrigins([scannedFolder(basename(this.#folder), scan)]);
-    const origins = this.#origins;
+    const scan = this.#index.getFolder(this.#folder)?.lastScan;
+    const { origins } = this.#index;
     const getContext = (other: string) => ({
       service: this.settings.naming?.service || undefined,
       origin: origins.getOrigin(other),

@@ -10,10 +10,10 @@ import type { DashboardClusterAccess, DashboardInputs } from '../../dashboard/da
 import { Example } from '../../dashboard/example/example.ts';
 import { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { DashboardHost } from '../../dashboard/host/dashboardHost.ts';
-import { openBackgroundScanner } from '../../lint/workspaceCode.ts';
+import { openBackgroundScanner } from '../../lint/folderIndexes.ts';
 import { mergeServerOptions } from '../../project/mergeServerOptions.ts';
+import type { FolderScanner } from '../../workspace/workspaceIndex.ts';
 import { ConnectedCluster, type ConnectOptions } from './connectCluster.ts';
-import type { FolderScanner } from './folderIndex.ts';
 import { FolderProject } from './folderProject.ts';
 
 export interface FolderServicesOptions extends ConnectOptions {

@@ -2,10 +2,11 @@
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
+import { getFolderIndex } from '../../lint/folderIndexes.ts';
 import { hasUnsafeInteger } from '../../messages/messagePreview.ts';
 import { RawJson } from '../../messages/rawJson.ts';
 import { createTopicSample, usesSchema } from '../../run/topicSample.ts';
-import { getWorkspaceCode } from '../codeIndex.ts';
+import { readTimeoutMs } from '../../workspace/workspaceIndex.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { loadDecoders } from './messageSupport.ts';
 
@@ -31,7 +32,9 @@ export async function describeSample(
     schemas: { registry: cluster.registry, choices, folder: root, root, l10n },
     findPayloads: async () => {
       if (scanProblem !== undefined) throw new Error(scanProblem);
-      return await getWorkspaceCode(root).findPayloads(topic);
+      return await getFolderIndex(root).findPayloads(root, topic, {
+        signal: AbortSignal.timeout(readTimeoutMs),
+      });
     },
   });
   const at = location && `${location.path}:${location.line + 1}`;

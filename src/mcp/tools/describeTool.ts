@@ -9,7 +9,9 @@ import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
 import { isSamePartition } from '../../diagnosis/clusterState.ts';
 import { describeNote } from '../../diagnosis/progress/describeProgress.ts';
 import { type Progress, summarizeProgress } from '../../diagnosis/progress/groupProgress.ts';
-import { getWorkspaceCode } from '../codeIndex.ts';
+import { getFolderIndex } from '../../lint/folderIndexes.ts';
+import { findNearestConfig, toLintConfig } from '../../lint/namingConfig.ts';
+import { NameLinter } from '../../naming/nameLinter.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { describeSample } from './describeSample.ts';
@@ -76,7 +78,7 @@ async function describeTopic(cluster: ClusterHandle, name: string, root: string)
   const { service } = cluster;
   const [{ topics }, { references, problem }] = await Promise.all([
     service.metadata(),
-    getWorkspaceCode(root).findTopicUses(),
+    getFolderIndex(root).read(),
   ]);
   const uses = references.filter((reference) => reference.name === name);
   const code =
@@ -136,12 +138,13 @@ async function describeSubject({ registry }: ClusterHandle, subject: string) {
 }
 
 async function checkName({ service }: ClusterHandle, name: string, root: string) {
-  const code = getWorkspaceCode(root);
-  const [{ topics }, { references, problem }] = await Promise.all([service.metadata(), code.findTopicUses()]);
-  const { verdict, findings } = await code.checkName(
-    name,
-    [...topics, ...references].map((known) => known.name),
-  );
+  const code = getFolderIndex(root);
+  const [{ topics }, { references, problem }] = await Promise.all([service.metadata(), code.read()]);
+  const linter = new NameLinter(toLintConfig(await findNearestConfig(root, new Map())));
+  const place = { path: '', mention: false };
+  // The name itself is not added, so that a new name does not take the suggestion of an existing one.
+  for (const known of [...topics, ...references]) linter.add({ ...place, name: known.name });
+  const { verdict, findings } = linter.evaluate({ ...place, name });
   return {
     verdict: verdict === 'convention' ? 'violates the convention' : verdict,
     exists: topics.some((topic) => topic.name === name),

@@ -7,8 +7,8 @@ import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toPlainFinding } from '../../diagnosis/plainFinding.ts';
+import { getFolderIndex } from '../../lint/folderIndexes.ts';
 import { locateFinding } from '../../project/locateFinding.ts';
-import { getWorkspaceCode } from '../codeIndex.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 
@@ -45,7 +45,7 @@ export async function readFindings(
   readonly notes: readonly string[];
 }> {
   const report = await cluster.findings.read();
-  const code = report.findings.length === 0 ? undefined : await getWorkspaceCode(root).findTopicUses();
+  const code = report.findings.length === 0 ? undefined : await getFolderIndex(root).read();
   const findings: object[] = [];
   for (const finding of report.findings) {
     const { evidence, ...explained } = toPlainFinding(finding);

@@ -81,7 +81,9 @@ export class WorkspaceTopics implements vscode.Disposable {
 
   #isScanned(): boolean {
     const folders = (vscode.workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file');
-    return this.#sources.names.reports.filter(({ hasResult }) => hasResult).length >= folders.length;
+    return folders.every(
+      ({ uri }) => this.#sources.names.index.getFolder(uri.fsPath)?.lastScan !== undefined,
+    );
   }
 
   #render(): void {

@@ -64,11 +64,7 @@ export class WorkspaceFlowCode implements ProjectFlowCode, vscode.Disposable {
   }
 
   get #status(): FlowCode['status'] {
-    const reports = this.#names.reports.filter(
-      ({ folder }) => folder.scheme === 'file' && vscode.workspace.getWorkspaceFolder(folder) !== undefined,
-    );
-    if (reports.some(({ hasResult, failure }) => !hasResult && failure === undefined)) return 'reading';
-    return reports.some(({ hasResult }) => hasResult) ? 'read' : 'unavailable';
+    return this.#names.index.status;
   }
 }
 

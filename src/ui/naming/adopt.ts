@@ -3,7 +3,7 @@
  * existing names that violate it. `eddy lint --write-baseline` does the same.
  */
 import * as vscode from 'vscode';
-import { type BaselineUpdate, updateBaseline } from '../../naming/baseline.ts';
+import { type BaselineUpdate, mayHideNames, updateBaseline } from '../../naming/baseline.ts';
 import { getVerdict } from '../../naming/check.ts';
 import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../naming/teamConfig.ts';
 import { pickConvention } from './pickConvention.ts';
@@ -53,8 +53,9 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
       const isCurrent = existingText !== undefined || verdict === 'collision';
       return { name, verdict: isCurrent ? verdict : getVerdict(name, convention, contextOf(name)) };
     }),
-    isComplete: names.reports.some(
-      (report) => report.isComplete && report.folder.toString() === folder.uri.toString(),
+    isComplete: names.index.folders.some(
+      ({ root, failure, lastScan }) =>
+        root === folder.uri.fsPath && failure === undefined && lastScan?.skipped.some(mayHideNames) === false,
     ),
   });
   await writeWorkspaceText(file, update.text);

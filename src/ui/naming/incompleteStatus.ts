@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { toFileUri } from './workspaceFiles.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
 const command = 'eddy.naming.showIncomplete';
@@ -36,10 +37,14 @@ export class IncompleteStatus implements vscode.Disposable {
   }
 
   #getScanProblems(): { readonly files: readonly vscode.Uri[]; readonly failure: string | undefined } {
-    const { reports } = this.#names;
+    const { folders } = this.#names.index;
     return {
-      files: reports.flatMap(({ incompleteFiles }) => incompleteFiles),
-      failure: reports.find(({ failure }) => failure)?.failure,
+      files: folders.flatMap(({ root, lastScan }) =>
+        (lastScan?.skipped ?? [])
+          .filter(({ reason }) => reason === 'incomplete')
+          .map(({ path }) => toFileUri({ root, path })),
+      ),
+      failure: folders.find(({ failure }) => failure)?.failure?.reason,
     };
   }
 

@@ -1,6 +1,6 @@
 /** Selects the files of a scan, and converts between their folder-relative paths and the editor's URIs. */
 import * as vscode from 'vscode';
-import type { FileNames } from '../../workspace/control.ts';
+import type { FileNames, FolderScanResult } from '../../workspace/control.ts';
 
 /** Matches nearly every text that contains a topic name. */
 export const kafkaHintPattern =
@@ -17,23 +17,25 @@ export function relativePath(folder: vscode.WorkspaceFolder, uri: vscode.Uri): s
   return uri.path.slice(folder.uri.path.length + 1);
 }
 
-export function toFileEntries(
-  folder: vscode.WorkspaceFolder,
-  files: readonly FileNames[],
-): readonly (readonly [string, FileWithTopics])[] {
-  return files.map(({ path, ...names }) => {
-    const uri = vscode.Uri.joinPath(folder.uri, path);
-    return [uri.toString(), { uri, ...names }];
-  });
+export function findFolder(root: string): vscode.WorkspaceFolder | undefined {
+  return vscode.workspace.workspaceFolders?.find(({ uri }) => uri.fsPath === root);
+}
+
+/** Returns the URI of a file of the model, with the scheme of its workspace folder. */
+export function toFileUri({ root, path }: { readonly root: string; readonly path: string }): vscode.Uri {
+  return vscode.Uri.joinPath(findFolder(root)?.uri ?? vscode.Uri.file(root), path);
 }
 
 /**
- * Returns the URIs of open documents that may differ from the scanned text: those with unsaved changes, and
+ * Returns the paths of open documents that may differ from the scanned text: those with unsaved changes, and
  * those that VS Code may have decoded with another encoding.
  */
-export function documentsDifferingFromDisk(files: ReadonlyMap<string, FileWithTopics>): ReadonlySet<string> {
-  const editorUris = vscode.workspace.textDocuments.filter(
-    ({ isDirty, uri }) => isDirty || files.get(uri.toString())?.encoding !== undefined,
-  );
-  return new Set(editorUris.map(({ uri }) => uri.toString()));
+export function listEditedPaths(root: string, { files }: FolderScanResult): readonly string[] {
+  const guessedPaths = new Set(files.filter(({ encoding }) => encoding).map(({ path }) => path));
+  return vscode.workspace.textDocuments.flatMap(({ isDirty, uri }) => {
+    const folder = vscode.workspace.getWorkspaceFolder(uri);
+    if (folder?.uri.fsPath !== root) return [];
+    const path = relativePath(folder, uri);
+    return isDirty || guessedPaths.has(path) ? [path] : [];
+  });
 }

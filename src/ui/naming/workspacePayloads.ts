@@ -3,34 +3,24 @@
  * folders, each path starts with the name of its folder.
  */
 import * as vscode from 'vscode';
-import { errorMessage } from '../../base/errors.ts';
-import type { LintThread } from '../../host/lintThread.ts';
 import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
+import { type WorkspaceIndex, waitForPayloads } from '../../workspace/workspaceIndex.ts';
 import { relativePath } from './workspaceFiles.ts';
 
-/** Includes the first scan of a folder, which continues after the timeout. */
-const timeoutMs = 10_000;
-
 export class WorkspacePayloads {
-  readonly #thread: LintThread;
+  readonly #index: WorkspaceIndex;
   readonly #log: vscode.LogOutputChannel;
 
-  constructor(thread: LintThread, log: vscode.LogOutputChannel) {
-    this.#thread = thread;
+  constructor(index: WorkspaceIndex, log: vscode.LogOutputChannel) {
+    this.#index = index;
     this.#log = log;
   }
 
   /** The result is only advice, so this returns undefined after a failure or a timeout. */
   find(topic: string, listener?: CodeLocation): Promise<TopicPayloads | undefined> {
-    return new Promise((resolve) => {
-      const timer = setTimeout(resolve, timeoutMs, undefined);
-      void this.#findInFolders(topic, listener)
-        .then(resolve, (error) => {
-          this.#log.warn(`The message types of ${topic} could not be read: ${errorMessage(error)}`);
-          resolve(undefined);
-        })
-        .finally(() => clearTimeout(timer));
-    });
+    return waitForPayloads(this.#findInFolders(topic, listener), (reason) =>
+      this.#log.warn(`The message types of ${topic} could not be read: ${reason}`),
+    );
   }
 
   async #findInFolders(topic: string, listener: CodeLocation | undefined): Promise<TopicPayloads> {
@@ -38,7 +28,7 @@ export class WorkspacePayloads {
     const results = await Promise.all(
       folders.map(async (folder) => {
         const preferred = listener && toFolderLocation(folder, listener);
-        const found = await this.#thread.findPayloads(folder.uri.fsPath, topic, { preferred });
+        const found = await this.#index.findPayloads(folder.uri.fsPath, topic, { preferred });
         return { ...found, payloads: found.payloads.map((payload) => addPrefix(payload, getPrefix(folder))) };
       }),
     );

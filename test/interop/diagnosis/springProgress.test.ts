@@ -10,12 +10,12 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
 import { toPlainFinding } from '../../../src/diagnosis/plainFinding.ts';
 import type { GroupProgress } from '../../../src/diagnosis/progress/groupProgress.ts';
-import { WorkspaceCode } from '../../../src/lint/workspaceCode.ts';
 import { locateFinding } from '../../../src/project/locateFinding.ts';
 import { WorkspaceFindingsReader } from '../../../src/project/workspaceFindingsReader.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
 import { FolderScan } from '../../../src/workspace/folderScan.ts';
+import { WorkspaceIndex } from '../../../src/workspace/workspaceIndex.ts';
 import { eventually } from '../../conformance/support.ts';
 import { installedGrammars } from '../../unit/lint/installedGrammars.ts';
 import { compileJava, javaFlags } from '../javaPrograms.ts';
@@ -36,11 +36,12 @@ async function waitUntilPasses(assertion: () => Promise<void>): Promise<void> {
 describe('the progress of Spring consumers', function () {
   this.timeout(300_000);
   const scan = new FolderScan(folder, installedGrammars);
-  const code = new WorkspaceCode(folder, {
+  const code = new WorkspaceIndex([folder], () => ({
     scan: () => scan.scan(),
     findPayloads: (_, topic) => scan.findTopicPayloads(topic),
-  });
-  const findReferences = async () => (await code.findTopicUses()).references;
+    close: async () => {},
+  }));
+  const findReferences = async () => (await code.read()).references;
   let server: KafkaServer;
   let client: ClusterClient;
   let reader: WorkspaceFindingsReader;

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { initFolder } from '../../../src/cli/initCommand.ts';
 import { parseClusterFile } from '../../../src/project/parseClusterFile.ts';
+import { emptyModel } from '../../../src/workspace/model/workspaceModel.ts';
 import { oneBroker, useTemporaryProjects } from '../project/compose/temporaryProject.ts';
 
 const withApp = `${oneBroker}  app: { image: shop }\n`;
@@ -113,7 +114,16 @@ describe('the prompts and output of eddy init', () => {
         use('only-tested', 'reads', 'test/App.java'),
       ];
       const declarations = [{ name: 'orders', file, line: 0 }];
-      return { root, code: { findTopicUses: async () => ({ references, declarations }) } };
+      return {
+        root,
+        code: {
+          declarations,
+          read: async () => ({
+            ...emptyModel,
+            references: references.map((reference) => ({ ...reference, root, serviceFolder: '.' })),
+          }),
+        },
+      };
     }
     const expected = { orders: { partitions: 6 }, 'pay.ments': {} };
 
@@ -147,7 +157,7 @@ describe('the prompts and output of eddy init', () => {
     });
 
     it('imports with a warning if the scan fails', async () => {
-      const code = { findTopicUses: async () => ({ references: [], problem: 'Too slow.' }) };
+      const code = { declarations: [], read: async () => ({ ...emptyModel, problem: 'Too slow.' }) };
       assert.match(await initFolder(createProjectWithCode().root, [], { code }), /! .*Too slow\.\n$/);
     });
   });

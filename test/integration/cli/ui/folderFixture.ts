@@ -4,7 +4,6 @@ import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import type { FolderScanner } from '../../../../src/cli/ui/folderIndex.ts';
 import { type FolderServicesOptions, openFolderServices } from '../../../../src/cli/ui/folderServices.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { ClusterProfile } from '../../../../src/client/model.ts';
@@ -14,6 +13,7 @@ import type { DashboardHost, PickEntry } from '../../../../src/dashboard/host/da
 import type { ServerOptions } from '../../../../src/server/control.ts';
 import { startCluster } from '../../../../src/server/startCluster.ts';
 import { FolderScan } from '../../../../src/workspace/folderScan.ts';
+import type { FolderScanner } from '../../../../src/workspace/workspaceIndex.ts';
 import { cleanUp } from '../../../conformance/support.ts';
 import { installedGrammars } from '../../../unit/lint/installedGrammars.ts';
 import { TestFolder } from '../../../unit/lint/testFolder.ts';
