@@ -31,8 +31,9 @@ const allowedImports: Readonly<Record<string, string>> = {
   client: 'diagnosis protocol compression messages kafkaFile schema',
   connection: 'workspace/settings client',
   run: 'faults diagnosis connection client messages kafkaFile schema',
-  project: 'workspace/model flow diagnosis run connection client naming kafkaFile schema',
-  clusters: 'diagnosis project connection client host naming',
+  project:
+    'workspace/settingsBundle.ts workspace/model flow diagnosis run connection client naming kafkaFile schema',
+  clusters: 'workspace/files workspace/settingsBundle.ts diagnosis project connection client host naming',
   sidebar: 'workspace/model diagnosis commands clusters connection client naming schema',
   dashboard:
     'workspace/model flow faults diagnosis sidebar clusters project run client naming messages kafkaFile schema',

@@ -58,6 +58,7 @@ export const builds = {
     ...node,
     entryPoints: {
       lint: 'src/lint/runLint.ts',
+      settings: 'src/workspace/settingsBundle.ts',
       lintWorker: 'src/workspace/worker.ts',
       parserWorker: 'src/workspace/analysis/parserWorker.ts',
     },

@@ -10,6 +10,7 @@ const lazyChunks = [
   { chunk: 'schemas', filter: /\/schema\/kinds\.ts$/ },
   { chunk: 'javaStores', filter: /\/javaStores\.ts$/ },
   { chunk: 'project', filter: /\/projectBundle\.ts$/ },
+  { chunk: 'settings', filter: /\/settingsBundle\.ts$/ },
   { chunk: 'mcp', filter: /\/serveMcp\.ts$/ },
   { chunk: 'ui', filter: /\/serveUi\.ts$/ },
   { chunk: 'package/client', filter: /\/clientBundle\.ts$/ },

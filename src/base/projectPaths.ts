@@ -15,6 +15,10 @@ export function isTestPath(path: string): boolean {
   return testPathPatterns.some((pattern) => pattern.test(path));
 }
 
+export function isComposePath(path: string): boolean {
+  return /compose[^/]*\.ya?ml$/.test(path);
+}
+
 export function isConfigPath(path: string): boolean {
   return /\.(?:ya?ml|properties|json|toml|ini|conf|cfg|xml|env)$/.test(path);
 }

@@ -49,6 +49,7 @@ import { BuildFiles } from './modules/buildFiles.ts';
 import { ModuleGraph } from './modules/moduleGraph.ts';
 import { readModules } from './modules/readModules.ts';
 import { ServiceAssigner } from './modules/serviceAssigner.ts';
+import { listPorts } from './settings/listPorts.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
 
 /**
@@ -280,6 +281,7 @@ export class FolderScan {
       services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((folder) => ({
         folder,
         libraries: modules.listLibraries(folder),
+        ports: listPorts(settings.getSettings(folder)),
         ...ids.listIds(folder, uses),
       })),
       enclosingProject: await findEnclosingProject(this.#folder),

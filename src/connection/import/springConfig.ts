@@ -2,7 +2,12 @@
  * Translates Spring Boot's `spring.kafka.*` settings to Kafka client properties, for each profile and client.
  */
 import { addTo } from '../../base/multimap.ts';
-import { listProfiles, matchesProfiles, profileCombinations } from '../../workspace/settings/profiles.ts';
+import {
+  expandProfileGroups,
+  listProfiles,
+  matchesProfiles,
+  profileCombinations,
+} from '../../workspace/settings/profiles.ts';
 import { isRegistryKey, registryUrlKey } from './importRegistry.ts';
 import { writeJaas } from './jaas.ts';
 import { normalizeKeyword } from './oddValues.ts';
@@ -148,7 +153,12 @@ function activeProfiles(documents: readonly ConfigDocument[]): readonly string[]
 
 /** Later documents override earlier ones. */
 function mergeForProfile(documents: readonly ConfigDocument[], profile: string | undefined): ConfigDocument {
-  const active = new Set((profile ?? 'default').split(','));
+  const list = (key: string): readonly string[] =>
+    documents
+      .filter((document) => profileCondition(document) === undefined)
+      .flatMap((document) => listProfiles(document.get(normalizeKey(`spring.profiles.${key}`))?.text ?? ''));
+  const selected = [...list('include'), ...(profile?.split(',') ?? [])];
+  const active = expandProfileGroups(selected, (name) => list(`group.${name}`));
   const matching = documents.filter((document) => matchesProfiles(profileCondition(document) ?? '', active));
   return new Map(matching.flatMap((document) => [...document]));
 }

@@ -1,4 +1,4 @@
-/** Selects ports on the host for Eddy that no Compose service publishes. */
+/** Selects ports on the host for Eddy that no service of the project uses. */
 import { ComposeError } from './projectFolder.ts';
 
 const firstUnprivilegedPort = 1024;

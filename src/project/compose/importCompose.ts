@@ -71,7 +71,9 @@ async function convertProject(
     throw new ComposeError((l10n) =>
       l10n.t('{0}: no service is a Kafka or Redpanda broker. Select another file.', files.join(', ')),
     );
-  const replacement = replaceCluster(allServices, root, notes);
+  const { findConfiguredPorts } = await import('../../workspace/settingsBundle.ts');
+  const servicePorts = (await findConfiguredPorts(root)).map(({ value }) => value);
+  const replacement = replaceCluster(allServices, root, notes, servicePorts);
   const { services, ownServices, disabled, assignForwarders } = replacement;
   const brokers = services.filter(({ role }) => role === 'broker');
   const topics = convertTopics(ownServices, brokers.length, rules, notes);

@@ -29,11 +29,15 @@ export interface ClusterReplacement {
   assignForwarders(file: ClusterFile): ReadonlyMap<string, Forwarder>;
 }
 
-/** @param allServices contains at least one broker */
+/**
+ * @param allServices contains at least one broker
+ * @param servicePorts the ports of the applications that can run outside Compose
+ */
 export function replaceCluster(
   allServices: readonly ClassifiedService[],
   root: string,
   notes: ImportNotes,
+  servicePorts: readonly number[],
 ): ClusterReplacement {
   // Mounted files have their own read limit, so that they cannot make the import fail.
   const project = new ProjectFolder(root);
@@ -54,7 +58,7 @@ export function replaceCluster(
       ? listNeighbourPorts(service, services)
       : service.ports,
   );
-  const pool = new HostPortPool(otherPorts.map(({ published }) => published));
+  const pool = new HostPortPool([...servicePorts, ...otherPorts.map(({ published }) => published)]);
   const users = importSecurity(brokers, new ProjectFolder(root), notes);
   const content: ClusterFile = {
     brokers: brokers.length,

@@ -1,3 +1,6 @@
+/** The services of the user's project. */
+import type { Fact } from './fact.ts';
+
 import type { DeclaredIds } from './ids.ts';
 
 /** An application of the user's project, or a library that no application in the folder uses. */
@@ -6,4 +9,6 @@ export interface Service extends Partial<DeclaredIds> {
   readonly folder: string;
   /** The folders of the modules that the service depends on, directly or not, in classpath order. */
   readonly libraries: readonly string[];
+  /** The ports on which the service listens, in any profile. */
+  readonly ports?: readonly Fact<number>[];
 }

@@ -1,4 +1,5 @@
 /** Lists the ports on which a service is configured to listen, in any profile. */
+import { isComposePath } from '../../base/projectPaths.ts';
 import type { KnownFact } from '../model/fact.ts';
 import { getValue, type ServiceSettings } from './serviceSettings.ts';
 
@@ -11,6 +12,8 @@ export function listPorts(service: ServiceSettings): readonly KnownFact<number>[
   const ports = new Map<number, KnownFact<number>>();
   for (const settings of [service, ...service.variants])
     for (const { key, text = '', source } of settings.list()) {
+      // The variables in a Compose file set ports inside the container.
+      if (isComposePath(source.path)) continue;
       if (!serverPortKey.test(key) && !portVariable.test(key)) continue;
       const value = Number(/^:?(\d+)$/.exec(getValue(settings.expand(text, source)) ?? '')?.[1]);
       if (value > 0 && value < 65_536 && !ports.has(value))

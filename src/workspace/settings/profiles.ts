@@ -6,7 +6,23 @@ type Condition =
   | { readonly kind: 'all' | 'any'; readonly parts: readonly Condition[] };
 
 const operators = /^[()&|!,]$/;
+const maxActiveProfiles = 100;
 const maxCombinations = 16;
+
+/** Inserts the members of each profile group after its name. Without any profile, `default` is active. */
+export function expandProfileGroups(
+  profiles: readonly string[],
+  listMembers: (group: string) => readonly string[],
+): ReadonlySet<string> {
+  const active = new Set<string>();
+  const activate = (name: string): void => {
+    if (active.has(name) || active.size >= maxActiveProfiles) return;
+    active.add(name);
+    listMembers(name).forEach(activate);
+  };
+  (profiles.length > 0 ? profiles : ['default']).forEach(activate);
+  return active;
+}
 
 /** Returns every profile that a condition mentions. */
 export function listProfiles(condition: string): readonly string[] {

@@ -6,7 +6,7 @@
  */
 import { isTestPath, nearestFiles } from '../../base/projectPaths.ts';
 import type { SourceLine } from '../model/fact.ts';
-import { listProfiles, matchesProfiles } from './profiles.ts';
+import { expandProfileGroups, listProfiles, matchesProfiles } from './profiles.ts';
 import { getValue, ServiceSettings, type SettingsDocument, type SettingsSources } from './serviceSettings.ts';
 import { getBaseName, joinPath, type SettingsFiles } from './settingsFiles.ts';
 
@@ -31,6 +31,8 @@ export interface ProfiledSources extends SettingsSources {
 
 /** The last extension has the highest precedence. */
 export const extensions = ['.yaml', '.yml', '.properties'];
+/** Limits the recursion of the parser. */
+const maxConditionLength = 500;
 const maxFiles = 200;
 
 /** @param profile replaces the profiles that the files activate */
@@ -49,14 +51,7 @@ export function readSpringSources(
     const setting = document.get('spring.profiles.include');
     return splitList(setting && getValue(initial.expand(setting.text ?? '', setting.source)));
   });
-  const active = new Set<string>();
-  const activate = (name: string): void => {
-    if (active.has(name) || active.size >= maxFiles) return;
-    active.add(name);
-    getList(`group.${name}`).forEach(activate);
-  };
-  [...included, ...selected].forEach(activate);
-  if (active.size === 0) activate('default');
+  const active = expandProfileGroups([...included, ...selected], (name) => getList(`group.${name}`));
   const loader = new SpringLoader(application, environment, [...active]);
   const isUnknown = profile === undefined && initial.get('spring.profiles.active')?.kind === 'unknown';
   const groups = [...initial.getBelow('spring.profiles.group').keys()].filter((key) => !key.includes('.'));
@@ -161,6 +156,7 @@ class SpringLoader {
     const condition = (document.get('spring.config.activate.onprofile') ?? document.get('spring.profiles'))
       ?.text;
     if (!condition) return true;
+    if (condition.length > maxConditionLength) return false;
     for (const profile of listProfiles(condition)) this.declaredProfiles.add(profile);
     return this.#profiles !== undefined && matchesProfiles(condition, new Set(this.#profiles));
   }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { unreadableType } from '../../../src/diagnosis/rules/unreadableType.ts';
-import { findUnreadableType } from '../../../src/project/spring/findUnreadableType.ts';
+import { findUnreadableType } from '../../../src/project/findUnreadableType.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -112,7 +112,6 @@ describe('findUnreadableType', () => {
     ['a placeholder', foreignType, { [profilePath]: `${json}.trusted.packages=\${PACKAGES}` }],
     ['another deserializer', foreignType, { [profilePath]: 'spring.kafka.consumer.value-deserializer=a.B' }],
     ['imported settings', foreignType, { [profilePath]: 'spring.config.import=configserver:' }],
-    ['invalid YAML', foreignType, { 'payments/src/main/resources/application-dev.yml': 'a: [' }],
     ['settings in a Compose file', foreignType, { 'compose.yml': 'SPRING_JSON_TRUSTED_PACKAGES' }],
     ['a factory in the code', foreignType, { 'payments/src/main/java/A.java': 'ConsumerFactory factory()' }],
     [

@@ -7,10 +7,7 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { readSmallFile } from '../../base/readSmallFile.ts';
 import { getPackageName, isTrustedType } from '../../base/springTypeSettings.ts';
-import type { Subject } from '../../diagnosis/rule.ts';
-import type { UnreadableType } from '../../diagnosis/rules/unreadableType.ts';
-import { type CodeReference, locateFinding } from '../locateFinding.ts';
-import { readTypeSettings } from './readTypeSettings.ts';
+import { readTypeSettings } from '../settings/readTypeSettings.ts';
 import { readDependencies, readServiceFiles } from './serviceFiles.ts';
 
 const maxServices = 100;
@@ -20,24 +17,27 @@ const customConsumerPattern =
 /** The output folders of Maven and Gradle. They also contain generated classes. */
 const classFolders = ['target/classes', 'build/classes/java/main', 'build/classes/kotlin/main'];
 
-export async function findUnreadableType(
-  subject: Subject,
+/** @param moduleFolders the absolute paths of the modules that use topics */
+export async function checkTypeId(
+  listener: { readonly file: string; readonly folder: string; readonly groupId: string },
   typeId: string,
-  references: readonly CodeReference[],
-): Promise<UnreadableType | undefined> {
-  const [listener, ...others] = (await locateFinding(subject, references)).map(({ reference }) => reference);
-  if (listener === undefined || others.some(({ service }) => service !== listener.service)) return undefined;
+  moduleFolders: readonly string[],
+): Promise<
+  { readonly reason: 'untrusted' | 'missing'; readonly localClass: string | undefined } | undefined
+> {
   if (!(await readSmallFile(listener.file)).includes('@KafkaListener')) return undefined;
-  const folder = getServiceFolder(listener);
+  const { folder, groupId } = listener;
   const files = await readServiceFiles(folder);
   if (files === undefined || files.hasOverrides) return undefined;
-  const { sources, configs } = files;
+  const { sources, settings: service } = files;
   if (sources.some((text) => customConsumerPattern.test(text))) return undefined;
   // A service outside the workspace can read the same topic.
   const declaresGroup =
-    sources.some((text) => text.includes(`"${subject.groupId}"`)) ||
-    configs.some(({ text }) => text.split(/[\s:="'}]+/).includes(subject.groupId ?? ''));
-  const settings = declaresGroup ? await readTypeSettings(configs) : undefined;
+    sources.some((text) => text.includes(`"${groupId}"`)) ||
+    [service, ...service.variants]
+      .flatMap((variant) => variant.list())
+      .some(({ text = '' }) => text.split(/[:}]/).includes(groupId));
+  const settings = declaresGroup ? readTypeSettings(service) : undefined;
   if (settings === undefined || settings.mappings.has(typeId)) return undefined;
 
   const sameNameClasses = listClasses(sources, typeId);
@@ -45,14 +45,10 @@ export async function findUnreadableType(
     sameNameClasses.includes(typeId) ||
     classFolders.some((name) => existsSync(join(folder, name, `${typeId.replaceAll('.', '/')}.class`)));
   const onlyMatch = sameNameClasses.length === 1 ? sameNameClasses[0] : undefined;
-  const evidence = { typeId, service: listener.service, localClass: hasClass ? typeId : onlyMatch };
-  if (!isTrustedType(typeId, settings)) return { ...evidence, reason: 'untrusted' };
-  if (hasClass || (await mayComeFromDependency(typeId, folder, references))) return undefined;
-  return { ...evidence, reason: 'missing' };
-}
-
-function getServiceFolder({ file, pathInService }: CodeReference): string {
-  return file.slice(0, file.length - pathInService.length);
+  const localClass = hasClass ? typeId : onlyMatch;
+  if (!isTrustedType(typeId, settings)) return { localClass, reason: 'untrusted' };
+  if (hasClass || (await mayComeFromDependency(typeId, folder, moduleFolders))) return undefined;
+  return { localClass, reason: 'missing' };
 }
 
 /** Returns the full names of the declared classes that have the simple name of `typeId`. */
@@ -76,12 +72,12 @@ function listClasses(sources: readonly string[], typeId: string): readonly strin
 async function mayComeFromDependency(
   typeId: string,
   folder: string,
-  references: readonly CodeReference[],
+  moduleFolders: readonly string[],
 ): Promise<boolean> {
   const packageName = getPackageName(typeId);
   if (packageName === '') return false;
   const path = typeId.replace(/\$.*/, '').replaceAll('.', '/');
-  const owner = [...new Set(references.map(getServiceFolder))]
+  const owner = [...new Set(moduleFolders)]
     .slice(0, maxServices)
     .find((other) =>
       [`java/${path}.java`, `kotlin/${path}.kt`].some((file) => existsSync(join(other, 'src/main', file))),

@@ -1,20 +1,22 @@
 /** Reads the sources, configuration and build files of a Maven or Gradle module. */
 
-import { basename, join } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
 import { readFolder } from '../../base/readFolder.ts';
-import { readSmallFile } from '../../base/readSmallFile.ts';
-import type { ConfigFile } from '../../connection/import/settings.ts';
+import { readSmallFile, readSmallFileSync } from '../../base/readSmallFile.ts';
+import { readServiceSettings } from '../settings/readServiceSettings.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
+import { SettingsFiles } from '../settings/settingsFiles.ts';
 
 export interface ServiceFiles {
   /** The Java and Kotlin files, without their comment lines. */
   readonly sources: readonly string[];
-  readonly configs: readonly ConfigFile[];
-  /** True if an environment or Compose file sets the deserializer, which overrides `configs`. */
+  readonly settings: ServiceSettings;
+  /** True if an environment or Compose file sets the deserializer, which overrides `settings`. */
   readonly hasOverrides: boolean;
 }
 
 const maxEntries = 5_000;
-const configPattern = /^(?:application|bootstrap)(?:-.+)?\.(?:ya?ml|properties)$/;
+const maxFileBytes = 1_000_000;
 const environmentPattern = /^\.env|\.env$|compose.*\.ya?ml$|^Dockerfile/;
 const overridePattern = /spring[._]json[._]|consumer[._](?:properties[._])?value[._-]?deserializer/i;
 
@@ -26,10 +28,12 @@ export async function readServiceFiles(folder: string): Promise<ServiceFiles | u
   const [own = [], config = [], parent = []] = await Promise.all(nearbyFolders.map(listFiles));
   const sources = await readFiles(mainFiles, /\.(?:java|kt)$/);
   const environments = await readFiles([...own, ...parent], environmentPattern);
+  const paths = [...mainFiles, ...own, ...config].map((path) => relative(folder, path).replaceAll(sep, '/'));
+  const files = new SettingsFiles(paths, (path) => readSmallFileSync(join(folder, path), maxFileBytes));
   return {
-    sources: sources.map(({ text }) => text.replaceAll(/^[ \t]*(?:\/\/|\/\*|\*).*/gm, '')),
-    configs: await readFiles([...mainFiles, ...own, ...config], configPattern),
-    hasOverrides: environments.some(({ text }) => overridePattern.test(text)),
+    sources: sources.map((text) => text.replaceAll(/^[ \t]*(?:\/\/|\/\*|\*).*/gm, '')),
+    settings: readServiceSettings(files, '.'),
+    hasOverrides: environments.some((text) => overridePattern.test(text)),
   };
 }
 
@@ -53,13 +57,13 @@ export async function readDependencies(folder: string): Promise<string | undefin
   const scripts = await readFiles(files.flat(), /^build\.gradle(?:\.kts)?$|\.versions\.toml$/);
   if (scripts.length === 0) return undefined;
   // The project's own group is not a dependency.
-  return scripts.map((script) => script.text.replaceAll(/^[ \t]*group\b.*/gm, '')).join('\n');
+  return scripts.map((script) => script.replaceAll(/^[ \t]*group\b.*/gm, '')).join('\n');
 }
 
-async function readFiles(paths: readonly string[], namePattern: RegExp): Promise<readonly ConfigFile[]> {
-  const files: ConfigFile[] = [];
+async function readFiles(paths: readonly string[], namePattern: RegExp): Promise<readonly string[]> {
+  const files: string[] = [];
   for (const path of paths.filter((candidate) => namePattern.test(basename(candidate))))
-    files.push({ name: basename(path), text: await readSmallFile(path) });
+    files.push(await readSmallFile(path));
   return files;
 }
 

@@ -2,9 +2,7 @@
 
 import { relaxKey } from '../../base/clientConfig.ts';
 import { parseTypeSettings, type TypeSettings } from '../../base/springTypeSettings.ts';
-import { readProperties } from '../../connection/import/propertiesFile.ts';
-import type { ConfigDocument, ConfigFile } from '../../connection/import/settings.ts';
-import { readYaml } from '../../connection/import/yamlFile.ts';
+import type { ServiceSettings } from './serviceSettings.ts';
 
 const jsonDeserializerPattern =
   /^org\.springframework\.kafka\.support\.serializer\.(?:Jackson)?JsonDeserializer$/;
@@ -15,12 +13,14 @@ const consumerKeyPattern = /^spring\.kafka\.(?:consumer\.(?:properties\.)?|prope
  * Combines all profiles, because the active one is often set outside the files.
  * @returns undefined unless the files show that the header selects the class in every profile
  */
-export async function readTypeSettings(files: readonly ConfigFile[]): Promise<TypeSettings | undefined> {
-  const documents = await Promise.all(files.map(readDocuments)).catch(() => []);
-  const entries = documents
-    .flat()
-    .flatMap((document) => [...document].map(([key, { text }]) => [relaxKey(key), text.trim()] as const));
-  if (entries.some(([key]) => /^spring\.(?:config\.import|cloud\.config\.)/.test(key))) return undefined;
+export function readTypeSettings(service: ServiceSettings): TypeSettings | undefined {
+  const variants = [service, ...service.variants];
+  if (!variants.every(({ isComplete }) => isComplete)) return undefined;
+  const entries = variants
+    .flatMap((variant) => variant.list())
+    .map(({ key, text = '' }) => [relaxKey(key), text] as const);
+  // An optional import can come from a library or from outside the workspace.
+  if (entries.some(([key]) => key === 'spring.config.import')) return undefined;
   const listValues = (namePattern: RegExp): readonly string[] =>
     entries.flatMap(([key, text]) => (namePattern.test(consumerKeyPattern.exec(key)?.[1] ?? '') ? text : []));
 
@@ -35,8 +35,4 @@ export async function readTypeSettings(files: readonly ConfigFile[]): Promise<Ty
   return parseTypeSettings((property) =>
     entries.flatMap(([key, text]) => (consumerKeyPattern.exec(key)?.[1] === property ? text : [])),
   );
-}
-
-async function readDocuments(file: ConfigFile): Promise<readonly ConfigDocument[]> {
-  return file.name.endsWith('.properties') ? readProperties(file) : await readYaml(file);
 }

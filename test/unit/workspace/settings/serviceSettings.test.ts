@@ -1,0 +1,132 @@
+/** Tests the precedence of a service's settings, and what remains unknown. `#{a}` stands for a placeholder. */
+import assert from 'node:assert/strict';
+import { readServiceSettings } from '../../../../src/workspace/settings/readServiceSettings.ts';
+import { SettingsFiles } from '../../../../src/workspace/settings/settingsFiles.ts';
+import { scanPayloads } from '../../lint/payload/scanPayloads.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const own = 'app/src/main/resources';
+const library = 'lib/src/main/resources';
+const yml = `${own}/application.yml`;
+const properties = `${own}/application.properties`;
+const dev = `${own}/application-dev.yml`;
+const prod = `${own}/application-prod.yml`;
+const client = 'spring.application.name: app\nspring.config.import: "optional:configserver:"';
+
+function read(texts: Files) {
+  const files = new SettingsFiles(Object.keys(texts), (path) => (texts[path] ?? '').replaceAll('#{', '${'));
+  return readServiceSettings(files, 'app', ['lib']);
+}
+
+const cases: readonly (readonly [title: string, files: Files, expected: string | undefined])[] = [
+  ['properties over YAML', { [yml]: 'a.b: y', [properties]: 'a.b=x' }, 'known x'],
+  ['the config folder', { [properties]: 'a.b=y', [`${own}/config/application.yml`]: 'a.b: x' }, 'known x'],
+  ['a later document', { [properties]: 'a.b=y\n#---\na.b=x' }, 'known x'],
+  [
+    'an inactive document',
+    { [yml]: 'a.b: x\n---\nspring.config.activate.on-profile: prod\na.b: y' },
+    'known x',
+  ],
+  ...['active: dev', 'default: dev', 'include: [dev]', 'active: #{P:dev}', 'group.default: dev'].map(
+    (line) =>
+      [`profiles.${line}`, { [yml]: `a.b: y\nspring.profiles.${line}`, [dev]: 'a.b: x' }, 'known x'] as const,
+  ),
+  ['an inactive profile', { [dev]: 'a.b: x' }, 'inferred x'],
+  ['inactive profiles that disagree', { [dev]: 'a.b: x', [prod]: 'a.b: y' }, 'unknown'],
+  [
+    'another profile than the active one',
+    { [yml]: 'spring.profiles.active: dev', [prod]: 'a.b: y' },
+    undefined,
+  ],
+  [
+    'an unknown profile',
+    { [yml]: 'a.b: x\nspring.profiles.active: #{P}', [dev]: 'c: d', [prod]: 'a.b: y' },
+    'unknown',
+  ],
+  ['a library', { [`${library}/application.yml`]: 'a.b: x' }, 'known x'],
+  ['a hidden file of a library', { [yml]: 'c: d', [`${library}/application.yml`]: 'a.b: x' }, undefined],
+  [
+    'an import',
+    { [yml]: 'a.b: y\nspring.config.import: classpath:k.yml', [`${library}/k.yml`]: 'a.b: x' },
+    'known x',
+  ],
+  [
+    'an imported .env',
+    { [yml]: 'a.b: #{B}\nspring.config.import: file:.env[.properties]', 'app/.env': 'B=x' },
+    'known x',
+  ],
+  [
+    'a config server',
+    { [yml]: `${client}\na.b: y`, 'repo/app.yml': 'a.b: #{c}', 'repo/application.yml': 'c: x' },
+    'known x',
+  ],
+  [
+    'a bootstrap file',
+    { [`${own}/bootstrap.yml`]: 'spring.application.name: app', 'repo/app.yml': 'a.b: x' },
+    'known x',
+  ],
+  ['a remote config server', { [yml]: client, 'k8s/app.yml': 'apiVersion: v1' }, 'unknown'],
+  [
+    'a Maven placeholder',
+    { [yml]: 'a.b: @project.artifactId@', 'app/pom.xml': '<artifactId>x</artifactId>' },
+    'known x',
+  ],
+  ['a merge key', { [yml]: 'c: &c { b: x }\na: { <<: *c }' }, 'known x'],
+  ['a list', { [yml]: 'a.b: [x, y]' }, 'known x,y'],
+  ['nested defaults', { [yml]: 'a.b: #{c:#{port}}-x\nport: #{PORT:1}' }, 'known 1-x'],
+  ['a circular reference', { [yml]: 'a.b: #{a.b}' }, 'unknown'],
+  ['a random value', { [yml]: 'a.b: x-#{random.uuid}' }, 'unknown'],
+  ['a secret', { [yml]: 'a.b: #{db.password}\ndb.password: x' }, 'unknown'],
+  ['a Quarkus profile', { [properties]: '%dev.a.b=x\na.b=y\n%test.a.b=z' }, 'known x'],
+  ['appsettings', { 'app/appsettings.json': '{ "A": { "B": "x" } }' }, 'known x'],
+  ['.env over a config file', { 'app/config/config.yaml': 'a.b: y', '.env': 'A_B=x' }, 'known x'],
+  [
+    'Compose',
+    { 'compose.yml': 'services: { s: { build: app, environment: ["A_B=#{B:-x}"] } }' },
+    'inferred x',
+  ],
+  [
+    'another container',
+    { 'compose.yml': 'services: { s: { build: lib, environment: { A_B: x } } }' },
+    undefined,
+  ],
+];
+
+describe('the settings of a service', () => {
+  for (const [title, files, expected] of cases)
+    it(`handles ${title}`, () => {
+      const fact = read(files).get('a.b');
+      assert.equal(fact && 'value' in fact ? `${fact.kind} ${fact.value}` : fact?.kind, expected);
+    });
+
+  it('lists the keys below a prefix as they are written', () => {
+    const facts = read({ [yml]: 'myApp:\n  "[in-0.ms]": 5' }).getBelow('my-app');
+    assert.deepEqual(
+      [...facts],
+      [['in-0.ms', { kind: 'known', value: '5', source: { path: yml, line: 1 } }]],
+    );
+  });
+
+  const naming = 'spring.jackson.property-naming-strategy';
+  const extra = { [`${own}/json.properties`]: `${naming}=SNAKE_CASE` };
+  const source = 'PropertySource("classpath:json.properties")';
+  for (const [title, files] of Object.entries<Files>({
+    'the active profile': {
+      [yml]: `spring.profiles.active: dev\n${naming}: KEBAB_CASE`,
+      [dev]: `${naming}: SNAKE_CASE`,
+    },
+    '@PropertySources in Java': { ...extra, 'app/Json.java': `@PropertySources({@${source}}) class Json {}` },
+    '@PropertySource in Kotlin': { ...extra, 'app/Json.kt': `@Configuration\n@${source}\nclass Json {\n}\n` },
+  }))
+    it(`names the fields of a sample by ${title}`, async () => {
+      const listener = `import org.springframework.kafka.annotation.KafkaListener;
+        class Orders {
+          record Order(String orderId) {}
+          @Autowired ObjectMapper json;
+          @KafkaListener(topics = "orders") void read(String body) { json.readValue(body, Order.class); }
+        }`;
+      const [payload] = await scanPayloads({ ...files, 'app/pom.xml': '', 'app/Orders.java': listener });
+      assert.deepEqual(Object.keys(payload?.value?.properties ?? {}), ['order_id']);
+    });
+});
