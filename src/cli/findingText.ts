@@ -4,7 +4,7 @@ import { escapeUnprintable } from '../base/textWidth.ts';
 import { type PlainFinding, toPlainFinding } from '../diagnosis/plainFinding.ts';
 import type { Finding } from '../diagnosis/rule.ts';
 import { getFolderIndex } from '../lint/folderIndexes.ts';
-import { locateFinding } from '../project/locateFinding.ts';
+import { locateFinding } from '../workspace/model/locateFinding.ts';
 import { printError } from './output.ts';
 
 export interface LocatedFinding extends PlainFinding {
@@ -25,8 +25,8 @@ export async function locateFindings(
     );
   const located: LocatedFinding[] = [];
   for (const finding of findings) {
-    const locations = await locateFinding(finding.subject, references);
-    const code = locations.map(({ reference }) => `${relative('.', reference.file)}:${reference.line + 1}`);
+    const locations = locateFinding(finding.subject, references);
+    const code = locations.map((reference) => `${relative('.', reference.file)}:${reference.line + 1}`);
     const explained = toPlainFinding(finding);
     located.push(code.length === 0 ? explained : { ...explained, code });
   }

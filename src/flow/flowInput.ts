@@ -8,7 +8,6 @@ import type { ServiceLocation } from '../workspace/model/topicMap.ts';
 export interface FlowInput {
   /** The uses of topics in the workspace, including those with an unknown name or direction. */
   readonly locations: readonly ServiceLocation[];
-  /** The result of `readServiceIds`. */
   readonly serviceIds: readonly ServiceIds[];
   readonly assignments?: readonly Assignment[];
   /** Undefined if no cluster is running. */

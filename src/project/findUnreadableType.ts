@@ -1,14 +1,14 @@
 /** Finds the Spring listener of a stalled group, and checks whether it rejects a type ID. */
 import type { Subject } from '../diagnosis/rule.ts';
 import type { UnreadableType } from '../diagnosis/rules/unreadableType.ts';
-import { type CodeReference, locateFinding } from './locateFinding.ts';
+import { type CodeReference, locateFinding } from '../workspace/model/locateFinding.ts';
 
 export async function findUnreadableType(
   subject: Subject,
   typeId: string,
   references: readonly CodeReference[],
 ): Promise<UnreadableType | undefined> {
-  const [listener, ...others] = (await locateFinding(subject, references)).map(({ reference }) => reference);
+  const [listener, ...others] = locateFinding(subject, references);
   if (listener === undefined || others.some(({ service }) => service !== listener.service)) return undefined;
   const { file, path, service, serviceFolder = '.', pathInService } = listener;
   // The check covers one module, but an application can configure the listeners of its libraries.

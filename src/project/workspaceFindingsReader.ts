@@ -12,8 +12,8 @@ import { typeHeader } from '../diagnosis/consumers/outlier.ts';
 import type { StalledMessage } from '../diagnosis/report.ts';
 import type { Finding } from '../diagnosis/rule.ts';
 import { type UnreadableType, unreadableType } from '../diagnosis/rules/unreadableType.ts';
+import type { CodeReference } from '../workspace/model/locateFinding.ts';
 import { findUnreadableType } from './findUnreadableType.ts';
-import type { CodeReference } from './locateFinding.ts';
 
 interface WorkspaceFindingsOptions {
   /** Called for each read, because the project's file can change. */

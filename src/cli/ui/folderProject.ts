@@ -11,10 +11,10 @@ import { checkNewName, explainRejectedName, summarizeViolations } from '../../na
 import { defaultConvention } from '../../naming/convention.ts';
 import { WorkspaceSuggestions, withQualifier } from '../../naming/suggestionIndex.ts';
 import { conventionFor } from '../../naming/teamConfig.ts';
-import type { CodeReference } from '../../project/locateFinding.ts';
 import { readPartitionCounts } from '../../project/readPartitionCounts.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { CodeLocation, TopicPayloads } from '../../workspace/control.ts';
+import type { CodeReference } from '../../workspace/model/locateFinding.ts';
 import { type FolderScanner, WorkspaceIndex, waitForPayloads } from '../../workspace/workspaceIndex.ts';
 import { SchemaFileWatcher } from './folderFiles.ts';
 import { FolderSettings } from './folderSettings.ts';
@@ -48,7 +48,7 @@ export class FolderProject {
     this.#schemaFiles = new SchemaFileWatcher(folder);
     this.#flowCode = new IndexedFlowCode({
       getStatus: () => index.status,
-      getReferences: () => index.model.references,
+      getModel: () => index.model,
       startScan: () => void this.#refresh(),
     });
     index.onDidChange(() => {

@@ -1,8 +1,8 @@
 /** Connects the diagnosis to one connection. The rules are loaded on the first read. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { CodeReference } from '../../project/locateFinding.ts';
 import type { WorkspaceFindingsReader } from '../../project/workspaceFindingsReader.ts';
+import type { CodeReference } from '../../workspace/model/locateFinding.ts';
 import type { LiveCluster } from './liveCluster.ts';
 import type { FindingSource } from './liveFindings.ts';
 

@@ -1,18 +1,15 @@
 /** Supplies the Flow view with the services of a project, from the linter's index of its topic names. */
 import { isDeepStrictEqual } from 'node:util';
 import { Emitter } from '../../base/emitter.ts';
-import type { CodeReference } from '../../project/locateFinding.ts';
-import { readServiceIds } from '../../project/readServiceIds.ts';
-import { splitPrograms } from '../../project/splitPrograms.ts';
+import { getIdValue } from '../../workspace/model/ids.ts';
+import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import type { FlowCode } from './flowCode.ts';
 
 export interface FlowIndex {
   getStatus(): FlowCode['status'];
-  getReferences(): readonly CodeReference[];
+  getModel(): WorkspaceModel;
   /** Starts a scan if the index needs one. Its owner calls `invalidate` when the scan has ended. */
   startScan(): void;
-  /** Returns the text of a file, so that an editor can supply unsaved changes. */
-  readText?(file: string): Promise<string>;
 }
 
 export class IndexedFlowCode {
@@ -20,7 +17,6 @@ export class IndexedFlowCode {
   readonly #changed = new Emitter();
   #code: FlowCode = { status: 'reading', locations: [], serviceIds: [] };
   #isOutdated = true;
-  #isLoading = false;
 
   readonly onDidChange = this.#changed.event;
 
@@ -31,7 +27,7 @@ export class IndexedFlowCode {
   /** See `FlowCodeSource`. */
   read(): FlowCode {
     this.#index.startScan();
-    if (this.#isOutdated && !this.#isLoading) void this.#load();
+    if (this.#isOutdated) this.#load();
     return this.#code;
   }
 
@@ -44,17 +40,16 @@ export class IndexedFlowCode {
     this.#changed.dispose();
   }
 
-  async #load(): Promise<void> {
+  #load(): void {
     this.#isOutdated = false;
-    this.#isLoading = true;
-    try {
-      const status = this.#index.getStatus();
-      const locations = await splitPrograms(this.#index.getReferences());
-      const code = { status, locations, serviceIds: await readServiceIds(locations, this.#index.readText) };
-      if (!isDeepStrictEqual(code, this.#code)) this.#code = code;
-    } finally {
-      this.#isLoading = false;
-    }
-    this.#changed.fire();
+    const { references, services } = this.#index.getModel();
+    const serviceIds = services.map(({ name, groupIds = [], clientIds = [], transactionalIds = [] }) => ({
+      service: name,
+      groupIds: groupIds.flatMap((id) => getIdValue(id) ?? []),
+      clientIds: clientIds.flatMap((id) => getIdValue(id) ?? []),
+      transactionalIds: transactionalIds.flatMap((id) => getIdValue(id) ?? []),
+    }));
+    const code = { status: this.#index.getStatus(), locations: references, serviceIds };
+    if (!isDeepStrictEqual(code, this.#code)) this.#code = code;
   }
 }

@@ -8,7 +8,7 @@ import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toPlainFinding } from '../../diagnosis/plainFinding.ts';
 import { getFolderIndex } from '../../lint/folderIndexes.ts';
-import { locateFinding } from '../../project/locateFinding.ts';
+import { locateFinding } from '../../workspace/model/locateFinding.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 
@@ -49,8 +49,8 @@ export async function readFindings(
   const findings: object[] = [];
   for (const finding of report.findings) {
     const { evidence, ...explained } = toPlainFinding(finding);
-    const locations = await locateFinding(finding.subject, code?.references ?? []);
-    const places = locations.map(({ reference }) => `${reference.path}:${reference.line + 1}`);
+    const locations = locateFinding(finding.subject, code?.references ?? []);
+    const places = locations.map((reference) => `${reference.path}:${reference.line + 1}`);
     findings.push({ ...explained, code: places, untrustedEvidence: evidence });
   }
   const groups = [

@@ -3,26 +3,34 @@
 import * as vscode from 'vscode';
 import { readSmallFile } from '../../base/readSmallFile.ts';
 import type { Subject } from '../../diagnosis/rule.ts';
-import { locateFinding } from '../../project/locateFinding.ts';
+import { locateFinding } from '../../workspace/model/locateFinding.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
+
+const maxLocations = 200;
 
 export interface ServiceCodeLocation extends vscode.Location {
   readonly service: string;
 }
 
-/** Returns a function that locates findings among the topic references that are known now. Its second
- * argument limits the search to the references of one topic. */
+/** Returns a function that locates findings among the topic references that are known now. */
 export function createFindingLocator(
   names: WorkspaceNames,
-): (subject: Subject, onlyTopic?: string) => Promise<readonly ServiceCodeLocation[]> {
+): (subject: Subject) => Promise<readonly ServiceCodeLocation[]> {
   const references = names.topicReferences.map((reference) => ({ ...reference, file: reference.uri.fsPath }));
-  return async (subject, onlyTopic) => {
-    const candidates = references.filter(({ name }) => name === (onlyTopic ?? name));
-    return (await locateFinding(subject, candidates, readText)).map(({ reference, start, end }) => {
-      const { uri, line, service } = reference;
-      return { uri, service, range: new vscode.Range(line, start, line, end) };
-    });
+  return async (subject) => {
+    const locations: ServiceCodeLocation[] = [];
+    for (const { uri, line, service, name } of locateFinding(subject, references).slice(0, maxLocations)) {
+      const literal = names.namesIn(uri).find((other) => other.line === line && other.name === name);
+      const { start, end } = literal ?? (await findTextColumns(uri.fsPath, line));
+      locations.push({ uri, service, range: new vscode.Range(line, start, line, end) });
+    }
+    return locations;
   };
+}
+
+async function findTextColumns(file: string, line: number): Promise<{ start: number; end: number }> {
+  const text = (await readText(file)).split('\n')[line]?.trimEnd() ?? '';
+  return { start: text.length - text.trimStart().length, end: text.length };
 }
 
 /** Returns the text of a file, with its unsaved changes. */

@@ -17,11 +17,13 @@ import {
   readersText,
   type TopicSummary,
 } from '../../sidebar/topicSummary.ts';
-import type { LocatedName, LocatedUse } from '../../workspace/control.ts';
+import type { LocatedUse } from '../../workspace/control.ts';
+import { getIdValue } from '../../workspace/model/ids.ts';
+import { type LensTarget, listLensTargets } from '../../workspace/model/listLensTargets.ts';
+import { locateFinding } from '../../workspace/model/locateFinding.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
-import { findDeclaredGroup, ListenerGroups } from './listenerGroups.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 const section = 'eddy.code';
@@ -42,7 +44,6 @@ interface TopicGroups {
 export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #names: WorkspaceNames;
   readonly #watch: TopicWatch;
-  readonly #listenerGroups: ListenerGroups;
   readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
@@ -55,9 +56,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     this.#names = names;
     this.#watch = watch;
     const update = () => this.#update();
-    this.#listenerGroups = new ListenerGroups(names, update);
     this.#disposables.addAll(
-      this.#listenerGroups,
       vscode.window.onDidChangeVisibleTextEditors(update),
       vscode.workspace.onDidChangeConfiguration((event) => {
         if (event.affectsConfiguration(section)) update();
@@ -91,13 +90,13 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     this.#changed.fire();
   }
 
-  #referencesIn(document: vscode.TextDocument): readonly LocatedName[] {
+  #referencesIn(document: vscode.TextDocument): readonly LensTarget[] {
     const isEnabled = vscode.workspace.getConfiguration(section, document.uri).get('topicLenses', true);
     if (!isEnabled || isKafkaFile(document)) return [];
-    return this.#names
-      .namesIn(document.uri)
-      .filter(({ mention }) => !mention)
-      .slice(0, maxLenses);
+    return listLensTargets(this.#names.namesIn(document.uri), this.#names.usesIn(document.uri)).slice(
+      0,
+      maxLenses,
+    );
   }
 
   #lensesIn(document: vscode.TextDocument) {
@@ -109,7 +108,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const uses = references.length === 0 ? [] : this.#names.usesIn(document.uri);
     return references.flatMap((reference) => {
       const { name, line, start } = reference;
-      const groups = this.#getGroups(document, reference, findNearestUse(uses, reference));
+      const groups = this.#getGroups(name, findNearestUse(uses, reference));
       const topicCommand = this.#createCommand(name, groups, cluster, countByLine.get(line) === 1);
       return [topicCommand, ...this.#createMessageCommands(groups)].map((command) => ({
         line,
@@ -119,20 +118,19 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     });
   }
 
-  #getGroups(
-    document: vscode.TextDocument,
-    { name, line }: LocatedName,
-    use: LocatedUse | undefined,
-  ): TopicGroups | undefined {
+  #getGroups(name: string, use: LocatedUse | undefined): TopicGroups | undefined {
     const summary = this.#watch.getSummary(name);
     if (summary === undefined) return undefined;
     if (use?.role === 'writes')
       return { summary: orderGroups(summary, undefined), isPublisher: true, absentGroupId: undefined };
     const groupIds = summary.groups.map(({ group }) => group.groupId);
-    const declaredId = use?.role === 'reads' ? findDeclaredGroup(document, use.line) : undefined;
-    const isAbsent = declaredId !== undefined && !groupIds.includes(declaredId) && !summary.mayHaveMoreGroups;
+    const listeners =
+      use === undefined ? [] : [{ ...use, act: 'reads', service: use.serviceFolder } as const];
     const ownGroupId =
-      groupIds.length < 2 ? undefined : this.#listenerGroups.find(name, groupIds, document.uri, line);
+      groupIds.find((groupId) => groupId === getIdValue(use?.groupId)) ??
+      groupIds.find((groupId) => locateFinding({ role: 'consumer', groupId }, listeners).length > 0);
+    const declaredId = use?.groupId?.kind === 'known' ? use.groupId.value : undefined;
+    const isAbsent = ownGroupId === undefined && !summary.mayHaveMoreGroups;
     return {
       summary: orderGroups(summary, ownGroupId),
       isPublisher: false,
@@ -184,7 +182,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
 }
 
 /** A topic name can be in a constant, away from the calls that use it. */
-function findNearestUse(uses: readonly LocatedUse[], { name, line }: LocatedName): LocatedUse | undefined {
+function findNearestUse(uses: readonly LocatedUse[], { name, line }: LensTarget): LocatedUse | undefined {
   return uses
     .filter((use) => use.name === name && use.role !== undefined)
     .sort((a, b) => Math.abs(a.line - line) - Math.abs(b.line - line))[0];

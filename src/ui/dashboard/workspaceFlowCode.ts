@@ -6,9 +6,8 @@ import type { ProjectFlowCode } from '../../dashboard/dashboardInputs.ts';
 import type { FlowCode } from '../../dashboard/flow/flowCode.ts';
 import { IndexedFlowCode } from '../../dashboard/flow/indexedFlowCode.ts';
 import type { FileLine } from '../../dashboard/host/dashboardHost.ts';
-import { locateService, type ServiceSelection } from '../../project/locateService.ts';
 import { readPartitionCounts } from '../../project/readPartitionCounts.ts';
-import { splitPrograms } from '../../project/splitPrograms.ts';
+import { locateService, type ServiceSelection } from '../../workspace/model/locateService.ts';
 import { readText } from '../code/findingLocations.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
@@ -17,11 +16,10 @@ export class WorkspaceFlowCode implements ProjectFlowCode, vscode.Disposable {
   readonly #subscription: vscode.Disposable;
   readonly #code = new IndexedFlowCode({
     getStatus: () => this.#status,
-    getReferences: () => this.#references,
+    getModel: () => this.#names.index.model,
     startScan: () => {
       if (this.#status === 'reading') this.#names.startScan();
     },
-    readText,
   });
 
   readonly onDidChange = this.#code.onDidChange;
@@ -51,16 +49,12 @@ export class WorkspaceFlowCode implements ProjectFlowCode, vscode.Disposable {
   }
 
   async locate(service: string, selection: ServiceSelection): Promise<readonly FileLine[]> {
-    return await locateService(service, selection, await splitPrograms(this.#references), readText);
+    return locateService(service, selection, this.#names.index.model.references);
   }
 
   dispose(): void {
     this.#subscription.dispose();
     this.#code.dispose();
-  }
-
-  get #references() {
-    return this.#names.topicReferences.map((reference) => ({ ...reference, file: reference.uri.fsPath }));
   }
 
   get #status(): FlowCode['status'] {

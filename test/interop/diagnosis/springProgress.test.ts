@@ -10,11 +10,11 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
 import { toPlainFinding } from '../../../src/diagnosis/plainFinding.ts';
 import type { GroupProgress } from '../../../src/diagnosis/progress/groupProgress.ts';
-import { locateFinding } from '../../../src/project/locateFinding.ts';
 import { WorkspaceFindingsReader } from '../../../src/project/workspaceFindingsReader.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
 import { FolderScan } from '../../../src/workspace/folderScan.ts';
+import { locateFinding } from '../../../src/workspace/model/locateFinding.ts';
 import { WorkspaceIndex } from '../../../src/workspace/workspaceIndex.ts';
 import { eventually } from '../../conformance/support.ts';
 import { installedGrammars } from '../../unit/lint/installedGrammars.ts';
@@ -135,9 +135,9 @@ describe('the progress of Spring consumers', function () {
       toPlainFinding(finding).message,
       /^Group unreadable cannot read decisions, partition 0, offset 0\. Its __TypeId__ header is decision\./,
     );
-    const locations = await locateFinding(finding.subject, await findReferences());
+    const locations = locateFinding(finding.subject, await findReferences());
     assert.deepEqual(
-      locations.map(({ reference }) => [reference.path, reference.name]),
+      locations.map((reference) => [reference.path, reference.name]),
       [['src/main/java/progress/Services.java', 'decisions']],
     );
   });

@@ -10,12 +10,11 @@ export interface ServiceSelection {
  * Returns one reference per line. A topic or group narrows the result only if the code has a match, because
  * the traffic can show topics whose names the code computes at run time.
  */
-export async function locateService<Reference extends CodeReference>(
+export function locateService<Reference extends CodeReference>(
   service: string,
   { topic, group }: ServiceSelection,
   references: readonly Reference[],
-  readText?: (file: string) => Promise<string>,
-): Promise<readonly Reference[]> {
+): readonly Reference[] {
   let matches = references.filter((reference) => reference.service === service);
   const narrow = (isMatch: (reference: Reference) => boolean): void => {
     if (matches.some(isMatch)) matches = matches.filter(isMatch);
@@ -24,8 +23,8 @@ export async function locateService<Reference extends CodeReference>(
   narrow(({ name }) => name === topic);
   if (group !== undefined) {
     narrow(({ act }) => act === 'reads');
-    const listeners = await locateFinding({ role: 'consumer', groupId: group }, matches, readText);
-    narrow((reference) => listeners.some((listener) => listener.reference === reference));
+    const listeners = locateFinding({ role: 'consumer', groupId: group }, matches);
+    narrow((reference) => listeners.includes(reference));
   }
   return [
     ...new Map(matches.map((reference) => [`${reference.line} ${reference.file}`, reference])).values(),

@@ -1,0 +1,39 @@
+/** Tests the choice of the listener or producer that a finding concerns. */
+import assert from 'node:assert/strict';
+import { locateFinding } from '../../../../src/workspace/model/locateFinding.ts';
+
+const source = { path: 'A.java', line: 0 };
+const listener = { ...source, name: 'orders', act: 'reads', service: 'a' } as const;
+const known = (value: string) => ({ kind: 'known', value, source }) as const;
+const listenerOf = (group: string) => ({ ...listener, groupId: known(group) });
+const own = listenerOf('billing');
+const billing = { role: 'consumer', groupId: 'billing', topic: 'orders' };
+
+describe('locateFinding', () => {
+  it("prefers the group ID, and then the service's name", () => {
+    const similar = { ...listener, service: 'billing-service' };
+    assert.deepEqual(locateFinding(billing, [listenerOf('billing-retry'), similar, own]), [own]);
+    assert.deepEqual(locateFinding(billing, [listener, similar]), [similar]);
+  });
+
+  it("does not select another group's listener, even if it is the only one", () => {
+    assert.deepEqual(locateFinding(billing, [listenerOf('shipping')]), []);
+  });
+
+  it('returns all candidates if nothing distinguishes them', () => {
+    const listeners = [listener, { ...listener, service: 'b' }];
+    assert.deepEqual(locateFinding(billing, listeners), listeners);
+  });
+
+  it('requires a matching group if the finding has no topic', () => {
+    const subject = { ...billing, topic: undefined };
+    assert.deepEqual(locateFinding(subject, [listener]), []);
+    assert.deepEqual(locateFinding(subject, [listener, own]), [own]);
+  });
+
+  it('selects a producer by its client ID', () => {
+    const other = { ...listener, act: 'writes' } as const;
+    const shop = { ...other, clientId: known('shop') };
+    assert.deepEqual(locateFinding({ role: 'producer', clientId: 'shop-1' }, [other, shop]), [shop]);
+  });
+});
