@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
 import { getFolderIndex } from '../lint/folderIndexes.ts';
-import { clusterFilePath } from '../project/clusterFile.ts';
+import { type ClusterFile, clusterFilePath } from '../project/clusterFile.ts';
 import { quoteArgument, readCommandFiles } from '../project/compose/composeCommand.ts';
 import { overridePath } from '../project/compose/composeOverride.ts';
 import { describeImport, type ImportReport } from '../project/compose/describeImport.ts';
@@ -13,13 +13,14 @@ import { type ComposeImport, importCompose } from '../project/compose/importComp
 import {
   findExistingFiles,
   formatProjectFiles,
-  type ProjectFiles,
+  formatStarterFiles,
+  starterContent,
   writeProjectFiles,
 } from '../project/compose/initProject.ts';
 import { ComposeError, ProjectFolder } from '../project/compose/projectFolder.ts';
 import { ClusterFileError, loadClusterFile } from '../project/loadClusterFile.ts';
-import { readPartitionCounts } from '../project/readPartitionCounts.ts';
 import { configRules } from '../server/configRules.ts';
+import { validateTopicConfig } from '../server/validateConfigs.ts';
 import type { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
 import { type PromptStreams, prompt } from './confirm.ts';
 import { escapeControls, getTerminal, writeStdout, writeStyled } from './output.ts';
@@ -35,7 +36,7 @@ export interface InitDependencies {
   /** Without a terminal, the command does not prompt. */
   readonly terminal?: PromptStreams | undefined;
   /** Without it, no topics are offered. */
-  readonly code?: Pick<WorkspaceIndex, 'read' | 'declarations'>;
+  readonly code?: Pick<WorkspaceIndex, 'read'>;
   readonly environment?: NodeJS.ProcessEnv;
 }
 
@@ -78,14 +79,13 @@ export async function initFolder(
   const paths = from ?? (await selectFile(candidates, dependencies.terminal));
   const imported = paths.length === 0 ? undefined : await importCompose(root, paths, configRules);
   if (isOverrideOnly) return await updateOverride(root, imported);
-  if (hasAddTopics && imported === undefined) throw createMissingFileError();
   const files = formatProjectFiles(imported);
   // The output of an import suggests `--add-topics`, which must then work without `--force`.
   const [existing] = findExistingFiles(root, files, hasAddTopics ? files : undefined);
   if (existing !== undefined && !force)
     throw new UsageError(`${existing} already exists. Use --force to replace it.`);
-  if (imported === undefined) return writeStarter(root, files);
-  const { topics, hints, warnings } = await offerTopics(imported, hasAddTopics, dependencies);
+  if (imported === undefined) return await writeStarter(root, hasAddTopics, dependencies);
+  const { topics, hints, warnings } = await offerTopics(imported.content, hasAddTopics, dependencies);
   const result = addTopics(imported, topics);
   writeProjectFiles(root, formatProjectFiles(result));
   const report = describeImport(root, result);
@@ -108,11 +108,22 @@ export async function initFolder(
   ]);
 }
 
-function writeStarter(root: string, files: ProjectFiles): string {
-  writeProjectFiles(root, files);
+async function writeStarter(
+  root: string,
+  hasAddTopics: boolean | undefined,
+  dependencies: InitDependencies,
+): Promise<string> {
+  const { topics, hints, warnings } = await offerTopics(
+    starterContent,
+    hasAddTopics,
+    hasAddTopics ? dependencies : {},
+  );
+  writeProjectFiles(root, formatStarterFiles(topics));
   return formatLines([
     'Found no Compose file with Kafka.',
     `Wrote ${clusterFilePath}. To import a file instead, run "eddy init --from FILE".`,
+    ...hints,
+    ...warnings,
     ...formatSection('Start the cluster:', ['eddy broker']),
   ]);
 }
@@ -141,28 +152,28 @@ async function selectFile(
 
 /** Returns the topics to add, and the lines for the output. */
 async function offerTopics(
-  { content }: ComposeImport,
+  content: ClusterFile,
   hasAddTopics: boolean | undefined,
   { code, terminal }: InitDependencies,
 ): Promise<{ topics: CodeTopics; hints: readonly string[]; warnings: readonly string[] }> {
   const none = { topics: new Map(), hints: [], warnings: [] };
-  const { references = [], problem } = (await code?.read()) ?? {};
+  const { references = [], declaredTopics = [], problem } = (await code?.read()) ?? {};
   if (problem !== undefined) {
     const warning = `Your code was not searched for topics ("eddy init --add-topics"). ${problem}`;
     return { ...none, warnings: [warning] };
   }
-  const scanned = { references, readPartitionCounts: () => readPartitionCounts(code?.declarations ?? []) };
-  const topics = await findCodeTopics(scanned, content);
+  const { topics, notes } = findCodeTopics({ references, declaredTopics }, content, validateTopicConfig);
+  if (topics.size === 0 && !hasAddTopics) return none;
   if (topics.size === 0)
-    return { ...none, hints: hasAddTopics ? ['Found no further topics in your code.'] : [] };
+    return { ...none, hints: notes.length > 0 ? notes : ['Found no further topics in your code.'] };
   const names = shorten([...topics.keys()]).join(', ');
-  if (hasAddTopics) return { ...none, topics, hints: [`Added topics from your code: ${names}.`] };
+  if (hasAddTopics) return { ...none, topics, hints: [`Added topics from your code: ${names}.`, ...notes] };
   const fact = `Your code uses topics that the Compose file does not create: ${names}.`;
   if (terminal === undefined)
     return { ...none, hints: formatSection(`${fact} To add them:`, ['eddy init --add-topics']) };
   terminal.output.write(`${fact}\n`);
   const reply = await prompt('Add them to the cluster file? [Y/n]', terminal);
-  return reply !== undefined && /^(?:y|yes)?$/i.test(reply) ? { ...none, topics } : none;
+  return reply !== undefined && /^(?:y|yes)?$/i.test(reply) ? { ...none, topics, hints: notes } : none;
 }
 
 /** Writes the override for the existing cluster file, and returns the output. */

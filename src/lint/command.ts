@@ -268,6 +268,7 @@ function createReport(targets: readonly LintTarget[], isStrict: boolean): LintRe
   return {
     names: names.sort((a, b) => (order.get(a.argument) ?? 0) - (order.get(b.argument) ?? 0)),
     topics,
+    declaredTopics: model.declaredTopics.map(withDisplayPath),
     fileCount: targets.reduce((sum, { result }) => sum + result.fileCount, 0),
     skipped: skipped.filter((entry) => !isUnreadTarget(entry)),
     unreadableTargets: skipped.filter(isUnreadTarget),

@@ -43,7 +43,9 @@ import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { ConfiguredTopics } from './linker/configuredTopics.ts';
 import { FolderLinker } from './linker/folderLinker.ts';
 import { IdLinker } from './linker/idLinker.ts';
+import { linkDeclaredTopics } from './linker/linkDeclaredTopics.ts';
 import type { AssignmentFile } from './model/assignment.ts';
+import type { DeclaredTopic } from './model/declaredTopic.ts';
 import type { Service } from './model/service.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
 import { ModuleGraph } from './modules/moduleGraph.ts';
@@ -95,6 +97,7 @@ export interface FolderScanResult {
   readonly services: readonly Service[];
   /** The absolute path of the nearest folder with a build file, at or above the scanned one. */
   readonly enclosingProject?: string | undefined;
+  readonly declaredTopics: readonly DeclaredTopic[];
   readonly origins: NameOrigins;
   readonly assignmentFile?: AssignmentFile;
   /** The number of files of a supported type. */
@@ -286,6 +289,7 @@ export class FolderScan {
       })),
       enclosingProject: await findEnclosingProject(this.#folder),
       origins,
+      declaredTopics: linkDeclaredTopics(results, uses, assigner.assign, settings.getSettings),
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
       assignmentFile: await readAssignmentFile(this.#folder),
       fileCount: paths.length,

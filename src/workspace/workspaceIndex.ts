@@ -3,10 +3,9 @@
  * caller needs the code. A caller with a file watcher uses `startScan` and `invalidate`, a view without one
  * uses `refresh`, and a command uses `read`. After a failed scan, the previous model remains.
  */
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { Emitter } from '../base/emitter.ts';
 import { errorMessage } from '../base/errors.ts';
-import { isTestPath } from '../base/projectPaths.ts';
 import { retry } from '../base/retry.ts';
 import type {
   CodeLocation,
@@ -117,15 +116,6 @@ export class WorkspaceIndex {
     const folders = this.#listScannable();
     if (folders.some(isUnscanned)) return 'reading';
     return folders.some(({ lastScan }) => lastScan !== undefined) ? 'read' : 'unavailable';
-  }
-
-  /** The calls outside tests that create, describe or delete a topic. `model.declaredTopics` replaces them. */
-  get declarations(): readonly { name: string; file: string; line: number }[] {
-    return this.folders.flatMap(({ root, uses }) =>
-      uses
-        .filter(({ isAdministrative, path }) => isAdministrative && !isTestPath(path))
-        .map(({ name, path, line }) => ({ name, line, file: join(root, path) })),
-    );
   }
 
   get folders(): readonly IndexedFolder[] {

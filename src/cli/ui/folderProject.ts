@@ -11,7 +11,6 @@ import { checkNewName, explainRejectedName, summarizeViolations } from '../../na
 import { defaultConvention } from '../../naming/convention.ts';
 import { WorkspaceSuggestions, withQualifier } from '../../naming/suggestionIndex.ts';
 import { conventionFor } from '../../naming/teamConfig.ts';
-import { readPartitionCounts } from '../../project/readPartitionCounts.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { CodeLocation, TopicPayloads } from '../../workspace/control.ts';
 import type { CodeReference } from '../../workspace/model/locateFinding.ts';
@@ -69,8 +68,7 @@ export class FolderProject {
       flowCode: {
         read: () => this.#flowCode.read(),
         onDidChange: this.#flowCode.onDidChange,
-        readPartitionCounts: (topics) =>
-          readPartitionCounts(this.#index.declarations.filter(({ name }) => topics.includes(name))),
+        getDeclaredTopics: () => this.#index.model.declaredTopics,
       },
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,

@@ -1,14 +1,16 @@
 /** Creates topics that the code uses and the cluster lacks. */
+
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { localError, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, NewTopic } from '../../client/model.ts';
+import { planTopicCreation } from '../../workspace/model/planTopicCreation.ts';
 import type { TopicDefaults, TopicNameRules } from '../publish/inspectDraft.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import type { FlowCodeSource } from './flowCode.ts';
 
 export interface TopicCreationDependencies {
   readonly l10n: FormattingLocalizer;
-  readonly flowCode: Pick<FlowCodeSource, 'readPartitionCounts'>;
+  readonly flowCode: Pick<FlowCodeSource, 'getDeclaredTopics'>;
   readonly rules: TopicNameRules;
   topicDefaults(): TopicDefaults;
   /** Returns false if the user cancels. A host need not prompt if only its user works with the cluster. */
@@ -18,7 +20,7 @@ export interface TopicCreationDependencies {
 const maxListedFailures = 3;
 
 /**
- * Uses the partition counts that the code declares, or else the default. A failure does not stop the other
+ * Uses the values that the code declares, and defaults for the rest. A failure does not stop the other
  * topics.
  * @throws {KafkaError} if the cluster is read-only, or with the reasons why topics were not created
  */
@@ -36,15 +38,17 @@ export async function createFlowTopics(
     );
   const { partitions, replicas } = deps.topicDefaults();
   const replicationFactor = Math.min(replicas, cluster.brokers.length);
-  const declared = await deps.flowCode.readPartitionCounts(names);
-  const topics = names.map((name) => ({
-    name,
-    partitions: declared.get(name) ?? partitions,
-    replicationFactor,
-  }));
-  if (topics.length === 0 || !(await deps.confirmNewTopics(topics))) return;
-  const existing = cluster.topics.map(({ name }) => name);
+  const declared = deps.flowCode.getDeclaredTopics();
+  const topics: NewTopic[] = [];
   const failures: string[] = [];
+  for (const name of names) {
+    const plan = planTopicCreation(name, declared, cluster.brokers.length, l10n);
+    if ('reason' in plan)
+      failures.push(l10n.t('Left for the application to create: {0}. {1}', name, plan.reason));
+    else topics.push({ name, partitions, replicationFactor, ...plan });
+  }
+  if (topics.length > 0 && !(await deps.confirmNewTopics(topics))) return;
+  const existing = cluster.topics.map(({ name }) => name);
   for (const topic of topics) {
     const reason = deps.rules.validateCreation(topic.name, existing) ?? (await tryCreate(service, topic));
     if (reason === undefined) existing.push(topic.name);
@@ -54,7 +58,7 @@ export async function createFlowTopics(
   const reasons = failures.slice(0, maxListedFailures).join(' ');
   throw localError(
     'UNKNOWN',
-    l10n.t('Topics not created: {0} of {1}. {2}', failures.length, topics.length, reasons),
+    l10n.t('Topics not created: {0} of {1}. {2}', failures.length, names.length, reasons),
   );
 }
 

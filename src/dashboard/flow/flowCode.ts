@@ -2,6 +2,7 @@
 
 import type { Disposable } from '../../base/disposable.ts';
 import type { FlowInput } from '../../flow/flowInput.ts';
+import type { DeclaredTopic } from '../../workspace/model/declaredTopic.ts';
 import type { SourceLine } from '../../workspace/model/fact.ts';
 
 export interface FlowCode extends Pick<FlowInput, 'locations' | 'serviceIds'> {
@@ -17,8 +18,7 @@ export interface FlowCodeSource {
   read(): FlowCode;
   /** Fires when `read` should be called again. */
   onDidChange(listener: () => void): Disposable;
-  /** Returns the partition counts of those topics for which the code declares one. */
-  readPartitionCounts(topics: readonly string[]): Promise<ReadonlyMap<string, number>>;
+  getDeclaredTopics(): readonly DeclaredTopic[];
   /** Opens a listener or publisher of the service. Prompts for one if several match. */
   open(
     service: string,

@@ -37,7 +37,7 @@ export function createFlowCodeSource(host: DashboardHost, code: ProjectFlowCode)
   return {
     read: () => code.read(),
     onDidChange: (listener) => code.onDidChange(listener),
-    readPartitionCounts: (topics) => code.readPartitionCounts(topics),
+    getDeclaredTopics: () => code.getDeclaredTopics(),
     async open(service, selection) {
       const opener = requireMember(host, 'code').code;
       const lines = (await code.locate?.(service, selection)) ?? [];

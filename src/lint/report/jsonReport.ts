@@ -1,7 +1,9 @@
 /** Formats the report as one JSON object, for scripts. */
+
 import type { NameVerdict } from '../../naming/check.ts';
 import { getIdValue } from '../../workspace/model/ids.ts';
 import { buildTopicMap, unknownTopics } from '../../workspace/model/topicMap.ts';
+import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './lintReport.ts';
 
 interface JsonName {
@@ -31,7 +33,10 @@ interface JsonLocation {
  * Returns `{"names": […], "topics": […]}`. `names` has the violations, or every name if `all` is set.
  * `topics` lists the services that use each topic.
  */
-export function formatJsonReport({ names, topics, skipped }: LintReport, all: boolean): string {
+export function formatJsonReport(
+  { names, topics, skipped, declaredTopics = [] }: LintReport,
+  all: boolean,
+): string {
   const includedNames = all ? names : names.filter(isViolation);
   const topicEntries = buildTopicMap(topics).map(({ name, writes, reads, named, unknown }) => ({
     name,
@@ -50,6 +55,7 @@ export function formatJsonReport({ names, topics, skipped }: LintReport, all: bo
       writes: unknownTopicUses.writes.map(toJsonLocation),
       reads: unknownTopicUses.reads.map(toJsonLocation),
     },
+    declaredTopics: declaredTopics.length === 0 ? undefined : declaredTopics.map(toJsonDeclaration),
     mismatchedTopics: mismatchedTopics.length === 0 ? undefined : mismatchedTopics,
     incomplete: incomplete.length === 0 ? undefined : incomplete,
   };
@@ -73,6 +79,14 @@ function toJsonLocation({
     line: line + 1,
     groupId: groupId && { kind: groupId.kind, value: getIdValue(groupId), reason },
   };
+}
+
+function toJsonDeclaration(topic: WorkspaceModel['declaredTopics'][number]): object {
+  const { name, service, serviceFolder, file, line } = topic;
+  const [partitions, replicas, configs] = [topic.partitions, topic.replicas, topic.configs].map(
+    (fact) => fact && { ...fact, source: undefined },
+  );
+  return { name, service, serviceFolder, file, line: line + 1, partitions, replicas, configs };
 }
 
 function toJsonMismatches({ file, location, findings }: CheckedName): readonly object[] {

@@ -1,8 +1,10 @@
 /** The data that all report formats share: each topic name with its location and findings. */
+
 import type { NameEvaluation } from '../../naming/nameLinter.ts';
 import type { LocatedName } from '../../workspace/analysis/locatedName.ts';
 import type { SkippedFile } from '../../workspace/files/walk.ts';
 import type { TopicLocation } from '../../workspace/model/topicMap.ts';
+import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 
 export interface CheckedName extends NameEvaluation {
   /** The path for the report, with forward slashes. It starts with the user's command-line argument. */
@@ -25,6 +27,7 @@ export interface ReportedUse extends TopicLocation {
 export interface LintReport {
   readonly names: readonly CheckedName[];
   readonly topics: readonly ReportedUse[];
+  readonly declaredTopics?: WorkspaceModel['declaredTopics'];
   /** The number of files of a supported type. */
   readonly fileCount: number;
   readonly skipped: readonly SkippedFile[];

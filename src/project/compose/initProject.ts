@@ -6,22 +6,32 @@ import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import { type ClusterFile, clusterFilePath } from '../clusterFile.ts';
 import { formatClusterFile } from '../formatClusterFile.ts';
 import { overridePath } from './composeOverride.ts';
+import type { CodeTopics } from './findCodeTopics.ts';
 import type { ComposeImport } from './importCompose.ts';
 import { ComposeError, ProjectFolder } from './projectFolder.ts';
 
 /** File texts by path, relative to the project's root. */
 export type ProjectFiles = ReadonlyMap<string, string>;
 
-const starterContent: ClusterFile = { brokers: 1, port: 9092, configs: { 'num.partitions': 1 }, topics: {} };
+export const starterContent: ClusterFile = {
+  brokers: 1,
+  port: 9092,
+  configs: { 'num.partitions': 1 },
+  topics: {},
+};
 const starterComments = [
   'The Kafka cluster of this project. Start it with "eddy broker". Examples of what you can add:',
   '  "topics": { "orders": { "partitions": 3, "configs": { "cleanup.policy": "compact" } } }',
   '  "schemas": { "orders-value": "schemas/order.avsc" }',
   '  "seed": ["kafka/seed.kafka"]',
 ];
-const starterFiles: ProjectFiles = new Map([
-  [clusterFilePath, formatClusterFile(starterContent, starterComments)],
-]);
+const starterFiles = formatStarterFiles(new Map());
+
+/** Returns the files of a project without a Compose file. */
+export function formatStarterFiles(topics: CodeTopics): ProjectFiles {
+  const content = { ...starterContent, topics: Object.fromEntries(topics) };
+  return new Map([[clusterFilePath, formatClusterFile(content, starterComments)]]);
+}
 
 /** Returns the files for an import, or a small cluster file without one. */
 export function formatProjectFiles(
@@ -60,8 +70,9 @@ export function findExistingFiles(
   return [...files.keys()].filter((path) => {
     if (lstat(join(root, path)) === undefined) return false;
     const text = project.tryRead(path, new Set());
-    if (text === undefined || files === starterFiles) return true;
-    return text !== starterFiles.get(path) && text !== replaceable.get(path);
+    if (text === undefined) return true;
+    if (text === replaceable.get(path)) return false;
+    return files === starterFiles || text !== starterFiles.get(path);
   });
 }
 

@@ -9,6 +9,7 @@ import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recog
 import { formatAccessPath } from './accessPath.ts';
 import { messageWord } from './callPatterns.ts';
 import { anchorAtTopLevel, CrossFileResolver, type OpenFile, type Project } from './crossFileResolver.ts';
+import { findTopicDeclarations, type TopicDeclaration } from './declared/findTopicDeclarations.ts';
 import { type ExternalLiteral, FindingsCollector, type TopicUse } from './findingsCollector.ts';
 import { findIds, type ProgramIds } from './ids/findIds.ts';
 import type { ImportContext } from './imports.ts';
@@ -71,6 +72,7 @@ export interface FileExports {
 export interface ProgramFindings extends RecogniserResult, FileExports {
   readonly uses: readonly TopicUse[];
   readonly ids?: ProgramIds | undefined;
+  readonly declarations: readonly TopicDeclaration[];
   /** See `ExternalSymbols.dependencies`. */
   readonly dependencies: readonly string[];
 }
@@ -143,6 +145,7 @@ export function findNames(
     ...(budget.cutoffs > 0 ? { isIncomplete: true } : {}),
     ids: file && findIds(file, sites, sinks),
     ...sinks.result(),
+    declarations: findTopicDeclarations(program, language, sites, values),
     contradictedSinks: findContradictedSinks(program, untracedUses, context?.sinks ?? []),
     projectWideModules: sourceProgram.imports
       .map(({ module }) => module)

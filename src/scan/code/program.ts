@@ -176,6 +176,8 @@ export interface UnknownValue {
   readonly kind: 'unknown';
   /** The value of an integer literal. Only `ExactEvaluator` reads numbers, so they never become names. */
   readonly integer?: string;
+  /** True for `nil` and `None`, which omit an optional argument. */
+  readonly isNull?: true;
   /** The operands of a multiplication. */
   readonly factors?: readonly Expression[];
 }

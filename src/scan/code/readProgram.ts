@@ -57,7 +57,7 @@ export function readProgram(
     if (node === undefined || depth > maxExpressionDepth) return unknownValue;
     if (node.expression !== undefined) return node.expression;
     depth += 1;
-    node.expression = readInteger(node) ?? expression(node, read) ?? unknownValue;
+    node.expression = readScalar(node) ?? expression(node, read) ?? unknownValue;
     depth -= 1;
     return node.expression;
   };
@@ -86,7 +86,8 @@ export function readProgram(
       else existing.push(declaration);
     },
     assignMember: ({ object, name, offset }, value) => {
-      if (value !== unknownValue) calls.push(createMethodCall(object, `${name}=`, [value], offset));
+      if (value.kind !== 'unknown' || value.integer !== undefined)
+        calls.push(createMethodCall(object, `${name}=`, [value], offset));
     },
     import: (imported) => imports.push(imported),
     package: (name) => {
@@ -99,6 +100,7 @@ export function readProgram(
     pushReversed(pending, node.named);
     current = node;
     readDeclarations(node, collector, read);
+    if (updateTypes.has(node.type)) declareUpdate(node, collector);
     const value = read(node);
     if (value.kind === 'call' && value.offset === node.startIndex) calls.push(value);
     if (value.kind === 'mapping' && value.type !== undefined) structs.push(value);
@@ -120,10 +122,22 @@ const integerTypes = new Set([
   ...['unary_expression', 'unary_operator', 'prefix_unary_expression'],
 ]);
 
-function readInteger(node: SyntaxNode): Expression | undefined {
+function readScalar(node: SyntaxNode): Expression | undefined {
+  if (node.type === 'nil' || node.type === 'none') return { kind: 'unknown', isNull: true };
   if (!integerTypes.has(node.type)) return undefined;
   const digits = /^(0|-?[1-9][\d_]*)[lL]?$/.exec(node.text)?.[1];
   return digits === undefined ? undefined : { kind: 'unknown', integer: digits.replaceAll('_', '') };
+}
+
+const updateTypes = new Set(['update_expression', 'inc_statement', 'dec_statement']);
+
+/** Records `count++` as an assignment, so that the initial number is not the variable's only value. */
+function declareUpdate(
+  { named: [operand], startIndex: from, endIndex: to }: SyntaxNode,
+  collector: DeclarationCollector,
+): void {
+  if (operand?.type === 'identifier')
+    collector.declare({ name: operand.text, from, to, value: unknownValue, isAssignment: true });
 }
 
 function findBlockEnd({ parent }: SyntaxNode): number | undefined {

@@ -1,14 +1,13 @@
 /** Supplies the Flow view with the services of the workspace. */
+
 import * as vscode from 'vscode';
-import { isTestPath } from '../../base/projectPaths.ts';
 import { pollUntil } from '../../base/retry.ts';
 import type { ProjectFlowCode } from '../../dashboard/dashboardInputs.ts';
 import type { FlowCode } from '../../dashboard/flow/flowCode.ts';
 import { IndexedFlowCode } from '../../dashboard/flow/indexedFlowCode.ts';
 import type { FileLine } from '../../dashboard/host/dashboardHost.ts';
-import { readPartitionCounts } from '../../project/readPartitionCounts.ts';
+import type { DeclaredTopic } from '../../workspace/model/declaredTopic.ts';
 import { locateService, type ServiceSelection } from '../../workspace/model/locateService.ts';
-import { readText } from '../code/findingLocations.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
 export class WorkspaceFlowCode implements ProjectFlowCode, vscode.Disposable {
@@ -44,8 +43,8 @@ export class WorkspaceFlowCode implements ProjectFlowCode, vscode.Disposable {
     return pollUntil(() => this.#status !== 'reading', options);
   }
 
-  readPartitionCounts(topics: readonly string[]): Promise<ReadonlyMap<string, number>> {
-    return readDeclaredPartitions(this.#names, topics);
+  getDeclaredTopics(): readonly DeclaredTopic[] {
+    return this.#names.index.model.declaredTopics;
   }
 
   async locate(service: string, selection: ServiceSelection): Promise<readonly FileLine[]> {
@@ -60,20 +59,4 @@ export class WorkspaceFlowCode implements ProjectFlowCode, vscode.Disposable {
   get #status(): FlowCode['status'] {
     return this.#names.index.status;
   }
-}
-
-/** Returns the partition counts of those topics for which the workspace's code declares one. */
-export function readDeclaredPartitions(
-  names: WorkspaceNames,
-  topics: readonly string[],
-): Promise<ReadonlyMap<string, number>> {
-  const wanted = new Set(topics);
-  const references = names.topicReferences.filter(({ name, path }) => wanted.has(name) && !isTestPath(path));
-  const declarations = [...new Map(references.map(({ uri }) => [uri.fsPath, uri]))].flatMap(([file, uri]) =>
-    names
-      .usesIn(uri)
-      .filter(({ isAdministrative }) => isAdministrative)
-      .map(({ name, line }) => ({ name, line, file })),
-  );
-  return readPartitionCounts(declarations, readText);
 }

@@ -1,12 +1,10 @@
 /** Offers to add the topics that the code uses to an imported cluster file. */
-import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import { withDelayedProgress } from '../../dashboard/host/progress.ts';
 import type { ClusterFile } from '../../project/clusterFile.ts';
 import type { CodeTopics } from '../../project/compose/findCodeTopics.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
-import { readDeclaredPartitions } from '../dashboard/workspaceFlowCode.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
 /** Returns the selected topics. There are none if the user cancels the scan or the selection. */
@@ -16,12 +14,15 @@ export async function pickCodeTopics(
   content: ClusterFile,
 ): Promise<CodeTopics> {
   await scanFolder(names, folder);
-  const references = names.topicReferences.filter(
-    ({ uri, path }) => uri.fsPath === join(folder.uri.fsPath, path),
-  );
-  const readPartitionCounts = (topics: readonly string[]) => readDeclaredPartitions(names, topics);
-  const { findCodeTopics } = await import('../../host/projectBundle.ts');
-  const topics = await findCodeTopics({ references, readPartitionCounts }, content);
+  const { references, declaredTopics } = names.index.model;
+  const isInFolder = ({ root }: { readonly root: string }) => root === folder.uri.fsPath;
+  const code = {
+    references: references.filter(isInFolder),
+    declaredTopics: declaredTopics.filter(isInFolder),
+  };
+  const { findCodeTopics, configChecks } = await import('../../host/projectBundle.ts');
+  const { topics, notes } = findCodeTopics(code, content, configChecks.topic, vscode.l10n);
+  if (notes.length > 0) void vscode.window.showInformationMessage(notes.join(' '));
   if (topics.size === 0) return topics;
   const items = [...topics].map(([label, topic]) => ({
     label,

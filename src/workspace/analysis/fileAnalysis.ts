@@ -1,10 +1,13 @@
 /** Analyses one file in its context, and converts the offsets of the result to lines and columns. */
+
 import { LineIndex } from '../../base/lineIndex.ts';
 import type { ParsedFile, Project } from '../../scan/code/crossFileResolver.ts';
+import type { TopicDeclaration } from '../../scan/code/declared/findTopicDeclarations.ts';
 import type { TopicUse } from '../../scan/code/findingsCollector.ts';
 import { type FileContext, type FileExports, findNames } from '../../scan/code/findNames.ts';
 import type { LanguageRules } from '../../scan/code/rules.ts';
 import { WorkBudget } from '../../scan/code/workBudget.ts';
+import type { SourceLine } from '../model/fact.ts';
 import type { FileFindings, TextSkipReason } from './findNamesInFile.ts';
 import { findTopicSettings, type TopicSetting, withSettingKeys } from './findTopicSettings.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
@@ -19,11 +22,14 @@ export interface UnresolvedUse extends Omit<TopicUse, 'offset'> {
   readonly isConfiguration?: true;
 }
 
+export type LocatedDeclaration = Omit<TopicDeclaration, 'offset'> & SourceLine;
+
 /** The result for one file. It must be plain data, because the scan cache stores it on disk. */
 export interface FileAnalysis extends FileExports {
   readonly names: readonly LocatedName[];
   readonly uses: readonly UnresolvedUse[];
   readonly settings: readonly TopicSetting[];
+  readonly declarations: readonly LocatedDeclaration[];
   readonly topicProperties: readonly string[];
   readonly dependencies: readonly string[];
   readonly skipReason: TextSkipReason | undefined;
@@ -96,6 +102,11 @@ export function toFileAnalysis(path: string, text: string, result: FileFindings)
     contradictedSinks,
     projectWideModules,
     ids: result.ids,
+    declarations: (result.declarations ?? []).map(({ offset, ...topic }) => ({
+      ...topic,
+      path,
+      line: lines.lineAt(offset),
+    })),
     skipReason: result.skipReason,
     isIncomplete: result.isIncomplete === true,
   });

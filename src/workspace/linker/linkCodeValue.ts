@@ -1,11 +1,12 @@
 /** Resolves a value from the code with the settings of one service. */
 import type { CodeValue } from '../../scan/code/codeValue.ts';
 import type { Fact, SourceLine } from '../model/fact.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
 
 /** The result is unknown if the alternatives differ, or if one is a Spring expression (`#{…}`). */
 export function linkCodeValue(
   value: CodeValue,
-  settings: { expand(text: string, source: SourceLine): Fact<string> },
+  settings: Pick<ServiceSettings, 'expand'>,
   source: SourceLine,
 ): Fact<string> {
   const unknown = { kind: 'unknown', source } as const;

@@ -5,6 +5,8 @@ import type { Fact, SourceLine } from './fact.ts';
 export interface DeclaredTopic extends SourceLine {
   /** Empty if the name is known only at run time. */
   readonly name: string;
+  /** If the name is empty, the topics of the service. The declaration may create any of them. */
+  readonly possibleNames?: readonly string[];
   readonly serviceFolder: string;
   readonly partitions?: Fact<number> | undefined;
   readonly replicas?: Fact<number> | undefined;

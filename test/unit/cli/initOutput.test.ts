@@ -1,4 +1,5 @@
 /** Tests the prompts of `eddy init`, and the next steps that it prints. */
+
 import assert from 'node:assert/strict';
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { initFolder } from '../../../src/cli/initCommand.ts';
 import { parseClusterFile } from '../../../src/project/parseClusterFile.ts';
 import { emptyModel } from '../../../src/workspace/model/workspaceModel.ts';
 import { oneBroker, useTemporaryProjects } from '../project/compose/temporaryProject.ts';
+import { declareTopic } from '../workspace/declareTopic.ts';
 
 const withApp = `${oneBroker}  app: { image: shop }\n`;
 const reply = (text: string) => ({ input: new PassThrough().end(text), output: new PassThrough() });
@@ -113,17 +115,14 @@ describe('the prompts and output of eddy init', () => {
         use('only-named', 'named'),
         use('only-tested', 'reads', 'test/App.java'),
       ];
-      const declarations = [{ name: 'orders', file, line: 0 }];
-      return {
-        root,
-        code: {
-          declarations,
-          read: async () => ({
-            ...emptyModel,
-            references: references.map((reference) => ({ ...reference, root, serviceFolder: '.' })),
-          }),
-        },
-      };
+      const declaredTopics = [declareTopic('orders', 6)];
+      const place = { root, file, service: 'shop', serviceFolder: '.', pathInService: 'App.java' };
+      const read = async () => ({
+        ...emptyModel,
+        references: references.map((reference) => ({ ...place, ...reference })),
+        declaredTopics: declaredTopics.map((topic) => ({ ...place, ...topic })),
+      });
+      return { root, declaredTopics, code: { read } };
     }
     const expected = { orders: { partitions: 6 }, 'pay.ments': {} };
 
@@ -136,6 +135,43 @@ describe('the prompts and output of eddy init', () => {
       assert.equal(readTopics(root), undefined);
       await initFolder(root, ['--add-topics'], { code });
       assert.deepEqual(readTopics(root), expected);
+    });
+
+    it('adds topics without a Compose file, also to an unedited starter file', async () => {
+      const { code } = createProjectWithCode();
+      const root = createProject({});
+      await initFolder(root, [], { code });
+      await initFolder(root, ['--add-topics'], { code });
+      assert.deepEqual(readTopics(root), expected);
+    });
+
+    it('explains each topic that it leaves to the application', async () => {
+      const { root, code, declaredTopics } = createProjectWithCode();
+      const withRetention = (name: string, ms: string) =>
+        ({
+          ...declareTopic(name, 2, 1),
+          configs: { kind: 'inferred', reason: 'inactive-profile', value: { 'retention.ms': ms } },
+        }) as const;
+      declaredTopics.push(
+        declareTopic('orders', 2),
+        declareTopic('wide', 1, 3),
+        declareTopic('huge', 20_000),
+        { ...declareTopic('', 2), possibleNames: ['pay.ments'] },
+        withRetention('invalid', 'soon'),
+        withRetention('valid', '5'),
+      );
+      const output = await initFolder(root, ['--add-topics'], { code });
+      assert.deepEqual(readTopics(root), {
+        valid: { partitions: 2, replicationFactor: 1, configs: { 'retention.ms': '5' } },
+      });
+      for (const note of [
+        /orders\. .*different/,
+        /wide\. .*3 replicas/,
+        /huge\. .*allows/,
+        /ments\. .*names/,
+        /invalid\. .*retention/,
+      ])
+        assert.match(output, note);
     });
 
     it('does not discard edits for --add-topics', async () => {
@@ -157,7 +193,7 @@ describe('the prompts and output of eddy init', () => {
     });
 
     it('imports with a warning if the scan fails', async () => {
-      const code = { declarations: [], read: async () => ({ ...emptyModel, problem: 'Too slow.' }) };
+      const code = { read: async () => ({ ...emptyModel, problem: 'Too slow.' }) };
       assert.match(await initFolder(createProjectWithCode().root, [], { code }), /! .*Too slow\.\n$/);
     });
   });

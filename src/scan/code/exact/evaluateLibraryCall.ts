@@ -19,13 +19,11 @@ const returnsArgument = equalsAny({
   casts: /u?int(?:16|32|64)?|str|[sS]tring|Number|Some|(?:\w+\.)?(?:Fixed|(?:String)?Ptr)/,
   parsers: /(?:\w+\.)?(?:parse(?:Int|Short|Long)|Atoi|Itoa)|(?:int|short)\.Parse/,
   boxes: /(?:String|Integer|Short|Long)\.(?:valueOf|toString)|Optional\.of(?:Nullable)?/,
-  copies: /Arrays\.stream|\w+\.copyOf|Object\.(?:freeze|entries)|(?:Objects\.)?requireNo[nt]Null|list|lazy/,
+  copies: /Arrays\.stream|\w+\.copyOf|Object\.freeze|(?:Objects\.)?requireNo[nt]Null|list|lazy/,
 });
 const returnsReceiver = equalsAny({
-  conversions:
-    /to(?:Int|Short|Long|String|Millis)|(?:int|short|long)Value|ToString|to_(?:string|owned|i|s)|trim/,
+  conversions: /to(?:Int|Short|Long|String)|(?:int|short|long)Value|ToString|to_(?:string|owned|i|s)|trim/,
   lists: /stream|asSequence|to(?:List|Set|Array|TypedArray)|ToList|iter|distinct|sorted|filter(?:Not)?|Where/,
-  maps: /entrySet|entries|items/,
 });
 const unitsMs: Readonly<Record<string, number>> = {
   days: 86_400_000,
@@ -47,8 +45,9 @@ export function evaluateLibraryCall(
         evaluate(value),
   );
   const [first = () => undefined, second] = args;
+  if (qualifiedName === 'iter') return readCollectionView(first(), 'keys') ?? first();
   if (returnsArgument.test(qualifiedName)) return first();
-  if (/^Object\.(?:keys|values)$/.test(qualifiedName)) return callMethod(first(), name, []);
+  if (/^Object\.(?:keys|values|entries)$/.test(qualifiedName)) return callMethod(first(), name, []);
   // Kafka's protocol uses -1 for "the broker's default".
   if (qualifiedName === 'Optional.empty') return createNumber(-1);
   const unit = /^(?:Duration\.of(\w+)|TimeUnit\.(\w+)\.toMillis)$/.exec(qualifiedName)?.slice(1).join('');
@@ -69,10 +68,11 @@ export function evaluateLibraryCall(
 
 function callMethod(receiver: ExactValue, name: string, args: readonly LazyValue[]): ExactValue {
   if (returnsReceiver.test(name)) return receiver;
+  if (name === 'toMillis') return receiver?.kind === 'text' && receiver.isNumber ? receiver : undefined;
   if (receiver?.kind === 'setting' && orElseCall.test(name) && args.length === 1)
     return { ...receiver, fallback: args[0] };
   if (receiver?.kind === 'list' && /^(?:map|Select)$/.test(name)) return { kind: 'list', items: args };
-  return readCollectionView(receiver, name);
+  return readCollectionView(receiver, /^(?:entrySet|items)$/.test(name) ? 'entries' : name);
 }
 
 /** Returns the keys, values or entries of a map. */

@@ -7,7 +7,6 @@
  * not evaluated, and callers in other files are not searched.
  */
 import { toPropertyKey } from '../accessPath.ts';
-import { selfReference } from '../callPatterns.ts';
 import {
   anyElement,
   type Call,
@@ -27,6 +26,7 @@ import { findArgument } from '../symbolTable.ts';
 import type { ValueResolver } from '../valueResolver.ts';
 import { WorkBudget } from '../workBudget.ts';
 import { evaluateLibraryCall, readCollectionView } from './evaluateLibraryCall.ts';
+import { acceptsCall, findFunctions, isOwnMember, mayBeReplaced, toObject } from './exactMembers.ts';
 import {
   createNumber,
   createText,
@@ -253,6 +253,7 @@ export class ExactEvaluator {
       first,
       frame,
     );
+    if (mayBeReplaced(first, frame) && value?.kind === 'text' && !value.text.includes('${')) return undefined;
     return this.#applyInsertions(value, first, frame) ?? this.#findClass(type, frame);
   }
 
@@ -311,7 +312,7 @@ export class ExactEvaluator {
   #findClass(type: string, frame: Frame): ExactObject | undefined {
     const found = frame.file.externalSymbols?.resolveType(type).at(-1);
     const file = found && this.#open(found.path);
-    return file && { kind: 'object', owner: found?.owner, frame: { file } };
+    return file && { kind: 'object', owner: found?.owner, frame: { file, instanceOf: found?.owner } };
   }
 
   /** Returns the project's functions that a call may invoke, and the frame of their bodies. */
@@ -339,7 +340,7 @@ export class ExactEvaluator {
   #evaluateCall(call: Call, caller: Frame): ExactValue {
     const name = simpleName(call.callee) ?? '';
     const created = /^[A-Z]/.test(name) ? this.#findClass(expressionText(call.callee), caller) : undefined;
-    if (created?.frame.file.scopes.getClassHeader(name) !== undefined)
+    if (created?.owner === name && created.frame.file.scopes.getMembers(name).length > 0)
       return { ...created, frame: { ...created.frame, calls: [{ name, call, caller }] } };
     const { functions, frame, receiver } = this.enter(call, caller);
     if (functions.length > 0) {
@@ -357,26 +358,4 @@ export class ExactEvaluator {
         : undefined;
     return key === undefined ? undefined : this.readMember(receiver, key);
   }
-}
-
-function isOwnMember({ object }: MemberAccess): boolean {
-  return object.kind === 'reference' && selfReference.test(object.name);
-}
-
-export function acceptsCall({ parameter }: Declaration, call: Call): boolean {
-  const [min, max] = parameter?.argumentCount ?? [0, Number.POSITIVE_INFINITY];
-  return call.arguments.length >= min && call.arguments.length <= max;
-}
-
-function toObject(value: ExactValue): ExactObject | undefined {
-  if (value?.kind === 'object') return value;
-  if (value?.kind !== 'setting' || value.boundClass === undefined) return undefined;
-  const { owner, frame } = value.boundClass;
-  return { kind: 'object', owner, frame: { ...frame, binding: { owner, prefix: value.key } } };
-}
-
-function findFunctions({ owner, frame }: ExactObject, name: string): readonly Declaration[] {
-  const { scopes } = frame.file;
-  if (owner !== undefined) return scopes.getMembers(owner, name).filter(({ isFunction }) => isFunction);
-  return scopes.getFunctions({ kind: 'reference', name, offset: scopes.getTopLevelOffset(name) });
 }

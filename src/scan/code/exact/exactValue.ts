@@ -40,6 +40,8 @@ export interface Frame {
   readonly file: ValueResolver;
   /** The calls that led here, innermost first. They supply the values of parameters. */
   readonly calls?: readonly { readonly name: string; readonly call: Call; readonly caller: Frame }[];
+  /** The class of the current object, if it is an instance and not the class itself. */
+  readonly instanceOf?: string | undefined;
   /** The class of the current object, and the key of the settings that fill it. */
   readonly binding?: { readonly owner: string | undefined; readonly prefix: string };
 }

@@ -37,7 +37,9 @@ describe('the folder of eddy ui', function () {
     const { locations, serviceIds } = await waitForTopics(project, 'orders');
     assert.equal(locations.find(({ act }) => act === 'reads')?.service, 'billing');
     assert.match(JSON.stringify(serviceIds), /invoices/);
-    assert.deepEqual([...(await project.flowCode.readPartitionCounts(['orders']))], [['orders', 7]]);
+    assert.partialDeepStrictEqual(project.flowCode.getDeclaredTopics(), [
+      { name: 'orders', partitions: { value: 7 } },
+    ]);
     assert.match(JSON.stringify(await project.findPayloads('orders')), /amount/);
     const { keyFormat, file } = (await project.findPayloads('orders'))?.serializers ?? {};
     assert.deepEqual([keyFormat, file], ['long', 'billing/src/main/resources/application.properties']);

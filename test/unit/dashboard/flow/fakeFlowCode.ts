@@ -1,10 +1,12 @@
 /** A workspace for the Flow view, whose code a test can change. */
+
 import { Emitter } from '../../../../src/base/emitter.ts';
 import type { FlowCode, FlowCodeSource } from '../../../../src/dashboard/flow/flowCode.ts';
+import type { DeclaredTopic } from '../../../../src/workspace/model/declaredTopic.ts';
 import type { ServiceLocation } from '../../../../src/workspace/model/topicMap.ts';
 
 export class FakeFlowCode implements FlowCodeSource {
-  readonly partitionCounts = new Map<string, number>();
+  readonly declaredTopics: DeclaredTopic[] = [];
   readonly opened: (readonly (string | undefined)[])[] = [];
   readCount = 0;
   readonly #changed = new Emitter();
@@ -22,8 +24,8 @@ export class FakeFlowCode implements FlowCodeSource {
     return this.#code;
   }
 
-  async readPartitionCounts(): Promise<ReadonlyMap<string, number>> {
-    return this.partitionCounts;
+  getDeclaredTopics(): readonly DeclaredTopic[] {
+    return this.declaredTopics;
   }
 
   async open(...[service, { topic, group }]: Parameters<FlowCodeSource['open']>): Promise<void> {

@@ -1,7 +1,9 @@
 /** Tests when the Flow view polls and posts, and its actions, on a fake cluster that is not an Eddy. */
+
 import assert from 'node:assert/strict';
 import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { useFakeClock } from '../../fakeClock.ts';
+import { declareTopic } from '../../workspace/declareTopic.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { use } from './fakeFlowCode.ts';
 import { FlowHarness } from './flowHarness.ts';
@@ -118,7 +120,7 @@ describe('FlowSession', () => {
   });
 
   it('creates only missing topics, with the declared or the default number of partitions', async () => {
-    flow.code.partitionCounts.set('payments', 6);
+    flow.code.declaredTopics.push(declareTopic('payments', 6));
     await openWithMissing('payments', 'stock', 'mail');
     await flow.session.receive({
       type: 'flowCreateTopics',
@@ -127,6 +129,16 @@ describe('FlowSession', () => {
     const counts = Object.fromEntries([...cluster.topics].map(([name, ends]) => [name, ends.length]));
     assert.deepEqual(counts, { orders: 1, payments: 6, stock: 2 });
     assert.deepEqual([flow.getNode('stock').state, flow.getNode('mail').state], ['exists', 'missing']);
+  });
+
+  it('leaves a topic with an unreadable declaration to the application', async () => {
+    flow.code.declaredTopics.push({ ...declareTopic('mail', 6), replicas: { kind: 'unknown' } });
+    await openWithMissing('mail', 'stock');
+    await assert.rejects(
+      async () => flow.session.receive({ type: 'flowCreateTopics', topics: ['mail', 'stock'] }),
+      /1 of 2\. Left for the application to create: mail\. .* App\.java:1/,
+    );
+    assert.deepEqual([...cluster.topics.keys()], ['orders', 'stock']);
   });
 
   it('creates the other topics if a name is rejected, and reports the reason', async () => {

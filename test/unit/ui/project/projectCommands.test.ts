@@ -38,7 +38,12 @@ describe('the project commands', () => {
 
   describe('Import from Docker Compose', () => {
     const run = (topicReferences: readonly object[] = []) => {
-      const names = { scan: async () => {}, topicReferences, usesIn: () => [] };
+      const names = {
+        scan: async () => {},
+        index: {
+          model: { references: topicReferences.map((use) => ({ ...use, root })), declaredTopics: [] },
+        },
+      };
       return importFromCompose({ select: async () => {} } as never, names as never, undefined);
     };
     beforeEach(() => writeFileSync(join(root, 'compose.yaml'), kafkaService));

@@ -1,0 +1,102 @@
+/** Finds the topics that a program creates, directly or through a helper function in another file. */
+import { ExactEvaluator } from '../exact/exactEvaluator.ts';
+import { type Call, expressionText, type Mapping, type Program } from '../program.ts';
+import type { LanguageRules, TopicSite } from '../rules.ts';
+import type { ValueResolver } from '../valueResolver.ts';
+import { creationRules } from './creationRules.ts';
+import { type Creation, readCreation, type TopicTemplate } from './readCreation.ts';
+
+export interface TopicDeclaration extends TopicTemplate {
+  readonly offset: number;
+  /** Identifies the call of the library. A helper function and its callers have the same ID. */
+  readonly creationId: string;
+}
+
+const creationWord = /NewTopic|Topic(?:Builder|Specification|Config)|[cC]reate_?[tT]opic/;
+/** Further creations in one file are reported as unknown. */
+const maxCreations = 300;
+
+export function findTopicDeclarations(
+  program: Program,
+  language: LanguageRules,
+  sites: readonly TopicSite[],
+  values: ValueResolver,
+): readonly TopicDeclaration[] {
+  const own = findCreations(program, language, values, sites).flatMap((creation, index) => {
+    const templates =
+      index < maxCreations
+        ? readCreation(creation, values, { file: values })
+        : [{ name: null, partitions: null, replicas: null }];
+    return templates.map((template) => ({
+      ...template,
+      offset: creation.site.offset,
+      creationId: getId(creation, values),
+    }));
+  });
+  const helperOffsets = new Set(
+    sites.flatMap(({ use }) => (use?.supplies !== undefined && use.role === undefined ? [use.offset] : [])),
+  );
+  const helperCalls =
+    helperOffsets.size === 0 ? [] : program.calls.filter(({ offset }) => helperOffsets.has(offset));
+  return [
+    ...own,
+    ...helperCalls.slice(0, maxCreations).flatMap((call) => readHelperCall(call, language, values)),
+  ];
+}
+
+function findCreations(
+  { text, imports, calls, structs }: Program,
+  { libraries }: LanguageRules,
+  { scopes }: ValueResolver,
+  sites: readonly TopicSite[] = [],
+): readonly Creation[] {
+  const isImported = (library: RegExp) => imports.some(({ module }) => library.test(module));
+  if ((sites.length === 0 && !isImported(libraries)) || !creationWord.test(text)) return [];
+  const rules = creationRules.filter(({ library }) => library === undefined || isImported(library));
+  const matchedOffsets = new Set(
+    sites.map(({ use }) => (use?.supplies === undefined ? use?.offset : undefined)),
+  );
+  const isLibraryCall = (site: Call | Mapping, name: string) => {
+    if (site.kind === 'mapping') return site.entries.length > 0;
+    if (site.arguments.length === 0 || scopes.getFunctions(site.callee).length > 0) return false;
+    // The project's own classes also have methods such as `createTopics`.
+    return matchedOffsets.has(site.offset) || !/\.create/i.test(name) || /adm/i.test(name);
+  };
+  return [...calls, ...structs].flatMap((site) => {
+    const name = site.kind === 'call' ? expressionText(site.callee) : (site.type ?? '');
+    const [form, count] = site.kind === 'call' ? [site.form, site.arguments.length] : ['struct', 0];
+    const rule = rules.find(
+      (candidate) =>
+        candidate.form === form &&
+        (candidate.argumentCount ?? count) === count &&
+        candidate.callee.test(name),
+    );
+    return rule !== undefined && isLibraryCall(site, name) ? [{ site, rule }] : [];
+  });
+}
+
+/** Returns the topics that the helper's file creates only with the arguments of this call. */
+function readHelperCall(
+  call: Call,
+  language: LanguageRules,
+  values: ValueResolver,
+): readonly TopicDeclaration[] {
+  const { frame } = new ExactEvaluator(values).enter(call, { file: values });
+  const path = frame.file.externalSymbols?.path;
+  if (frame.file === values || path === undefined) return [];
+  const read = (creation: Creation) => {
+    const ownNames = new Set(readCreation(creation, values, { file: frame.file }).map(({ name }) => name));
+    return readCreation(creation, values, frame)
+      .filter(({ name }) => name === null || !ownNames.has(name))
+      .map((template) => ({ ...template, offset: call.offset, creationId: getId(creation, frame.file) }));
+  };
+  return (
+    values.externalSymbols?.inspect(path, ({ program }) =>
+      findCreations(program, language, frame.file).flatMap(read),
+    ) ?? []
+  );
+}
+
+function getId({ site }: Creation, { externalSymbols }: ValueResolver): string {
+  return `${externalSymbols?.path ?? ''}:${site.offset}`;
+}

@@ -1,0 +1,34 @@
+/** Queries about the fields and methods of the objects that `ExactEvaluator` reads. */
+import { selfReference } from '../callPatterns.ts';
+import type { Call, Declaration, MemberAccess } from '../program.ts';
+import type { ExactObject, ExactValue, Frame } from './exactValue.ts';
+
+/** Returns true for a field of an object whose origin is unknown, or whose creator calls its setter. */
+export function mayBeReplaced({ name, owner }: Declaration, { instanceOf, calls }: Frame): boolean {
+  if (owner === undefined || owner !== instanceOf || /^[A-Z_\d]+$/.test(name)) return false;
+  const creator = calls?.find((entered) => entered.name === owner)?.caller.file.scopes;
+  const setters = [`${name}=`, `set${name.charAt(0).toUpperCase()}${name.slice(1)}`];
+  return creator === undefined || setters.some((setter) => creator.getCalls(setter).length > 0);
+}
+
+export function isOwnMember({ object }: MemberAccess): boolean {
+  return object.kind === 'reference' && selfReference.test(object.name);
+}
+
+export function acceptsCall({ parameter }: Declaration, call: Call): boolean {
+  const [min, max] = parameter?.argumentCount ?? [0, Number.POSITIVE_INFINITY];
+  return call.arguments.length >= min && call.arguments.length <= max;
+}
+
+export function toObject(value: ExactValue): ExactObject | undefined {
+  if (value?.kind === 'object') return value;
+  if (value?.kind !== 'setting' || value.boundClass === undefined) return undefined;
+  const { owner, frame } = value.boundClass;
+  return { kind: 'object', owner, frame: { ...frame, binding: { owner, prefix: value.key } } };
+}
+
+export function findFunctions({ owner, frame }: ExactObject, name: string): readonly Declaration[] {
+  const { scopes } = frame.file;
+  if (owner !== undefined) return scopes.getMembers(owner, name).filter(({ isFunction }) => isFunction);
+  return scopes.getFunctions({ kind: 'reference', name, offset: scopes.getTopLevelOffset(name) });
+}

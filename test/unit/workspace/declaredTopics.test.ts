@@ -1,0 +1,272 @@
+/** Tests the topics that a scan finds declared. `?` is an unknown value, and `-` is the broker's default. */
+import assert from 'node:assert/strict';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
+import type { Fact } from '../../../src/workspace/model/fact.ts';
+import { installedGrammars } from '../lint/installedGrammars.ts';
+import { TestFolder } from '../lint/testFolder.ts';
+
+const header = `package zoo;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.springframework.kafka.config.TopicBuilder;
+`;
+const java = (body: string) => ({ 'src/main/java/zoo/Setup.java': `${header}class Setup {\n${body}\n}` });
+const kotlin = (body: string) => ({ 'src/main/kotlin/zoo/Setup.kt': `${header}${body}\n` });
+const other = (name: string, body: string) => ({ [`src/main/java/zoo/${name}.java`]: header + body });
+const yaml = (text: string) => ({ 'pom.xml': '<project/>', 'src/main/resources/application.yml': text });
+
+const cases: Record<string, readonly [Record<string, string>, ...string[]]> = {
+  'literals, constants and casts': [
+    {
+      ...other('Sizes', 'class Sizes { static final Integer WIDE=6; }'),
+      ...java(`
+      NewTopic a() { return TopicBuilder.name("ant").build(); }
+      NewTopic b() { return TopicBuilder.name("bee") /* .partitions(9) */ .partitions(2 * Sizes.WIDE).replicas(1 + 2).build(); }
+      NewTopic c() { return new NewTopic("cat", Sizes.WIDE, (short) 2); }
+      NewTopic d() { return new NewTopic("dog", Optional.of(4), Optional.empty()); }
+      void e(Admin admin) { admin.deleteTopics(List.of("eel")); }`),
+    },
+    'ant - -',
+    'bee 12 3',
+    'cat 6 2',
+    'dog 4 -',
+  ],
+  configs: [
+    java(`
+      NewTopic a() { return TopicBuilder.name("ant").compact().config(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "2").build(); }
+      NewTopic b() { return new NewTopic("bee", 1, (short) 1).configs(Map.of("retention.ms", String.valueOf(Duration.ofMinutes(2).toMillis()))); }
+      NewTopic c() { var map = new HashMap<>(); map.put("segment.ms", "7"); return TopicBuilder.name("cat").configs(map).build(); }
+      NewTopic d() { return TopicBuilder.name("dog").configs(load()).build(); }`),
+    'ant - - cleanup.policy,compact,min.insync.replicas,2',
+    'bee 1 1 retention.ms,120000',
+    'cat - - segment.ms,7',
+    'dog - - ?',
+  ],
+  'values that are known only at run time': [
+    java(`
+      NewTopic a(int count) { return TopicBuilder.name("ant").partitions(count).build(); }
+      NewTopic b() { return TopicBuilder.name("bee").partitions(big ? 9 : 2).replicas(1).build(); }
+      NewTopic c() { var draft = TopicBuilder.name("cat").partitions(2); if (big) draft.replicas(3); return draft.build(); }
+      NewTopic d() { int count = 2; if (big) count = cores / 2; return new NewTopic("dog", count, (short) 1); }
+      NewTopic e() { return new NewTopic("eel", assignments); }
+      NewTopic f(String name) { return new NewTopic(name, 5, (short) 1); }`),
+    'ant ? -',
+    'bee ? 1',
+    'cat 2 ?',
+    'dog ? 1',
+    'eel ? ?',
+    ' 5 1',
+  ],
+  'variables that change as unknown': [
+    {
+      ...other('Pen', '@Data class Pen { int size = 1; }'),
+      ...java(`
+      NewTopic a(Pen request) { return new NewTopic("ant", request.getSize(), 1); }
+      NewTopic b() { Pen pen = new Pen(); pen.setSize(5); return new NewTopic("bee", pen.getSize(), 1); }
+      NewTopic c() { int size = 1; while (more()) size++; return new NewTopic("cat", size, 1); }`),
+    },
+    'ant ? 1',
+    'bee ? 1',
+    'cat ? 1',
+  ],
+  'the arguments of each call of a helper': [
+    {
+      ...other(
+        'Maker',
+        'class Maker { static NewTopic make(String name, int count) { return new NewTopic(name, count, (short) 2); } }',
+      ),
+      ...java(`
+      KafkaAdmin.NewTopics all() { return new KafkaAdmin.NewTopics(topic("ant", 2), topic("bee", 5), topic("cat")); }
+      NewTopic topic(String name) { return topic(name + ".DLT", 1); }
+      NewTopic topic(String name, int count) { return TopicBuilder.name(name).partitions(count).build(); }
+      NewTopic d() { return Maker.make("dog", 7); }`),
+    },
+    'ant 2 -',
+    'bee 5 -',
+    'cat.DLT 1 -',
+    'dog 7 2',
+  ],
+  'loops over enums, lists and maps': [
+    {
+      ...other(
+        'Pen',
+        '@Getter @AllArgsConstructor enum Pen { A("ant", 2), B("bee", 3); final String topic; final int size; }',
+      ),
+      ...java(`
+      Object a() { return Arrays.stream(Pen.values()).map(pen -> new NewTopic(pen.getTopic(), pen.getSize(), (short) 1)); }
+      void b() { for (String name : List.of("cat", "dog")) add(new NewTopic(name, 4, (short) 1)); }
+      void c() { Map.of("eel", 5, "fox", 6).forEach((name, size) -> add(new NewTopic(name, size, (short) 1))); }
+      Object d() { return Stream.of("gnu", "hen").map(this::make); }
+      NewTopic make(String name) { return new NewTopic(name, 7, (short) 1); }`),
+    },
+    'ant 2 1',
+    'bee 3 1',
+    'cat 4 1',
+    'dog 4 1',
+    'eel 5 1',
+    'fox 6 1',
+    'gnu 7 1',
+    'hen 7 1',
+  ],
+  '@Value': [
+    {
+      ...yaml('zoo: { name: ant, size: 8 }'),
+      ...java(`
+      @Value("\${zoo.size:2}") int size = 1;
+      NewTopic a(@Value("\${zoo.name}") String name, @Value("\${zoo.copies:3}") short copies) { return new NewTopic(name, size, copies); }
+      NewTopic b(@Value("\${zoo.absent}") short copies) { return new NewTopic("bee", size + 1, copies); }`),
+    },
+    'ant 8 3',
+    'bee ? ?',
+  ],
+  '@ConfigurationProperties': [
+    {
+      ...yaml(
+        'zoo:\n  main-pen: { name: ant, size: 8 }\n  pens:\n    - name: bee\n    - name: cat\n      size: 5\n  sizes:\n    big-dog: 6\n  names:\n    - eel\n    - fox',
+      ),
+      ...other(
+        'Zoo',
+        `@ConfigurationProperties("zoo") @Data class Zoo { short copies = 2; Pen mainPen = new Pen(); List<Pen> pens;
+        Map<String, Integer> sizes; List<String> names;
+        static class Pen { String name; int size = 4; int getSize() { return size; } void setSize(int size) { this.size = size; } } }`,
+      ),
+      ...java(`final Zoo zoo;
+      NewTopic a() { return make(zoo.getMainPen()); }
+      Object b() { return zoo.getPens().stream().map(pen -> make(pen)); }
+      void c() { zoo.getSizes().forEach((name, size) -> add(new NewTopic(name, size, (short) 1))); }
+      void d() { zoo.getNames().forEach(name -> add(new NewTopic(name, 1, (short) 1))); }
+      NewTopic make(Zoo.Pen pen) { return new NewTopic(pen.getName(), pen.getSize(), zoo.getCopies()); }`),
+    },
+    'ant 8 2',
+    'bee 4 2',
+    'cat 5 2',
+    'big-dog 6 1',
+    'eel 1 1',
+    'fox 1 1',
+  ],
+  Kotlin: [
+    {
+      ...yaml('zoo: { size: 8 }'),
+      ...kotlin(`
+      enum class Pen(val topic: String, val size: Int = 2) { A("ant"), B("bee", 3) }
+      @ConfigurationProperties(prefix = "zoo")
+      data class Zoo(val size: Int = 1, val copies: Short = 2)
+      class Setup(@param:Value("\\\${zoo.size}") val wide: Int, val zoo: Zoo) {
+        fun a() = Pen.entries.map { NewTopic(it.topic, it.size, COPIES.toShort()) }
+        fun b() = KafkaAdmin.NewTopics(make("cat"), make(size = wide, name = "dog"))
+        fun make(name: String, size: Int = 4) = TopicBuilder.name(name).partitions(size).build()
+        fun c(@Value("\\\${zoo.size}") size: Int) = NewTopic("eel", size, -1).configs(mapOf("segment.ms" to "7"))
+        fun d() = NewTopic("fox", zoo.size, zoo.copies)
+        fun e() = TopicBuilder.name("gnu").apply { if (big) partitions(9) }.build()
+        companion object {
+          const val COPIES = 3
+        }
+      }`),
+    },
+    'ant 2 3',
+    'bee 3 3',
+    'cat 4 -',
+    'dog 8 -',
+    'eel 8 - segment.ms,7',
+    'fox 8 2',
+    'gnu ? -',
+  ],
+  KafkaJS: [
+    {
+      'admin.js': `const { Kafka } = require('kafkajs');
+      const admin = new Kafka({ brokers: [] }).admin();
+      admin.createTopics({ topics: [{ topic: 'ant' }, { topic: 'bee', numPartitions: 4, configEntries: [{ name: 'segment.ms', value: '7' }] }] });
+      admin.createTopics({ topics: ['cat', 'dog'].map((topic) => ({ topic, replicationFactor: 2 })) });
+      admin.createTopics({ topics: [{ topic: 'eel', ...load() }] });`,
+    },
+    'ant - -',
+    'bee 4 - segment.ms,7',
+    'cat - 2',
+    'dog - 2',
+    'eel ? ? ?',
+  ],
+  Python: [
+    {
+      'admin.py': `from confluent_kafka.admin import NewTopic
+a = [NewTopic("ant"), NewTopic("bee", 2, 1), NewTopic("cat", num_partitions=5, config={"segment.ms": "7"})]
+b = [NewTopic(name, size) for name, size in {"dog": 3, "eel": 4}.items()]
+c = NewTopic("fox", **load())
+`,
+    },
+    'ant - -',
+    'bee 2 1',
+    'cat 5 - segment.ms,7',
+    'dog 3 -',
+    'eel 4 -',
+    'fox ? ? ?',
+  ],
+  Go: [
+    {
+      'main.go': `package main
+import ("github.com/segmentio/kafka-go"; "github.com/IBM/sarama")
+const size = 4
+func run(conn *kafka.Conn, admin sarama.ClusterAdmin) {
+  conn.CreateTopics([]kafka.TopicConfig{{Topic: "ant", NumPartitions: size, ReplicationFactor: -1}}...)
+  admin.CreateTopic("bee", &sarama.TopicDetail{NumPartitions: int32(size), ReplicationFactor: 2}, false)
+}`,
+      'franz/main.go': `package main
+import ("github.com/twmb/franz-go/pkg/kadm"; "github.com/twmb/franz-go/pkg/kgo")
+func run(admin *kadm.Client) { admin.CreateTopics(ctx, 3, 1, nil, "cat", "dog") }`,
+    },
+    'ant 4 -',
+    'bee 4 2',
+    'cat 3 1',
+    'dog 3 1',
+  ],
+  'C#, Rust and Ruby': [
+    {
+      'Setup.cs':
+        'using Confluent.Kafka.Admin;\nclass Setup { object A() => new TopicSpecification { Name = "ant", NumPartitions = 3, ReplicationFactor = 2 }; }',
+      'main.rs':
+        'use rdkafka::admin::{NewTopic, TopicReplication};\nfn a() { NewTopic::new("bee", 4, TopicReplication::Fixed(1)).set("segment.ms", "7"); }',
+      'setup.rb': 'require "kafka"\nkafka = Kafka.new([])\nkafka.create_topic("cat", num_partitions: 5)',
+    },
+    'ant 3 2',
+    'bee 4 1 segment.ms,7',
+    'cat 5 -',
+  ],
+};
+
+function format(fact: Fact<number | object> | undefined): string {
+  if (fact === undefined) return '-';
+  if (fact.kind === 'unknown') return '?';
+  return String(typeof fact.value === 'number' ? fact.value : Object.entries(fact.value));
+}
+
+describe('declared topics', function () {
+  this.timeout(20_000);
+  const folder = new TestFolder();
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+
+  async function read(scan = new FolderScan(folder.root, installedGrammars)) {
+    const { declaredTopics } = await scan.scan();
+    return declaredTopics
+      .map(({ name, partitions, replicas, configs }) =>
+        `${name} ${format(partitions)} ${format(replicas)} ${configs ? format(configs) : ''}`.trimEnd(),
+      )
+      .sort();
+  }
+
+  for (const [title, [files, ...expected]] of Object.entries(cases))
+    it(`reads ${title}`, async () => {
+      folder.write(files);
+      assert.deepEqual(await read(), expected.sort());
+    });
+
+  it('follows a change of a constant that is two files away', async () => {
+    const scan = new FolderScan(folder.root, installedGrammars);
+    folder.write({
+      ...java('NewTopic a = new NewTopic("ant", Near.SIZE, 1);'),
+      ...other('Near', 'class Near { static int SIZE = Far.SIZE; }'),
+    });
+    for (const size of [2, 30]) {
+      folder.write(other('Far', `class Far { static int SIZE = ${size}; }`));
+      assert.deepEqual(await read(scan), [`ant ${size} 1`]);
+    }
+  });
+});
