@@ -220,7 +220,7 @@ Exit codes: 0 success, 1 an expectation failed, 2 invalid arguments or file, 3 a
   apply: applyHelp,
   lint: {
     summary: 'check the topic names in source code and configuration',
-    usage: '[options] PATH...',
+    usage: '[options] [PATH...]',
     text: `Finds topic names in code, configuration and infrastructure files, except those in .gitignore. It reports names
 that Kafka does not allow, and names that break the convention in the nearest .eddy/naming.json or the default one.
 
@@ -232,6 +232,7 @@ that Kafka does not allow, and names that break the convention in the nearest .e
   --write-baseline        accept the existing names in .eddy/naming.json, and remove unused entries
   --no-cache              do not read or write the cache in EDDY_CACHE_DIR or your cache folder
 
+The default PATH is the current folder.
 On a terminal, the text is grouped by name. In a file or a pipe, it has one line per location.
 Exit codes: 0 success, 1 problems found, 2 invalid arguments, 3 an internal error or an unreadable PATH.`,
     examples: [

@@ -185,8 +185,6 @@ function readArguments(args: readonly string[]): LintArguments {
   const suggestsConvention = values['suggest-convention'];
   if (suggestsConvention && format !== 'text' && format !== 'json')
     throw new UsageError(`--suggest-convention: expected the format text or json, got "${format}"`);
-  if (positionals.length === 0 && !writesBaseline && !suggestsConvention)
-    throw new UsageError('missing files or folders to check, for example: lint .');
   return {
     paths: positionals.length === 0 ? ['.'] : positionals,
     format,

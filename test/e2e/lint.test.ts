@@ -76,7 +76,7 @@ describe('bundled linter', function () {
     const { stdout } = spawnSync(process.execPath, [join(dist, 'cli.cjs'), 'lint', '--help'], {
       encoding: 'utf8',
     });
-    assert.match(stdout, /eddy lint \[options\] PATH/);
+    assert.match(stdout, /eddy lint \[options\] \[PATH/);
     for (const option of ['--format', '--all', '--fail-on', '--config'])
       assert.ok(stdout.includes(option), option);
   });

@@ -11,6 +11,7 @@ import { formatConventionAdvice } from './conventionAdvice.ts';
 import { type CheckedName, isViolation, type LintReport } from './lintReport.ts';
 import { formatNameLines, type ListedName, type TextStyle } from './nameLines.ts';
 import { formatSkippedLines } from './textReport.ts';
+import { formatTopicLines } from './topicLines.ts';
 
 export interface TerminalInfo {
   readonly columns: number;
@@ -60,11 +61,12 @@ export function formatTerminalReport(
     terminal.isColoured && style !== undefined ? styleText(style, text, { validateStream: false }) : text;
   const skipsConvention = !failsOnInformation && report.names.some(({ usesConvention }) => !usesConvention);
   const entries = groupByName(skipsConvention ? report.names.map(withoutConventionFindings) : report.names);
+  const listsTopics = report.topics.length > 0 && !report.names.some(({ hasTeamConfig }) => hasTeamConfig);
   const visibleEntries = entries.filter(
     ({ findings, occurrences }) =>
       all ||
       findings.length > 0 ||
-      (skipsConvention && occurrences.some((occurrence) => !occurrence.hasTeamConfig)),
+      (skipsConvention && !listsTopics && occurrences.some((occurrence) => !occurrence.hasTeamConfig)),
   );
   const shortPath = createPathShortener(report);
   const sections = sectionOrder.flatMap((section) => {
@@ -78,10 +80,13 @@ export function formatTerminalReport(
       '',
     ];
   });
+  const topicLines = listsTopics ? formatTopicLines(report.topics, { paint, shortPath }) : [];
   const advice = formatConventionAdvice(report);
   const lines = [
+    ...topicLines,
     ...sections,
-    ...formatSummary(entries, report, elapsedSeconds),
+    formatSummary(entries, listsTopics),
+    `Files read: ${formatCount(report.fileCount)} in ${elapsedSeconds.toFixed(1)} s.`,
     ...formatSkippedLines(report).map(escapeUnprintable),
     ...(advice.length === 0 ? [] : ['', ...advice]),
   ];
@@ -178,19 +183,18 @@ function formatShortMessage({ code, message, sentence: { template, values } }: N
   return shortMessages[code]?.(values) ?? toEnglish({ template: firstSentence, values });
 }
 
-function formatSummary(
-  entries: readonly NameEntry[],
-  { fileCount }: LintReport,
-  seconds: number,
-): readonly string[] {
-  const formatCount = (count: number): string => count.toLocaleString('en');
+function formatCount(count: number): string {
+  return count.toLocaleString('en');
+}
+
+function formatSummary(entries: readonly NameEntry[], isFirstRun: boolean): string {
+  const total = `Topic names: ${formatCount(entries.length)}.`;
+  const problemCount = entries.filter(({ findings }) => findings.length > 0).length;
+  if (isFirstRun) return `${total} With problems: ${formatCount(problemCount)}.`;
   const violationCount = entries.filter(({ occurrences }) => occurrences.some(isViolation)).length;
   const conformingCount = entries.filter(({ occurrences }) =>
     occurrences.every(({ verdict }) => verdict === 'conforming'),
   ).length;
   const uncheckedCount = entries.length - violationCount - conformingCount;
-  return [
-    `Topic names: ${formatCount(entries.length)}. Conforming: ${formatCount(conformingCount)}, not conforming: ${formatCount(violationCount)}, not checked: ${formatCount(uncheckedCount)}.`,
-    `Files read: ${formatCount(fileCount)} in ${seconds.toFixed(1)} s.`,
-  ];
+  return `${total} Conforming: ${formatCount(conformingCount)}, not conforming: ${formatCount(violationCount)}, not checked: ${formatCount(uncheckedCount)}.`;
 }

@@ -54,6 +54,32 @@ describe('eddy lint', () => {
     assert.deepEqual([names.length, incomplete, json.stderr], [1, [pathTo('a.ts')], warning]);
   });
 
+  it('checks the current folder, and lists its topics on a terminal until it has a convention', async () => {
+    folder.write({
+      'shop/package.json': '{}',
+      'shop/a.ts': producerSource('orders'),
+      'mail/pom.xml': '<project/>',
+      'mail/A.java': 'class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }',
+    });
+    const terminal = { columns: 80, isColoured: false };
+    const previous = process.cwd();
+    process.chdir(folder.root);
+    const { code, stdout } = await lintInTerminal(terminal, []).finally(() => process.chdir(previous));
+    assert.equal(code, 0);
+    assert.deepEqual(stdout.split('\n').slice(0, 8), [
+      'Topics: 2',
+      'orders',
+      '  publisher  shop  a.ts:2',
+      '  listener   mail  A.java:1',
+      'users',
+      '  listener   mail  A.java:1',
+      '',
+      'Topic names: 2. With problems: 0.',
+    ]);
+    folder.write({ '.eddy/naming.json': '{}' });
+    assert.doesNotMatch((await lintInTerminal(terminal, [folder.root])).stdout, /^Topics:/m);
+  });
+
   describe('text output', () => {
     it('prints one line per finding with location, severity, reason, suggestion and code, then a summary', async () => {
       folder.write({ 'src/a.ts': producerSource('orders', conforming), 'b.ts': 'export {};\n' });
@@ -301,7 +327,6 @@ describe('eddy lint', () => {
       args: readonly string[],
       expectedError: RegExp,
     ])[] = [
-      ['no path', [], /missing files or folders to check, for example: lint \./],
       ['an unknown option', ['--colour', '.'], /--colour.*Try --help/s],
       [
         'an unknown format',
