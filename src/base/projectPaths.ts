@@ -4,15 +4,19 @@ const testPathPatterns: readonly RegExp[] = [
   // Folders.
   /(?:^|\/)(?:tests?|__tests__|specs?|e2e|testing|testdata|fixtures|testFixtures)\//i,
   /(?:^|\/)(?:(?:android|integration|functional)-?tests?|[\w.]+\.\w*tests?)\//i,
+  /(?:^|\/)src\/(?:it|\w+Test)\/(?:java|kotlin|scala|groovy|resources)\//,
   // File names.
   /[._-](?:test|spec)s?\.\w+$/,
   /(?:Tests?|IT|Spec)\.(?:java|kt|cs|php|scala)$/,
   /(?:^|\/)(?:test_[^/]*|conftest)\.py$/,
 ];
+/** Everything in a main source set is shipped, whatever its package or class is called. */
+const mainSourcesPattern = /(?<=^|\/)src\/(?:main|\w+Main)\/(?:java|kotlin|scala|groovy)\/.*/;
 
 /** Returns true for test files. Their use of a topic is not part of the application's behavior. */
 export function isTestPath(path: string): boolean {
-  return testPathPatterns.some((pattern) => pattern.test(path));
+  const significantPath = path.replace(mainSourcesPattern, '');
+  return testPathPatterns.some((pattern) => pattern.test(significantPath));
 }
 
 export function isComposePath(path: string): boolean {

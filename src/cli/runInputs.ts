@@ -2,9 +2,9 @@
  * Loads the files for `run` with their variables and schemas. All files are loaded before the first one runs.
  */
 import { stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename } from 'node:path';
 import { UsageError } from '../base/errors.ts';
-import { readFolder } from '../base/readFolder.ts';
+import { listFiles } from '../base/listFiles.ts';
 import { isVariableName } from '../kafkaFile/variables/reference.ts';
 import { environmentsPath } from '../run/environments.ts';
 import { type RunInput, readRunInput } from '../run/readRunInput.ts';
@@ -24,7 +24,7 @@ export async function readInputs(
   const inputs: RunInput[] = [];
   for (const target of targets) {
     const isFolder = (await stat(target).catch(() => undefined))?.isDirectory();
-    const paths = isFolder ? await findKafkaFiles(target) : [target];
+    const paths = isFolder ? findKafkaFiles(target) : [target];
     if (paths.length === 0) throw new UsageError(`${target} has no .kafka file`);
     for (const path of paths) {
       const input = await readRunInput(path, name, overrides);
@@ -45,15 +45,10 @@ function hasName({ hasEnvironment, clusters }: RunInput, name: string): boolean 
   );
 }
 
-async function findKafkaFiles(folder: string): Promise<readonly string[]> {
-  const paths: string[] = [];
-  for (const entry of await readFolder(folder)) {
-    const path = join(folder, entry.name);
-    if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
-    if (entry.isDirectory()) paths.push(...(await findKafkaFiles(path)));
-    else if (path.endsWith('.kafka')) paths.push(path);
-  }
-  return paths.sort();
+/** A run must not pass because it missed a file, so the search is complete or fails. */
+function findKafkaFiles(folder: string): readonly string[] {
+  const paths = listFiles(folder, { maxFolders: Infinity, throwsIfUnreadable: true });
+  return paths.filter((path) => path.endsWith('.kafka') && !basename(path).startsWith('.')).sort();
 }
 
 /**

@@ -4,11 +4,11 @@
  * are synchronous, so the candidates are loaded in advance, and only for a schema that imports `Any`.
  */
 import { dirname } from 'node:path';
+import { listFiles } from '../../base/listFiles.ts';
 import type { AnyTypeFinder } from '../../schema/protobuf/anyTypes.ts';
 import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
 import { type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { isProtobuf } from './frameBody.ts';
-import { listSchemaFiles } from './listSchemaFiles.ts';
 import { loadReferences } from './loadReferences.ts';
 import {
   RegistryError,
@@ -96,12 +96,12 @@ async function readProtoFiles({
   protoPaths = [],
   root,
 }: AnyTypeScope): Promise<readonly SchemaSource[]> {
-  const listings = await Promise.all([
-    file === undefined ? [] : listSchemaFiles(dirname(file), '.proto', 1),
-    ...protoPaths.map((folder) => listSchemaFiles(folder, '.proto', maxFoldersPerProtoPath)),
-  ]);
+  const paths = [
+    ...(file === undefined ? [] : listFiles(dirname(file), { maxFolders: 1 })),
+    ...protoPaths.flatMap((folder) => listFiles(folder, { maxFolders: maxFoldersPerProtoPath })),
+  ].filter((path) => path.endsWith('.proto'));
   const sources: SchemaSource[] = [];
-  for (const path of [...new Set(listings.flat())].slice(0, maxFiles)) {
+  for (const path of [...new Set(paths)].slice(0, maxFiles)) {
     try {
       sources.push(await readSchemaFile(path, { protoPaths, root }));
     } catch (error) {

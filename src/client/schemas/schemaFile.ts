@@ -7,11 +7,11 @@ import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { containsPath } from '../../base/containsPath.ts';
 import { decodeText } from '../../base/decodeText.ts';
+import { listFiles } from '../../base/listFiles.ts';
 import { avroIdlMessage } from '../../schema/avro/schemaJson.ts';
 import { getMember, parseJson, parseJsonWithComments } from '../../schema/exactJson.ts';
 import { stringValue } from '../../schema/jsonText.ts';
 import { SchemaError, type SchemaKind, type SchemaSource, schemaLimits } from '../../schema/schema.ts';
-import { listSchemaFiles } from './listSchemaFiles.ts';
 
 export interface SchemaFileOptions {
   /** Folders to search for imports, after the file's folder and its ancestors. */
@@ -140,7 +140,9 @@ function readAvroName(text: string): string | undefined {
  */
 async function indexAvroFiles(top: string, root: string | undefined): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
-  for (const path of await listSchemaFiles(top, '.avsc', maxAvroFolders)) {
+  for (const path of listFiles(top, { maxFolders: maxAvroFolders }).filter((file) =>
+    file.endsWith('.avsc'),
+  )) {
     const name = readAvroName(await readText(path, root).catch(() => ''));
     if (name !== undefined && !files.has(name)) files.set(name, path);
   }

@@ -1,19 +1,23 @@
 /** Finds the Compose files of a project that have a Kafka broker. */
 import { basename, dirname, join, resolve } from 'node:path';
+import { listFiles, listFolder } from '../../base/listFiles.ts';
+import { generatedFolders } from '../../base/skippedFolders.ts';
 import { findFileList } from './dotEnv.ts';
 import { defaultNames, developmentName, isProductionName, testName } from './fileNames.ts';
-import { listFolder } from './listFolder.ts';
 import { loadProject } from './loadServices.ts';
 import { ComposeError, type ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { findRelatedFiles } from './relatedFiles.ts';
 import { classifyServices } from './serviceRoles.ts';
 
-const maxFolderDepth = 3;
-const maxFolders = 2_000;
+const searchOptions = {
+  maxDepth: 3,
+  maxFolders: 2_000,
+  skippedFolders: generatedFolders,
+  hiddenFolders: ['.docker', '.devcontainer'],
+};
 /** The limit for YAML files without "compose" in their name, which are read to recognise them. */
 const maxOtherFiles = 1_000;
 const maxCandidates = 100;
-const skippedFolder = /^(?:node_modules|vendor|target|build|dist)$|^\.(?!docker$|devcontainer$)/;
 
 const composeContent = /^["']?(?:services|include)["']?:/m;
 const brokerContent = /image:.{0,200}\b(?:kafka(?:-native)?|cp-server|redpanda)(?![\w/-])/;
@@ -85,7 +89,7 @@ const hasComposeName = (path: string) => basename(path).includes('compose');
 const readText = (root: string, path: string) => new ProjectFolder(root).tryRead(path, new Set()) ?? '';
 
 function listCandidates(root: string): readonly string[] {
-  const paths = listYamlFiles(root);
+  const paths = listFiles(root, searchOptions).filter((path) => /\.ya?ml$/.test(path));
   const recognised = paths
     .filter((path) => !hasComposeName(path))
     .slice(0, maxOtherFiles)
@@ -117,19 +121,4 @@ function rankName(name: string): number {
   if (index >= 0) return isDevelopment ? index : index + 1;
   if (isDevelopment) return defaultNames.length + 1;
   return defaultNames.length + (hasComposeName(name) ? 2 : 3);
-}
-
-function listYamlFiles(root: string): readonly string[] {
-  const files: string[] = [];
-  const queue = [{ folder: root, depth: 0 }];
-  for (const { folder, depth } of queue) {
-    for (const entry of listFolder(folder)) {
-      const path = join(folder, entry.name);
-      if (/\.ya?ml$/.test(entry.name)) files.push(path);
-      const isSearched = entry.isDirectory() && !skippedFolder.test(entry.name);
-      if (isSearched && depth < maxFolderDepth && queue.length < maxFolders)
-        queue.push({ folder: path, depth: depth + 1 });
-    }
-  }
-  return files;
 }

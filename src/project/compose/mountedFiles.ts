@@ -1,11 +1,10 @@
-/** Reads the configuration files that a service mounts from the project. */
-import { readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
+import { listFiles } from '../../base/listFiles.ts';
 import type { ComposeService } from './composeService.ts';
 import type { ProjectFolder } from './projectFolder.ts';
 
 const maxFilesPerService = 50;
-const maxFolderDepth = 2;
+const searchOptions = { maxDepth: 2, maxFolders: 3_000 };
 const configFileName = /\.(?:ya?ml|json|properties|conf|config|cfg|ini|toml|xml|env|jaas|sql|template)$/;
 
 /** Returns the texts without comment lines. Files that cannot be read are skipped. */
@@ -13,27 +12,14 @@ export function readMountedFiles({ mounts }: ComposeService, project: ProjectFol
   // A mount of the whole project contains source code and the settings of other environments.
   const sources = [...mounts.values()].filter((path) => !/^(?:$|\.\.(?:\/|$))/.test(project.relative(path)));
   return sources
-    .flatMap((path) => listConfigFiles(path, 0))
+    .flatMap(listConfigFiles)
     .filter((path) => !basename(path).includes('compose'))
     .slice(0, maxFilesPerService)
     .map((path) => (project.tryRead(path, new Set()) ?? '').replace(/^[ \t]*(?:#|\/\/).*/gm, ''));
 }
 
-function listConfigFiles(path: string, depth: number): readonly string[] {
-  try {
-    const entries = readdirSync(path, { withFileTypes: true });
-    const files = entries.filter((entry) => entry.isFile() && configFileName.test(entry.name));
-    const folders = entries.filter(
-      (entry) => entry.isDirectory() && depth < maxFolderDepth && !/^\.|^node_modules$/.test(entry.name),
-    );
-    return [
-      ...files.map(({ name }) => join(path, name)),
-      ...folders
-        .slice(0, maxFilesPerService)
-        .flatMap(({ name }) => listConfigFiles(join(path, name), depth + 1)),
-    ];
-  } catch {
-    // The path is a single file, or it cannot be read.
-    return [path];
-  }
+function listConfigFiles(path: string): readonly string[] {
+  const files = listFiles(path, searchOptions);
+  // A mount of a single file has no entries.
+  return files.length === 0 ? [path] : files.filter((file) => configFileName.test(file));
 }

@@ -1,13 +1,16 @@
 /** Selects the files of a scan, and converts between their folder-relative paths and the editor's URIs. */
 import * as vscode from 'vscode';
+import { generatedFolders, isInFolders } from '../../base/skippedFolders.ts';
 import type { FileNames, FolderScanResult } from '../../workspace/control.ts';
 
 /** Matches nearly every text that contains a topic name. */
 export const kafkaHintPattern =
   /kafka|topic|stream|messaging|destination|kcat|racecar|kaffe|\bbrod\b|\brpk\b/i;
-/** Files that contain no topic names. Changes to them never trigger a rescan. */
-export const ignoredPathPattern =
-  /\/(?:node_modules|\.git|target|dist|build)\/|\.(?:log|lock|tmp|class|png|jpe?g|gif|svg|zip|jar|map)$/;
+const ignoredFilePattern = /(?:^|\/)\.git\/|\.(?:log|lock|tmp|class|png|jpe?g|gif|svg|zip|jar|map)$/;
+
+export function triggersRescan(path: string): boolean {
+  return !ignoredFilePattern.test(path) && !isInFolders(path, generatedFolders);
+}
 
 export interface FileWithTopics extends Omit<FileNames, 'path'> {
   readonly uri: vscode.Uri;

@@ -18,11 +18,11 @@ import { OneSidedTopicIndex } from './oneSidedTopicIndex.ts';
 import {
   type FileWithTopics,
   findFolder,
-  ignoredPathPattern,
   kafkaHintPattern,
   listEditedPaths,
   relativePath,
   toFileUri,
+  triggersRescan,
 } from './workspaceFiles.ts';
 
 const noNames: TextScanResult = { names: [], uses: [], skipReason: undefined };
@@ -243,8 +243,7 @@ export class WorkspaceNames implements vscode.Disposable {
 
   #scheduleRescan(uri: vscode.Uri): void {
     const file = this.#locate(uri);
-    if (file !== undefined && !ignoredPathPattern.test(`/${file.path}`))
-      this.index.invalidate(file.indexed.root);
+    if (file !== undefined && triggersRescan(file.path)) this.index.invalidate(file.indexed.root);
   }
 
   /**

@@ -4,6 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
+import { packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
 import { clusterFilePath } from '../../project/clusterFile.ts';
 import type { VisibleView } from '../clusters/startOnOpen.ts';
 import { listComposeFiles } from './importFromCompose.ts';
@@ -52,7 +53,7 @@ async function hasComposeFile(log: vscode.LogOutputChannel): Promise<boolean> {
   if (listProjectFolders().length === 0) return false;
   try {
     // Search by name first, so that the importer is not loaded for a workspace without YAML.
-    const candidates = await vscode.workspace.findFiles(composePattern, '**/node_modules/**', 1);
+    const candidates = await vscode.workspace.findFiles(composePattern, toFolderGlob(packageFolders), 1);
     return candidates.length > 0 && (await listComposeFiles()).length > 0;
   } catch (error) {
     log.warn(`could not search for Compose files: ${errorMessage(error)}`);

@@ -1,6 +1,7 @@
 /** Quick picks for a schema file and a subject. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
+import { packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
 import { pickSchemaFile as pickProjectFile } from '../../dashboard/publish/pickSchemaFile.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
 import type { TopicNameCheck } from './annotations.ts';
@@ -25,7 +26,7 @@ export function listVisibleSchemaFiles(): readonly string[] {
 export async function findSchemaFiles(): Promise<readonly string[]> {
   const workspaceFiles = await vscode.workspace.findFiles(
     '**/*.{avsc,proto,schema.json}',
-    '**/node_modules/**',
+    toFolderGlob(packageFolders),
     maxFiles,
   );
   return workspaceFiles.sort((a, b) => a.path.localeCompare(b.path)).map(({ fsPath }) => fsPath);

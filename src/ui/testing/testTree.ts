@@ -7,6 +7,7 @@ import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import { decodeTextOrEmpty } from '../../base/decodeText.ts';
 import { DisposableStore } from '../../base/disposable.ts';
+import { isInFolders, packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import type { KafkaFile } from '../../kafkaFile/syntax.ts';
 import { listActions } from '../../run/actions.ts';
@@ -44,7 +45,7 @@ export class TestTree implements vscode.Disposable {
   }
 
   async discover(): Promise<void> {
-    const files = await vscode.workspace.findFiles(pattern, '**/node_modules/**');
+    const files = await vscode.workspace.findFiles(pattern, toFolderGlob(packageFolders));
     const listedUris = [...this.#controller.items].flatMap(([, { uri }]) => uri ?? []);
     for (const uri of [...listedUris, ...files]) await this.#read(uri);
   }
@@ -106,7 +107,7 @@ export class TestTree implements vscode.Disposable {
 
 /** Returns an empty string for a file that was deleted or is outside the workspace. */
 async function readSavedText(uri: vscode.Uri): Promise<string> {
-  if (vscode.workspace.getWorkspaceFolder(uri) === undefined || uri.path.includes('/node_modules/'))
+  if (vscode.workspace.getWorkspaceFolder(uri) === undefined || isInFolders(uri.path, packageFolders))
     return '';
   return await vscode.workspace.fs.readFile(uri).then(decodeTextOrEmpty, () => '');
 }

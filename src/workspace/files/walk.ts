@@ -6,6 +6,7 @@
 import { join } from 'node:path';
 import { errorMessage } from '../../base/errors.ts';
 import { type FolderEntry, readFolderSync } from '../../base/readFolder.ts';
+import { vendoredFolders } from '../../base/skippedFolders.ts';
 import {
   addIgnoreFiles,
   type FolderIgnoreRules,
@@ -31,17 +32,6 @@ export interface SkippedFile {
   readonly detail?: string;
 }
 
-/** The folders with third-party code or tool output. They are skipped at any depth. */
-const vendoredFolders = new Set([
-  'node_modules',
-  'bower_components',
-  'vendor',
-  '.venv',
-  'venv',
-  '__pycache__',
-  '.gradle',
-  '.terraform',
-]);
 const versionControlFolders = new Set(['.git', '.hg', '.svn']);
 
 /**
@@ -64,7 +54,7 @@ export async function* walkFiles(
       const { name } = entry;
       const path = folder === '' ? name : `${folder}/${name}`;
       if (versionControlFolders.has(name)) continue;
-      if (entry.isDirectory() && vendoredFolders.has(name)) onSkipped({ path, reason: 'vendored' });
+      if (entry.isDirectory() && vendoredFolders.includes(name)) onSkipped({ path, reason: 'vendored' });
       else if (entry.isDirectory() && !isIgnored(rules, `${name}/`)) {
         folders.push({ folder: path, inheritedRules: rulesForSubfolder(rules, name) });
       } else if (entry.isFile() && !isIgnored(rules, name)) yield path;

@@ -5,7 +5,7 @@ import type { SyntaxNode } from '../../code/syntaxNode.ts';
 import { listChildren } from '../dynamic/expressions.ts';
 import { escapePattern, getRoot, listFolders, type Sources } from '../dynamic/sources.ts';
 import type { Declaration } from '../interpreter/language.ts';
-import { testPaths } from '../interpreter/traceTopic.ts';
+import { isTestOrMock } from '../interpreter/traceTopic.ts';
 import { type Bindings, type TypeUse, unbound, useType } from '../interpreter/value.ts';
 import {
   classTypes,
@@ -174,7 +174,7 @@ export class CsharpClasses {
     const near = this.#sources.getPath(from);
     const paths = workspace
       .findMentions(near, csharpPaths, name)
-      .filter((path) => path === near || !testPaths.test(path));
+      .filter((path) => path === near || !isTestOrMock(path));
     return paths
       .filter((path, index) => index < maxCandidateFiles || path.endsWith(`/${name}.cs`))
       .filter((path) => hint.test(workspace.read(path) ?? ''))

@@ -2,6 +2,8 @@
  * Finds the types for a use of a topic in Go or C#. It runs the function that contains the use. If the topic,
  * the handler or the type comes from a caller, it runs the callers instead.
  */
+
+import { isTestPath } from '../../../base/projectPaths.ts';
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import type { PayloadSite, TopicSite } from '../payloadType.ts';
@@ -15,7 +17,10 @@ import type { TopicUse } from './value.ts';
 const maxCallerLevels = 4;
 const maxEntryPoints = 20;
 const maxCallerFiles = 20;
-export const testPaths = /_test\.go$|Tests?\.cs$|(?:^|[/.])(?:[Tt]ests?|[Mm]ocks?)\//;
+
+export function isTestOrMock(path: string): boolean {
+  return isTestPath(path) || /(?:^|[/.])[Mm]ocks?\//.test(path);
+}
 
 export function traceTopic(site: TopicSite, language: Language, sources: Sources): readonly PayloadSite[] {
   const siteNodes = findSiteNodes(site, language, sources);
@@ -76,7 +81,7 @@ function listCallers(
   const { name } = language.readSignature(node);
   const paths = sources.workspace.findMentions(sources.getPath(node), language.paths, name);
   const callers = paths
-    .filter((path) => !testPaths.test(path))
+    .filter((path) => !isTestOrMock(path))
     .slice(0, maxCallerFiles)
     .flatMap((path) => sources.parse(path)?.descendants(language.callTypes) ?? [])
     .filter((call) => getCalledName(call, language) === name)

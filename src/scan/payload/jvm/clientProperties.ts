@@ -3,12 +3,13 @@
  * code. Setters and constructor arguments are translated to the properties that have the same effect.
  */
 import { relaxKey } from '../../../base/clientConfig.ts';
+import { isTestPath } from '../../../base/projectPaths.ts';
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
 import { type Annotation, findAnnotation, listValues } from './annotations.ts';
 import { evaluateText } from './evaluateText.ts';
 import { findVariable, getCode, type JvmCall, listCalls, readClassLiteral } from './expressions.ts';
 import { type JvmClass, type JvmMethod, listClasses } from './jvmClass.ts';
-import { isTestFile, type ServiceConfig } from './serviceConfig.ts';
+import type { ServiceConfig } from './serviceConfig.ts';
 
 export interface ClientProperties {
   /** The values by relaxed key. `unknownValue` represents a value that is not constant. */
@@ -115,7 +116,7 @@ export function getSerializerClass(
 function listBeanMethods(config: ServiceConfig, typeNames: readonly string[]): readonly JvmMethod[] {
   const own = typeNames.flatMap((name) => config.findClasses(name, /@Bean/));
   const isShared = (path: string): boolean =>
-    !isTestFile(path) && /(?:common|shared|core|lib)[^/]*\/(?:.*\/)?src\//.test(path);
+    !isTestPath(path) && /(?:common|shared|core|lib)[^/]*\/(?:.*\/)?src\//.test(path);
   const listShared = () => typeNames.flatMap((name) => config.index.findFiles(name, /@Bean/, isShared));
   const hasOwnSettings =
     own.length > 0 ||

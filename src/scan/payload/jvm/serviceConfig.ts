@@ -1,4 +1,6 @@
 /** The settings and classes of the Maven or Gradle module that contains a site. */
+
+import { isTestPath } from '../../../base/projectPaths.ts';
 import type { SiteSettings, SourceWorkspace, TopicSite } from '../payloadType.ts';
 import { listValues, readAnnotation } from './annotations.ts';
 import { ClassIndex } from './classIndex.ts';
@@ -7,7 +9,6 @@ import { type JvmClass, listClasses } from './jvmClass.ts';
 
 export const configFilePattern = /\.(?:ya?ml|properties)$/;
 const profilePattern = /(?:application|bootstrap)-([^/]+)\.\w+$/;
-const testPattern = /(?:^|\/)src\/(?:test|it|\w+Test)\//;
 
 export class ServiceConfig {
   readonly index: ClassIndex;
@@ -28,7 +29,7 @@ export class ServiceConfig {
 
   /** Returns true for a file of the same module. Test files count only for a site in a test. */
   contains(path: string): boolean {
-    return this.#findModule(path) === this.#module && (!isTestFile(path) || isTestFile(this.#origin));
+    return this.#findModule(path) === this.#module && (!isTestPath(path) || isTestPath(this.#origin));
   }
 
   /** Returns the classes of the module in the files that contain an identifier and match a pattern. */
@@ -57,8 +58,4 @@ export function findPropertySources(path: string, workspace: SourceWorkspace) {
         .flatMap((annotation) => listValues(annotation, 'value'))
         .map((node) => ({ ...index.locate(owner, node), location: evaluateText(node, owner, index) })),
     );
-}
-
-export function isTestFile(path: string): boolean {
-  return testPattern.test(path);
 }

@@ -8,6 +8,7 @@ import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
 import { errorMessage } from '../../../base/errors.ts';
 import type { Localizer } from '../../../base/localizer.ts';
+import { generatedOrIdeFolders, toFolderGlob } from '../../../base/skippedFolders.ts';
 import type { ClusterDraft } from '../../../connection/clusterDraft.ts';
 import {
   type ImportedCluster,
@@ -31,7 +32,7 @@ import { showFileMessage } from './showFileMessage.ts';
 
 const configFileGlob =
   '**/{application*.yml,application*.yaml,application*.properties,*client*.properties,*kafka*.properties}';
-const excludedFoldersGlob = '**/{node_modules,target,build,out,bin}/**';
+const excludedFoldersGlob = toFolderGlob(generatedOrIdeFolders);
 const maxFiles = 50;
 
 /**

@@ -8,6 +8,7 @@ import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { generatedFolders, toFolderGlob } from '../../../base/skippedFolders.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { createTopicDecoder } from '../../../client/formats/createTopicDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
@@ -231,7 +232,8 @@ async function findNearbyFiles(document: vscode.Uri): Promise<readonly string[]>
   const searches = ['*.{avsc,proto,csv,tsv,jsonl,ndjson}', '*.json'].map((names) =>
     vscode.workspace.findFiles(
       new vscode.RelativePattern(workspace ?? folder, workspace ? `**/${names}` : names),
-      '**/{node_modules,target,build,dist,.*}/**',
+      // Imported .proto files are often in `vendor`.
+      toFolderGlob([...generatedFolders.filter((name) => name !== 'vendor'), '.*']),
       maxFiles,
     ),
   );

@@ -71,6 +71,22 @@ describe('the topic map', () => {
     );
   });
 
+  it('decides by the source set of a JVM file, and not by its package or class', () => {
+    const main = [
+      'src/main/java/com/test/A.java',
+      'a/src/jvmMain/kotlin/spec/OrderSpec.kt',
+      'src/it/shop/A.java',
+    ];
+    assert.deepEqual(main.filter(isTestPath), []);
+    const tests = [
+      'e2e/src/main/java/A.java',
+      'src/smokeTest/kotlin/A.kt',
+      'src/it/java/A.java',
+      'src/main/__tests__/a.ts',
+    ];
+    assert.deepEqual(tests.filter(isTestPath), tests);
+  });
+
   it('recognises tests by their folders and file names', () => {
     const tests = [
       'src/test/java/A.java',

@@ -1,0 +1,27 @@
+/**
+ * The folders that searches in a user's project skip. Each list extends the previous one. A search for files
+ * that may be anywhere, such as `.kafka` and schema files, uses only the first.
+ */
+export const packageFolders: readonly string[] = ['node_modules'];
+
+/** Third-party code and the caches of tools. */
+export const vendoredFolders: readonly string[] = [
+  ...packageFolders,
+  ...'bower_components vendor .venv venv __pycache__ .gradle .terraform'.split(' '),
+];
+
+/** Adds build output, which contains copies of the project's files. */
+export const generatedFolders: readonly string[] = [...vendoredFolders, 'target', 'build', 'dist'];
+
+/** Adds the folders into which IDEs copy resources. Other projects keep their own scripts there. */
+export const generatedOrIdeFolders: readonly string[] = [...generatedFolders, 'out', 'bin'];
+
+/** Returns an exclude pattern for VS Code's file search. */
+export function toFolderGlob(folders: readonly string[]): string {
+  return `**/{${folders.join(',')}}/**`;
+}
+
+/** @param path a path with forward slashes */
+export function isInFolders(path: string, folders: readonly string[]): boolean {
+  return folders.some((folder) => `/${path}`.includes(`/${folder}/`));
+}
