@@ -36,7 +36,7 @@ const allowedImports: Readonly<Record<string, string>> = {
   clusters: 'workspace/files workspace/settingsBundle.ts diagnosis project connection client host naming',
   sidebar: 'workspace/model diagnosis commands clusters connection client naming schema',
   dashboard:
-    'workspace/model flow faults diagnosis sidebar clusters project run client naming messages kafkaFile schema',
+    'workspace/workspaceIndex.ts workspace/model flow faults diagnosis sidebar clusters project run client naming messages kafkaFile schema',
   learn: 'diagnosis commands dashboard clusters client messages',
   mcp: 'workspace faults diagnosis project lint host run connection client naming messages kafkaFile schema',
   cli: 'workspace mcp dashboard clusters host diagnosis project server lint run connection client naming messages kafkaFile schema',

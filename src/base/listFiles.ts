@@ -1,7 +1,7 @@
 /** Lists a folder tree. Unlike the scan of the code, it includes the files that Git ignores. */
 import { join } from 'node:path';
 import { readFolderSync } from './readFolder.ts';
-import { packageFolders } from './skippedFolders.ts';
+import { isSearched, packageFolders } from './skippedFolders.ts';
 
 interface ListOptions {
   /** Includes `root`. */
@@ -17,15 +17,17 @@ interface ListOptions {
 /** Returns the files closest to `root` first. Symbolic links are listed, but not followed. */
 export function listFiles(root: string, options: ListOptions): string[] {
   const { maxFolders, maxDepth = Infinity, skippedFolders = packageFolders, hiddenFolders = [] } = options;
-  const isSearched = (name: string) =>
-    name.startsWith('.') ? hiddenFolders.includes(name) : !skippedFolders.includes(name);
   const files: string[] = [];
   const queue = [{ folder: root, depth: 0 }];
   for (const { folder, depth } of queue) {
     for (const entry of options.throwsIfUnreadable ? readFolderSync(folder) : listFolder(folder)) {
       const path = join(folder, entry.name);
       if (!entry.isDirectory()) files.push(path);
-      else if (isSearched(entry.name) && depth < maxDepth && queue.length < maxFolders)
+      else if (
+        isSearched(entry.name, skippedFolders, hiddenFolders) &&
+        depth < maxDepth &&
+        queue.length < maxFolders
+      )
         queue.push({ folder: path, depth: depth + 1 });
     }
   }

@@ -16,6 +16,14 @@ export const generatedFolders: readonly string[] = [...vendoredFolders, 'target'
 /** Adds the folders into which IDEs copy resources. Other projects keep their own scripts there. */
 export const generatedOrIdeFolders: readonly string[] = [...generatedFolders, 'out', 'bin'];
 
+/** The hidden folders that contain Compose files. */
+export const containerFolders: readonly string[] = ['.docker', '.devcontainer'];
+
+/** A hidden folder is searched only if `hidden` lists it. */
+export function isSearched(name: string, skipped: readonly string[], hidden: readonly string[]): boolean {
+  return name.startsWith('.') ? hidden.includes(name) : !skipped.includes(name);
+}
+
 /** Returns an exclude pattern for VS Code's file search. */
 export function toFolderGlob(folders: readonly string[]): string {
   return `**/{${folders.join(',')}}/**`;

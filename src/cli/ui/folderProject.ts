@@ -5,7 +5,7 @@ import { containsPath } from '../../base/containsPath.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { readSmallFile } from '../../base/readSmallFile.ts';
 import type { DashboardProject } from '../../dashboard/dashboardInputs.ts';
-import { IndexedFlowCode } from '../../dashboard/flow/indexedFlowCode.ts';
+import { createFlowCode } from '../../dashboard/flow/createFlowCode.ts';
 import { getRulerSegments } from '../../naming/check.ts';
 import { checkNewName, explainRejectedName, summarizeViolations } from '../../naming/checkNewName.ts';
 import { defaultConvention } from '../../naming/convention.ts';
@@ -27,7 +27,6 @@ export class FolderProject {
   readonly #warn: (message: string) => void;
   /** Set until a view first needs the code of a folder that is too large to be a project. */
   #needsHomeWarning: boolean;
-  readonly #flowCode: IndexedFlowCode;
   readonly #schemaFiles: SchemaFileWatcher;
   readonly templates = new TemplateFunctionLoader();
   #suggestions: WorkspaceSuggestions | undefined;
@@ -45,14 +44,8 @@ export class FolderProject {
     this.#index = index;
     this.settings = new FolderSettings(folder, warn);
     this.#schemaFiles = new SchemaFileWatcher(folder);
-    this.#flowCode = new IndexedFlowCode({
-      getStatus: () => index.status,
-      getModel: () => index.model,
-      startScan: () => void this.#refresh(),
-    });
     index.onDidChange(() => {
       this.#suggestions = undefined;
-      this.#flowCode.invalidate();
     });
   }
 
@@ -65,11 +58,7 @@ export class FolderProject {
   toDashboardProject(l10n: Localizer): DashboardProject {
     return {
       folders: () => [this.#folder],
-      flowCode: {
-        read: () => this.#flowCode.read(),
-        onDidChange: this.#flowCode.onDidChange,
-        getDeclaredTopics: () => this.#index.model.declaredTopics,
-      },
+      flowCode: createFlowCode(this.#index, () => void this.#refresh()),
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,
       findPayloads: (topic, listener) => this.#findPayloads(topic, listener),
@@ -82,7 +71,6 @@ export class FolderProject {
   async close(): Promise<void> {
     this.settings.dispose();
     this.#schemaFiles.dispose();
-    this.#flowCode.dispose();
     await this.#index.close();
   }
 

@@ -16,7 +16,7 @@ export interface ServiceCodeLocation extends vscode.Location {
 export function createFindingLocator(
   names: WorkspaceNames,
 ): (subject: Subject) => Promise<readonly ServiceCodeLocation[]> {
-  const references = names.topicReferences.map((reference) => ({ ...reference, file: reference.uri.fsPath }));
+  const references = names.topicReferences;
   return async (subject) => {
     const locations: ServiceCodeLocation[] = [];
     for (const { uri, line, service, name } of locateFinding(subject, references).slice(0, maxLocations)) {

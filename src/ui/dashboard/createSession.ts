@@ -4,10 +4,11 @@ import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { createDashboardSession } from '../../dashboard/createDashboardSession.ts';
-import type { DashboardInputs, DashboardProject, ProjectFlowCode } from '../../dashboard/dashboardInputs.ts';
+import type { DashboardInputs, DashboardProject } from '../../dashboard/dashboardInputs.ts';
 import type { DashboardSession } from '../../dashboard/dashboardSession.ts';
 import type { DashboardViewState } from '../../dashboard/dashboardViewState.ts';
 import type { Example } from '../../dashboard/example/example.ts';
+import { createFlowCode } from '../../dashboard/flow/createFlowCode.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { Target } from '../../sidebar/tree.ts';
@@ -40,7 +41,6 @@ export interface DashboardDependencies {
 
 export function createSession(
   dependencies: DashboardDependencies,
-  flowCode: ProjectFlowCode,
   page: Pick<DashboardInputs, 'host' | 'post' | 'largeValueStore'>,
 ): DashboardSession {
   const { clusters, live, findings, practice, activities, example, onClusterChanged } = dependencies;
@@ -55,18 +55,21 @@ export function createSession(
       example,
       onChanged: onClusterChanged,
     },
-    project: createProject(dependencies, flowCode),
+    project: createProject(dependencies),
     shown: dependencies.dashboardState,
   });
 }
 
-function createProject(
-  { nameRules, templates, payloads, openNamingSettings }: DashboardDependencies,
-  flowCode: ProjectFlowCode,
-): DashboardProject {
+function createProject({
+  names,
+  nameRules,
+  templates,
+  payloads,
+  openNamingSettings,
+}: DashboardDependencies): DashboardProject {
   return {
     ...createWorkspaceScope().project,
-    flowCode,
+    flowCode: createFlowCode(names.index, () => names.startScan()),
     nameRules,
     templates,
     findPayloads: (topic, listener) => payloads.find(topic, listener),

@@ -6,6 +6,7 @@
 import { join } from 'node:path';
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
+import { pollUntil } from '../../base/retry.ts';
 import { pageStateKey } from '../../dashboard/createDashboardSession.ts';
 import { DashboardPoller } from '../../dashboard/dashboardPoller.ts';
 import type { DashboardUpdate, DashboardViewId, MessagesStart } from '../../dashboard/dashboardProtocol.ts';
@@ -19,7 +20,6 @@ import type { Handlers } from '../commands/register.ts';
 import { createSession, type DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
 import { createVsCodeHost } from './vsCodeHost.ts';
-import { WorkspaceFlowCode } from './workspaceFlowCode.ts';
 
 /** The argument of `eddy.panel.open`. Tree rows and code lenses pass it. */
 interface OpenDashboardOptions {
@@ -38,13 +38,12 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   const { clusters } = dependencies;
   const workspaceState = context.workspaceState;
   const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
-  const flowCode = new WorkspaceFlowCode(dependencies.names);
   let openPanel: DashboardPanel | undefined;
   // The session outlives the panel, so its activities continue after the panel is closed.
   let session: DashboardSession | undefined;
   const post = (message: DashboardUpdate) => void openPanel?.panel.webview.postMessage(message);
   const attachPanel = (panel: vscode.WebviewPanel): void => {
-    session ??= createSession(dependencies, flowCode, {
+    session ??= createSession(dependencies, {
       host: createVsCodeHost(workspaceState),
       largeValueStore: createLargeValueStore(valuePath),
       post,
@@ -60,8 +59,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
     const options = readOptions(argument);
     let view = getRequestedView(options);
     // A panel that is already open stays on its view.
-    if (view === undefined && openPanel === undefined && (await hasFlow(dependencies, flowCode)))
-      view = 'flow';
+    if (view === undefined && openPanel === undefined && (await hasFlow(dependencies))) view = 'flow';
     if (openPanel === undefined) {
       const title = vscode.l10n.t('Eddy: Kafka');
       attachPanel(vscode.window.createWebviewPanel(viewType, title, vscode.ViewColumn.Active));
@@ -83,7 +81,6 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   };
   context.subscriptions.push(
     serializer,
-    flowCode,
     dependencies.onDidSelectRow((row) => openPanel?.follow(row)),
     clusters.onDidChange(() => session?.syncConnection()),
     { dispose },
@@ -158,10 +155,10 @@ function getRequestedView({ view, topic, group }: OpenDashboardOptions): Dashboa
 }
 
 /** Returns true if the cluster or the code has a topic, or if a slow scan may still find one. */
-async function hasFlow({ names, live }: DashboardDependencies, code: WorkspaceFlowCode): Promise<boolean> {
+async function hasFlow({ names, live }: DashboardDependencies): Promise<boolean> {
   // Internal topics start with an underscore, including the registry's `_schemas`.
   if (names.hasTopics || live.cluster?.topics.some(({ name }) => !name.startsWith('_'))) return true;
-  return !(await code.waitForScan(maxScanWaitMs)) || names.hasTopics;
+  return !(await waitForScan(names, maxScanWaitMs)) || names.hasTopics;
 }
 
 function loadPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, savedState: unknown): void {
@@ -199,4 +196,11 @@ function readOptions(value: unknown): OpenDashboardOptions {
     ...(typeof time === 'number' ? { start: { time } } : {}),
     ...(typeof partition === 'number' && typeof offset === 'number' ? { start: { partition, offset } } : {}),
   };
+}
+
+/** Starts the first scan if necessary. Returns false if it is still running after the timeout. */
+function waitForScan({ index }: DashboardDependencies['names'], timeoutMs: number): Promise<boolean> {
+  index.startScan();
+  const options = { timeoutMs, delayMs: 50, signal: new AbortController().signal };
+  return pollUntil(() => index.status !== 'reading', options);
 }

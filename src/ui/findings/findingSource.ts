@@ -25,7 +25,7 @@ export function createFindingSource(
     readDisabledRules: () => disabledRules.read(),
     findReferences: async () => {
       names.startScan();
-      return names.topicReferences.map((reference) => ({ ...reference, file: reference.uri.fsPath }));
+      return names.index.model.references;
     },
   });
 }

@@ -4,13 +4,13 @@
  */
 import { join } from 'node:path';
 import { readFolder } from '../../base/readFolder.ts';
+import { containerFolders, generatedOrIdeFolders, isSearched } from '../../base/skippedFolders.ts';
 
 const maxFolderDepth = 8;
 const maxFolders = 1_000;
 const maxFiles = 200;
 export const maxPortFileBytes = 256 * 1024;
-const skippedFolder =
-  /^(?:node_modules|vendor|target|build|dist|out|bin|obj|venv|tests?|java|kotlin|scala)$|^\.(?!docker$|devcontainer$)/;
+const skippedFolders = [...generatedOrIdeFolders, 'obj', 'test', 'tests', 'java', 'kotlin', 'scala'];
 
 const portFile = /^(?:application|bootstrap).*\.(?:properties|ya?ml)$|compose.*\.ya?ml$|^\.env(?:\.|$)/;
 const configServerFile = /config.*\/[^/]+\.(?:properties|ya?ml)$/;
@@ -28,7 +28,8 @@ export async function listPortFiles(root: string): Promise<readonly string[]> {
     for (const [index, folder] of level.entries())
       for (const entry of listings[index] ?? []) {
         const path = folder + entry.name;
-        if (entry.isDirectory() && !skippedFolder.test(entry.name)) folders.push(`${path}/`);
+        if (entry.isDirectory() && isSearched(entry.name, skippedFolders, containerFolders))
+          folders.push(`${path}/`);
         else if (entry.isFile() && portFile.test(entry.name)) files.push(path);
         else if (entry.isFile() && configServerFile.test(path)) configFiles.push(path);
       }

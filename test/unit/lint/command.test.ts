@@ -59,7 +59,8 @@ describe('eddy lint', () => {
       'shop/package.json': '{}',
       'shop/a.ts': producerSource('orders'),
       'mail/pom.xml': '<project/>',
-      'mail/A.java': 'class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }',
+      'mail/A.java': `import org.springframework.kafka.annotation.KafkaListener;
+class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }`,
     });
     const terminal = { columns: 80, isColoured: false };
     const previous = process.cwd();
@@ -69,10 +70,10 @@ describe('eddy lint', () => {
     assert.deepEqual(stdout.split('\n').slice(0, 8), [
       'Topics: 2',
       'orders',
-      '  publisher  shop  a.ts:2',
-      '  listener   mail  A.java:1',
+      '  publisher  shop  a.ts:3',
+      '  listener   mail  A.java:2',
       'users',
-      '  listener   mail  A.java:1',
+      '  listener   mail  A.java:2',
       '',
       'Topic names: 2. With problems: 0.',
     ]);
@@ -137,7 +138,7 @@ describe('eddy lint', () => {
     const { code, stdout } = await lintInTerminal(terminal, [folder.root]);
     assert.match(
       stdout,
-      /^Warnings: 1\norders {2}\S+a\.ts:3:31, 4:31 {2}lacks service, type, description, version → /,
+      /\n\nWarnings: 1\norders {2}\S+a\.ts:3:31, 4:31 {2}lacks service, type, description, version → /,
     );
     assert.match(stdout, /^Files read: 1 in \d+\.\d s\.$/m);
     assert.match(stdout, /^Naming convention: .* \(default\)$/m);
