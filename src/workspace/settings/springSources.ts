@@ -224,5 +224,9 @@ class SpringLoader {
     if (names.includes(getBaseName(root))) shared.unshift('../application');
     const position = this.#serverImport?.position ?? this.documents.length;
     this.#insertAt(position, () => this.#addGroup([root], [...shared, ...names]));
+    // `order-history.yml` is not a profile of `order` if a module has that name.
+    for (const profile of this.declaredProfiles)
+      if (files.paths.some((path) => `/${path}`.includes(`/${names[0]}-${profile}/`)))
+        this.declaredProfiles.delete(profile);
   }
 }

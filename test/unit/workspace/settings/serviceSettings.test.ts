@@ -66,6 +66,11 @@ const cases: readonly (readonly [title: string, files: Files, expected: string |
     { [`${own}/bootstrap.yml`]: 'spring.application.name: app', 'repo/app.yml': 'a.b: x' },
     'known x',
   ],
+  [
+    'a service with a longer name',
+    { [yml]: client, 'repo/app.yml': 'c: d', 'repo/app-log.yml': 'a.b: y', 'app-log/application.yml': '' },
+    undefined,
+  ],
   ['a remote config server', { [yml]: client, 'k8s/app.yml': 'apiVersion: v1' }, 'unknown'],
   [
     'a Maven placeholder',
