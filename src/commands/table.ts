@@ -218,6 +218,8 @@ export const commandTable = {
 
   'eddy.group.watch': { title: 'View Lag', icon: 'pulse', target: 'row', palette: false,
     menus: [groupRowItem(anyGroup, 'inline@1', '1_group@1')] },
+  'eddy.group.assignToService': { title: 'Assign to Service…', target: 'row', palette: false,
+    menus: [onlyIf('!virtualWorkspace', groupRowItem(anyGroup, '1_group@2'))] },
   'eddy.group.resetOffsets': { title: 'Reset Offsets…', target: 'group', writes: true,
     menus: [groupRowItem(anyGroup, '2_group@1')] },
   'eddy.group.deleteOffsets': { title: 'Delete Offsets for Topic…', target: 'group', writes: true,

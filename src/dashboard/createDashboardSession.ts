@@ -1,4 +1,5 @@
 /** Creates a dashboard session from a host, a cluster and a project. The editor and `eddy ui` both use it. */
+
 import { every } from '../base/every.ts';
 import { describeFault } from '../clusters/embedded/faultChoices.ts';
 import { localizeProblem } from '../run/formatRecord.ts';
@@ -6,6 +7,7 @@ import { createActions } from './createActions.ts';
 import type { DashboardInputs } from './dashboardInputs.ts';
 import { DashboardSession, type SessionDependencies } from './dashboardSession.ts';
 import { DashboardViewState } from './dashboardViewState.ts';
+import { assignToService } from './flow/assignToService.ts';
 import { confirmNewTopics, createFlowCodeSource } from './flow/flowDialogs.ts';
 import { checkWritable } from './host/checkWritable.ts';
 import type { DashboardHost, HostCapability } from './host/dashboardHost.ts';
@@ -44,6 +46,7 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     createDecoder: createTopicSchemas(inputs).createDecoder,
     flowCode: createFlowCodeSource(host, project.flowCode),
     confirmNewTopics: (topics) => confirmNewTopics(host, topics, access.choices),
+    assignToService: (targets) => assignToService(host, project.flowCode.read(), targets),
     every,
     now: () => Date.now(),
   });

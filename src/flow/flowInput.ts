@@ -4,6 +4,7 @@ import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Severity, Subject } from '../diagnosis/rule.ts';
 import type { Assignment } from '../workspace/model/assignment.ts';
 import type { ServiceLocation } from '../workspace/model/topicMap.ts';
+import type { InferredId } from './listInferences.ts';
 
 export interface FlowInput {
   /** The uses of topics in the workspace, including those with an unknown name or direction. */
@@ -23,6 +24,7 @@ export interface ServiceIds {
   readonly clientIds: readonly string[];
   /** Transactional IDs and their prefixes. */
   readonly transactionalIds: readonly string[];
+  readonly inferences?: readonly InferredId[];
 }
 
 export interface FlowCluster {

@@ -25,11 +25,16 @@ export function matchGroups(
       continue;
     }
     const declaring = findDeclaringServices(code, group);
+    const clientIds = group.members.map(({ clientId }) => clientId).sort();
+    const seenIds = [
+      { kind: 'group', id: group.groupId } as const,
+      ...clientIds.map((id) => ({ kind: 'client', id }) as const),
+    ];
     const mayInfer = declaring.length === 0 && !isEddyGroup(group) && !isToolId(group.groupId);
     const users = own.flatMap(({ topic = '' }) => code.findPossibleUsers(topic, 'reads'));
     const similar = mayInfer ? findSimilarName(code, group.groupId, [...new Set(users)]) : undefined;
     for (const subscription of own) {
-      const declared = selectDeclaring(declaring, code.findUsers(subscription.topic ?? '', 'reads'));
+      const declared = selectDeclaring(declaring, code.findUsers(subscription.topic ?? '', 'reads'), seenIds);
       owners.set(subscription, declared ?? similar ?? toGroupOwner(group));
     }
     const reader = mayInfer && similar === undefined ? findOnlyReader(code, own) : undefined;

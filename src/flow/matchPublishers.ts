@@ -77,7 +77,7 @@ export class PublisherMatcher {
     const declaring = findDeclaringClient(this.#code, clientId);
     if (declaring.length === 0 && isEddyClientId(clientId)) return eddyOwner;
     const declared =
-      selectDeclaring(declaring, users) ??
+      selectDeclaring(declaring, users, [{ kind: 'client', id: clientId }]) ??
       selectDeclaring(this.#findDeclaringTransaction(transactionalId), users);
     if (declared !== undefined || isSharedId(clientId) || isToolId(clientId)) return declared;
     const groupOwners = streamsSuffix.test(clientId)

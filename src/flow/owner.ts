@@ -1,7 +1,9 @@
 /** The node to which a group or client belongs, and the rules that groups and clients share to find it. */
+
 import { containsServiceWords, splitIdWords } from '../workspace/model/idWords.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import type { ServiceMatch, ServiceNode } from './flowGraph.ts';
+import type { InferredId } from './listInferences.ts';
 
 export interface Owner extends Pick<ServiceNode, 'id' | 'name' | 'origin'> {
   readonly isEddy?: boolean;
@@ -29,9 +31,24 @@ export function findOnly<Item>(items: readonly Item[]): Item | undefined {
 export function selectDeclaring(
   declaring: readonly CodeService[],
   users: readonly CodeService[],
+  seenIds: readonly Omit<InferredId, 'reason'>[] = [],
 ): Owner | undefined {
   const service = findOnly(declaring) ?? findOnly(declaring.filter((candidate) => users.includes(candidate)));
-  return service && toOwner(service, 'declaredId');
+  return service && toOwner(service, findReason(service, seenIds) ?? 'declaredId');
+}
+
+/** Frameworks append suffixes, so a seen ID stands for the longest declared one with which it starts. */
+function findReason(
+  { ids }: CodeService,
+  seenIds: readonly Omit<InferredId, 'reason'>[],
+): ServiceMatch | undefined {
+  for (const { kind, id } of seenIds) {
+    const prefixes = (ids?.[`${kind}Ids`] ?? []).filter((declared) => id.startsWith(declared));
+    const longest = prefixes.sort().at(-1);
+    if (longest !== undefined)
+      return ids?.inferences?.find((inferred) => inferred.kind === kind && inferred.id === longest)?.reason;
+  }
+  return undefined;
 }
 
 /** An ID with additional words, such as `order-audit`, matches only a service that may use the topic. */

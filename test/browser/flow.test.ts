@@ -70,7 +70,7 @@ describe('the Flow view', function () {
     assert.equal(await page.getByRole('button', { name: 'Go to code' }).count(), 0);
     await showTable('Services');
     await page.getByRole('columnheader', { name: 'Reads from' }).waitFor();
-    assert.equal(await page.getByRole('columnheader', { name: 'Actions' }).count(), 0);
+    assert.equal(await page.getByRole('button', { name: 'Go to code' }).count(), 0);
     await capture(page, 'flow-services');
   });
 

@@ -61,6 +61,15 @@ export function openUnresolved(service: string, index?: number): void {
   post({ type: 'flowOpenUnresolved', service, index });
 }
 
+/** Without a group, the host prompts for one of the node's groups and clients. */
+export function assignToService(service: string, group?: string): void {
+  post({ type: 'flowAssign', service, group });
+}
+
+export function canAssign({ isEddy, groups, clients }: ServiceNode): boolean {
+  return state.flow.value?.code === 'read' && !isEddy && groups.length + clients.length > 0;
+}
+
 /** Creates the first 1,000 topics. Any others remain missing, and the toolbar offers them again. */
 export function createTopics(topics: readonly string[]): void {
   post({ type: 'flowCreateTopics', topics: topics.slice(0, maxCreatedTopics) });

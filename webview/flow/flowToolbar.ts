@@ -23,7 +23,8 @@ export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult 
     <p class="flow-headline" title="${lead} ${rest}">${isWarning ? icon('warning', 'warn') : nothing}
       <b class=${isWarning ? 'warn' : ''}>${lead}</b> ${rest}</p>
     ${renderPath()}${renderButton(snapshot)}${renderNewTopicButton()}${renderFilter()}
-  </div>`;
+  </div>
+  ${snapshot.assignmentProblems?.map((problem) => html`<p class="flow-file-problem">${icon('warning', 'warn')} ${problem}</p>`)}`;
 }
 
 function renderPath(): TemplateResult | typeof nothing {

@@ -10,7 +10,13 @@ import * as frame from '../state.ts';
 import { canOpenCode, openCode, openGroup, openMessages } from './flowActions.ts';
 import { type GroupRow, isWorking, listDeadLetters } from './flowRows.ts';
 import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
-import { renderFoldedTopic, renderMatch, renderProblem, renderWarning } from './tableCells.ts';
+import {
+  renderAssignButton,
+  renderFoldedTopic,
+  renderMatch,
+  renderProblem,
+  renderWarning,
+} from './tableCells.ts';
 
 export const groupTable = new FlowTable<GroupRow>({
   id: 'groups',
@@ -76,5 +82,5 @@ function renderActions({ reading, service }: GroupRow): TemplateResult {
     service !== undefined && canOpenCode(service)
       ? link(l10n.t('Go to code'), () => openCode(service.id, topic, groupId))
       : nothing
-  }`;
+  }${renderAssignButton(service, groupId)}`;
 }

@@ -19,7 +19,13 @@ import {
 import type { Neighbour, NodeRow } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
-import { renderFoldedTopic, renderMatch, renderProblem, renderWarning } from './tableCells.ts';
+import {
+  renderAssignButton,
+  renderFoldedTopic,
+  renderMatch,
+  renderProblem,
+  renderWarning,
+} from './tableCells.ts';
 
 const maxListedNames = 8;
 
@@ -32,7 +38,7 @@ export const serviceTable = new FlowTable<NodeRow<ServiceNode>>({
       l10n.t('Status'),
       l10n.t('Publishes to'),
       l10n.t('Reads from'),
-      ...(frame.hostCan('openCode') ? [l10n.t('Actions')] : []),
+      l10n.t('Actions'),
     ].map((name) => ({ name })),
   wraps: () => true,
   renderCells: renderService,
@@ -63,7 +69,7 @@ function renderService(row: NodeRow<ServiceNode>): TemplateResult {
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}<span class="cut" title=${name}>${name}</span></span>
     <span role="cell" class="sentence">${describeService(node)}${inferred}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Publishes to'), l10n.t('Reads from'))}
-    ${frame.hostCan('openCode') ? html`<span role="cell" class="actions">${codeLink}</span>` : nothing}`;
+    <span role="cell" class="actions">${codeLink}${renderAssignButton(node)}</span>`;
 }
 
 function renderTopic(row: NodeRow<TopicNode>): TemplateResult {

@@ -2,11 +2,16 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { FlowProblem, FoldedTopic, ServiceMatch } from '../../src/dashboard/dashboardProtocol.ts';
+import type {
+  FlowProblem,
+  FoldedTopic,
+  ServiceMatch,
+  ServiceNode,
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import { explainInference } from './describeUncertainty.ts';
-import { openMessages } from './flowActions.ts';
+import { assignToService, canAssign, openMessages } from './flowActions.ts';
 import { renderLink } from './flowTable.ts';
 
 export function renderWarning(needsAttention: boolean): TemplateResult | typeof nothing {
@@ -36,4 +41,14 @@ export function renderFoldedTopic({ name, kind, messageCount }: FoldedTopic): Te
   if (kind === 'streams') return renderLink(name, open);
   const text = kind === 'retry' ? l10n.t('retries: {0}', count) : l10n.t('dead letters: {0}', count);
   return renderLink(text, open, `${text} (${name})`);
+}
+
+/** A matched row has only an icon, because it rarely needs a correction, and has other actions. */
+export function renderAssignButton(
+  service: ServiceNode | undefined,
+  group?: string,
+): TemplateResult | typeof nothing {
+  if (service === undefined || !canAssign(service)) return nothing;
+  const label = l10n.t('Assign to Service…');
+  return html`<button type="button" class="link flow-assign" title=${label} aria-label="${label} (${group ?? service.name})" @click=${() => assignToService(service.id, group)}>${service.origin === 'code' ? icon('edit') : label}</button>`;
 }

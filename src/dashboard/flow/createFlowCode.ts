@@ -1,5 +1,7 @@
 /** Supplies the Flow view with the services of the index. */
+
 import { isDeepStrictEqual } from 'node:util';
+import { listInferences } from '../../flow/listInferences.ts';
 import { getIdValue } from '../../workspace/model/ids.ts';
 import { locateService } from '../../workspace/model/locateService.ts';
 import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
@@ -10,7 +12,14 @@ import type { FlowCode } from './flowCode.ts';
 /** @param startScan starts a scan if the index needs one */
 export function createFlowCode(index: WorkspaceIndex, startScan: () => void): ProjectFlowCode {
   let model: WorkspaceModel | undefined;
-  let code: FlowCode = { status: 'reading', locations: [], serviceIds: [] };
+  let code: FlowCode = {
+    status: 'reading',
+    locations: [],
+    serviceIds: [],
+    services: [],
+    assignments: [],
+    assignmentProblems: [],
+  };
   return {
     read() {
       startScan();
@@ -22,9 +31,18 @@ export function createFlowCode(index: WorkspaceIndex, startScan: () => void): Pr
           groupIds: groupIds.flatMap((id) => getIdValue(id) ?? []),
           clientIds: clientIds.flatMap((id) => getIdValue(id) ?? []),
           transactionalIds: transactionalIds.flatMap((id) => getIdValue(id) ?? []),
+          inferences: [...listInferences('group', groupIds), ...listInferences('client', clientIds)],
         }),
       );
-      const current = { status: index.status, locations: model.references, serviceIds };
+      const { services, assignments, assignmentProblems } = model;
+      const current = {
+        status: index.status,
+        locations: model.references,
+        serviceIds,
+        services,
+        assignments,
+        assignmentProblems,
+      };
       if (!isDeepStrictEqual(current, code)) code = current;
       return code;
     },

@@ -2,10 +2,11 @@
 
 import type { Disposable } from '../../base/disposable.ts';
 import type { FlowInput } from '../../flow/flowInput.ts';
+import type { AssignmentModel } from '../../workspace/model/assignment.ts';
 import type { DeclaredTopic } from '../../workspace/model/declaredTopic.ts';
 import type { SourceLine } from '../../workspace/model/fact.ts';
 
-export interface FlowCode extends Pick<FlowInput, 'locations' | 'serviceIds'> {
+export interface FlowCode extends Pick<FlowInput, 'locations' | 'serviceIds'>, AssignmentModel {
   /** `reading` during the first scan. `unavailable` without a folder, or if it cannot be scanned. */
   readonly status: 'read' | 'reading' | 'unavailable';
 }

@@ -15,6 +15,8 @@ export type FlowUpdate =
       readonly code: 'read' | 'reading' | 'unavailable';
       /** False while the cluster is stopped or read-only. */
       readonly canCreateTopics: boolean;
+      /** The first problems of `.eddy/services.json`. */
+      readonly assignmentProblems?: readonly string[];
     }
   | { readonly type: 'flowPath'; readonly path: FlowPath | null };
 

@@ -15,5 +15,7 @@ export const flowRequest = z.discriminatedUnion('type', [
   }),
   // `index` selects one of the node's `unresolvedUses`. Without it, the user selects one.
   request('flowOpenUnresolved', { service: resourceName, index: z.optional(z.int()) }),
+  // Without `group`, the user selects one of the node's groups and clients.
+  request('flowAssign', { service: resourceName, group: z.optional(resourceName) }),
   request('flowClearPath', {}),
 ]);

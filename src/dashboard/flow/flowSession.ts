@@ -3,14 +3,18 @@
  * findings, and posts the graph when it changes. While the view is not visible, it sends no request and reads
  * no code.
  */
+
 import type { Disposable } from '../../base/disposable.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { buildFlowGraph } from '../../flow/buildFlowGraph.ts';
+import { listAssignmentTargets } from '../../flow/listAssignmentTargets.ts';
+import type { AssignmentTarget } from '../../workspace/model/assignment.ts';
 import type { DashboardUpdate, DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
+import { describeAssignmentProblems } from './assignToService.ts';
 import { createFlowTopics, type TopicCreationDependencies } from './createFlowTopics.ts';
 import type { FlowCodeSource } from './flowCode.ts';
 import type { FlowGraph, ServiceNode } from './flowProtocol.ts';
@@ -23,6 +27,7 @@ export interface FlowDependencies extends TopicCreationDependencies {
   readonly live: Pick<LiveCluster, 'snapshot' | 'failure' | 'watch'>;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly flowCode: FlowCodeSource;
+  assignToService(targets: readonly AssignmentTarget[]): Promise<void>;
   /** Returns undefined while no cluster is running. */
   connection(): SessionConnection | undefined;
 }
@@ -147,7 +152,15 @@ export class FlowSession implements ViewSession {
     this.#graph = graph;
     const canCreateTopics =
       snapshot !== undefined && !isFailing && connection?.service.profile.readOnly !== true;
-    const message = { type: 'flow', graph, code: code.status, canCreateTopics, isStale } as const;
+    const assignmentProblems = describeAssignmentProblems(code, this.#deps.l10n);
+    const message = {
+      type: 'flow',
+      graph,
+      code: code.status,
+      canCreateTopics,
+      isStale,
+      assignmentProblems,
+    } as const;
     const json = JSON.stringify(message);
     if (json !== this.#postedJson) this.#frame.post({ ...message, at: snapshot?.at ?? this.#frame.now() });
     this.#postedJson = json;
@@ -187,10 +200,21 @@ export class FlowSession implements ViewSession {
         if (service !== undefined) await this.#deps.flowCode.open(service.name, { topic: '', source });
         return;
       }
+      case 'flowAssign':
+        return await this.#assign(request.service, request.group);
       case 'flowClearPath':
         this.#path.clear();
         return this.#postPath();
     }
+  }
+
+  async #assign(nodeId: string, group: string | undefined): Promise<void> {
+    if (group !== undefined) return await this.#deps.assignToService([{ kind: 'group', id: group }]);
+    const node = this.#findService(nodeId);
+    if (node === undefined || this.#graph === undefined) return;
+    await this.#deps.assignToService(
+      listAssignmentTargets(node, this.#graph, this.#publisherWatcher?.publishers ?? []),
+    );
   }
 
   #findService(id: string): ServiceNode | undefined {

@@ -65,7 +65,7 @@ export const textRecognisers: readonly Recogniser[] = [
     find: findInYaml,
   },
   {
-    paths: /(?:^|\/)(?:package-lock|npm-shrinkwrap|composer\.lock)\.json$/,
+    paths: /(?:^|\/)(?:package-lock|npm-shrinkwrap|composer\.lock|\.eddy\/services)\.json$/,
     prefilter: /(?!)/,
     find: findInJson,
   },

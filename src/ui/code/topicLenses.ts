@@ -18,9 +18,8 @@ import {
   type TopicSummary,
 } from '../../sidebar/topicSummary.ts';
 import type { LocatedUse } from '../../workspace/control.ts';
-import { getIdValue } from '../../workspace/model/ids.ts';
+import { findListenerGroup } from '../../workspace/model/findListenerGroup.ts';
 import { type LensTarget, listLensTargets } from '../../workspace/model/listLensTargets.ts';
-import { locateFinding } from '../../workspace/model/locateFinding.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
@@ -108,7 +107,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const uses = references.length === 0 ? [] : this.#names.usesIn(document.uri);
     return references.flatMap((reference) => {
       const { name, line, start } = reference;
-      const groups = this.#getGroups(name, findNearestUse(uses, reference));
+      const groups = this.#getGroups(name, findNearestUse(uses, reference), document.uri);
       const topicCommand = this.#createCommand(name, groups, cluster, countByLine.get(line) === 1);
       return [topicCommand, ...this.#createMessageCommands(groups)].map((command) => ({
         line,
@@ -118,19 +117,17 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     });
   }
 
-  #getGroups(name: string, use: LocatedUse | undefined): TopicGroups | undefined {
+  #getGroups(name: string, use: LocatedUse | undefined, uri: vscode.Uri): TopicGroups | undefined {
     const summary = this.#watch.getSummary(name);
     if (summary === undefined) return undefined;
     if (use?.role === 'writes')
       return { summary: orderGroups(summary, undefined), isPublisher: true, absentGroupId: undefined };
     const groupIds = summary.groups.map(({ group }) => group.groupId);
-    const listeners =
-      use === undefined ? [] : [{ ...use, act: 'reads', service: use.serviceFolder } as const];
     const ownGroupId =
-      groupIds.find((groupId) => groupId === getIdValue(use?.groupId)) ??
-      groupIds.find((groupId) => locateFinding({ role: 'consumer', groupId }, listeners).length > 0);
+      use && findListenerGroup({ ...use, file: uri.fsPath }, groupIds, this.#names.index.model);
     const declaredId = use?.groupId?.kind === 'known' ? use.groupId.value : undefined;
-    const isAbsent = ownGroupId === undefined && !summary.mayHaveMoreGroups;
+    const isAbsent =
+      ownGroupId === undefined && !summary.mayHaveMoreGroups && !groupIds.includes(declaredId ?? '');
     return {
       summary: orderGroups(summary, ownGroupId),
       isPublisher: false,

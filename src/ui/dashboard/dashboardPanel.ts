@@ -11,6 +11,7 @@ import { pageStateKey } from '../../dashboard/createDashboardSession.ts';
 import { DashboardPoller } from '../../dashboard/dashboardPoller.ts';
 import type { DashboardUpdate, DashboardViewId, MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import type { DashboardSession } from '../../dashboard/dashboardSession.ts';
+import { assignToService } from '../../dashboard/flow/assignToService.ts';
 import { dashboardViewId } from '../../dashboard/frameRequests.ts';
 import { createLargeValueStore } from '../../dashboard/publish/largeValueStore.ts';
 import { type ListenerLocation, listenerLocation } from '../../dashboard/publish/publishRequests.ts';
@@ -85,7 +86,15 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
     clusters.onDidChange(() => session?.syncConnection()),
     { dispose },
   );
-  return { 'eddy.panel.open': show } satisfies Handlers;
+  return {
+    'eddy.panel.open': show,
+    async 'eddy.group.assignToService'({ group }) {
+      if (group === undefined) return;
+      const { index } = dependencies.names;
+      await index.refresh();
+      await assignToService(createVsCodeHost(workspaceState), index.model, [{ kind: 'group', id: group }]);
+    },
+  } satisfies Handlers;
 }
 
 /** Wraps one webview panel for as long as it is open. */

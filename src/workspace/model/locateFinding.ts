@@ -1,5 +1,6 @@
 /** Finds the listener or publisher that a finding concerns, by its topic and its group ID or client ID. */
 
+import { findAssignment } from './assignment.ts';
 import { getIdValue } from './ids.ts';
 import { containsServiceWords, splitIdWords } from './idWords.ts';
 import type { ServiceLocation } from './topicMap.ts';
@@ -34,8 +35,11 @@ export function locateFinding<Reference extends ServiceLocation>(
     role === 'consumer'
       ? (['reads', 'groupId', groupId, groupSuffix] as const)
       : (['writes', 'clientId', clientId, clientSuffix] as const);
-  const candidates = references.filter((use) => use.act === act && use.name === (topic ?? use.name));
+  let candidates = references.filter((use) => use.act === act && use.name === (topic ?? use.name));
   if (id === undefined) return topic === undefined ? [] : candidates;
+  const kind = role === 'consumer' ? 'group' : 'client';
+  const assigned = findAssignment(candidates[0]?.assignments ?? [], { kind, id, topic });
+  if (assigned !== undefined) candidates = candidates.filter(({ service }) => service === assigned.service);
   // A value from another file is often a setting, which the command line may override.
   const possible = candidates.filter(
     ({ [field]: fact, path }) => fact?.kind !== 'known' || fact.source.path !== path,
@@ -46,5 +50,6 @@ export function locateFinding<Reference extends ServiceLocation>(
     possible.filter(({ service }) => containsServiceWords(splitIdWords(id), splitIdWords(service))),
     topic === undefined ? [] : possible,
   ];
+  if (assigned !== undefined) matchesByRank.push(possible, candidates);
   return matchesByRank.find((matches) => matches.length > 0) ?? [];
 }

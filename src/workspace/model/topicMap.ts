@@ -2,8 +2,10 @@
  * Builds the topic map of a folder. For each topic, the map lists the files that publish to it, read it, or
  * only contain its name. This module does not read files or search them for names.
  */
+
 import { isTestPath } from '../../base/projectPaths.ts';
 import { validateTopicName } from '../../naming/validity.ts';
+import type { Assignment } from './assignment.ts';
 import type { UseIds } from './ids.ts';
 
 /** An occurrence of a topic name in a file. */
@@ -44,6 +46,8 @@ export interface TopicLocation extends Omit<UsedTopic, 'role'> {
 
 export interface ServiceLocation extends TopicLocation {
   readonly service: string;
+  /** All assignments of the model. Its references share the list, so a query on any subset applies them. */
+  readonly assignments?: readonly Assignment[];
 }
 
 export interface MappedTopic<Location extends TopicLocation = TopicLocation> {

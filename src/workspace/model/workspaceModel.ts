@@ -8,7 +8,7 @@ import { type AssignmentFile, type AssignmentModel, linkAssignments } from './as
 import type { DeclaredTopic } from './declaredTopic.ts';
 import type { Service } from './service.ts';
 import { uniquePathSuffixes } from './services.ts';
-import { type NameOccurrence, type TopicLocation, topicLocations, type UsedTopic } from './topicMap.ts';
+import { type NameOccurrence, type ServiceLocation, topicLocations, type UsedTopic } from './topicMap.ts';
 import { unresolvedLocations } from './unresolvedLocations.ts';
 
 export interface WorkspaceModel extends AssignmentModel {
@@ -18,7 +18,7 @@ export interface WorkspaceModel extends AssignmentModel {
   readonly declaredTopics: readonly (DeclaredTopic & ServiceFile)[];
 }
 
-export type TopicReference = TopicLocation & ServiceFile;
+export type TopicReference = ServiceLocation & ServiceFile;
 
 export interface WorkspaceService extends Service {
   readonly name: string;
@@ -67,15 +67,18 @@ export function buildWorkspaceModel(scans: readonly FolderFacts[]): WorkspaceMod
   const assignmentFiles = scans.flatMap(({ root, assignmentFile }) =>
     assignmentFile === undefined ? [] : { ...assignmentFile, root },
   );
+  const { assignments, assignmentProblems } = linkAssignments(
+    assignmentFiles,
+    models.flatMap(({ services }) => services),
+  );
+  const references = mergeScans(
+    models.map(({ references }) => references),
+    ({ file, line, act, name }) => `${file}:${line} ${act} ${name}`,
+  );
   return {
-    ...linkAssignments(
-      assignmentFiles,
-      models.flatMap(({ services }) => services),
-    ),
-    references: mergeScans(
-      models.map(({ references }) => references),
-      ({ file, line, act, name }) => `${file}:${line} ${act} ${name}`,
-    ),
+    assignments,
+    assignmentProblems,
+    references: assignments.length === 0 ? references : references.map((use) => ({ ...use, assignments })),
     services: mergeScans(
       models.map(({ services }) => services),
       ({ name }) => name,

@@ -32,12 +32,15 @@ export function createInput(
         (uses[act] ?? []).map((name) => ({ name, act, service, path: `${service}/App.java`, line: 0 })),
       ),
     ),
-    serviceIds: entries.map(([service, { groupIds = [], clientIds = [], transactionalIds = [] }]) => ({
-      service,
-      groupIds,
-      clientIds,
-      transactionalIds,
-    })),
+    serviceIds: entries.map(
+      ([service, { groupIds = [], clientIds = [], transactionalIds = [], inferences = [] }]) => ({
+        service,
+        groupIds,
+        clientIds,
+        transactionalIds,
+        inferences,
+      }),
+    ),
     cluster: cluster && {
       groups: [],
       publishers: [],

@@ -1,6 +1,8 @@
 /** Tests how the graph shows the limits of the analysis, and applies the user's corrections. */
+
 import assert from 'node:assert/strict';
 import { buildFlowGraph } from '../../../src/flow/buildFlowGraph.ts';
+import { listInferences } from '../../../src/flow/listInferences.ts';
 import type { Assignment } from '../../../src/workspace/model/assignment.ts';
 import {
   createGroup,
@@ -20,6 +22,19 @@ describe('buildFlowGraph: uncertain code', () => {
       { direction: 'publishes', path: 'audit/App.java', line: 0 },
       { direction: 'reads', path: 'audit/App.java', line: 0 },
     ]);
+  });
+
+  it('gives the reason for an ID that the model has only inferred', () => {
+    const inferences = listInferences('group', [
+      { kind: 'inferred', value: 'app', reason: 'application-name' },
+    ]);
+    const groupIds = ['app', 'app-audit'];
+    const groups = groupIds.map((id) => createGroup(id, ['orders']));
+    const graph = build({ shop: { reads: ['orders'], groupIds, inferences } }, { topics: {}, groups });
+    assert.deepEqual(
+      findService(graph, 'shop')?.groups.map(({ match }) => match),
+      ['application-name', 'declaredId'],
+    );
   });
 
   const misspelled = { shop: { writes: ['order-created'] }, mail: { reads: ['order.created'] } };

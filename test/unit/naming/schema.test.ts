@@ -46,6 +46,7 @@ describe('the schema of .eddy/naming.json', () => {
       { fileMatch: '.eddy/naming.json', url: './media/naming.schema.json' },
       { fileMatch: '.eddy/environments.json', url: './media/environments.schema.json' },
       { fileMatch: '.eddy/schemas.json', url: './media/schemas.schema.json' },
+      { fileMatch: '.eddy/services.json', url: './media/services.schema.json' },
       { fileMatch: '.eddy/cluster.json', url: './media/cluster.editor.schema.json' },
     ]);
   });

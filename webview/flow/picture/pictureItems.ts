@@ -7,6 +7,8 @@ import { icon } from '../../icons.ts';
 import { inlineStyle } from '../../inlineStyle.ts';
 import { numbers } from '../../state.ts';
 import {
+  assignToService,
+  canAssign,
   canOpenCode,
   createTopics,
   openCode,
@@ -97,6 +99,8 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
 function findAction(node: FlowNode, { canCreateTopics }: PictureContext): NodeAction | undefined {
   if (node.type === 'service') {
     if (canOpenCode(node)) return { hint: l10n.t('Go to code'), run: () => openCode(node.id) };
+    if (node.origin !== 'code' && canAssign(node))
+      return { hint: l10n.t('Assign to Service…'), run: () => assignToService(node.id) };
     const group = node.groups[0]?.id;
     if (group === undefined) return undefined;
     return { hint: l10n.t('Show in Groups'), run: () => openGroup(group, undefined) };

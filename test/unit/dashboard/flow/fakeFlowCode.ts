@@ -10,7 +10,14 @@ export class FakeFlowCode implements FlowCodeSource {
   readonly opened: (readonly (string | undefined)[])[] = [];
   readCount = 0;
   readonly #changed = new Emitter();
-  #code: FlowCode = { status: 'read', locations: [], serviceIds: [] };
+  #code: FlowCode = {
+    status: 'read',
+    locations: [],
+    serviceIds: [],
+    services: [],
+    assignments: [],
+    assignmentProblems: [],
+  };
 
   readonly onDidChange = this.#changed.event;
 

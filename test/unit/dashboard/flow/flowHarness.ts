@@ -39,6 +39,7 @@ export class FlowHarness {
           validateCreation: (name) => (name === 'Bad' ? 'The name has a capital letter.' : undefined),
         },
         topicDefaults: () => ({ partitions: 2, replicas: 5 }),
+        assignToService: async () => undefined,
         confirmNewTopics: async () => this.isConfirmed,
       },
     );

@@ -13,6 +13,11 @@ describe('topic names in .eddy/schemas.json', () => {
       '.eddy/schemas.json',
       '{"topics": [\n// {"topic": "old"},\n{"topic": "«letters»", /* "topic": "new" */},],}',
     ],
+    [
+      'not in the assignments next to it',
+      '.eddy/services.json',
+      '{"groups": {"kafka-orders-topic": "depot"}}',
+    ],
     ['not in another file of that name', 'schemas.json', '{"topics": [{"topic": "letters"}]}'],
   ]);
 });

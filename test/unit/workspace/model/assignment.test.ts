@@ -1,0 +1,55 @@
+/** Tests that assignments reach the model, and decide the location of findings. */
+
+import assert from 'node:assert/strict';
+import { parseAssignmentFile } from '../../../../src/workspace/model/assignmentFile.ts';
+import { findListenerGroup } from '../../../../src/workspace/model/findListenerGroup.ts';
+import { locateFinding } from '../../../../src/workspace/model/locateFinding.ts';
+import { buildWorkspaceModel } from '../../../../src/workspace/model/workspaceModel.ts';
+
+const folders = ['apps/billing', 'apps/mail'];
+const build = (file: object) =>
+  buildWorkspaceModel([
+    {
+      root: '/shop',
+      files: [],
+      services: [...folders, 'apps/web'].map((folder) => ({ folder, libraries: [] })),
+      uses: folders.flatMap((serviceFolder) =>
+        (['reads', 'writes'] as const).map((role) => ({
+          name: 'orders',
+          role,
+          serviceFolder,
+          path: `${serviceFolder}/a.ts`,
+          line: 0,
+        })),
+      ),
+      assignmentFile: parseAssignmentFile(JSON.stringify(file)),
+    },
+  ]);
+const locate = (file: object, role = 'consumer') =>
+  locateFinding(
+    { role, groupId: 'billing', clientId: 'billing', topic: 'orders' },
+    build(file).references,
+  ).map(({ service }) => service);
+
+describe('assignments in the model', () => {
+  it('locates a finding only in the assigned service', () => {
+    assert.deepEqual(locate({ groups: { billing: 'apps/mail' } }), ['mail']);
+    assert.deepEqual(locate({ groups: { billing: 'apps/web' } }), []);
+    assert.deepEqual(locate({ clients: { billing: { orders: 'apps/mail' } } }, 'producer'), ['mail']);
+  });
+
+  it('gives the lens of a listener the assigned group', () => {
+    const model = build({ groups: { billing: 'apps/mail' } });
+    const listeners = model.references.filter(({ act }) => act === 'reads');
+    assert.deepEqual(
+      listeners.map((use) => findListenerGroup({ ...use, role: 'reads' }, ['mail', 'billing'], model)),
+      [undefined, 'billing'],
+    );
+  });
+
+  it('reports and ignores an entry whose service does not exist', () => {
+    const file = { groups: { billing: 'old' } };
+    assert.deepEqual(build(file).assignmentProblems, [{ root: '/shop', id: 'billing', folder: 'old' }]);
+    assert.deepEqual(locate(file), ['billing']);
+  });
+});
