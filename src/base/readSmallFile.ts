@@ -16,8 +16,8 @@ export async function readSmallFile(path: string, maxBytes = 1_000_000): Promise
 
 export function readSmallFileSync(path: string, maxBytes: number): string {
   try {
-    const stats = statSync(path);
-    return stats.isFile() && stats.size <= maxBytes ? decodeTextOrEmpty(readFileSync(path)) : '';
+    const stats = statSync(path, { throwIfNoEntry: false });
+    return stats?.isFile() && stats.size <= maxBytes ? decodeTextOrEmpty(readFileSync(path)) : '';
   } catch {
     return '';
   }

@@ -1,15 +1,13 @@
 /** Reads the variables that Compose files pass to the services that are built from the workspace. */
 import { relaxKey } from '../../base/clientConfig.ts';
 import { addTo } from '../../base/multimap.ts';
-import { isComposePath, isTestPath } from '../../base/projectPaths.ts';
 import { getValue, ServiceSettings, type Setting, type SettingsDocument } from './serviceSettings.ts';
 import { hideSecret } from './settingsFile.ts';
 import { getBaseName, joinPath, type SettingsFiles } from './settingsFiles.ts';
 
 /** Returns one environment per container of the service. */
 export function readComposeEnvironments(files: SettingsFiles, folder: string): readonly SettingsDocument[] {
-  const paths = files.paths.filter((path) => isComposePath(path) && !isTestPath(path));
-  return paths.flatMap((path) => {
+  return files.composePaths.flatMap((path) => {
     const containers = new Map<string, Setting[]>();
     for (const setting of files.read(path)?.[0]?.values() ?? []) {
       const [, name, key = ''] =

@@ -24,7 +24,9 @@ export function readServiceSettings(
   libraries: readonly string[] = [],
   propertySources: readonly PropertySource[] = [],
 ): ServiceSettings {
-  const classpath = [folder, ...libraries].map((module) => joinPath(module, 'src/main/resources'));
+  const classpath = [folder, ...libraries]
+    .map((module) => joinPath(module, 'src/main/resources'))
+    .filter((root) => files.resourceFolders.has(root));
   const build = buildFiles.map((name) => files.readText(joinPath(folder, name))).join('');
   const paths = [folder, ...classpath]
     .flatMap((root) => ['.', 'config', 'META-INF'].flatMap((name) => files.listFolder(joinPath(root, name))))

@@ -1,5 +1,6 @@
 /** The configuration files of a folder. Each is parsed on first use, and is never cached on disk. */
 import { addTo } from '../../base/multimap.ts';
+import { isComposePath, isTestPath } from '../../base/projectPaths.ts';
 import type { SettingsDocument } from './serviceSettings.ts';
 import { parseSettingsFile } from './settingsFile.ts';
 
@@ -13,9 +14,13 @@ const settingsPath = /\.(?:ya?ml|properties|json|ini|env)$|(?:^|\/)\.env[\w.-]*$
 
 export class SettingsFiles {
   readonly paths: readonly string[];
+  readonly composePaths: readonly string[];
+  /** The `src/main/resources` folders that contain any of the files. */
+  readonly resourceFolders: ReadonlySet<string>;
   /** Returns '' for a missing file. */
   readonly readText: (path: string) => string;
   readonly #byFolder = new Map<string, string[]>();
+  readonly #endings = new Map<string, readonly string[]>();
   readonly #parsed: ParsedSettings;
   readonly #currentPaths = new Set<string>();
 
@@ -25,6 +30,10 @@ export class SettingsFiles {
     parsed: ParsedSettings = new Map(),
   ) {
     this.paths = paths.filter((path) => settingsPath.test(path));
+    this.composePaths = this.paths.filter((path) => isComposePath(path) && !isTestPath(path));
+    this.resourceFolders = new Set(
+      this.paths.flatMap((path) => /^.*?src\/main\/resources/.exec(path)?.[0] ?? []),
+    );
     this.readText = readText;
     this.#parsed = parsed;
     for (const path of this.paths) addTo(this.#byFolder, joinPath(path, '..'), path);
@@ -32,6 +41,18 @@ export class SettingsFiles {
 
   listFolder(folder: string): readonly string[] {
     return this.#byFolder.get(folder) ?? [];
+  }
+
+  /** Returns the rest of each file name that begins with a stem, such as `-dev.yml` for `a/application`. */
+  listEndings(stem: string): readonly string[] {
+    const cached = this.#endings.get(stem);
+    if (cached !== undefined) return cached;
+    const start = joinPath(stem);
+    const endings = this.listFolder(joinPath(stem, '..')).flatMap((path) =>
+      path.startsWith(start) ? path.slice(start.length) : [],
+    );
+    this.#endings.set(stem, endings);
+    return endings;
   }
 
   has(path: string): boolean {

@@ -118,13 +118,8 @@ class SpringLoader {
 
   /** Adds the plain files and then those of the profiles. Returns false if there are none. */
   #addGroup(roots: readonly string[], names: readonly string[], endings = extensions): boolean {
-    const siblings = roots.flatMap((root) =>
-      names.flatMap((name) => {
-        const stem = joinPath(root, name);
-        const paths = this.#application.files.listFolder(joinPath(stem, '..'));
-        return paths.flatMap((path) => (path.startsWith(stem) ? path.slice(stem.length) : []));
-      }),
-    );
+    const { files } = this.#application;
+    const siblings = roots.flatMap((root) => names.flatMap((name) => files.listEndings(`${root}/${name}`)));
     for (const rest of siblings)
       if (rest.startsWith('-')) this.declaredProfiles.add(rest.slice(1).replace(/\.\w+$/, ''));
     const paths = ['', ...(this.#profiles ?? []).map((profile) => `-${profile}`)].flatMap((suffix) => {
