@@ -92,7 +92,7 @@ export interface FolderScanResult {
   /** The folders with a build file, as relative paths with forward slashes. */
   readonly projects: readonly string[];
   /** The service of each folder that contains names. A library of several services stands for itself. */
-  readonly programPackages: readonly (readonly [folder: string, service: string])[];
+  readonly folderServices: readonly (readonly [folder: string, service: string])[];
   /** The services that use or name a topic. */
   readonly services: readonly Service[];
   /** The absolute path of the nearest folder with a build file, at or above the scanned one. */
@@ -278,7 +278,7 @@ export class FolderScan {
       }),
       uses,
       projects,
-      programPackages: files
+      folderServices: files
         .filter((file) => analysis.results.has(file) || file.record.labelledNames.length > 0)
         .map(({ path }) => [posix.dirname(path), modules.findOwner(path)]),
       services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((folder) => ({

@@ -21,6 +21,7 @@ import { TopicSettings } from './topicSettings.ts';
 type ServiceUse = UnresolvedUse & ServiceAssignment;
 
 export class FolderLinker {
+  readonly #modules: ModuleGraph;
   readonly #assignServices: AssignServices;
   readonly #settings: TopicSettings;
   readonly #configured: ConfiguredTopics | undefined;
@@ -64,6 +65,7 @@ export class FolderLinker {
     configured?: ConfiguredTopics,
   ) {
     this.#configured = configured;
+    this.#modules = modules;
     this.#assignServices = assignServices;
     const routes = connectors.filter(({ setting }) => setting === 'route.topic.replacement');
     this.#outboxRoutes = [
@@ -162,7 +164,15 @@ export class FolderLinker {
 
   /** Returns one use for each service that runs the code. */
   #expand(use: UnresolvedUse): readonly ServiceUse[] {
-    return this.#assignServices(use).map((assignment) => ({ ...use, ...assignment }));
+    const assignments = this.#assignServices(use);
+    const services = this.#modules.findServices(use.path);
+    const isInLibrary = assignments.every(
+      ({ serviceFolder, isServiceInferred }) => isServiceInferred && !services.includes(serviceFolder),
+    );
+    // Any user of a library may supply the topic of code whose callers were not found.
+    if (isInLibrary && use.name === '' && use.setting === undefined)
+      return services.map((serviceFolder) => ({ ...use, serviceFolder, isServiceInferred: true }));
+    return assignments.map((assignment) => ({ ...use, ...assignment }));
   }
 
   #resolveTopics(use: ServiceUse): readonly string[] {

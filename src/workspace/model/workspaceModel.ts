@@ -48,7 +48,7 @@ export interface FolderFacts {
   readonly assignmentFile?: AssignmentFile;
   readonly enclosingProject?: string | undefined;
   readonly projects?: readonly string[];
-  readonly programPackages?: readonly (readonly [folder: string, program: string])[];
+  readonly folderServices?: readonly (readonly [folder: string, service: string])[];
   readonly services?: readonly Service[];
   readonly declaredTopics?: readonly DeclaredTopic[];
 }
@@ -103,12 +103,12 @@ function buildFolderModel(
 ): Omit<WorkspaceModel, 'assignments' | 'assignmentProblems'> {
   const { root, files, uses, services = [], declaredTopics = [] } = scan;
   const projects = new Set(scan.projects);
-  const programs = new Map(scan.programPackages);
+  const owners = new Map(scan.folderServices);
   const getName = (folder: string): string => names.get(toServicePath(scan, folder)) ?? '';
   const locate = <Item extends Pick<UsedTopic, 'path' | 'serviceFolder'>>(item: Item): Item & ServiceFile => {
     let project = getParent(item.path);
     while (project !== '.' && !projects.has(project)) project = getParent(project);
-    const serviceFolder = item.serviceFolder ?? programs.get(getParent(item.path)) ?? project;
+    const serviceFolder = item.serviceFolder ?? owners.get(getParent(item.path)) ?? project;
     const pathInService = toServicePath(scan, item.path).slice(toServicePath(scan, project).length + 1);
     const file = toAbsolutePath(root, item.path);
     return { ...item, root, file, service: getName(serviceFolder), serviceFolder, pathInService };
@@ -122,11 +122,11 @@ function buildFolderModel(
 }
 
 function listServicePaths(scan: FolderFacts): readonly string[] {
-  const { projects = [], programPackages = [], services = [], declaredTopics = [], uses } = scan;
+  const { projects = [], folderServices = [], services = [], declaredTopics = [], uses } = scan;
   const folders = new Set([
     '.',
     ...projects,
-    ...programPackages.map(([, program]) => program),
+    ...folderServices.map(([, service]) => service),
     ...services.map(({ folder }) => folder),
     ...[...uses, ...declaredTopics].flatMap(({ serviceFolder }) => serviceFolder ?? []),
   ]);

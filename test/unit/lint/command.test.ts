@@ -154,7 +154,12 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
 
   describe('JSON output', () => {
     it('has exactly the documented fields', async () => {
-      const location = (line: number) => ({ service: basename(folder.root), file: pathTo('a.ts'), line });
+      const location = (line: number) => ({
+        service: basename(folder.root),
+        serviceFolder: '.',
+        file: pathTo('a.ts'),
+        line,
+      });
       folder.write({ 'a.ts': producerSource('Order.created', conforming, 'or ders') });
       const { stdout } = await lint('--format=json', folder.root);
       assert.deepEqual(JSON.parse(stdout), {
@@ -192,12 +197,14 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
         'shop/a.ts': producerSource('x').replace("'x'", 'row.topic'),
       });
       const { topics, unknownTopics } = JSON.parse((await lint('--format=json', folder.root)).stdout);
-      const setting = [{ service: 'shop', file: pathTo('shop/application.yml'), line: 2 }];
+      const setting = [
+        { service: 'shop', serviceFolder: 'shop', file: pathTo('shop/application.yml'), line: 2 },
+      ];
       assert.deepEqual(topics, [
         { name: 'orders', writes: [], reads: [], named: setting, unknownDirection: setting },
       ]);
       assert.deepEqual(unknownTopics, {
-        writes: [{ service: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
+        writes: [{ service: 'shop', serviceFolder: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
         reads: [],
       });
     });
@@ -218,15 +225,23 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       assert.deepEqual(all.topics, [
         {
           name: 'orders',
-          writes: [{ service: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
-          reads: [{ service: 'web', file: pathTo('web/b.ts'), line: 3, groupId: { kind: 'unknown' } }],
-          named: [{ service: basename(folder.root), file: pathTo('topics.ts'), line: 1 }],
+          writes: [{ service: 'shop', serviceFolder: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
+          reads: [
+            {
+              service: 'web',
+              serviceFolder: 'web',
+              file: pathTo('web/b.ts'),
+              line: 3,
+              groupId: { kind: 'unknown' },
+            },
+          ],
+          named: [{ service: basename(folder.root), serviceFolder: '.', file: pathTo('topics.ts'), line: 1 }],
         },
       ]);
       folder.write({ 'shop/src/a.ts': producerSource('parcels') });
       const below = JSON.parse((await lint('--format=json', pathTo('shop/src'), pathTo('shop'))).stdout);
       assert.deepEqual(below.topics.at(-1).writes, [
-        { service: 'shop', file: pathTo('shop/src/a.ts'), line: 3 },
+        { service: 'shop', serviceFolder: '.', file: pathTo('shop/src/a.ts'), line: 3 },
       ]);
     });
 

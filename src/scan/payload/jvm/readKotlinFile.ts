@@ -97,13 +97,15 @@ function readDeclaration(node: SyntaxNode): Declaration {
 /** The grammar can parse `@A sealed class Event { … }` as an infix call of `class`, with a lambda. */
 function addMisparsedClass(outer: JvmClass, node: SyntaxNode): void {
   const { annotations, operand } = readAnnotatedExpression(node);
-  const [modifier, keyword, rest] = operand?.type === 'infix_expression' ? operand.named : [];
+  const parts = operand?.type === 'infix_expression' ? operand.named : [];
+  const hasModifier = !/^(?:class|interface)$/.test(parts[0]?.text ?? '');
+  const [modifier, keyword, rest, body] = hasModifier ? parts : [undefined, ...parts];
   const kind = keyword?.text;
   if ((kind !== 'class' && kind !== 'interface') || listScopes(outer).length > maxClassDepth) return;
   const name = /^\w+/.exec(rest?.text ?? '')?.[0] ?? '';
   const declaration = { name, node, annotations, modifiers: [modifier?.text ?? ''] };
   const declared = createClass({ ...declaration, kind, file: outer.file, outer, typeParameters: [] });
-  addMembers(declared, childAt(findChild(rest, 'annotated_lambda'), 0));
+  addMembers(declared, body ?? childAt(findChild(rest, 'annotated_lambda'), 0));
   outer.classes.push(declared);
 }
 

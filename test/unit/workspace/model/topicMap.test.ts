@@ -1,7 +1,7 @@
 /** Tests the topic map: the producers and consumers of each topic, and the services that they belong to. */
 import assert from 'node:assert/strict';
 import { isTestPath } from '../../../../src/base/projectPaths.ts';
-import { isManifest, ServiceResolver } from '../../../../src/workspace/model/services.ts';
+import { isManifest, uniquePathSuffixes } from '../../../../src/workspace/model/services.ts';
 import { buildTopicMap, topicLocations } from '../../../../src/workspace/model/topicMap.ts';
 import { unresolvedLocations } from '../../../../src/workspace/model/unresolvedLocations.ts';
 
@@ -105,27 +105,14 @@ describe('the topic map', () => {
   });
 });
 
-describe('ServiceResolver', () => {
-  it('uses the nearest folder with a build file, or else the scanned folder', () => {
-    const services = new ServiceResolver(['/work/shop', '/work/shop/services/orders', '/work/shop/web']);
-    const serviceOf = (path: string) => services.serviceForFile(`/work/shop/${path}`);
-    assert.deepEqual(
-      [
-        serviceOf('services/orders/src/A.java'),
-        serviceOf('web/a.js'),
-        serviceOf('services/a.py'),
-        serviceOf('a.py'),
-      ],
-      ['orders', 'web', 'shop', 'shop'],
-    );
-  });
-
+describe('services', () => {
   it('gives services distinct names', () => {
-    const services = new ServiceResolver(['/w', '/w/orders/api', '/w/billing/api', '/w/web']);
-    const names = ['/w/orders/api/a', '/w/billing/api/a', '/w/web/a'].map((file) =>
-      services.serviceForFile(file),
+    const paths = ['/w', '/w/orders/api', '/w/billing/api', '/w/web'];
+    const names = uniquePathSuffixes(paths);
+    assert.deepEqual(
+      paths.map((path) => names.get(path)),
+      ['w', 'orders/api', 'billing/api', 'web'],
     );
-    assert.deepEqual(names, ['orders/api', 'billing/api', 'web']);
   });
 
   it('recognises build files', () => {

@@ -102,7 +102,7 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
       ...shared,
       'mail/Main.java': '',
       'mail/Main.kt':
-        'package shop.mail\n\n@SpringBootApplication(scanBasePackages = ["shop.bus"])\nclass Main\n\nfun main(args: Array<String>) {\n  runApplication<Main>(*args)\n}\n',
+        'package shop.mail\n\n@SpringBootApplication(scanBasePackages = ["shop.bus"])\nclass Main {\n}\n\nfun main(args: Array<String>) {\n  runApplication<Main>(*args)\n}\n',
     },
     both,
   ],
@@ -151,6 +151,11 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     'leaves a publisher without callers in its library',
     { ...shared, 'bus/Inbox.java': sender('void pay() { template.send("paid", ""); }') },
     ['bus? writes paid'],
+  ],
+  [
+    'shares an unknown topic among the users of its library',
+    { ...shared, 'bus/Inbox.java': sender('void pay(String topic) { template.send(topic, ""); }') },
+    ['mail? writes ', 'till? writes '],
   ],
   [
     'splits a Nest monorepo',
