@@ -3,7 +3,7 @@
  * into a field or parameter.
  */
 import { findChild, namedChildren } from './nodes.ts';
-import { type Argument, type Expression, simpleName, unknownValue } from './program.ts';
+import { type Argument, type Expression, expressionText, simpleName, unknownValue } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
 
@@ -25,6 +25,8 @@ export function readInjectedValue(node: SyntaxNode, read: ReadExpression): Expre
 
 function getInjectedValue(annotation: string | undefined, args: readonly Argument[]): Expression | undefined {
   if (annotation === 'Value') return args[0]?.value;
+  const integer = expressionText(args[0]?.value ?? unknownValue);
+  if (annotation === 'DefaultValue' && /^-?\d+$/.test(integer)) return { kind: 'unknown', integer };
   if (annotation !== 'ConfigProperty' && annotation !== 'Property') return undefined;
   const findArgument = (name: string) => args.find((argument) => argument.name === name)?.value;
   const key = findArgument('name') ?? args[0]?.value;

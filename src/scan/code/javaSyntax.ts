@@ -16,7 +16,6 @@ import {
   binary,
   choice,
   concatOperator,
-  construction,
   createCall,
   createChoice,
   createElementAccess,
@@ -63,12 +62,13 @@ export const javaSyntax = createSyntax({
     'array_initializer element_value_array_initializer': list,
     ternary_expression: choice('consequence', 'alternative'),
     switch_expression: arms('body', 'switch_rule'),
+    lambda_expression: (node, read) => ({ kind: 'unknown', result: read(field(node, 'body')) }),
     switch_rule: inner(-1),
     binary_expression: binary({ '+': concatOperator, '==': equalsOperator }),
     switch_label: switchCase('switch_expression', 'condition', 0),
     assignment_expression: inner('right'),
     method_invocation: firstOf(readAnnotationLookup, method('object', 'name', readArguments)),
-    object_creation_expression: construction('type', readArguments),
+    object_creation_expression: readCreation,
     explicit_constructor_invocation: readConstructorCall,
     'annotation marker_annotation': annotation('name', readArguments),
     // Applying an annotation also counts as a constructor call, because the project may declare the
@@ -115,6 +115,11 @@ export const javaSyntax = createSyntax({
       }),
   },
 });
+
+function readCreation(node: SyntaxNode, read: ReadExpression): Expression {
+  const call = createCall(read(field(node, 'type')), readArguments(node, read), node.startIndex, 'new');
+  return findChild(node, 'class_body') === undefined ? call : { ...call, hasBody: true };
+}
 
 function collectImport(node: SyntaxNode, collector: DeclarationCollector): void {
   const module = textAt(node, 0);
@@ -165,7 +170,12 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
       owner: isMember ? owner : undefined,
       type: textAt(parameterNode, 'type'),
       value: readInjectedValue(parameterNode, read),
-      parameter: { functionName: owner, index, argumentCount },
+      parameter: {
+        functionName: owner,
+        index,
+        argumentCount,
+        isVariadic: parameterNode.type === 'spread_parameter',
+      },
     });
 }
 

@@ -74,6 +74,8 @@ export interface Call {
   readonly arguments: readonly Argument[];
   /** If this call constructs an enum entry, the name of that entry, as returned by `name()`. */
   readonly entryName?: StringLiteral;
+  /** True if an anonymous class may change the new object. */
+  readonly hasBody?: true;
   /** The offset at which the call starts. */
   readonly offset: number;
 }
@@ -178,6 +180,8 @@ export interface UnknownValue {
   readonly integer?: string;
   /** True for `nil` and `None`, which omit an optional argument. */
   readonly isNull?: true;
+  /** The result of a Java lambda. */
+  readonly result?: Expression;
   /** The operands of a multiplication. */
   readonly factors?: readonly Expression[];
 }
@@ -216,6 +220,8 @@ export interface Parameter {
   /** The name of the function that declares the parameter. */
   readonly functionName: string;
   readonly index: number;
+  /** True if the parameter receives all remaining arguments. */
+  readonly isVariadic?: boolean;
   /** The number of arguments that a call of the function can have. It distinguishes overloads. */
   readonly argumentCount?: readonly [min: number, max: number] | undefined;
 }

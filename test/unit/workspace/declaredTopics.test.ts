@@ -143,6 +143,37 @@ const cases: Record<string, readonly [Record<string, string>, ...string[]]> = {
     'eel 1 1',
     'fox 1 1',
   ],
+  'records, varargs and flatMap': [
+    {
+      ...yaml('zoo: { pens: { first: { name: ant, size: 8 } } }'),
+      ...other(
+        'Zoo',
+        '@ConfigurationProperties("zoo") record Zoo(Map<String, Pen> pens) { record Pen(String name, int size, @DefaultValue("2") short copies) {} }',
+      ),
+      ...java(`
+      Object a(Zoo zoo) { return zoo.pens().values().stream().map(pen -> new NewTopic(pen.name(), pen.size(), pen.copies())); }
+      Object b() { return make(3, "bee", "cat"); }
+      Object make(int size, String... names) { return Stream.of(names).flatMap(name -> Stream.of(name, name + "2")).map(name -> new NewTopic(name, size, 1)); }
+      Object c() { return TopicBuilder.name("dog").configs(new HashMap<>() {{ put("segment.ms", "7"); }}).build(); }`),
+    },
+    'ant 8 2',
+    'bee 3 1',
+    'bee2 3 1',
+    'cat 3 1',
+    'cat2 3 1',
+    'dog - - ?',
+  ],
+  'competing defaults of a bound constructor as unknown': [
+    {
+      ...yaml('zoo: { pen: { name: ant } }'),
+      ...kotlin(`
+      data class Pen(val name: String, val size: Int = 6)
+      @ConfigurationProperties("zoo")
+      data class Zoo(val pen: Pen = Pen("bee", 9))
+      fun a(zoo: Zoo) = NewTopic(zoo.pen.name, zoo.pen.size, 1)`),
+    },
+    'ant ? 1',
+  ],
   Kotlin: [
     {
       ...yaml('zoo: { size: 8 }'),

@@ -77,7 +77,7 @@ export function readCreation(
     !rule.isBuilder || [...chain, ...uncertain].some(({ callee }) => simpleName(callee) === 'build');
   const templates = evaluator.enumerate((): TopicTemplate => {
     const topic = select(rule.topic)?.();
-    const name = toText(topic?.kind === 'list' ? evaluator.selectElement(topic, rule) : topic) ?? null;
+    const name = toText(topic?.kind === 'list' ? evaluator.selectElement(topic, 'names') : topic) ?? null;
     if (!isBuilt) return { name, ...unknownFields };
     return {
       name,

@@ -58,6 +58,11 @@ export function evaluateLibraryCall(
     const values = call.arguments.slice(receiver === undefined ? 1 : 0);
     return joinValues(fillTemplate({ kind: 'text', value, start: 0, end: 0 }, values).map(evaluate));
   }
+  const isList = receiver?.kind === 'list' || receiver?.kind === 'setting';
+  if (isList && /^(?:map|Select)$/.test(name)) return { kind: 'list', items: args };
+  // Java passes a single array as the variable arguments: `Stream.of(Topic.values())`.
+  const isSpread = args.length === 1 && /^(?:Stream|List|Set|Arrays)\.(?:of|asList)$/.test(qualifiedName);
+  if (isSpread || (isList && name === 'flatMap')) return { kind: 'list', items: args, flattenedBy: call };
   if (receiver !== undefined) return callMethod(receiver, name, args);
   if (!isLookup(call)) return createCollection(name, qualifiedName, args);
   const key = toText(first())?.replaceAll(':', '.');
@@ -71,7 +76,6 @@ function callMethod(receiver: ExactValue, name: string, args: readonly LazyValue
   if (name === 'toMillis') return receiver?.kind === 'text' && receiver.isNumber ? receiver : undefined;
   if (receiver?.kind === 'setting' && orElseCall.test(name) && args.length === 1)
     return { ...receiver, fallback: args[0] };
-  if (receiver?.kind === 'list' && /^(?:map|Select)$/.test(name)) return { kind: 'list', items: args };
   return readCollectionView(receiver, /^(?:entrySet|items)$/.test(name) ? 'entries' : name);
 }
 

@@ -26,7 +26,14 @@ import { findArgument } from '../symbolTable.ts';
 import type { ValueResolver } from '../valueResolver.ts';
 import { WorkBudget } from '../workBudget.ts';
 import { evaluateLibraryCall, readCollectionView } from './evaluateLibraryCall.ts';
-import { acceptsCall, findFunctions, isOwnMember, mayBeReplaced, toObject } from './exactMembers.ts';
+import {
+  acceptsCall,
+  findFunctions,
+  getArgument,
+  isOwnMember,
+  mayBeReplaced,
+  toObject,
+} from './exactMembers.ts';
 import {
   createNumber,
   createText,
@@ -101,8 +108,9 @@ export class ExactEvaluator {
       case 'member':
         return this.#evaluateName(expression, frame) ?? createText(readTopicConfigConstant(expression));
       case 'call':
-        return this.#evaluateCall(expression, frame);
+        return expression.hasBody ? undefined : this.#evaluateCall(expression, frame);
       case 'unknown': {
+        if (expression.result) return evaluate(expression.result);
         const factors = expression.factors?.map((factor) => toText(evaluate(factor))) ?? [expression.integer];
         return createNumber(factors.reduce((product, factor) => product * Number(factor), 1));
       }
@@ -166,7 +174,10 @@ export class ExactEvaluator {
   /** Selects the current element of a loop. `key` identifies the loop. */
   selectElement(collection: ExactValue, key: unknown): ExactValue {
     const list = readCollectionView(collection, 'entries') ?? collection;
-    if (list?.kind === 'list') return this.select(key, list.items)?.();
+    if (list?.kind === 'list') {
+      const item = this.select(key, list.items)?.();
+      return list.flattenedBy && item?.kind === 'list' ? this.selectElement(item, list.flattenedBy) : item;
+    }
     if (list?.kind === 'setting')
       return { kind: 'setting', key: `${list.key}.*`, boundClass: list.boundClass };
     return undefined;
@@ -224,6 +235,7 @@ export class ExactEvaluator {
     if (first === undefined) return undefined;
     const { scopes } = frame.file;
     const { name, owner = '', type = '' } = first;
+    const assignments = declarations.filter(({ value, parameter }) => value || parameter);
     const prefix = frame.binding?.owner === owner ? frame.binding.prefix : scopes.getSettingsPrefix(owner);
     if (prefix !== undefined && !/^[A-Z]/.test(name)) {
       const key = prefix === '' ? name : `${prefix}.${name}`;
@@ -231,12 +243,13 @@ export class ExactEvaluator {
       // The arguments in `Topic orders = new Topic("orders", 6)` replace the defaults of the class.
       const initial = first.value?.kind === 'call' ? fallback() : undefined;
       const boundClass = initial?.kind === 'object' ? initial : this.#findClass(type, frame);
-      const constructed = () =>
-        this.#readAssigned(
-          declarations.filter((field) => field.value || field.parameter),
-          first,
-          frame,
-        );
+      const constructed = () => {
+        const argument = this.#readAssigned(assignments, first, frame);
+        // Spring calls the constructor again, with its own defaults, if any key of the object is set.
+        return first.parameter && first.value && toText(argument) !== toText(fallback())
+          ? undefined
+          : argument;
+      };
       const hasArguments = frame.calls?.some(
         (entered) => entered.name === owner && entered.call.arguments.length > 0,
       );
@@ -248,11 +261,7 @@ export class ExactEvaluator {
         isMap: /Map</.test(type),
       };
     }
-    const value = this.#readAssigned(
-      declarations.filter((other) => other.value || other.parameter),
-      first,
-      frame,
-    );
+    const value = this.#readAssigned(assignments, first, frame);
     if (mayBeReplaced(first, frame) && value?.kind === 'text' && !value.text.includes('${')) return undefined;
     return this.#applyInsertions(value, first, frame) ?? this.#findClass(type, frame);
   }
@@ -281,7 +290,7 @@ export class ExactEvaluator {
       `callers ${from}`,
       callers.filter((caller) => acceptsCall(declaration, caller)),
     );
-    const argument = call && findArgument(declaration, call.arguments);
+    const argument = call && getArgument(declaration, call);
     if (argument !== undefined) return this.evaluate(argument, entered?.caller ?? frame);
     const fallback = this.evaluate(value, frame);
     // An unknown caller may replace a default value, but not an injected setting.
@@ -306,7 +315,7 @@ export class ExactEvaluator {
         ],
       );
     if (value.kind === 'map') return { kind: 'map', entries: [...value.entries, ...inserted] };
-    return { kind: 'list', items: [...value.items, ...inserted.map(([item]) => item)] };
+    return { ...value, items: [...value.items, ...inserted.map(([item]) => item)] };
   }
 
   #findClass(type: string, frame: Frame): ExactObject | undefined {

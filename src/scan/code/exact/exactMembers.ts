@@ -1,6 +1,7 @@
 /** Queries about the fields and methods of the objects that `ExactEvaluator` reads. */
 import { selfReference } from '../callPatterns.ts';
-import type { Call, Declaration, MemberAccess } from '../program.ts';
+import type { Call, Declaration, Expression, MemberAccess } from '../program.ts';
+import { findArgument } from '../symbolTable.ts';
 import type { ExactObject, ExactValue, Frame } from './exactValue.ts';
 
 /** Returns true for a field of an object whose origin is unknown, or whose creator calls its setter. */
@@ -18,6 +19,14 @@ export function isOwnMember({ object }: MemberAccess): boolean {
 export function acceptsCall({ parameter }: Declaration, call: Call): boolean {
   const [min, max] = parameter?.argumentCount ?? [0, Number.POSITIVE_INFINITY];
   return call.arguments.length >= min && call.arguments.length <= max;
+}
+
+export function getArgument(declaration: Declaration, call: Call): Expression | undefined {
+  if (!declaration.parameter?.isVariadic) return findArgument(declaration, call.arguments);
+  return {
+    kind: 'sequence',
+    items: call.arguments.slice(declaration.parameter.index).map(({ value }) => value),
+  };
 }
 
 export function toObject(value: ExactValue): ExactObject | undefined {

@@ -5,7 +5,8 @@ import type { ValueResolver } from '../valueResolver.ts';
 export type ExactValue =
   /** The text may contain placeholders: `${key:default}`. */
   | { readonly kind: 'text'; readonly text: string; readonly isNumber?: true }
-  | { readonly kind: 'list'; readonly items: readonly LazyValue[] }
+  /** In a flattened list, an item that is a list contributes its own items. */
+  | { readonly kind: 'list'; readonly items: readonly LazyValue[]; readonly flattenedBy?: Call | undefined }
   | { readonly kind: 'map'; readonly entries: readonly ExactEntry[] }
   | { readonly kind: 'pair'; readonly entry: ExactEntry }
   | ExactSetting

@@ -41,7 +41,7 @@ describe('the project commands', () => {
       const names = {
         scan: async () => {},
         index: {
-          model: { references: topicReferences.map((use) => ({ ...use, root })), declaredTopics: [] },
+          model: { references: topicReferences, declaredTopics: [] },
         },
       };
       return importFromCompose({ select: async () => {} } as never, names as never, undefined);
@@ -83,8 +83,7 @@ describe('the project commands', () => {
 
     it("adds the selected topics of the folder's code", async () => {
       const use = (name: string, folder: string) => {
-        const uri = { fsPath: join(folder, 'app.js') };
-        return { name, uri, act: 'reads', path: 'app.js', line: 0, service: 'shop' };
+        return { name, root: folder, act: 'reads', path: 'app.js', line: 0, service: 'shop' };
       };
       user.selects = 'orders';
       await run([use('orders', root), use('payments', root), use('other', `${root}-other`)]);
