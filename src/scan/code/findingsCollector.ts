@@ -92,7 +92,7 @@ export class FindingsCollector {
    * Records a use whose topic is not known yet. It is reported without a name, unless `add` finds the name.
    */
   addUnknownUse(use: TopicCallSite, suppliedBy: readonly string[], values: readonly Expression[]): void {
-    if (use.certainty !== undefined || use.tentative !== undefined) return;
+    if (use.certainty !== undefined || !isMessagingCall(use)) return;
     // For `send(record)`, the topic is set by the call that created the record.
     const recordOffsets = values.flatMap((value) => (value.kind === 'call' ? [value.offset] : []));
     const previous = this.#unknownUses.get(use.offset);
@@ -145,7 +145,7 @@ export class FindingsCollector {
   #addUse(use: TopicCallSite | undefined, topic: Omit<TopicUse, keyof TopicCallSite>): void {
     if (use === undefined || use.certainty === 'nameOnly') return;
     // If the prefix of a setting key is unknown, the key is only a guess and may not match any setting.
-    if (use.tentative === undefined && topic.setting?.startsWith(unknownPrefix) !== true)
+    if (isMessagingCall(use) && topic.setting?.startsWith(unknownPrefix) !== true)
       this.#resolvedOffsets.add(use.offset);
     this.#uses.set(
       `${use.offset} ${use.role} ${use.tentative} ${topic.name} ${topic.template ?? topic.setting}`,
@@ -155,6 +155,11 @@ export class FindingsCollector {
       },
     );
   }
+}
+
+/** A binding counts too, because the linker may find that its binder is Kafka. */
+function isMessagingCall({ tentative }: TopicCallSite): boolean {
+  return tentative === undefined || tentative === 'binding';
 }
 
 function useWholeLiteral({ value, start, end }: StringLiteral): RecogniserResult {

@@ -121,8 +121,11 @@ export function findClassHeaders(text: string): ReadonlyMap<string, ClassHeader>
   const findTypeNames = (code: string): string[] => code.match(/\b[A-Z]\w*/g)?.slice(0, maxHeaderTypes) ?? [];
   for (const [, name = '', headerText = ''] of text.matchAll(classHeaders)) {
     // Remove parentheses that are followed by more text, because they contain constructor parameters.
-    // Parentheses at the end of the header stay, because Python lists the supertypes there.
-    const [header = ''] = headerText.replace(/\([^()]*\)(?=\s*\S)/g, '').split(endOfHeader);
+    // Parentheses at the end of the header stay unless they declare a type, because Python lists the
+    // supertypes there.
+    const [header = ''] = headerText
+      .replace(/\([^()]*\)(?=\s*\S)|\([^():]*:[^()]*\)/g, '')
+      .split(endOfHeader);
     const supertypes = findTypeNames(
       header.replace(/[<[][^<>[\]]*[>\]]/g, '').replace(/[<[][^<>[\]]*[>\]]/g, ''),
     );

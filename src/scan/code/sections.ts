@@ -25,7 +25,8 @@ export const unknownPrefix = '*';
 export const declaredTopic = `${unknownPrefix}NewTopic`;
 
 const settingsType = /(?:Config(?:uration)?|Settings|Options|Properties|Props)(?:Data)?$/;
-const settingsVariable = /^_?(?:cfg|conf|config|settings)$|[a-z_](?:Config|Settings|Options)$/;
+const settingsVariable =
+  /^_?(?:cfg|conf|config|settings)$|[a-z_](?:Config|Settings|Options)$|(?:^|_)(?:CONFIG|SETTINGS)$/;
 /**
  * General key-value stores. Code reads them with a call such as `get("key")`, so their members are not
  * setting keys.

@@ -31,6 +31,17 @@ export const fromSparkAssignment: TopicExtractor = (args, values) =>
 export const afterTopicOption: TopicExtractor = (args) =>
   args.flatMap((word, index) => (expressionText(word) === '--topic' ? args.slice(index + 1, index + 2) : []));
 
+/** Returns `record.topic` for a record that is not an object literal, such as a parameter. */
+export const fromOpaqueRecord: TopicExtractor = (args, values) =>
+  args
+    .filter((record) => !values.resolveElements(record).some(({ kind }) => kind === 'mapping'))
+    .map((object) => ({
+      kind: 'member',
+      object,
+      name: 'topic',
+      offset: 'offset' in object ? object.offset : 0,
+    }));
+
 /** Unwraps Camel's `constant("orders")`. Other arguments are returned unchanged. */
 export const fromCamelConstant: TopicExtractor = (args) =>
   args.flatMap((argument) =>

@@ -2,9 +2,11 @@
  * Rules for TypeScript and JavaScript libraries: the Kafka clients on npm, NestJS, and infrastructure as
  * code.
  */
+
 import { containsAny, equalsAny } from '../patterns.ts';
 import { containerRules } from './containerRules.ts';
 import type { LibraryRule } from './rules.ts';
+import { fromOpaqueRecord } from './topicExtractors.ts';
 
 /**
  * `import { x } from "y"` is recorded as the module `y/x`, so an imported name with "Kafka" in it also
@@ -65,6 +67,15 @@ const consumerPartitionMethod = equalsAny({
 /** KafkaJS, whose API @confluentinc/kafka-javascript also implements. */
 const kafkaJs: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:send|sendBatch)$/, on: producer, topicAt: ['topic', 'topicMessages.topic'] },
+  {
+    form: 'call',
+    name: /^send$/,
+    on: /^producer$/i,
+    topicAt: ['0'],
+    arguments: [1, 1],
+    library: /^kafkajs/,
+    extract: fromOpaqueRecord,
+  },
   { form: 'call', name: /^sendOffsets$/, on: producer, topicAt: ['topics.topic'] },
   { form: 'call', name: /^subscribe$/, on: consumer, topicAt: ['topic', 'topics'] },
   {

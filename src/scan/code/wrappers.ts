@@ -104,7 +104,8 @@ function callsWrapper(call: Call, wrapper: WrapperSink, file: OpenFile, types: T
       ? isDeclaredInWrapperFile(type)
       : supertypes.includes(type) && externalSymbols.locateSymbol(type).length > 0;
   if (callee.kind !== 'member' || isOwnObject(callee.object)) {
-    if (callee.kind === 'reference' && scopes.getFunctions(callee).length > 0) return false;
+    const ownDeclarations = callee.kind === 'reference' ? scopes.getDeclarations(callee) : [];
+    if (ownDeclarations.some(({ isFunction, parameter }) => isFunction || parameter)) return false;
     const isInherited = scopes.getSupertypes(scopes.classAt(call.offset) ?? '').some(isOwnerType);
     return isInherited || (callee.kind === 'reference' && isDeclaredInWrapperFile(callee.name));
   }

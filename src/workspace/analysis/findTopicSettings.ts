@@ -1,10 +1,12 @@
 /** Finds the setting keys of the topic names in one file. */
+
 import { LineIndex } from '../../base/lineIndex.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
 import type { NameOccurrence } from '../../scan/recogniser.ts';
+import { parseBlocks } from '../../scan/text/blockTree.ts';
 import { type ConfigNode, listSettings } from '../../scan/text/configTree.ts';
 import { parseJsonTree } from '../../scan/text/jsonTree.ts';
-import { parseEnvironmentTree, parsePropertiesTree } from '../../scan/text/properties.ts';
+import { parseEnvironmentTree, parseIniTree, parsePropertiesTree } from '../../scan/text/properties.ts';
 import { getSourceEnd } from '../../scan/text/scalars.ts';
 import { parseYamlTrees } from '../../scan/text/yamlTree.ts';
 import type { LocatedName } from './locatedName.ts';
@@ -55,6 +57,8 @@ export function withSettingKeys(text: string, names: readonly LocatedName[]): re
 export function parseConfigTrees(path: string, text: string): readonly ConfigNode[] {
   if (/\.ya?ml/.test(path)) return parseYamlTrees(text);
   if (/\.json/.test(path)) return [parseJsonTree(text) ?? []].flat();
+  if (/\.ini$/.test(path)) return [parseIniTree(text)];
+  if (/\.toml$/.test(path)) return [parseBlocks(text)];
   if (/\.properties/.test(path)) return [parsePropertiesTree(text)];
   return /\.env|(?:^|\/)env\.\w+$/.test(path) ? [parseEnvironmentTree(text)] : [];
 }

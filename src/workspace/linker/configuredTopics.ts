@@ -38,11 +38,24 @@ export class ConfiguredTopics {
   resolve(use: UnresolvedUse, service: string): readonly string[] | undefined {
     const { name, setting, template, defaultOf, isChannel, tentative, path } = use;
     if (isChannel) return name === '' ? undefined : this.#resolveChannel(use, service);
+    if (name !== '' && defaultOf === undefined && this.isKafkaBinding(use))
+      return this.#resolveBinding(name, service);
     const key = defaultOf ?? template ?? setting;
     if (key === undefined || tentative !== undefined || getLanguageFamily(path) !== 'jvm') return undefined;
     const settings = this.#settings.getSettings(service);
     if (defaultOf !== undefined) return isOverridden(defaultOf, use, settings) ? [] : undefined;
     return toNames(template === undefined ? settings.get(key) : settings.expand(template, use));
+  }
+
+  /** Returns true for a `StreamBridge` call in a module whose only binder is Kafka. */
+  isKafkaBinding({ tentative, path }: UnresolvedUse): boolean {
+    return tentative === 'binding' && this.#binders.hasOnlyKafkaConnector(path);
+  }
+
+  #resolveBinding(name: string, service: string): readonly string[] | undefined {
+    const destination = this.#settings.getSettings(service).get(destinationKey(name));
+    // A name such as `ship-out-0` is meant to get its destination from a setting.
+    return destination === undefined && !/-out-\d+$/.test(name) ? [name] : toNames(destination);
   }
 
   #resolveChannel({ name, role, path }: UnresolvedUse, service: string): readonly string[] {
@@ -61,6 +74,10 @@ export class ConfiguredTopics {
     if (topic === undefined) return [name];
     return toNames(topic)?.filter((item) => !this.#configuredUses.has(`${service} ${role} ${item}`)) ?? [''];
   }
+}
+
+export function destinationKey(binding: string): string {
+  return `spring.cloud.stream.bindings.${binding}.destination`;
 }
 
 function isOverridden(key: string, use: UnresolvedUse, settings: ServiceSettings): boolean {

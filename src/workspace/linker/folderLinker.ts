@@ -14,7 +14,7 @@ import type { TopicSetting } from '../analysis/findTopicSettings.ts';
 import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import type { AssignServices, ServiceAssignment } from '../modules/serviceAssigner.ts';
-import type { ConfiguredTopics } from './configuredTopics.ts';
+import { type ConfiguredTopics, destinationKey } from './configuredTopics.ts';
 import { SinkDirections } from './sinkDirections.ts';
 import { TopicSettings } from './topicSettings.ts';
 
@@ -142,7 +142,7 @@ export class FolderLinker {
     const locatedUses = resolvedUses.flatMap(({ use, topics }) => {
       const { role, path, line, isAdministrative, serviceFolder, isServiceInferred } = use;
       const hasTopic = use.isListItem ? topics.length > 0 : linesWithTopic.has(`${serviceFolder} ${line}`);
-      const isUnknown = !hasTopic && use.name === '' && this.#isUnknown(use);
+      const isUnknown = !hasTopic && this.#isUnknown(use);
       const names = isUnknown ? [''] : topics.filter((name) => !this.#isRedundant(use, name));
       return names.map((name) => ({
         name,
@@ -216,11 +216,12 @@ export class FolderLinker {
     return this.#topics.has(name) && !isBinding;
   }
 
-  #isUnknown({ tentative, certainty, setting, suppliedBy = [] }: UnresolvedUse): boolean {
+  #isUnknown(use: UnresolvedUse): boolean {
+    const { name, tentative, certainty, setting, suppliedBy = [] } = use;
+    const needsTopic = tentative === undefined ? name === '' : this.#configured?.isKafkaBinding(use);
     // Do not report these as unknown topics. A tentative use may belong to another messaging system. If the
     // setting key was guessed, a separate use already reports the unknown topic.
-    if (tentative !== undefined || certainty !== undefined || setting?.startsWith(unknownPrefix) === true)
-      return false;
+    if (!needsTopic || certainty !== undefined || setting?.startsWith(unknownPrefix) === true) return false;
     // If a caller passes the topic to this code as an argument, the use is reported at that call instead.
     return !suppliedBy.some((sink) => this.#suppliedSinks.has(sink));
   }
@@ -233,10 +234,6 @@ export class FolderLinker {
 
 function isDeclaredTopic({ setting }: UnresolvedUse): boolean {
   return setting?.startsWith(`${declaredTopic}.`) === true;
-}
-
-function destinationKey(binding: string): string {
-  return `spring.cloud.stream.bindings.${binding}.destination`;
 }
 
 function locationKey({ path, line, name }: Pick<LocatedUse, 'path' | 'line' | 'name'>): string {

@@ -84,7 +84,10 @@ export class TopicSettings {
     if (fromConfigServer.length > 0 || this.#configuredServices.has(this.getService(path)))
       return fromConfigServer;
     // A module that has no configuration of its own uses the configuration of the nearest application.
-    const nearest = nearestFiles(path, matches);
+    const nearest = nearestFiles(
+      path,
+      matches.filter((setting) => !this.#isInOtherApplication(setting, path)),
+    );
     const isOneApplication = haveSameKey(
       nearest,
       (setting) => `${this.getService(setting.path)} ${getFileName(setting).replace(/[-.].*/, '')}`,
@@ -102,6 +105,7 @@ export class TopicSettings {
       const suffix = key.startsWith(unknownPrefix) ? key.slice(key.indexOf('.') + 1) : undefined;
       const matches =
         suffix === undefined ? this.#findByKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
+      if (matches.some((setting) => this.#isInOtherApplication(setting, path))) return [];
       return haveSameKey(matches, (setting) => normaliseKey(setting.key)) ? matches : [];
     });
   }
@@ -161,6 +165,13 @@ export class TopicSettings {
       (setting) => `${this.getService(setting.path)} ${normaliseKey(setting.key)}`,
     );
     return isOneSetting || haveSameKey(bestMatches, ({ name }) => name) ? bestMatches : [];
+  }
+
+  /** Returns true if the setting is in the `application.*` file of one application, and `path` is in another. */
+  #isInOtherApplication(setting: TopicSetting, path: string): boolean {
+    if (!/\/resources\/application[^/]*$/.test(setting.path)) return false;
+    const folders = [setting.path, path].map((file) => this.#modules.findModule(file));
+    return folders[0] !== folders[1] && folders.every((folder) => this.#modules.isApplication(folder));
   }
 
   #filterByService(path: string, settings: readonly TopicSetting[]): readonly TopicSetting[] {

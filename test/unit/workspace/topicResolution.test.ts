@@ -134,6 +134,55 @@ describe('the topics of publishers and listeners', () => {
     assert.deepEqual(arrows, ['writes flown', 'writes sailed', 'writes sailed.late']);
   });
 
+  it('does not use the setting of another application', async () => {
+    const main =
+      '@SpringBootApplication class App { public static void main(String[] args) { SpringApplication.run(App.class, args); } }';
+    const arrows = await listArrows({
+      'sea/build.gradle': '',
+      'sea/src/main/java/App.java': main,
+      [`sea/${settingsPath}`]: 'trip.topic=sailed',
+      'air/build.gradle': '',
+      'air/src/main/java/App.java': main,
+      'air/src/main/java/Desk.java': listener(`topics = "\${trip.topic}"`),
+    });
+    assert.deepEqual(arrows, ['reads ?']);
+  });
+
+  it('shows the destinations of a StreamBridge that has only the Kafka binder', async () => {
+    const arrows = await listArrows({
+      'build.gradle': "implementation 'org.springframework.cloud:spring-cloud-stream-binder-kafka'",
+      'Sender.java': `import org.springframework.cloud.stream.function.StreamBridge;
+        class Sender { StreamBridge bridge; void go() { bridge.send("sailed", 1);
+        bridge.send(Library.pick(), 1); } }`,
+    });
+    assert.deepEqual(arrows, ['writes ?', 'writes sailed']);
+  });
+
+  it('reports a KafkaJS record of unknown origin', async () => {
+    assert.deepEqual(await listArrows({ 'main.ts': `${producerSource()}await producer.send(load());` }), [
+      'writes ?',
+    ]);
+  });
+
+  it('reads the settings of INI and TOML files', async () => {
+    const arrows = await listArrows({
+      'app.ini': '[kafka-topics]\nsea = sailed\n',
+      'app.toml': '[kafka]\nair_topic = "flown"\n',
+      'main.py': `from kafka import KafkaConsumer\nAPP_CONFIG = load()
+KafkaConsumer(APP_CONFIG["kafka-topics"]["sea"])\nKafkaConsumer(APP_CONFIG["kafka"]["air_topic"])`,
+    });
+    assert.deepEqual(arrows, ['reads flown', 'reads sailed']);
+  });
+
+  it('does not mistake a function parameter for a wrapper with the same name', async () => {
+    const arrows = await listArrows({
+      'Sender.java': publisher('void post(String topic) { kafka.send(topic, ""); }'),
+      'Trips.kt':
+        'class Trips(val sender: Sender) {\nfun go(post: (String) -> Unit) {\npost("hello")\nsender.post("sailed")\n}\n}',
+    });
+    assert.deepEqual(arrows, ['writes sailed']);
+  });
+
   describe('of Quarkus channels', () => {
     const header = 'import org.eclipse.microprofile.reactive.messaging.*;\n';
     const files = {
