@@ -50,7 +50,12 @@ export class ServiceIdLinker {
     ];
     const name = this.#getApplicationName('spring') ?? this.#getApplicationName('quarkus');
     return {
-      groupIds: distinct([...listenerGroups, ...list('group'), ...list('application')]),
+      groupIds: distinct([
+        ...listenerGroups,
+        ...this.#listNestGroups('-client'),
+        ...list('group'),
+        ...list('application'),
+      ]),
       clientIds: distinct([...list('client'), name]),
       transactionalIds: distinct(list('transaction')),
     };
@@ -76,16 +81,22 @@ export class ServiceIdLinker {
       getIdValue(this.#link(use.channel, use)) ?? /mp\.messaging\.incoming\.(.+)\.\w+$/.exec(topicKey)?.[1];
     if (channel !== undefined) return this.#findChannelGroup(channel);
     const groups = this.#getDeclarations('group');
-    if (use.framework === 'nest') {
-      const servers = groups.filter(({ context }) => nestOptions.test(context) && !nestClient.test(context));
-      const id = agree(servers.flatMap((server) => this.#resolve(server)));
-      const postfix = this.#findInCode(use, this.#getDeclarations('postfix'));
-      const suffix = postfix === undefined ? '-server' : getIdValue(postfix);
-      if (id === undefined || id.kind === 'unknown' || suffix === undefined) return undefined;
-      return { ...id, value: id.value + suffix };
-    }
+    if (use.framework === 'nest') return agree(this.#listNestGroups('-server'));
     const plainGroups = groups.filter(({ context }) => !context.endsWith(' options consumer'));
     return this.#findInCode(use, plainGroups) ?? infer(agree(this.#getConfigured('group')));
+  }
+
+  #listNestGroups(side: '-server' | '-client'): readonly Id[] {
+    const resolve = (kind: IdKind) =>
+      this.#getDeclarations(kind)
+        .filter(({ context }) => nestClient.test(context) === (side === '-client'))
+        .filter(({ context }) => kind === 'postfix' || nestOptions.test(context))
+        .flatMap((declaration) => this.#resolve(declaration));
+    const postfix = agree(resolve('postfix'));
+    if (postfix?.kind === 'unknown') return [unknown];
+    return resolve('group').map((id) =>
+      id.kind === 'unknown' ? id : { ...id, value: id.value + (postfix?.value ?? side) },
+    );
   }
 
   #findSpringGroup(use: ClientUse & SourceLine): Id | undefined {

@@ -178,6 +178,11 @@ describe('the IDs of a project', () => {
       assert.equal(groups.join(' '), expected);
     });
 
+  it('adds the group in which a NestJS client reads replies', async () => {
+    const { services } = await scan(cases.find(([title]) => title === 'a NestJS server')?.[2] ?? {});
+    assert.deepEqual(services[0]?.groupIds?.map(getIdValue).sort(), ['a', 'a-server', 'b', 'b-client']);
+  });
+
   it('lists the IDs in each language, without comments, tests and other services', async () => {
     const sources = {
       'a.py': "from confluent_kafka import Consumer\nConsumer({'group.id': 'py'})",
