@@ -180,7 +180,7 @@ export class WorkspaceIndex {
     }
   }
 
-  /** Scans once. Rejects after a failure or a cancellation, and the next scan reuses the finished analyses. */
+  /** Scans once. Rejects after a failure or a cancellation. The next scan reuses the finished analyses. */
   async scan(root: string, options: ScanOptions = {}): Promise<void> {
     const [folder] = this.#listScannable(root);
     if (folder === undefined) return;

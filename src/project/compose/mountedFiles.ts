@@ -1,3 +1,4 @@
+/** Reads the configuration files that a service mounts from the project. */
 import { basename } from 'node:path';
 import { listFiles } from '../../base/listFiles.ts';
 import type { ComposeService } from './composeService.ts';

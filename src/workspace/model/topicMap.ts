@@ -93,7 +93,7 @@ export function topicLocations(
     ...uses.filter((use) => use.name !== '' && !knownKeys.has(fileAndName(use))),
   ];
   const named = undirectedUses.map(({ name, path, line }) => ({ name, path, line, act: 'named' }) as const);
-  const locations = [...directedUses, ...named];
+  const locations: readonly TopicLocation[] = [...directedUses, ...named];
   return [
     ...new Map(
       locations.map((location) => [

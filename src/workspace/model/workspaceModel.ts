@@ -27,7 +27,7 @@ export interface WorkspaceService extends Service {
 }
 
 interface ServiceFile {
-  /** The absolute path of the scanned folder. Every `path`, also that of a fact's source, is relative to it. */
+  /** The absolute path of the scanned folder. Every `path`, also in a fact, is relative to it. */
   readonly root: string;
   /** The absolute path, with the platform's separator. */
   readonly file: string;
