@@ -102,7 +102,7 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
       ...shared,
       'mail/Main.java': '',
       'mail/Main.kt':
-        'package shop.mail\n\n@SpringBootApplication(scanBasePackages = ["shop.bus"])\nclass Main {\n}\n\nfun main(args: Array<String>) {\n  runApplication<Main>(*args)\n}\n',
+        'package shop.mail\n\nimport a.B\n\n@First(a = ["b"])\n@Second(a = ["b"])\n@SpringBootApplication(scanBasePackages = ["shop.bus"])\nclass Main {\n}\n\nfun main(args: Array<String>) {\n  runApplication<Main>(*args)\n}\n',
     },
     both,
   ],
