@@ -217,21 +217,10 @@ export class FolderScan {
   }
 
   async #scan(options: ScanOptions): Promise<FolderScanResult> {
-    const { signal, progress } = options;
-    const { files, paths, build, skipped, readCount } = await this.#listFiles(options);
+    const listing = await this.#listFiles(options);
+    const { files, paths, build, skipped, readCount } = listing;
     const projects = [...build.projects];
-    const unfinishedPaths = new Set(
-      files.flatMap(({ path, record }) => (record.mayNameTopics ? [path] : [])),
-    );
-    const analysis = this.#createAnalysis(files, build, async (path) => {
-      await setImmediate();
-      signal?.throwIfAborted();
-      progress?.({ finished: paths.length - unfinishedPaths.size, total: paths.length, path });
-      unfinishedPaths.delete(path);
-    });
-    await analysis.run();
-    await readPropertySources(files, this.#grammars);
-    progress?.({ finished: paths.length, total: paths.length });
+    const analysis = await this.#analyse(listing, options);
     const origins = readNameOrigins(this.#folder, build, paths);
     const unresolvedUses = [...analysis.results.values()].flatMap(({ uses }) => uses);
     const modules = readModules(build, files, unresolvedUses);
@@ -295,6 +284,25 @@ export class FolderScan {
       fileCount: paths.length,
       steps: analysis.steps,
     };
+  }
+
+  async #analyse(
+    { files, paths, build }: FileListing,
+    { signal, progress }: ScanOptions,
+  ): Promise<FolderAnalysis> {
+    const unfinishedPaths = new Set(
+      files.flatMap(({ path, record }) => (record.mayNameTopics ? [path] : [])),
+    );
+    const analysis = this.#createAnalysis(files, build, async (path) => {
+      await setImmediate();
+      signal?.throwIfAborted();
+      progress?.({ finished: paths.length - unfinishedPaths.size, total: paths.length, path });
+      unfinishedPaths.delete(path);
+    });
+    await analysis.run();
+    await readPropertySources(files, this.#grammars);
+    progress?.({ finished: paths.length, total: paths.length });
+    return analysis;
   }
 
   async #listFiles({
