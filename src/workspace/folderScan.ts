@@ -44,13 +44,13 @@ import { ConfiguredTopics } from './linker/configuredTopics.ts';
 import { FolderLinker } from './linker/folderLinker.ts';
 import { IdLinker } from './linker/idLinker.ts';
 import { linkDeclaredTopics } from './linker/linkDeclaredTopics.ts';
+import { ServiceAssigner } from './linker/serviceAssigner.ts';
 import type { AssignmentFile } from './model/assignment.ts';
 import type { DeclaredTopic } from './model/declaredTopic.ts';
 import type { Service } from './model/service.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
 import { ModuleGraph } from './modules/moduleGraph.ts';
 import { readModules } from './modules/readModules.ts';
-import { ServiceAssigner } from './modules/serviceAssigner.ts';
 import { listPorts } from './settings/listPorts.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
 

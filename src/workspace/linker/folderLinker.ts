@@ -13,8 +13,8 @@ import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 import type { TopicSetting } from '../analysis/findTopicSettings.ts';
 import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
-import type { AssignServices, ServiceAssignment } from '../modules/serviceAssigner.ts';
 import { type ConfiguredTopics, destinationKey } from './configuredTopics.ts';
+import type { AssignServices, ServiceAssignment } from './serviceAssigner.ts';
 import { SinkDirections } from './sinkDirections.ts';
 import { TopicSettings } from './topicSettings.ts';
 

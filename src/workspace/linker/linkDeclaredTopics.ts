@@ -7,9 +7,9 @@ import type { FileAnalysis, LocatedDeclaration } from '../analysis/fileAnalysis.
 import type { LocatedUse } from '../analysis/locatedName.ts';
 import type { DeclaredTopic } from '../model/declaredTopic.ts';
 import type { Fact, SourceLine } from '../model/fact.ts';
-import type { AssignServices } from '../modules/serviceAssigner.ts';
 import { getValue, type ServiceSettings } from '../settings/serviceSettings.ts';
 import { linkCodeValue } from './linkCodeValue.ts';
+import type { AssignServices } from './serviceAssigner.ts';
 
 type Link = (text: string | null) => Fact<string>;
 

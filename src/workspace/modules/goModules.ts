@@ -4,10 +4,9 @@
  */
 import { posix } from 'node:path';
 import { addTo } from '../../base/multimap.ts';
-import type { FileRecord, SourceFile } from '../analysis/sourceFile.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { containsFolder, findEnclosingFolder, listReachable, type Module } from './moduleGraph.ts';
-import { groupSources } from './moduleSources.ts';
+import { groupSources, type ModuleSource } from './moduleSources.ts';
 
 interface GoHeader {
   readonly isMain: boolean;
@@ -15,11 +14,11 @@ interface GoHeader {
 }
 
 /** A record is replaced when its file changes, so later scans do not read unchanged files again. */
-const headersByRecord = new WeakMap<FileRecord, GoHeader>();
+const headersByRecord = new WeakMap<object, GoHeader>();
 
 export function readGoModules(
   build: BuildFiles,
-  files: readonly SourceFile[],
+  files: readonly ModuleSource[],
   usingPaths: readonly string[],
 ): readonly Module[] {
   const usingFolders = new Set(usingPaths.filter((path) => path.endsWith('.go')).map(posix.dirname));
@@ -39,7 +38,7 @@ export function readGoModules(
     };
   });
   return manifests.flatMap(({ folder, importPath, words }) => {
-    const packages = new Map<string, SourceFile[]>();
+    const packages = new Map<string, ModuleSource[]>();
     for (const file of listSources(folder)) addTo(packages, posix.dirname(file.path), file);
     const programs = [...packages]
       .filter(([path, sources]) => isProgram(sources, usingFolders.has(path)))
@@ -108,13 +107,13 @@ function splitModule(
 }
 
 /** Reads only the packages that are likely to be programs, because a module may have thousands of files. */
-function isProgram(sources: readonly SourceFile[], usesTopics: boolean): boolean {
+function isProgram(sources: readonly ModuleSource[], usesTopics: boolean): boolean {
   if (sources.some(({ path }) => posix.basename(path) === 'main.go')) return true;
   const isLikely = usesTopics || sources.some(({ path }) => /(?:^|\/)cmd\//.test(path));
   return isLikely && sources.every((file) => readHeader(file).isMain);
 }
 
-function readHeader(file: SourceFile): GoHeader {
+function readHeader(file: ModuleSource): GoHeader {
   const cached = headersByRecord.get(file.record);
   if (cached !== undefined) return cached;
   const [text = ''] = file.readText().split(/^(?:func|type|var|const)\b/m, 1);

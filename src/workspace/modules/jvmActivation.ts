@@ -4,17 +4,16 @@
  * and from a class to the code that scans, imports or creates it. Calls are matched by the names of the
  * method and its type, so overloads are not distinguished.
  */
-import type { SourceFile } from '../analysis/sourceFile.ts';
 import type { Fact } from '../model/fact.ts';
 import type { JvmMember, MemberAnnotation } from './jvmMembers.ts';
-import { mentions } from './moduleSources.ts';
+import { type ModuleSource, mentions } from './moduleSources.ts';
 
 export type Activation = 'active' | 'possible' | 'inactive';
 
 export interface JvmApplication {
   /** The code of the application, followed by that of its libraries. */
-  readonly files: readonly SourceFile[];
-  readonly readMembers: (file: SourceFile) => readonly JvmMember[];
+  readonly files: readonly ModuleSource[];
+  readonly readMembers: (file: ModuleSource) => readonly JvmMember[];
   readonly isOwnFile: (path: string) => boolean;
   readonly isAutoConfiguration: (member: JvmMember) => boolean;
   readonly getSetting: (key: string) => Fact<string> | undefined;

@@ -2,18 +2,28 @@
 import { posix } from 'node:path';
 import { addTo } from '../../base/multimap.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
-import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
-import type { SourceFile } from '../analysis/sourceFile.ts';
+import type { LanguageFamily, Outline } from '../../scan/code/outline.ts';
+import { hashWord, hasWord, type WordSet } from '../../scan/code/wordSet.ts';
+import type { JvmMember } from './jvmMembers.ts';
 import { findEnclosingFolder } from './moduleGraph.ts';
 
-export type ListSources = (module: string) => readonly SourceFile[];
+/** The part of a `SourceFile` that this folder needs. */
+export interface ModuleSource {
+  readonly path: string;
+  readonly family: LanguageFamily | undefined;
+  readonly index: { readonly outline: Outline | undefined; readonly words: WordSet };
+  readonly record: { members?: readonly JvmMember[] };
+  readText(): string;
+}
+
+export type ListSources = (module: string) => readonly ModuleSource[];
 
 /** Groups the files on the first call. */
-export function groupSources(files: readonly SourceFile[], modules: ReadonlySet<string>): ListSources {
-  const all = new Map<string, SourceFile[]>();
-  const production = new Map<string, readonly SourceFile[]>();
+export function groupSources(files: readonly ModuleSource[], modules: ReadonlySet<string>): ListSources {
+  const all = new Map<string, ModuleSource[]>();
+  const production = new Map<string, readonly ModuleSource[]>();
   const group = (): void => {
-    const byFolder = new Map<string, SourceFile[]>();
+    const byFolder = new Map<string, ModuleSource[]>();
     for (const file of files) if (file.family !== undefined) addTo(byFolder, posix.dirname(file.path), file);
     for (const [folder, sources] of byFolder) {
       const module = findEnclosingFolder(`${folder}/*`, modules);
@@ -29,11 +39,11 @@ export function groupSources(files: readonly SourceFile[], modules: ReadonlySet<
 }
 
 /** Returns true if the file contains one of the words, possibly in a comment. */
-export function mentions(file: SourceFile, words: readonly string[]): boolean {
+export function mentions(file: ModuleSource, words: readonly string[]): boolean {
   return words.some((word) => hasWord(file.index.words, hashWord(word)));
 }
 
 /** Returns true if the file contains all words of a name such as `event-bus`. */
-export function mentionsName(file: SourceFile, name: string): boolean {
+export function mentionsName(file: ModuleSource, name: string): boolean {
   return (name.match(/\w+/g) ?? []).every((word) => mentions(file, [word]));
 }

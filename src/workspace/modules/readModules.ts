@@ -3,13 +3,11 @@ import { posix } from 'node:path';
 import { isObject } from '../../base/isObject.ts';
 import { addTo } from '../../base/multimap.ts';
 import { isTestPath, nearestFiles } from '../../base/projectPaths.ts';
-import type { UnresolvedUse } from '../analysis/fileAnalysis.ts';
-import type { SourceFile } from '../analysis/sourceFile.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { readGoModules } from './goModules.ts';
 import { readJvmDependencies } from './jvmDependencies.ts';
 import { findEnclosingFolder, type Module, ModuleGraph } from './moduleGraph.ts';
-import { groupSources, mentions, mentionsName } from './moduleSources.ts';
+import { groupSources, type ModuleSource, mentions, mentionsName } from './moduleSources.ts';
 
 const launchers = [
   'SpringApplication',
@@ -24,8 +22,8 @@ const libraryName = /\b(?:commons?|shared|libs?|library|starter)\b[^/]*$/i;
 
 export function readModules(
   build: BuildFiles,
-  files: readonly SourceFile[],
-  uses: readonly UnresolvedUse[],
+  files: readonly ModuleSource[],
+  uses: readonly { readonly path: string; readonly isConfiguration?: true }[],
 ): ModuleGraph {
   const codeUses = uses.filter(({ path, isConfiguration }) => !isConfiguration && !isTestPath(path));
   const usingPaths = [...new Set(codeUses.map(({ path }) => path))];
@@ -40,7 +38,7 @@ export function readModules(
   return new ModuleGraph([...modules, ...readDockerPrograms(build, modules, usingPaths)]);
 }
 
-function readJvmModules(build: BuildFiles, files: readonly SourceFile[]): readonly Module[] {
+function readJvmModules(build: BuildFiles, files: readonly ModuleSource[]): readonly Module[] {
   const graph = readJvmDependencies(build);
   const libraries = new Set([...graph.values()].flat());
   const listSources = groupSources(files, new Set(graph.keys()));
@@ -87,7 +85,7 @@ function readNpmModules(build: BuildFiles): readonly Module[] {
 }
 
 /** Nest declares no dependencies. Both an alias and a relative import contain the name of the library. */
-function readNestModules(path: string, build: BuildFiles, files: readonly SourceFile[]): readonly Module[] {
+function readNestModules(path: string, build: BuildFiles, files: readonly ModuleSource[]): readonly Module[] {
   const { projects } = parseObject(build.read(path));
   const types = new Map<string, unknown>();
   for (const { root, type } of Object.values(toObject(projects)).map(toObject))

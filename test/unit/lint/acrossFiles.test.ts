@@ -328,8 +328,15 @@ describe('topic names across files', () => {
     });
     const { uses } = await scan.scan();
     assert.deepEqual(uses, [
-      { name: 'letters', role: 'writes', path: 'send.ts', line: 3 },
-      { name: 'letters', role: 'reads', path: 'shop.ts', line: 2, groupId: { kind: 'unknown' } },
+      { name: 'letters', role: 'writes', serviceFolder: '.', path: 'send.ts', line: 3 },
+      {
+        name: 'letters',
+        role: 'reads',
+        serviceFolder: '.',
+        path: 'shop.ts',
+        line: 2,
+        groupId: { kind: 'unknown' },
+      },
     ]);
   });
 

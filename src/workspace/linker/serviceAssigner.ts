@@ -7,13 +7,18 @@ import { isTestPath } from '../../base/projectPaths.ts';
 import { findExportedNames } from '../../scan/code/outline.ts';
 import { GrammarNotLoaded, type Grammars } from '../analysis/grammars.ts';
 import type { LocatedUse } from '../analysis/locatedName.ts';
-import type { SourceFile } from '../analysis/sourceFile.ts';
 import type { Fact, SourceLine } from '../model/fact.ts';
-import type { BuildFiles } from './buildFiles.ts';
-import { type Activation, JvmActivation } from './jvmActivation.ts';
-import { type JvmMember, readJvmMembers } from './jvmMembers.ts';
-import { containsFolder, type ModuleGraph } from './moduleGraph.ts';
-import { groupSources, type ListSources, mentions, mentionsName } from './moduleSources.ts';
+import type { BuildFiles } from '../modules/buildFiles.ts';
+import { type Activation, JvmActivation } from '../modules/jvmActivation.ts';
+import { type JvmMember, readJvmMembers } from '../modules/jvmMembers.ts';
+import { containsFolder, type ModuleGraph } from '../modules/moduleGraph.ts';
+import {
+  groupSources,
+  type ListSources,
+  type ModuleSource,
+  mentions,
+  mentionsName,
+} from '../modules/moduleSources.ts';
 
 export type ServiceAssignment = Pick<LocatedUse, 'serviceFolder' | 'isServiceInferred'>;
 export type AssignServices = (source: SourceLine) => readonly ServiceAssignment[];
@@ -21,7 +26,7 @@ export type AssignServices = (source: SourceLine) => readonly ServiceAssignment[
 interface AssignerInput {
   readonly modules: ModuleGraph;
   readonly build: BuildFiles;
-  readonly files: readonly SourceFile[];
+  readonly files: readonly ModuleSource[];
   readonly grammars: Grammars;
   readonly getSettings: (serviceFolder: string) => { get(key: string): Fact<string> | undefined };
 }
@@ -40,7 +45,7 @@ export class ServiceAssigner {
   readonly #listSources: ListSources;
   readonly #activations = new Map<string, JvmActivation>();
   readonly #assignments = new Map<string, readonly ServiceAssignment[]>();
-  readonly #parsedFiles = new Set<SourceFile>();
+  readonly #parsedFiles = new Set<ModuleSource>();
 
   constructor(input: AssignerInput) {
     this.#input = input;
@@ -105,7 +110,7 @@ export class ServiceAssigner {
 
   /** @param file undefined for a file that is not a program */
   #decideByFile(
-    file: SourceFile | undefined,
+    file: ModuleSource | undefined,
     module: string,
     services: readonly string[],
   ): readonly ServiceAssignment[] {
@@ -120,7 +125,7 @@ export class ServiceAssigner {
   }
 
   /** Returns true if the service mentions a declaration of the file, directly or through other files. */
-  #refersTo(service: string, start: SourceFile): boolean {
+  #refersTo(service: string, start: ModuleSource): boolean {
     const candidates = this.#listCode(service).filter(({ family }) => family === start.family);
     const files = new Set([start]);
     for (const file of files) {
@@ -133,7 +138,7 @@ export class ServiceAssigner {
     return false;
   }
 
-  #listCode(service: string): readonly SourceFile[] {
+  #listCode(service: string): readonly ModuleSource[] {
     return [service, ...this.#input.modules.listLibraries(service)].flatMap(this.#listSources);
   }
 
@@ -157,7 +162,7 @@ export class ServiceAssigner {
     return activation;
   }
 
-  #readMembers(file: SourceFile): readonly JvmMember[] {
+  #readMembers(file: ModuleSource): readonly JvmMember[] {
     if (this.#parsedFiles.add(file).size > maxParsedFiles) throw new RangeError('too many files to parse');
     const grammar = file.path.endsWith('.java') ? 'java' : 'kotlin';
     file.record.members ??= readJvmMembers(
@@ -172,7 +177,7 @@ function infer(serviceFolder: string): ServiceAssignment {
   return { serviceFolder, isServiceInferred: true };
 }
 
-function listPublicNames(file: SourceFile): readonly string[] {
+function listPublicNames(file: ModuleSource): readonly string[] {
   const names = file.index.outline?.names ?? [];
   if (file.family === 'go') return names.filter((name) => /^[A-Z]/.test(name));
   const exported = file.family === 'javascript' ? findExportedNames(file.readText()) : undefined;
