@@ -10,7 +10,7 @@ import type { SyntaxTree } from '../../scan/syntaxTree.ts';
 
 export interface MemberAnnotation {
   readonly name: string;
-  /** A class literal is its qualified name, and an exclusion is its words. Other non-literals are undefined. */
+  /** A class literal is its qualified name, and an exclusion is its words. A constant is undefined. */
   readonly attributes: ReadonlyMap<string, readonly (string | undefined)[]>;
 }
 
