@@ -7,6 +7,7 @@ import { findMismatches } from './findMismatches.ts';
 import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInput.ts';
+import { markInferredEdges } from './markInferredEdges.ts';
 import { matchGroups } from './matchGroups.ts';
 import { PublisherMatcher } from './matchPublishers.ts';
 import { findOnly, type Owner, toOwner } from './owner.ts';
@@ -72,9 +73,10 @@ class GraphBuilder {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
     });
+    const marked = markInferredEdges(this.#locations, edges, services);
     return {
-      nodes: [...services, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
-      edges: edges.sort((a, b) => compareIds(a.id, b.id)),
+      nodes: [...marked.services, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
+      edges: marked.edges.sort((a, b) => compareIds(a.id, b.id)),
       readings,
       otherProblems: problems.others,
       publishersFrom: this.#cluster?.publishers === undefined ? 'code' : 'traffic',

@@ -36,6 +36,8 @@ export interface ServiceNode {
   readonly needsAttention: boolean;
   /** The uses of a pattern, or of a name that is only known at run time. Their arrows may be missing. */
   readonly unresolvedUses?: readonly UnresolvedUse[];
+  /** The topics of the service's inferred edges. */
+  readonly inferredTopics?: readonly string[];
   /** True for Eddy's own publisher, and for a group in which only Eddy reads. */
   readonly isEddy?: boolean;
 }
@@ -116,6 +118,8 @@ export interface FlowEdge {
   readonly direction: 'publishes' | 'reads' | 'unknown';
   /** True if the traffic shows this edge. False if only the code does. */
   readonly isSeen: boolean;
+  /** True if only library code shows this edge, and it is unknown whether the service runs that code. */
+  readonly isInferred?: boolean;
   /** The groups of a `reads` edge, worst first. */
   readonly readings: readonly FlowReading[];
 }

@@ -17,6 +17,10 @@ export function explainInference(match: ServiceMatch | undefined): string | unde
   return match && reasons[match];
 }
 
+export function explainInferredEdge(): string {
+  return l10n.t('The code is in a library, and Eddy could not determine which services run it.');
+}
+
 export function formatUseLocation({ path, line }: UnresolvedUse): string {
   return `${path.slice(path.lastIndexOf('/') + 1)}:${line + 1}`;
 }

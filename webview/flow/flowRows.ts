@@ -28,6 +28,7 @@ export interface Neighbour {
   readonly name: string;
   readonly direction: 'publishes' | 'reads' | 'unknown';
   readonly isSeen: boolean;
+  readonly isInferred?: boolean;
 }
 
 export interface NodeRow<Node> extends FlowRow {
@@ -97,9 +98,10 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
 ): readonly NodeRow<Node>[] {
   const names = new Map(graph.nodes.map(({ id, name }) => [id, name]));
   const neighboursById = new Map(nodes.map(({ id }): [string, Neighbour[]] => [id, []]));
-  for (const { service, topic, direction, isSeen } of graph.edges) {
-    neighboursById.get(service)?.push({ name: names.get(topic) ?? topic, direction, isSeen });
-    neighboursById.get(topic)?.push({ name: names.get(service) ?? service, direction, isSeen });
+  for (const { service, topic, direction, isSeen, isInferred } of graph.edges) {
+    const edge = isInferred ? { direction, isSeen, isInferred } : { direction, isSeen };
+    neighboursById.get(service)?.push({ name: names.get(topic) ?? topic, ...edge });
+    neighboursById.get(topic)?.push({ name: names.get(service) ?? service, ...edge });
   }
   return nodes
     .map((node) => ({

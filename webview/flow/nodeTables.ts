@@ -7,7 +7,12 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
 import { describeService } from './describeService.ts';
-import { describeUnresolvedUse, explainMismatch, formatUseLocation } from './describeUncertainty.ts';
+import {
+  describeUnresolvedUse,
+  explainInferredEdge,
+  explainMismatch,
+  formatUseLocation,
+} from './describeUncertainty.ts';
 import {
   canOpenCode,
   createTopics,
@@ -22,6 +27,7 @@ import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
 import {
   renderAssignButton,
   renderFoldedTopic,
+  renderInference,
   renderMatch,
   renderProblem,
   renderWarning,
@@ -147,7 +153,12 @@ function renderNeighbours(
   return html`${renderCell(publishesLabel, publishing, 'publishes')}${renderCell(readsLabel, others, 'reads')}`;
 }
 
-function renderNeighbour({ name, direction, isSeen }: Neighbour, marksUnseen: boolean): TemplateResult {
+function renderNeighbour(
+  { name, direction, isSeen, isInferred }: Neighbour,
+  marksUnseen: boolean,
+): TemplateResult {
+  if (isInferred && direction !== 'unknown')
+    return html`<span>${name} ${renderInference(explainInferredEdge())} </span>`;
   if (direction !== 'unknown' && (isSeen || !marksUnseen)) return html`<span>${name} </span>`;
   const note = direction === 'unknown' ? l10n.t('may publish or read') : l10n.t('not seen');
   return html`<span>${name} <span class="muted">(${note})</span> </span>`;

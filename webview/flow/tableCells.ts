@@ -30,7 +30,10 @@ export function renderMatch(match: ServiceMatch | undefined): TemplateResult | t
   if (match === 'assigned')
     return html`<span class="tag" title=".eddy/services.json">${l10n.t('assigned')}</span>`;
   const reason = explainInference(match);
-  if (reason === undefined) return nothing;
+  return reason === undefined ? nothing : renderInference(reason);
+}
+
+export function renderInference(reason: string): TemplateResult {
   return html`<span class="tag" title=${reason}>${l10n.t('inferred')}<span class="vh">: ${reason}</span></span>`;
 }
 

@@ -37,6 +37,22 @@ describe('buildFlowGraph: uncertain code', () => {
     );
   });
 
+  it('marks an edge of library code until the traffic shows it', () => {
+    const input = createInput(
+      { shop: { reads: ['orders', 'refunds'] } },
+      { topics: {}, groups: [createGroup('shop', ['orders'])] },
+    );
+    const graph = buildFlowGraph({
+      ...input,
+      locations: input.locations.map((use) => ({ ...use, isServiceInferred: true })),
+    });
+    assert.deepEqual(
+      graph.edges.map(({ isInferred }) => isInferred),
+      [undefined, true],
+    );
+    assert.deepEqual(findService(graph, 'shop')?.inferredTopics, ['refunds']);
+  });
+
   const misspelled = { shop: { writes: ['order-created'] }, mail: { reads: ['order.created'] } };
 
   it('marks both topics of a mismatched pair', () => {

@@ -12,7 +12,12 @@ import type {
 } from '../../../src/dashboard/dashboardProtocol.ts';
 import { describeNotableStatus, describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { numbers } from '../../state.ts';
-import { describeUnresolvedUse, explainInference, explainMismatch } from '../describeUncertainty.ts';
+import {
+  describeUnresolvedUse,
+  explainInference,
+  explainInferredEdge,
+  explainMismatch,
+} from '../describeUncertainty.ts';
 
 const maxListedItems = 8;
 
@@ -40,12 +45,13 @@ export function summarizeReading(reading: FlowReading): { lag: string; status: s
 
 /** Returns the lines of an arrow's tooltip and accessible name. */
 export function describeEdge(
-  { direction, isSeen, readings }: FlowEdge,
+  { direction, isSeen, isInferred, readings }: FlowEdge,
   service: string,
   topic: string,
 ): string[] {
   const lines = [describeDirection(direction, service, topic)];
   if (!isSeen) lines.push(l10n.t('Only in the code'));
+  if (isInferred) lines.push(l10n.t('Inferred for {0}: {1}', service, explainInferredEdge()));
   const groups = readings.map((reading) => {
     const progress = `${describeLag(reading, formatCount)}, ${describeStatus(reading, l10n)}`;
     const line = l10n.t('Group {0}: {1}', reading.groupId, progress);
@@ -117,8 +123,11 @@ function listServiceFacts({ origin, state, consumerCount, publishRate = 0, isEdd
   return facts;
 }
 
-function describeInferences({ groups, clients }: ServiceNode): string[] {
-  return [...groups, ...clients].flatMap(({ id, match }) => describeInference(id, match) ?? []);
+function describeInferences({ groups, clients, inferredTopics = [] }: ServiceNode): string[] {
+  return [
+    ...[...groups, ...clients].flatMap(({ id, match }) => describeInference(id, match) ?? []),
+    ...inferredTopics.map((topic) => l10n.t('Inferred for {0}: {1}', topic, explainInferredEdge())),
+  ];
 }
 
 function describeInference(id: string, match: ServiceMatch | undefined): string | undefined {
