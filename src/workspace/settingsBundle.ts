@@ -1,4 +1,6 @@
-/** The entry of `dist/settings.cjs`, which reads settings outside the scan's thread. Load it with `import()`. */
+/**
+ * The entry of `dist/settings.cjs`, which reads settings outside the scan's thread. Load it with `import()`.
+ */
 import { join } from 'node:path';
 import { readSmallFileSync } from '../base/readSmallFile.ts';
 import { listPortFiles, maxPortFileBytes } from './files/listPortFiles.ts';

@@ -1,4 +1,6 @@
-/** Finds out whether a workspace runs a service of its own on a port. This delays the start of the cluster. */
+/**
+ * Finds out whether a workspace runs a service of its own on a port. This delays the start of the cluster.
+ */
 import { join } from 'node:path';
 import { isComposePath } from '../../base/projectPaths.ts';
 import { readSmallFile } from '../../base/readSmallFile.ts';

@@ -34,7 +34,9 @@ export class FolderSettings {
     return settings;
   };
 
-  /** Returns the settings that can apply to a file, the most likely first. The last is the file on its own. */
+  /**
+   * Returns the settings that can apply to a file, the most likely first. The last is the file on its own.
+   */
   listCandidates(path: string): readonly ServiceSettings[] {
     const services = this.modules.findServices(path).map(this.getSettings);
     const own = new ServiceSettings({ documents: this.files.read(path) ?? [] });

@@ -1,4 +1,6 @@
-/** Orders the documents of a Quarkus or MicroProfile application. Its development mode uses the profile `dev`. */
+/**
+ * Orders the documents of a Quarkus or MicroProfile application. Its development mode uses the profile `dev`.
+ */
 import { relaxKey } from '../../base/clientConfig.ts';
 import type { Setting, SettingsDocument } from './serviceSettings.ts';
 import { joinPath } from './settingsFiles.ts';
