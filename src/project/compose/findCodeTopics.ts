@@ -24,8 +24,8 @@ export interface ScannedCode {
 const maxTopics = 200;
 
 /**
- * Omits names that only tests or configuration files contain, and topics that Kafka Streams creates. The notes
- * explain which topics are left to the application.
+ * Omits names that only tests or configuration files contain, and topics that Kafka Streams creates.
+ * The notes explain which topics are left to the application.
  */
 export function findCodeTopics(
   code: ScannedCode,

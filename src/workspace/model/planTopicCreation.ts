@@ -1,4 +1,4 @@
-/** Decides how Eddy creates a topic of the project. A wrong topic is worse than none: applications keep it. */
+/** Decides how Eddy creates a topic. A wrong topic is worse than none: applications keep it. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 

@@ -4,7 +4,7 @@ import type { Call } from '../program.ts';
 export type TopicField = 'partitions' | 'replicas' | 'configs' | 'assignments';
 
 /**
- * A selector lists alternative paths, separated by spaces. A path starts with the index or name of an argument,
+ * A selector lists alternative paths, separated by spaces. A path starts with an argument's index or name,
  * or with a field of a struct. `*` is the current element of a list, and `4+` is any argument from the fifth.
  */
 export interface CreationRule extends Readonly<Partial<Record<TopicField, string>>> {

@@ -1,9 +1,9 @@
 /**
- * Evaluates expressions for facts that must be right or unknown. It uses the symbols of `ValueResolver`, which
+ * Evaluates facts that must be right or unknown. It uses the symbols of `ValueResolver`, which
  * drops the alternatives that it cannot read, and mixes the arguments of different calls.
  *
  * One run selects one caller of each function, one element of each loop and one branch of each choice, so the
- * values of a run belong together. `enumerate` repeats the run for every selection. Conditions and filters are
+ * values of a run belong together. `enumerate` runs every selection. Conditions and filters are
  * not evaluated, and callers in other files are not searched.
  */
 import { toPropertyKey } from '../accessPath.ts';
