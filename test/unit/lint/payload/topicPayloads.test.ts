@@ -10,6 +10,7 @@ async function collect(paths: readonly string[], preferredPath = '') {
     role: path.includes('Shop') ? ('writes' as const) : ('reads' as const),
     path,
     line: 1,
+    serviceFolder: '.',
   }));
   const found = await collectPayloads(
     'orders',
