@@ -113,9 +113,7 @@ export function findNames(
   const sites = [
     ...ruleSites,
     ...findSqlSites(program),
-    ...(context === undefined || file === undefined
-      ? []
-      : findSitesFromContext(file, types, context, ruleSites)),
+    ...(context && file ? findSitesFromContext(file, types, context, ruleSites) : []),
   ];
   const findings = new FindingsCollector(language.expand);
   const sinks = new SinkCollector();

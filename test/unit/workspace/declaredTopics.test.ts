@@ -174,6 +174,18 @@ const cases: Record<string, readonly [Record<string, string>, ...string[]]> = {
     },
     'ant ? 1',
   ],
+  'no declaration from a helper that deletes': [
+    {
+      ...other(
+        'Maker',
+        `class Maker { static Admin admin;
+      static void make(String name) { add(new NewTopic(name, 2, 1)); }
+      static void drop(String name) { admin.deleteTopics(List.of(name)); } }`,
+      ),
+      ...java('void a() { Maker.make("ant");\nMaker.drop("bee"); }'),
+    },
+    'ant 2 1',
+  ],
   Kotlin: [
     {
       ...yaml('zoo: { size: 8 }'),

@@ -1,6 +1,6 @@
 /** Finds the topics that a program creates, directly or through a helper function in another file. */
 import { ExactEvaluator } from '../exact/exactEvaluator.ts';
-import { type Call, expressionText, type Mapping, type Program } from '../program.ts';
+import { type Call, expressionText, type Mapping, type Program, simpleName } from '../program.ts';
 import type { LanguageRules, TopicSite } from '../rules.ts';
 import type { ValueResolver } from '../valueResolver.ts';
 import { creationRules } from './creationRules.ts';
@@ -85,9 +85,12 @@ function readHelperCall(
   const path = frame.file.externalSymbols?.path;
   if (frame.file === values || path === undefined) return [];
   const read = (creation: Creation) => {
+    const { offset } = creation.site;
+    const parameters = frame.file.scopes.getParameters(simpleName(call.callee) ?? '');
+    const isInHelper = parameters.some(({ from, to }) => from <= offset && offset < to);
     const ownNames = new Set(readCreation(creation, values, { file: frame.file }).map(({ name }) => name));
     return readCreation(creation, values, frame)
-      .filter(({ name }) => name === null || !ownNames.has(name))
+      .filter(({ name }) => (name === null ? isInHelper : !ownNames.has(name)))
       .map((template) => ({ ...template, offset: call.offset, creationId: getId(creation, frame.file) }));
   };
   return (
