@@ -1,4 +1,4 @@
-/** Reads from the build files which Spring Cloud Stream binders and Quarkus connectors a module depends on. */
+/** Reads which Spring Cloud Stream binders and Quarkus connectors a module depends on. */
 import { posix } from 'node:path';
 import { mentionsKafka } from '../../scan/text/brokerKeywords.ts';
 import { isOtherBinder } from '../../scan/text/streamBindings.ts';

@@ -167,7 +167,7 @@ export class TopicSettings {
     return isOneSetting || haveSameKey(bestMatches, ({ name }) => name) ? bestMatches : [];
   }
 
-  /** Returns true if the setting is in the `application.*` file of one application, and `path` is in another. */
+  /** Returns true if `path` and the setting's `application.*` file are in different applications. */
   #isInOtherApplication(setting: TopicSetting, path: string): boolean {
     if (!/\/resources\/application[^/]*$/.test(setting.path)) return false;
     const folders = [setting.path, path].map((file) => this.#modules.findModule(file));
