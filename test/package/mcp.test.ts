@@ -12,6 +12,8 @@ import { ClusterClient } from '../../src/client/clusterClient.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import { serversVariable } from '../../src/project/clusterVariables.ts';
 import { announceEditorCluster } from '../../src/project/editorCluster.ts';
+import { mergeServerOptions } from '../../src/project/mergeServerOptions.ts';
+import { startCluster as startServer } from '../../src/server/startCluster.ts';
 import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
 
 const require = createRequire(import.meta.url);
@@ -194,6 +196,15 @@ describe('eddy mcp', () => {
     assert.equal(await countMessages(), 0);
     const temporary = await joinCluster(await startOtherCluster());
     assert.equal((await temporary.call('cluster', { action: 'reset' })).owner, 'user');
+  });
+
+  it("resets the editor's in-memory cluster without an argument", async () => {
+    const folder = await createWorkspace();
+    const options = mergeServerOptions({}, { brokers: 1, port: 0, memoryFile: join(folder, 'saved') });
+    const server = await startServer(options, { onFailure: assert.ifError, log() {}, memoryChanged() {} });
+    cleanups.push(() => server.close());
+    const mcp = await open(folder, { env: { [serversVariable]: `127.0.0.1:${server.nodes[0]?.port}` } });
+    assert.equal((await mcp.call('cluster', { action: 'reset' })).owner, 'user');
   });
 
   it("joins the editor's cluster, and changes the cluster only on request", async () => {

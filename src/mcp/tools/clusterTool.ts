@@ -81,13 +81,24 @@ async function describeCluster(cluster: EmbeddedCluster): Promise<object> {
 async function reset(clusters: McpClusters, allowsDeletion: boolean): Promise<void> {
   const cluster = await clusters.select('default');
   const control = await getControl(cluster);
-  const { origin } = await control.request({ type: 'status' }, 'status');
-  // The cluster that this server starts is always temporary.
-  if (origin?.isTemporary !== true && !allowsDeletion)
+  if (!allowsDeletion && !(await isInMemory(cluster, control)))
     throw new Error(
       'Nothing was deleted, because the user started this cluster and it stores its data. If the user agrees to delete all its messages, repeat the call with allowDeletion: true.',
     );
   const removeMessages = async () => void (await control.request({ type: 'reset' }, 'done'));
   const file = await clusters.loadFile(cluster.address.clusterFile);
   await (file === undefined ? removeMessages() : resetCluster(file, cluster.address, removeMessages));
+}
+
+/**
+ * The editor's in-memory cluster is not temporary, because it survives a reload of the window. Its log
+ * directories identify it, also in earlier releases.
+ */
+async function isInMemory({ service }: ClusterHandle, control: EddyControl): Promise<boolean> {
+  const { origin } = await control.request({ type: 'status' }, 'status');
+  if (origin?.isTemporary) return true;
+  const { values, errors } = await service.admin.describeLogDirs([]);
+  const [error] = errors.values();
+  if (values.size === 0 && error !== undefined) throw error;
+  return [...values].some(([nodeId, [directory]]) => directory?.path === `/memory/broker-${nodeId}`);
 }
