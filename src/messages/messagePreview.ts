@@ -30,7 +30,7 @@ const maxHeadersBytes = 6_000;
 type BytesData = string | { readonly base64: string };
 
 /**
- * @param maxValueLength a longer value is replaced by its beginning, as text
+ * @param maxValueLength a longer value is cut. An object or array retains its structure if possible
  * @param isExact if true, a key or value whose JSON does not determine its bytes is followed by these bytes
  */
 export function previewMessage(record: StoredRecord, maxValueLength = maxExcerptLength, isExact = false) {
@@ -89,12 +89,14 @@ function previewSide(record: StoredRecord, side: RecordSide, maxLength: number, 
   const exact = toBytesData(bytes);
   const text = decoded?.json ?? toText(exact);
   const maxBytes = Math.min(3 * maxLength, maxSideBytes);
-  const forms = text.length > maxLength ? [] : listForms(exact, decoded?.json);
-  const shown = forms.find((form) => fits(form, maxBytes));
+  const forms = listForms(exact, decoded?.json);
+  const isShort = (form: unknown): boolean =>
+    fits(form, maxBytes) && (text.length <= maxLength || JSON.stringify(form).length <= maxLength);
+  const shown = forms.find(isShort);
   if (shown === undefined) {
     const parsed = forms.find((form) => form !== exact);
     const excerpt =
-      cutToFit(parsed, maxBytes) ?? cut(decodedText(decoded) ?? text, Math.min(maxLength, maxExcerptLength));
+      cutToFit(parsed, isShort) ?? cut(decodedText(decoded) ?? text, Math.min(maxLength, maxExcerptLength));
     return { [side]: excerpt, ...details, [`${side}CutFromBytes`]: bytes.length };
   }
   const json = JSON.stringify(shown);
@@ -119,11 +121,11 @@ function listForms(exact: BytesData, decodedJson: string | undefined): readonly 
 }
 
 /** Halves the limits for the parts of an object or array until it fits. Returns undefined for other data. */
-function cutToFit(data: unknown, maxBytes: number): unknown {
+function cutToFit(data: unknown, isShort: (data: unknown) => boolean): unknown {
   if (typeof data !== 'object' || data === null) return undefined;
   for (let scale = 1; scale * maxItems >= 2; scale /= 2) {
     const shortened = cutParts(data, scale, 0);
-    if (fits(shortened, maxBytes)) return shortened;
+    if (isShort(shortened)) return shortened;
   }
   return undefined;
 }
@@ -135,7 +137,7 @@ function cutParts(data: unknown, scale: number, depth: number): unknown {
   if (typeof data !== 'object' || data === null) return data;
   if (depth >= maxDepth) return cutMarker;
   const maxCount = Array.isArray(data) ? Math.floor(scale * maxItems) : maxItems;
-  let entries = Object.entries(data);
+  let entries = Object.entries(Array.isArray(data) ? data.slice(0, maxCount + 1) : data);
   if (entries.length > maxCount) entries = [...entries.slice(0, maxCount - 1), [cutMarker, cutMarker]];
   entries = entries.map(([name, item]) => [name, cutParts(item, scale, depth + 1)]);
   return Array.isArray(data) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
@@ -179,7 +181,12 @@ export function sliceText(text: string, start: number, maxLength: number): strin
 
 /** An integer that a JavaScript number would round becomes a string. */
 function parseExactly(json: string): unknown {
-  const quoteUnsafe = (token: string): string =>
-    /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token;
-  return JSON.parse(json.replace(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, quoteUnsafe));
+  // A pattern for a whole string would overflow the stack on a string of several megabytes.
+  let isInString = false;
+  const quoteUnsafe = (token: string): string => {
+    if (token === '"') isInString = !isInString;
+    const isUnsafe = !isInString && /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token));
+    return isUnsafe ? `"${token}"` : token;
+  };
+  return JSON.parse(json.replace(/\\.|"|-?\d[\d.eE+-]*/g, quoteUnsafe));
 }
