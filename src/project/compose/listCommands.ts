@@ -4,6 +4,7 @@
  */
 import { join, posix } from 'node:path';
 import type { LocalizableText } from '../../base/localizer.ts';
+import { findBrokerImage, unknownImage } from './brokerImages.ts';
 import type { ComposeService } from './composeService.ts';
 import { createLimitError, parseScript, type ShellBlock } from './parseScript.ts';
 import { ComposeError, type ImportNotes, type ProjectFolder } from './projectFolder.ts';
@@ -23,6 +24,8 @@ import { unknownText } from './variables.ts';
 export type Command = readonly string[] & { readonly isConditional?: boolean };
 
 const maxDepth = 80;
+/** The variables that a shell or a Kafka image sets itself. */
+const imageVariable = /^(?:\w*(?:HOME|PATH|VERSION)|BASH\w*|HOSTNAME|LANG|PWD|UID|USER)$/;
 const assignment = /^(\w+)(\+?)=(.*)/s;
 
 /** The number of characters that may still be read and expanded. All services of a project share it. */
@@ -78,12 +81,17 @@ class ScriptReader {
   readonly #project: ProjectFolder;
   readonly #notes: ImportNotes;
   readonly #budget: ScriptBudget;
+  /** True if the image or a file can set any variable. An env file can differ between machines. */
+  #hasUnknownVariables: boolean;
 
   constructor(service: ComposeService, project: ProjectFolder, notes: ImportNotes, budget: ScriptBudget) {
     this.#budget = budget;
     this.#service = service;
     this.#project = project;
     this.#notes = notes;
+    const { image, build, attributeNames } = service;
+    this.#hasUnknownVariables =
+      build !== undefined || attributeNames.has('env_file') || findBrokerImage(image) === unknownImage;
   }
 
   readCommand(command: Command, variables: ShellVariables, parent?: ShellScope): Outcome {
@@ -131,7 +139,7 @@ class ScriptReader {
       const runsCommand = words.some((word) => /`|\$\((?!\()/.test(word));
       return runsCommand ? this.#addCommand([unknownText], assigned, scope) : { success: assigned };
     }
-    const command = this.expand(allowUnsetVariable(words.slice(start)), variables);
+    const command = this.expand(this.#allowUnsetVariable(words.slice(start)), variables);
     const builtin = this.#readBuiltin(command, variables, scope);
     if (builtin !== undefined) return builtin;
     // Assignments before a command apply only to that command.
@@ -155,6 +163,16 @@ class ScriptReader {
   spend(work: number, depth = 0): void {
     this.#budget.remaining -= work;
     if (this.#budget.remaining < 0 || depth > maxDepth) throw createLimitError();
+  }
+
+  /** In `[ -z "$NAME" ]`, a variable without a value is empty if nothing else can have set it. */
+  #allowUnsetVariable(words: Statement): Statement {
+    if (this.#hasUnknownVariables || !/^(?:\[\[?|test) -[zn]$/.test(`${words[0]} ${words[1]}`)) return words;
+    const name = /^"\$\{?([A-Za-z_]\w*)\}?"$/.exec(words[2] ?? '')?.[1];
+    // An entry of `environment` without a value comes from the host.
+    if (name === undefined || imageVariable.test(name) || this.#service.literalEnvironment.has(name))
+      return words;
+    return words.with(2, `"\${${name}:-}"`);
   }
 
   #addCommand(command: Command, variables: ShellVariables, scope: ShellScope): Outcome {
@@ -195,6 +213,9 @@ class ScriptReader {
         const remaining = count >= 0 ? variables.get('@')?.slice(count) : undefined;
         return undecidedOutcome(this.assign(variables, '@', remaining ?? [unknownText]));
       }
+      case 'set':
+        if (!args.includes('--')) return undefined;
+        return { success: this.assign(variables, '@', args.slice(args.indexOf('--') + 1)) };
       case 'unset':
         return { success: this.#restore(variables, new Map(), args) };
       case 'let':
@@ -250,6 +271,7 @@ class ScriptReader {
 
   #parse(script: string): ShellBlock {
     this.spend(script.length);
+    if (script === unknownText) this.#hasUnknownVariables = true;
     return parseScript(script);
   }
 }
@@ -259,10 +281,4 @@ const toName = (declaration: string): string => declaration.replace(/=.*/s, '');
 /** Returns the variables that an arithmetic expression assigns, increments or decrements. */
 function listChangedNames(expression: string): readonly string[] {
   return expression.match(/\b\w+\b(?= ?(?:\+\+|--|[-+*/%]?=(?!=)))|(?<=\+\+|--)\w+/g) ?? [];
-}
-
-/** `[ -z "$NAME" ]` selects a default, so it treats a variable without a value as `${NAME:-default}` does. */
-function allowUnsetVariable(words: Statement): Statement {
-  if (!/^(?:\[\[?|test) -[zn]$/.test(`${words[0]} ${words[1]}`)) return words;
-  return words.map((word) => word.replace(/^"\$\{?(\w+)\}?"$/, (_, name: string) => `"\${${name}:-}"`));
 }

@@ -85,6 +85,7 @@ command: |
     ['if [ $N -gt 2 ]; then N=9; elif [[ $STAGE == dev ]]; then N=4; else N=8; fi', 4],
     ['if probe; then N=4; else N=4; fi', 4],
     ['if [ -z "$M" ]; then M=4; fi; N=$M', 4],
+    ['set -e -- 4; N=$1', 4],
     ['if ! test -n "$3"; then N=4; fi', 4],
     ['[ $STAGE != dev ] && N=9', 2],
     ['[ $STAGE = dev ] || { echo large; N=9; }', 2],
@@ -109,6 +110,10 @@ command: |
     'if [ "$SIZE" = large ]; then N=9; fi',
     'if [ -f /large ]; then N=9; else N=4; fi',
     'if [[ $STAGE == d* ]]; then N=9; fi',
+    'if [ -z "$KAFKA_HOME" ]; then N=9; fi',
+    '. /opt/env.sh; if [ -z "$M" ]; then N=9; fi',
+    'f() { [ -z "$2" ] && N=9; }; f $(probe)',
+    'set -- $(probe); [ -z "$3" ] && N=9',
     'probe || N=9',
     'case $(hostname) in a) N=9;; esac',
     'while probe; do N=9; done',
@@ -123,6 +128,24 @@ command: |
     it(`reports a value that depends on an undecided condition: ${script}`, async () => {
       const warning = 'init: the partition count of the topic "a", which is unknown or invalid.';
       assert.deepEqual(await importCount(script), [{ a: {} }, [warning]]);
+    });
+  }
+
+  for (const [source, attributes] of [
+    ['the host', 'image: apache/kafka, environment: [N]'],
+    ['an env file', 'image: apache/kafka, env_file: [{ path: local.env, required: false }]'],
+    ['a Dockerfile', 'build: .'],
+    ['an unknown image', 'image: shop/tools'],
+  ]) {
+    it(`does not assume that a variable is empty if ${source} can set it`, async () => {
+      const project = createProject({
+        'compose.yaml': `${oneBroker}  init: { ${attributes}, volumes: ["./init.sh:/init.sh"], command: sh /init.sh }`,
+        'init.sh': `if [ -z "$N" ]; then N=9; fi; ${create} a --partitions $N`,
+        Dockerfile: 'FROM apache/kafka\nENV N=4',
+      });
+      const { content, notImported } = await importCompose(project, ['compose.yaml'], configRules);
+      assert.deepEqual(content.topics, { a: {} });
+      assert.match(notImported.join(), /the partition count of the topic "a"/);
     });
   }
 
