@@ -63,8 +63,8 @@ export function mergeServerOptions(file: ClusterFile, explicit: ExplicitOptions)
   const configs = mergeConfigs(file, explicit);
   const security = mergeSecurity(file, explicitSecurity);
   const topics = mergeTopics(file, explicit, Number(configs['num.partitions'] ?? defaultPartitions));
-  const counts = topics.map(({ partitions }) => partitions);
-  const totalError = checkPartitionTotal(counts, englishLocalizer);
+  const defaultFactor = Number(configs['default.replication.factor'] ?? defaultReplicationFactor);
+  const totalError = checkPartitionTotal(topics, defaultFactor, englishLocalizer);
   if (totalError !== undefined) throw new RangeError(totalError);
   return {
     ...passedOptions,

@@ -8,7 +8,7 @@ import { checkPartitionTotal } from './checkPartitionTotal.ts';
 import type { ClusterFile } from './clusterFile.ts';
 import { clusterFileRule } from './clusterFileRule.ts';
 import { findListenerConflicts } from './findListenerConflicts.ts';
-import { defaultPartitionCount } from './mergeServerOptions.ts';
+import { defaultBrokerCount, defaultPartitionCount } from './mergeServerOptions.ts';
 
 export interface ClusterFileProblem extends Omit<JsonProblem, 'message'> {
   readonly message: string;
@@ -37,10 +37,11 @@ export function parseClusterFile(text: string, l10n: Localizer = englishLocalize
   const { $schema: _, ...content } = toValue(node) as ClusterFile & { readonly $schema?: string };
   const conflicts = [...findConflicts(node), ...findListenerConflicts(content, node)];
   if (conflicts.length > 0) return reject(conflicts);
-  const { topics = {}, configs = {} } = content;
+  const { topics = {}, configs = {}, brokers = defaultBrokerCount } = content;
   const defaultCount = Number(configs['num.partitions'] ?? defaultPartitionCount);
-  const counts = Object.values(topics).map(({ partitions = defaultCount }) => partitions);
-  const totalError = checkPartitionTotal(counts, l10n);
+  const defaultFactor = Number(configs['default.replication.factor'] ?? Math.min(3, brokers));
+  const sizes = Object.values(topics).map((topic) => ({ partitions: defaultCount, ...topic }));
+  const totalError = checkPartitionTotal(sizes, defaultFactor, l10n);
   if (totalError !== undefined) return reject(problemAt(getMember(node, 'topics') ?? node, () => totalError));
   return {
     content,

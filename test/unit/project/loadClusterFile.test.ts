@@ -34,7 +34,8 @@ describe('parseClusterFile', () => {
     const topics = Object.fromEntries(
       Array.from({ length: 100 }, (_, index) => [`t${index}`, { partitions: 10_000 }]),
     );
-    assert.deepEqual(listProblems(JSON.stringify({ topics })), []);
+    assert.deepEqual(listProblems(JSON.stringify({ brokers: 1, topics })), []);
+    assert.match(listProblems(JSON.stringify({ topics })).join(), / 3000000 replicas /);
     assert.match(
       listProblems(JSON.stringify({ topics: { ...topics, f: {} } })).join(),
       /^1: .* 1000003 .* 1000000/,

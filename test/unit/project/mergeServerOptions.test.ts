@@ -12,9 +12,20 @@ describe('mergeServerOptions', () => {
     topics: { orders: { partitions: 4, replicationFactor: 2, configs: { 'retention.ms': 1 } }, audit: {} },
   };
 
+  it('limits the replicas, with the replication factor that each topic gets', () => {
+    const topics = Array.from({ length: 51 }, (_, index) => ({ name: `t${index}`, partitions: 10_000 }));
+    const configs = { 'default.replication.factor': 2 };
+    assert.equal(mergeServerOptions({}, { topics: topics.slice(1) }).topics.length, 50);
+    assert.equal(mergeServerOptions({ configs }, { topics }).topics.length, 51);
+    const error = /^RangeError: .* 1530000 replicas .* 1500000/;
+    assert.throws(() => mergeServerOptions({}, { topics }), error);
+    const replicated = topics.map((topic) => ({ ...topic, replicationFactor: 3 }));
+    assert.throws(() => mergeServerOptions({ configs }, { topics: replicated }), error);
+  });
+
   it('limits the partitions of the file and the options together', () => {
     const topics = Array.from({ length: 100 }, (_, index) => ({ name: `t${index}`, partitions: 10_000 }));
-    assert.equal(mergeServerOptions({}, { topics }).topics.length, 100);
+    assert.equal(mergeServerOptions({}, { topics, brokers: 1 }).topics.length, 100);
     assert.throws(() => mergeServerOptions(file, { topics }), /^RangeError: .* 1000005 .* 1000000/);
   });
 
