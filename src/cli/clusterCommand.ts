@@ -15,11 +15,11 @@ import { type RegistryAdmin, RegistryError } from '../client/schemas/registrySer
 import { formatFinding } from '../connection/formatFinding.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import { serversVariable } from '../project/clusterVariables.ts';
+import { defaultPort } from '../project/mergeServerOptions.ts';
 import { checkClusterOwner } from './checkClusterOwner.ts';
 import { getTerminal, printError } from './output.ts';
 import {
   type ClusterSelection,
-  defaultServer,
   type ResolvedCluster,
   resolveCluster,
   resolveRegistry,
@@ -102,8 +102,7 @@ export async function withCluster(
   const profile = { ...resolved.profile, ...selectNaming(cluster, resolved), ...(security && { security }) };
   const registry = profile.schemaRegistry;
   const note = formatAddressNote(resolved);
-  // Scripts that were written for 0.2.0 expect the default address.
-  const needsHint = isRedirected(resolved) && !cluster.isQuiet && getTerminal() === undefined;
+  const needsHint = isRedirected(resolved, cluster) && !cluster.isQuiet && getTerminal() === undefined;
   const printsNote = isChange || needsHint;
   if (printsNote) printError(needsHint ? `${note}. To select another one, add --bootstrap-servers` : note);
   // A pipeline that publishes to the address in its own arguments stays silent.
@@ -149,10 +148,14 @@ export async function withRegistry(
   }
 }
 
-/** Returns true if something other than an option has replaced the default address. */
-function isRedirected({ profile, source }: ResolvedCluster): boolean {
-  const isOption = source === '--bootstrap-servers' || source === '--config';
-  return !isOption && !profile.bootstrapServers.includes(defaultServer);
+/**
+ * Returns true if 0.2.0 would have selected another address. Only its commands that pass `project` used the
+ * port of the cluster file.
+ */
+function isRedirected({ profile, source }: ResolvedCluster, { project }: ClusterArguments): boolean {
+  if (source === '--bootstrap-servers' || source === '--config') return false;
+  const port = project?.port ?? defaultPort;
+  return !['127.0.0.1', 'localhost'].some((host) => profile.bootstrapServers.includes(`${host}:${port}`));
 }
 
 function formatAddressNote({ profile, source }: ResolvedCluster): string {

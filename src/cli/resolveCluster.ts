@@ -50,7 +50,7 @@ export interface ResolvedCluster {
 }
 
 const host = '127.0.0.1';
-export const defaultServer = `${host}:${defaultPort}`;
+const defaultServer = `${host}:${defaultPort}`;
 
 export function getProcessContext(): ResolverContext {
   return { folder: process.cwd(), environment: process.env, isPortClosed, warn: printError };

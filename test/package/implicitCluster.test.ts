@@ -80,6 +80,11 @@ describe('a command without connection options', () => {
     assert.match((await eddy('topics')).stderr, /from \.eddy\/cluster\.json.*--bootstrap-servers/);
   });
 
+  it('omits that option for the commands that have always used the port of the file', async () => {
+    for (const line of ['doctor', 'apply'])
+      assert.doesNotMatch((await eddy(line)).stderr, /--bootstrap-servers/);
+  });
+
   it('names the way to apply a file without its schemas', async () => {
     const line = 'apply --file shop/.eddy/cluster.json';
     assert.match((await inherit(line)).stderr, /To skip the schemas, add --bootstrap-servers/);
