@@ -10,6 +10,7 @@ import {
   formatProgressTable,
   type GroupRow,
   listGroupRows,
+  listOmittedPartitions,
   toPipedGroup,
   toProgressFields,
 } from './groupRows.ts';
@@ -28,14 +29,14 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
       name === undefined ? await service.describeGroups() : [await service.describeGroup(name)];
     const sorted = described.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
     const terminal = getTerminal();
-    const reader = new ProgressReader(service);
-    if (format === 'text' && terminal === undefined) {
-      const reported = await reader.addReportedProgress(sorted);
-      await writeStyled(formatPipedTable(reported.map(toPipedGroup).flatMap(listGroupRows)));
-      for (const warning of sorted.flatMap(beyondEndWarnings)) printError(warning);
+    const isPipedText = format === 'text' && terminal === undefined;
+    const groups = await new ProgressReader(service).addProgress(sorted, { readsMessages: !isPipedText });
+    if (isPipedText) {
+      await writeStyled(formatPipedTable(groups.map(toPipedGroup).flatMap(listGroupRows)));
+      for (const warning of groups.flatMap(beyondEndWarnings)) printError(warning);
+      for (const warning of groups.flatMap(unknownLagWarnings)) printError(warning);
       return 0;
     }
-    const groups = await reader.addProgress(sorted);
     const objects = groups
       .flatMap(listGroupRows)
       .map((row) => ({ ...toOffsetFields(row), ...toProgressFields(row.progress) }));
@@ -51,6 +52,16 @@ function beyondEndWarnings({ groupId, partitions }: GroupDetail): readonly strin
     .map(
       ({ topic, partition, committed, end }) =>
         `${groupId} committed offset ${committed} of ${topic}-${partition}, which is beyond the end, ${end}: auto.offset.reset determines where its consumers continue`,
+    );
+}
+
+/** A script that adds up the lag column would count such a partition as 0. */
+function unknownLagWarnings(group: GroupDetail): readonly string[] {
+  return listOmittedPartitions(group)
+    .filter(({ lag }) => lag === undefined)
+    .map(
+      ({ topic, partition }) =>
+        `${group.groupId} has no commit in ${topic}-${partition}, so its lag is unknown: auto.offset.reset determines where its consumers start`,
     );
 }
 

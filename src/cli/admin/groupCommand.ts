@@ -76,9 +76,7 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
   const described = await requireGroup(service, group);
   const isPipedText = format === 'text' && terminal === undefined;
   const reader = new ProgressReader(service);
-  const [detail = described] = isPipedText
-    ? await reader.addReportedProgress([described])
-    : await reader.addProgress([described]);
+  const [detail = described] = await reader.addProgress([described], { readsMessages: !isPipedText });
   const { state, type = 'classic', coordinator } = detail;
   const assignor = detail.protocol || undefined;
   const members = detail.members.map(({ memberId, clientId, host, groupInstanceId, assignment }) => ({

@@ -22,6 +22,11 @@ export type ProgressService = Pick<ClusterService, 'eddy' | 'offsets' | 'read'> 
   readonly admin: Pick<AdminService, 'describeOpenTransactions'>;
 };
 
+interface PollOptions {
+  /** If false, only offsets are requested, so the lag is approximate. Default: true. */
+  readonly readsMessages?: boolean;
+}
+
 /** A control request has a size limit. Above this length, the counts of all topics are requested. */
 const maxTopicListLength = 3_000;
 
@@ -44,23 +49,19 @@ export class ProgressReader {
    * Returns the groups with their `progress`. A group that could not be described gets none.
    * @throws {KafkaError} if the cluster does not respond
    */
-  async addProgress<Group extends GroupDetail>(groups: readonly Group[]): Promise<readonly Group[]> {
+  async addProgress<Group extends GroupDetail>(
+    groups: readonly Group[],
+    options?: PollOptions,
+  ): Promise<readonly Group[]> {
     const described = groups.filter(({ failure, state }) => failure === undefined && state !== 'Dead');
     if (described.length === 0) return groups;
-    const progress = await this.#requestProgress(described);
+    const groupId = described.length === 1 ? described[0]?.groupId : undefined;
+    const response = await this.#request({ type: 'readProgress', groupId }, 'progress');
+    const progress = new Map<string, GroupProgress>(response?.groups.map((item) => [item.groupId, item]));
     // The lag of a share group comes from Kafka's own API, also on an Eddy cluster.
     const others = described.filter((group) => !progress.has(group.groupId));
     if (others.length > 0)
-      for (const item of (await this.poll(others)).groups) progress.set(item.groupId, item);
-    return groups.map((group) => ({ ...group, progress: progress.get(group.groupId) }));
-  }
-
-  /**
-   * Adds only the progress that an Eddy cluster reports, so it reads no messages.
-   * @throws {KafkaError} if the cluster does not respond
-   */
-  async addReportedProgress(groups: readonly GroupDetail[]): Promise<readonly GroupDetail[]> {
-    const progress = await this.#requestProgress(groups);
+      for (const item of (await this.poll(others, options)).groups) progress.set(item.groupId, item);
     return groups.map((group) => ({ ...group, progress: progress.get(group.groupId) }));
   }
 
@@ -68,13 +69,13 @@ export class ProgressReader {
    * Runs the model in this process.
    * @throws {KafkaError} if the cluster does not respond
    */
-  poll(groups: readonly GroupDetail[]): Promise<ConsumerState> {
+  poll(groups: readonly GroupDetail[], { readsMessages = true }: PollOptions = {}): Promise<ConsumerState> {
     return this.#enqueue(async () => {
       const { isBlocked, getRange, countPartitions } = await loadGroupRanges(this.#service, groups);
       const source: ProgressSource = {
         now: this.#now(),
         reportsFetches: false,
-        openTransactions: isBlocked ? await loadTransactions(this.#service) : [],
+        openTransactions: isBlocked && readsMessages ? await loadTransactions(this.#service) : [],
         getRange,
         countPartitions,
         countMessages: ({ topic, partition }, from) =>
@@ -84,6 +85,7 @@ export class ProgressReader {
           ),
       };
       const states = groups.map(toGroupState);
+      if (!readsMessages) return this.#model.update(source, states);
       // The first update finds the backlogs, and the second one counts what has been read of them.
       const { groups: estimates } = this.#model.update(source, states);
       const backlogs = estimates
@@ -117,12 +119,6 @@ export class ProgressReader {
         return { ...partition, count, isApproximate };
       });
     });
-  }
-
-  async #requestProgress(groups: readonly GroupDetail[]): Promise<Map<string, GroupProgress>> {
-    const groupId = groups.length === 1 ? groups[0]?.groupId : undefined;
-    const response = await this.#request({ type: 'readProgress', groupId }, 'progress');
-    return new Map(response?.groups.map((item) => [item.groupId, item]));
   }
 
   #enqueue<Result>(action: () => Promise<Result>): Promise<Result> {

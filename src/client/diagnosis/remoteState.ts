@@ -83,18 +83,13 @@ export async function loadRanges(
   service: Pick<ClusterService, 'offsets'>,
   all: readonly PartitionOffsets[],
 ): Promise<ReadonlyMap<string, PartitionRange>> {
-  return toRanges(
-    all,
-    await loadStableOffsets(
-      service,
-      all.map(({ topic }) => topic),
-    ),
-  );
+  const topics = all.map(({ topic }) => topic);
+  return toRanges(all, await loadStableOffsets(service, topics));
 }
 
 /**
- * Returns the ranges of the groups' partitions, and of the subscribed partitions that have neither an owner
- * nor a commit. To save a request, the latter end at their last stable offset.
+ * Returns the ranges of the groups' partitions, and of the other partitions of their topics.
+ * To save a request, the latter end at their last stable offset.
  */
 export async function loadGroupRanges(
   service: Pick<ClusterService, 'offsets'>,

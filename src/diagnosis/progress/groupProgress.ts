@@ -127,6 +127,9 @@ export function summarizeProgress(
   partitions: readonly PartitionProgress[],
 ): Omit<GroupProgress, 'groupId' | 'partitions'> {
   const counts = partitions.flatMap(({ waiting }) => waiting ?? []);
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  // A partial sum is a useful lower bound, unless it is 0.
+  const isKnown = total > 0 || (counts.length > 0 && counts.length === partitions.length);
   const ages = partitions.flatMap(({ oldestAgeMs }) => oldestAgeMs ?? []);
   // The offsets of a former subscription do not matter while nothing waits there.
   const relevant = partitions.filter(({ status, waiting }) => status !== 'unassigned' || waiting !== 0);
@@ -137,7 +140,7 @@ export function summarizeProgress(
   return {
     status: worst?.status ?? 'unassigned',
     isFine: relevant.length > 0 && relevant.every(({ isFine }) => isFine),
-    waiting: counts.length === 0 ? undefined : counts.reduce((sum, count) => sum + count),
+    waiting: isKnown ? total : undefined,
     isApproximate: counts.length < partitions.length || partitions.some(({ isApproximate }) => isApproximate),
     oldestAgeMs: ages.length === 0 ? undefined : ages.reduce((oldest, age) => Math.max(oldest, age)),
     fact: noted?.fact,

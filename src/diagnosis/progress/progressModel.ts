@@ -127,7 +127,8 @@ export class ProgressModel {
     history.rebalancingSince = isRebalancing(group.state)
       ? (history.rebalancingSince ?? source.now)
       : undefined;
-    const partitions = this.#listViews(source, group).map((view): PartitionProgress => {
+    const views = this.#listViews(source, group);
+    const partitions = [...views, ...listUnreadViews(source, group, views)].map((view): PartitionProgress => {
       const measurement = measurePartition(view);
       if (view.history.wait !== undefined) waitingPartitions.push({ ...view, measurement });
       const verdict = this.#checkConsumer(view, history) ?? judgePartition(view, measurement);
@@ -149,7 +150,7 @@ export class ProgressModel {
     return { status: 'stopped', isFine: false, fact: { type: 'disconnected', at: Math.max(...stopTimes) } };
   }
 
-  /** Returns the partitions that have an owner or a commit, and those whose messages lack an owner. */
+  /** Returns the partitions that have an owner or a commit, and those that have lost their owner. */
   #listViews(source: ProgressSource, group: GroupState): readonly PartitionView[] {
     const { groupId, members, state } = group;
     const { partitions, committerId } = this.#getGroup(groupId);
@@ -164,8 +165,6 @@ export class ProgressModel {
     }
     const hasLeft = (memberId: string): boolean => !members.some((member) => member.memberId === memberId);
     const isSettled = members.length > 0 && !isRebalancing(state);
-    const unowned = isSettled ? listUnownedPartitions(source, group, owners) : [];
-    const unread = new Set(unowned.map((partition) => this.#getPartition(groupId, partition, undefined)));
     const views: PartitionView[] = [];
     for (const [key, history] of partitions) {
       const [owner, offset] = [owners.get(key), offsets.get(key)];
@@ -174,7 +173,7 @@ export class ProgressModel {
       const isAbandoned =
         !isSettled && history.committed === undefined && source.getRange(history) !== undefined;
       if (
-        (owner === undefined && offset === undefined && !isAbandoned && !unread.has(history)) ||
+        (owner === undefined && offset === undefined && !isAbandoned) ||
         isOwnChangelog(group, history.topic)
       ) {
         partitions.delete(key);
@@ -245,21 +244,36 @@ export class ProgressModel {
   }
 }
 
-/** Returns the subscribed partitions that have no owner, unless they are known to be empty. */
-function listUnownedPartitions(
+/**
+ * Returns the partitions of the group's topics that `views` omits, unless they are known to be empty. They
+ * have neither an owner nor a commit, so their lag depends on the `auto.offset.reset` of a future owner.
+ */
+function listUnreadViews(
   source: ProgressSource,
   group: GroupState,
-  owners: ReadonlyMap<string, MemberState>,
-): readonly TopicPartition[] {
-  return listSubscribedTopics(group)
-    .flatMap((topic) =>
-      Array.from({ length: source.countPartitions(topic) }, (_, partition) => ({ topic, partition })),
-    )
-    .filter((partition) => {
-      if (owners.has(formatPartition(partition))) return false;
-      const range = source.getRange(partition);
-      return range === undefined || range.end > range.start;
-    });
+  views: readonly PartitionView[],
+): readonly PartitionView[] {
+  const listed = new Set(views.map(({ history }) => formatPartition(history)));
+  const unread: PartitionView[] = [];
+  for (const topic of listExpectedTopics(group, views)) {
+    const count = source.countPartitions(topic);
+    for (let partition = 0; partition < count; partition++) {
+      if (listed.has(formatPartition({ topic, partition }))) continue;
+      const range = source.getRange({ topic, partition });
+      if (range !== undefined && range.end <= range.start) continue;
+      const history = new PartitionHistory(group.groupId, { topic, partition }, undefined);
+      unread.push({ source, group, history, owner: undefined, readers: [], reportedLag: undefined });
+    }
+  }
+  return unread;
+}
+
+/** Returns the topics of which the group should read every partition. */
+function listExpectedTopics(group: GroupState, views: readonly PartitionView[]): Iterable<string> {
+  if (isRebalancing(group.state)) return [];
+  if (group.members.length > 0)
+    return listSubscribedTopics(group).filter((topic) => !isOwnChangelog(group, topic));
+  return views.some(hasManualConsumer) ? [] : new Set(views.map(({ history }) => history.topic));
 }
 
 /** A consumer that assigns its partitions itself commits for a group without being a member. */

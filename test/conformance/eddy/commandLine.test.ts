@@ -134,6 +134,7 @@ describe('the command line', () => {
     assert.deepEqual(JSON.parse(line), { topic, partitions: 2, replicas: 3, messages: 3, exact: false });
     const group = { group: `${topic}-readers`, state: 'Empty', topic, partition: 1 };
     const progress = { committed: 1, end: 2, lag: 1, removed: 0, member: null };
+    const unread = { partition: 0, committed: null, end: null, lag: null, waiting: null };
     const model = {
       waiting: 1,
       approximate: false,
@@ -143,8 +144,24 @@ describe('the command line', () => {
     };
     assert.deepEqual(
       outputLines(groups).map((item) => JSON.parse(item)),
-      [{ ...group, ...progress, ...model }],
+      [
+        { ...group, ...progress, ...model },
+        { ...group, ...progress, ...model, ...unread },
+      ],
     );
+  });
+
+  it('pipes a partition that has messages, but no commit of a stopped group', async () => {
+    const topic = await createTestTopic(clean, client, 3);
+    const group = `${topic}-readers`;
+    await client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset: 0 }]);
+    await client.produce([{ topic, partition: 1, value: bytes('a') }]);
+    const result = await run(['groups', group]);
+    assert.deepEqual(
+      outputLines(result).map((line) => line.split('\t').slice(3, 7).join(' ')),
+      ['0 0 0 0', '1 - - -'],
+    );
+    assert.match(result.stderr, /has no commit in \S+-1, so its lag is unknown/);
   });
 
   it('sorts groups by name', async () => {

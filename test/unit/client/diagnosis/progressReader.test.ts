@@ -129,8 +129,30 @@ describe('ProgressReader on another Kafka', () => {
     assert.deepEqual(await kafka.poll(15_000), expected);
   });
 
+  for (const [state, status] of [
+    ['Stable', 'unassigned'],
+    ['Empty', 'stopped'],
+  ] as const)
+    it(`does not report lag 0 for a group that is ${status} and has never read a partition`, async () => {
+      const unowned = { topic: 'orders', partition: 1, end: 0 };
+      const kafka = Object.assign(new OtherKafka(), { state, committed: 6, unowned });
+      assert.equal((await kafka.poll()).waiting, 0);
+      unowned.end = 2;
+      assert.partialDeepStrictEqual(await kafka.poll(), { status, waiting: undefined });
+      kafka.committed = 0;
+      assert.equal((await kafka.poll()).isApproximate, true);
+    });
+
+  it('reads no messages to estimate the progress', async () => {
+    const kafka = new OtherKafka();
+    const [group] = await kafka.reader.addProgress([await kafka.describeGroup()], { readsMessages: false });
+    assert.deepEqual([group?.progress?.waiting, kafka.readCount], [6, 0]);
+  });
+
   it('does not call a group without members stopped while its commits advance', async () => {
     const kafka = Object.assign(new OtherKafka(), { state: 'Empty' });
+    // The consumer has not assigned this partition to itself.
+    kafka.unowned = { topic: 'orders', partition: 1, end: 2 };
     const statuses: unknown[] = [];
     for (const committed of [0, 1, 6])
       statuses.push((await Object.assign(kafka, { committed }).poll(5_000)).status);
