@@ -4,7 +4,8 @@
  */
 import type { CodeLocation, TopicPayloads } from '../messages/shape/declaredPayload.ts';
 import type { LocatedName, LocatedUse } from './analysis/locatedName.ts';
-import type { FileNames, FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
+import type { FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
+import type { FileNames } from './linker/linkFolder.ts';
 
 export type {
   CodeLocation,

@@ -3,9 +3,8 @@
  * affects.
  */
 
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import type { TextEncoding } from '../base/decodeText.ts';
 import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../messages/shape/declaredPayload.ts';
 import type { LanguageFamily } from '../scan/code/outline.ts';
 import { createWordSet } from '../scan/code/wordSet.ts';
@@ -21,7 +20,7 @@ import {
 } from './analysis/findNamesInFile.ts';
 import { defaultLimits, FolderAnalysis, type ScanLimits } from './analysis/folderAnalysis.ts';
 import { toParsedFile } from './analysis/folderPrograms.ts';
-import { FolderSettings, readPropertySources } from './analysis/folderSettings.ts';
+import type { FolderSettings } from './analysis/folderSettings.ts';
 import type { Grammars, Parser } from './analysis/grammars.ts';
 import { withoutInvalidTestInputs } from './analysis/invalidTestInputs.ts';
 import type { LocatedName, LocatedUse } from './analysis/locatedName.ts';
@@ -40,18 +39,9 @@ import { findTopicSerializers } from './analysis/topicSerializers.ts';
 import { findEnclosingProject } from './files/findEnclosingProject.ts';
 import { readAssignmentFile } from './files/readAssignmentFile.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
-import { ConfiguredTopics } from './linker/configuredTopics.ts';
-import { FolderLinker } from './linker/folderLinker.ts';
-import { IdLinker } from './linker/idLinker.ts';
-import { linkDeclaredTopics } from './linker/linkDeclaredTopics.ts';
-import { ServiceAssigner } from './linker/serviceAssigner.ts';
+import { type FileLinker, type LinkedFacts, type LinkedFolder, linkFolder } from './linker/linkFolder.ts';
 import type { AssignmentFile } from './model/assignment.ts';
-import type { DeclaredTopic } from './model/declaredTopic.ts';
-import type { Service } from './model/service.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
-import { ModuleGraph } from './modules/moduleGraph.ts';
-import { readModules } from './modules/readModules.ts';
-import { listPorts } from './settings/listPorts.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
 
 /**
@@ -67,14 +57,6 @@ const minFilesToCache = 200;
  */
 const minStepsToSave = 200_000;
 
-export interface FileNames {
-  /** The path relative to the folder, with forward slashes. */
-  readonly path: string;
-  readonly names: readonly LocatedName[];
-  /** Set if the encoding was guessed. An editor may read such a file as UTF-8, which changes the columns. */
-  readonly encoding?: TextEncoding;
-}
-
 export interface TextScanResult {
   readonly names: readonly LocatedName[];
   readonly uses: readonly LocatedUse[];
@@ -82,22 +64,13 @@ export interface TextScanResult {
   readonly skipReason: TextSkipReason | 'incomplete' | undefined;
 }
 
-export interface FolderScanResult {
-  /** The files that contain names, ordered by folder. */
-  readonly files: readonly FileNames[];
+export interface FolderScanResult extends LinkedFacts {
   /** The skipped and partly analysed files. The names from a partial analysis are in `files`. */
   readonly skipped: readonly SkippedFile[];
-  /** The uses of topics. The name of a topic may be declared in a different file than its use. */
-  readonly uses: readonly LocatedUse[];
   /** The folders with a build file, as relative paths with forward slashes. */
   readonly projects: readonly string[];
-  /** The service of each folder that contains names. A library of several services stands for itself. */
-  readonly folderServices: readonly (readonly [folder: string, service: string])[];
-  /** The services that use or name a topic. */
-  readonly services: readonly Service[];
   /** The absolute path of the nearest folder with a build file, at or above the scanned one. */
   readonly enclosingProject?: string | undefined;
-  readonly declaredTopics: readonly DeclaredTopic[];
   readonly origins: NameOrigins;
   readonly assignmentFile?: AssignmentFile;
   /** The number of files of a supported type. */
@@ -133,6 +106,11 @@ export interface FolderScanOptions {
 
 type ScannedUses = ScannedFiles & Pick<FolderScanResult, 'uses'> & { readonly settings: FolderSettings };
 
+interface TextContext {
+  readonly analysis: FolderAnalysis;
+  readonly fileLinker: FileLinker;
+}
+
 interface FileListing {
   readonly files: readonly SourceFile[];
   readonly paths: readonly string[];
@@ -149,7 +127,7 @@ export class FolderScan {
   readonly #parsedSettings: ParsedSettings = new Map();
   #records: Map<string, FileRecord> | undefined;
   /** The last completed scan. The analysis of an unsaved text uses its information about the other files. */
-  #lastScan: { readonly analysis: FolderAnalysis; readonly linker: FolderLinker; readonly ids?: IdLinker };
+  #lastScan: TextContext | undefined;
   #scannedFiles: ScannedUses | undefined;
   #latestScanPromise: Promise<unknown> | undefined;
 
@@ -157,22 +135,25 @@ export class FolderScan {
     this.#folder = folder;
     this.#grammars = grammars;
     this.#options = options;
-    this.#lastScan = {
-      analysis: this.#createAnalysis([], new BuildFiles(folder), async () => undefined),
-      linker: new FolderLinker([], new ModuleGraph(), []),
-    };
   }
 
   /** Finds the names in a text that may not be saved yet. */
   async scanText(path: string, text: string): Promise<TextScanResult> {
-    const { linker, ids } = this.#lastScan;
+    const { analysis: folderAnalysis, fileLinker } = this.#lastScan ?? (await this.#createEmptyContext());
     const recogniser = findRecogniser(path);
-    const findings = withoutInvalidTestInputs(path, text, await this.#analyseText(path, text));
+    const findings = withoutInvalidTestInputs(
+      path,
+      text,
+      await this.#analyseText(path, text, folderAnalysis),
+    );
     const analysis = toFileAnalysis(path, text, findings);
-    const uses = linker.linkUses(analysis.uses);
     return {
-      names: linker.linkNames(path, analysis.names, recogniser ? findLabelledNames(recogniser, text) : []),
-      uses: ids?.linkUses(uses, analysis) ?? uses,
+      names: fileLinker.linkNames(
+        path,
+        analysis.names,
+        recogniser ? findLabelledNames(recogniser, text) : [],
+      ),
+      uses: fileLinker.linkUses(analysis),
       skipReason: analysis.skipReason ?? (analysis.isIncomplete ? 'incomplete' : undefined),
     };
   }
@@ -222,68 +203,46 @@ export class FolderScan {
     const projects = [...build.projects];
     const analysis = await this.#analyse(listing, options);
     const origins = readNameOrigins(this.#folder, build, paths);
-    const unresolvedUses = [...analysis.results.values()].flatMap(({ uses }) => uses);
-    const modules = readModules(build, files, unresolvedUses);
-    const settings = new FolderSettings(this.#folder, files, modules, this.#parsedSettings);
-    const results = [...analysis.results.values()];
-    const configured = new ConfiguredTopics(results, modules, settings, analysis.binders);
-    const assigner = new ServiceAssigner({
-      modules,
-      build,
-      files,
-      grammars: this.#grammars,
-      getSettings: settings.getSettings,
-    });
-    for (const use of unresolvedUses) await assigner.prepare(use);
+    const { facts, settings, fileLinker } = await this.#link(listing, analysis, origins.connectorRules);
+    // Linking adds to the records, so they are saved afterwards.
     if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
-    const linker = new FolderLinker(
-      results,
-      modules,
-      origins.connectorRules,
-      assigner.assign,
-      build.projects,
-      configured,
-    );
-    const ids = new IdLinker({
-      root: this.#folder,
-      files,
-      results: analysis.results,
-      modules,
-      getSettings: settings.getSettings,
-    });
-    this.#lastScan = { analysis, linker, ids };
-    const uses = files.flatMap((file) =>
-      ids.linkUses(linker.linkUses(analysis.results.get(file)?.uses ?? []), analysis.results.get(file)),
-    );
-    this.#scannedFiles = { files, projects, uses, settings };
+    this.#lastScan = { analysis, fileLinker };
+    this.#scannedFiles = { files, projects, uses: facts.uses, settings };
     return {
-      files: files.flatMap((file) => {
-        const { path, record } = file;
-        const names = linker.linkNames(path, analysis.results.get(file)?.names ?? [], record.labelledNames);
-        return names.length === 0
-          ? []
-          : [{ path, names, ...(record.encoding && { encoding: record.encoding }) }];
-      }),
-      uses,
+      ...facts,
       projects,
-      folderServices: files
-        .filter((file) => analysis.results.has(file) || file.record.labelledNames.length > 0)
-        .map(({ path }) => [posix.dirname(path), modules.findOwner(path)]),
-      services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((folder) => ({
-        folder,
-        libraries: modules.listLibraries(folder),
-        ports: listPorts(settings.getSettings(folder)),
-        ...ids.listIds(folder, uses),
-      })),
       enclosingProject: await findEnclosingProject(this.#folder),
       origins,
-      declaredTopics: linkDeclaredTopics(results, uses, assigner.assign, settings.getSettings),
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
       assignmentFile: await readAssignmentFile(this.#folder),
       fileCount: paths.length,
       steps: analysis.steps,
     };
+  }
+
+  #link(
+    { files, build }: Pick<FileListing, 'files' | 'build'>,
+    analysis: FolderAnalysis,
+    connectorRules: NameOrigins['connectorRules'],
+  ): Promise<LinkedFolder> {
+    return linkFolder({
+      root: this.#folder,
+      files,
+      build,
+      analysis,
+      connectorRules,
+      grammars: this.#grammars,
+      parsedSettings: this.#parsedSettings,
+    });
+  }
+
+  /** Before the first scan has ended, a text is analysed as the only file of the folder. */
+  async #createEmptyContext(): Promise<TextContext> {
+    const build = new BuildFiles(this.#folder);
+    const analysis = this.#createAnalysis([], build, async () => undefined);
+    const { fileLinker } = await this.#link({ files: [], build }, analysis, []);
+    return { analysis, fileLinker };
   }
 
   async #analyse(
@@ -300,7 +259,6 @@ export class FolderScan {
       unfinishedPaths.delete(path);
     });
     await analysis.run();
-    await readPropertySources(files, this.#grammars);
     progress?.({ finished: paths.length, total: paths.length });
     return analysis;
   }
@@ -370,8 +328,8 @@ export class FolderScan {
     });
   }
 
-  async #analyseText(path: string, text: string): Promise<FileFindings> {
-    const { index, programs, topicProperties, binders } = this.#lastScan.analysis;
+  async #analyseText(path: string, text: string, folderAnalysis: FolderAnalysis): Promise<FileFindings> {
+    const { index, programs, topicProperties, binders } = folderAnalysis;
     const grammars = this.#grammars;
     const recogniser = findRecogniser(path);
     const language = recogniser?.language;

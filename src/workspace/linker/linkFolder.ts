@@ -1,0 +1,115 @@
+/** Joins the analyses of a folder's files with its modules and settings. */
+
+import { posix } from 'node:path';
+import type { TextEncoding } from '../../base/decodeText.ts';
+import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
+import type { FolderAnalysis } from '../analysis/folderAnalysis.ts';
+import { FolderSettings, readPropertySources } from '../analysis/folderSettings.ts';
+import type { Grammars } from '../analysis/grammars.ts';
+import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
+import type { NameOrigins } from '../analysis/nameOrigins.ts';
+import type { SourceFile } from '../analysis/sourceFile.ts';
+import type { DeclaredTopic } from '../model/declaredTopic.ts';
+import type { Service } from '../model/service.ts';
+import type { BuildFiles } from '../modules/buildFiles.ts';
+import { readModules } from '../modules/readModules.ts';
+import { listPorts } from '../settings/listPorts.ts';
+import type { ParsedSettings } from '../settings/settingsFiles.ts';
+import { ConfiguredTopics } from './configuredTopics.ts';
+import { FolderLinker } from './folderLinker.ts';
+import { IdLinker } from './idLinker.ts';
+import { linkDeclaredTopics } from './linkDeclaredTopics.ts';
+import { ServiceAssigner } from './serviceAssigner.ts';
+
+export interface FileNames {
+  /** The path relative to the folder, with forward slashes. */
+  readonly path: string;
+  readonly names: readonly LocatedName[];
+  /** Set if the encoding was guessed. An editor may read such a file as UTF-8, which changes the columns. */
+  readonly encoding?: TextEncoding;
+}
+
+export interface LinkedFacts {
+  /** The files that contain names, ordered by folder. */
+  readonly files: readonly FileNames[];
+  /** The uses of topics. The name of a topic may be declared in a different file than its use. */
+  readonly uses: readonly LocatedUse[];
+  /** The service of each folder that contains names. A library of several services stands for itself. */
+  readonly folderServices: readonly (readonly [folder: string, service: string])[];
+  /** The services that use or name a topic. */
+  readonly services: readonly Service[];
+  readonly declaredTopics: readonly DeclaredTopic[];
+}
+
+export interface LinkedFolder {
+  readonly facts: LinkedFacts;
+  readonly settings: FolderSettings;
+  readonly fileLinker: FileLinker;
+}
+
+/** Links one analysis, which can be that of an unsaved text, with the rest of the folder. */
+export interface FileLinker extends Pick<FolderLinker, 'linkNames'> {
+  linkUses(analysis: FileAnalysis): readonly LocatedUse[];
+}
+
+interface AnalysedFolder {
+  readonly root: string;
+  readonly files: readonly SourceFile[];
+  readonly build: BuildFiles;
+  readonly analysis: FolderAnalysis;
+  readonly connectorRules: NameOrigins['connectorRules'];
+  readonly grammars: Grammars;
+  readonly parsedSettings: ParsedSettings;
+}
+
+export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> {
+  const { root, files, build, connectorRules, grammars } = folder;
+  const { results, binders } = folder.analysis;
+  const analyses = [...results.values()];
+  const unresolvedUses = analyses.flatMap(({ uses }) => uses);
+  const modules = readModules(build, files, unresolvedUses);
+  await readPropertySources(files, grammars);
+  const settings = new FolderSettings(root, files, modules, folder.parsedSettings);
+  const { getSettings } = settings;
+  const configured = new ConfiguredTopics(analyses, modules, settings, binders);
+  const assigner = new ServiceAssigner({ modules, build, files, grammars, getSettings });
+  for (const use of unresolvedUses) await assigner.prepare(use);
+  const topics = new FolderLinker(
+    analyses,
+    modules,
+    connectorRules,
+    assigner.assign,
+    build.projects,
+    configured,
+  );
+  const ids = new IdLinker({ root, files, results, modules, getSettings });
+  const fileLinker: FileLinker = {
+    linkNames: topics.linkNames.bind(topics),
+    linkUses: (analysis) => ids.linkUses(topics.linkUses(analysis.uses), analysis),
+  };
+  const candidates = files.filter((file) => results.has(file) || file.record.labelledNames.length > 0);
+  const uses = candidates.flatMap((file) => results.get(file) ?? []).flatMap(fileLinker.linkUses);
+  const facts: LinkedFacts = {
+    files: candidates.flatMap((file) => linkFileNames(file, results.get(file), fileLinker) ?? []),
+    uses,
+    folderServices: candidates.map(({ path }) => [posix.dirname(path), modules.findOwner(path)]),
+    services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((serviceFolder) => ({
+      folder: serviceFolder,
+      libraries: modules.listLibraries(serviceFolder),
+      ports: listPorts(getSettings(serviceFolder)),
+      ...ids.listIds(serviceFolder, uses),
+    })),
+    declaredTopics: linkDeclaredTopics(analyses, uses, assigner.assign, getSettings),
+  };
+  return { facts, settings, fileLinker };
+}
+
+function linkFileNames(
+  { path, record: { labelledNames, encoding } }: SourceFile,
+  analysis: FileAnalysis | undefined,
+  linker: FileLinker,
+): FileNames | undefined {
+  const names = linker.linkNames(path, analysis?.names ?? [], labelledNames);
+  if (names.length === 0) return undefined;
+  return encoding === undefined ? { path, names } : { path, names, encoding };
+}
