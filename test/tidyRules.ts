@@ -33,7 +33,8 @@ const allowedImports: Readonly<Record<string, string>> = {
   run: 'faults diagnosis connection client messages kafkaFile schema',
   project:
     'workspace/settingsBundle.ts workspace/model flow diagnosis run connection client naming kafkaFile schema',
-  clusters: 'workspace/files workspace/settingsBundle.ts diagnosis project connection client host naming',
+  clusters:
+    'workspace/model workspace/files workspace/settingsBundle.ts diagnosis project connection client host naming',
   sidebar: 'workspace/model diagnosis commands clusters connection client naming schema',
   dashboard:
     'workspace/workspaceIndex.ts workspace/model flow faults diagnosis sidebar clusters project run client naming messages kafkaFile schema',

@@ -52,7 +52,10 @@ export function createWordSet(text: string): WordSet {
     }
   }
   const sorted = new Int32Array(hashes).sort();
-  return sorted.filter((word, index) => index === 0 || word !== sorted[index - 1]);
+  // Removing the duplicates in place is faster than the `filter` of a typed array.
+  let length = 0;
+  for (const word of sorted) if (length === 0 || word !== sorted[length - 1]) sorted[length++] = word;
+  return sorted.slice(0, length);
 }
 
 export function hasWord(words: WordSet, hash: number): boolean {

@@ -5,6 +5,7 @@
  * result.
  */
 import { getHeapStatistics } from 'node:v8';
+import { addTo } from '../../base/multimap.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
 import { maxStepsPerFile } from '../../scan/code/workBudget.ts';
 import { describeError, type SkippedFile } from '../files/walk.ts';
@@ -101,11 +102,14 @@ export class FolderAnalysis {
   }
 
   async #analyseAll(): Promise<void> {
-    const programs = this.#files.filter((file) => file.isProgram());
+    const programsByLayer = new Map<number, ProgramFile[]>();
+    for (const file of this.#files) if (file.isProgram()) addTo(programsByLayer, getLayer(file), file);
     // This order usually puts callers after the files that they call, so few files are parsed twice.
-    const orderedPrograms = programs.toSorted((a, b) => getLayer(a) - getLayer(b));
-    for (const layer of new Set(orderedPrograms.map(getLayer)))
-      await this.#analyseToFixedPoint(orderedPrograms.filter((file) => getLayer(file) <= layer));
+    let orderedPrograms: readonly ProgramFile[] = [];
+    for (const [, programs] of [...programsByLayer].sort(([a], [b]) => a - b)) {
+      orderedPrograms = orderedPrograms.concat(programs);
+      await this.#analyseToFixedPoint(orderedPrograms);
+    }
     await this.#analyseToFixedPoint(orderedPrograms, () => {
       for (const [{ path }, analysis] of this.results) this.index.addExternalUses(path, analysis);
     });
