@@ -44,7 +44,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     const code = getFolderIndex(findProjectFolder(path));
     const reader = new WorkspaceFindingsReader(service, {
       disabledRules: () => file.disabledRules ?? [],
-      findReferences: async () => (await code.read()).references,
+      readCode: () => code.read(),
     });
     const report = await observe(reader, durationMs);
     for (const note of describeGaps(report, 'Heal the cluster')) printError(note);

@@ -18,14 +18,14 @@ export async function locateFindings(
   clusterFile: string | undefined,
 ): Promise<readonly LocatedFinding[]> {
   if (findings.length === 0) return [];
-  const { references, problem } = await getFolderIndex(findProjectFolder(clusterFile)).read();
-  if (problem !== undefined)
+  const model = await getFolderIndex(findProjectFolder(clusterFile)).read();
+  if (model.problem !== undefined)
     printError(
       'the findings have no file and line, because the scan of the code failed or was too slow. Run "eddy lint ." to check it',
     );
   const located: LocatedFinding[] = [];
   for (const finding of findings) {
-    const locations = locateFinding(finding.subject, references);
+    const locations = locateFinding(finding.subject, model);
     const code = locations.map((reference) => `${relative('.', reference.file)}:${reference.line + 1}`);
     const explained = toPlainFinding(finding);
     located.push(code.length === 0 ? explained : { ...explained, code });

@@ -166,7 +166,7 @@ export class McpClusters {
       registry: schemaRegistry && new RegistryClient(schemaRegistry, readOnly ? reason : undefined),
       findings: new WorkspaceFindingsReader(service, {
         disabledRules: () => this.#file?.content.disabledRules ?? [],
-        findReferences: async () => (await getFolderIndex(this.#sources.root).read()).references,
+        readCode: () => getFolderIndex(this.#sources.root).read(),
       }),
     };
   }

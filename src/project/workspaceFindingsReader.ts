@@ -12,14 +12,14 @@ import { typeHeader } from '../diagnosis/consumers/outlier.ts';
 import type { StalledMessage } from '../diagnosis/report.ts';
 import type { Finding } from '../diagnosis/rule.ts';
 import { type UnreadableType, unreadableType } from '../diagnosis/rules/unreadableType.ts';
-import type { CodeReference } from '../workspace/model/locateFinding.ts';
+import type { CodeModel } from '../workspace/model/locateFinding.ts';
 import { findUnreadableType } from './findUnreadableType.ts';
 
 interface WorkspaceFindingsOptions {
   /** Called for each read, because the project's file can change. */
   disabledRules(): readonly string[];
   /** Called only if a stalled message has a type header, because it can start a scan. */
-  findReferences(): Promise<readonly CodeReference[]>;
+  readCode(): Promise<CodeModel>;
 }
 
 interface Verdict {
@@ -67,7 +67,7 @@ export class WorkspaceFindingsReader extends FindingsReader {
     const { id: rule, severity } = unreadableType;
     const verdicts = new Map<string, Verdict>();
     const findings = new Map<string, Finding>();
-    let references: readonly CodeReference[] | undefined;
+    let code: CodeModel | undefined;
     for (const [stall, typeId] of await this.#readTypeIds(stalls)) {
       const { topicId, ...place } = stall;
       const subject = { role: 'consumer', ...place } as const;
@@ -75,10 +75,10 @@ export class WorkspaceFindingsReader extends FindingsReader {
       const verdictKey = `${stall.topic} ${typeId} ${key}`;
       let verdict = verdicts.get(verdictKey) ?? this.#verdicts.get(verdictKey);
       if (verdict === undefined || Date.now() - verdict.at > verdictLifetimeMs) {
-        references ??= await this.#options.findReferences();
+        code ??= await this.#options.readCode();
         // The editor has no references until its first scan has ended.
-        if (references.length === 0) break;
-        verdict = { evidence: await findUnreadableType(subject, typeId, references), at: Date.now() };
+        if (code.references.length === 0) break;
+        verdict = { evidence: await findUnreadableType(subject, typeId, code), at: Date.now() };
       }
       verdicts.set(verdictKey, verdict);
       if (verdict.evidence === undefined || findings.has(key)) continue;

@@ -13,7 +13,7 @@ import { WorkspaceSuggestions, withQualifier } from '../../naming/suggestionInde
 import { conventionFor } from '../../naming/teamConfig.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { CodeLocation, TopicPayloads } from '../../workspace/control.ts';
-import type { CodeReference } from '../../workspace/model/locateFinding.ts';
+import type { CodeModel } from '../../workspace/model/locateFinding.ts';
 import { type FolderScanner, WorkspaceIndex, waitForPayloads } from '../../workspace/workspaceIndex.ts';
 import { SchemaFileWatcher } from './folderFiles.ts';
 import { FolderSettings } from './folderSettings.ts';
@@ -49,9 +49,9 @@ export class FolderProject {
     });
   }
 
-  async findReferences(): Promise<readonly CodeReference[]> {
+  async readCode(): Promise<CodeModel> {
     await this.#refresh();
-    return this.#index.model.references;
+    return this.#index.model;
   }
 
   /** Returns the project for a tab with this language. */

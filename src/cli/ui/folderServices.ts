@@ -147,7 +147,7 @@ function watchFindings(
           // A browser cannot open the code or the cluster file.
           hasProject: () => false,
           readDisabledRules: async () => project.settings.clusterFile.disabledRules ?? [],
-          findReferences: () => project.findReferences(),
+          readCode: () => project.readCode(),
         }),
     );
   };

@@ -48,6 +48,6 @@ export function createFlowCode(index: WorkspaceIndex, startScan: () => void): Pr
     },
     onDidChange: index.onDidChange,
     getDeclaredTopics: () => index.model.declaredTopics,
-    locate: async (service, selection) => locateService(service, selection, index.model.references),
+    locate: async (service, selection) => locateService(service, selection, index.model),
   };
 }

@@ -1,4 +1,5 @@
 /** The `diagnose` tool: returns the findings of a cluster, with their locations in the code. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
@@ -9,6 +10,7 @@ import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toPlainFinding } from '../../diagnosis/plainFinding.ts';
 import { getFolderIndex } from '../../lint/folderIndexes.ts';
 import { locateFinding } from '../../workspace/model/locateFinding.ts';
+import { emptyModel } from '../../workspace/model/workspaceModel.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 
@@ -49,7 +51,7 @@ export async function readFindings(
   const findings: object[] = [];
   for (const finding of report.findings) {
     const { evidence, ...explained } = toPlainFinding(finding);
-    const locations = locateFinding(finding.subject, code?.references ?? []);
+    const locations = locateFinding(finding.subject, code ?? emptyModel);
     const places = locations.map((reference) => `${reference.path}:${reference.line + 1}`);
     findings.push({ ...explained, code: places, untrustedEvidence: evidence });
   }

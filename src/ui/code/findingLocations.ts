@@ -16,10 +16,10 @@ export interface ServiceCodeLocation extends vscode.Location {
 export function createFindingLocator(
   names: WorkspaceNames,
 ): (subject: Subject) => Promise<readonly ServiceCodeLocation[]> {
-  const references = names.topicReferences;
+  const code = { ...names.index.model, references: names.topicReferences };
   return async (subject) => {
     const locations: ServiceCodeLocation[] = [];
-    for (const { uri, line, service, name } of locateFinding(subject, references).slice(0, maxLocations)) {
+    for (const { uri, line, service, name } of locateFinding(subject, code).slice(0, maxLocations)) {
       const literal = names.namesIn(uri).find((other) => other.line === line && other.name === name);
       const { start, end } = literal ?? (await findTextColumns(uri.fsPath, line));
       locations.push({ uri, service, range: new vscode.Range(line, start, line, end) });

@@ -23,9 +23,9 @@ export function createFindingSource(
     l10n: vscode.l10n,
     hasProject: () => listProjectFolders().length > 0,
     readDisabledRules: () => disabledRules.read(),
-    findReferences: async () => {
+    readCode: async () => {
       names.startScan();
-      return names.index.model.references;
+      return names.index.model;
     },
   });
 }

@@ -15,7 +15,7 @@ export function findListenerGroup(
     (id) => findAssignment(assignments, { kind: 'group', id }) === undefined,
   );
   const isOwn = (groupId: string): boolean =>
-    locateFinding({ role: 'consumer', groupId, topic: use.name }, references).some(
+    locateFinding({ role: 'consumer', groupId, topic: use.name }, { references, assignments }).some(
       ({ file, line }) => file === use.file && line === use.line,
     );
   const assigned = groupIds.filter((id) => !unassigned.includes(id) && isOwn(id));
@@ -25,6 +25,9 @@ export function findListenerGroup(
   return (
     assigned[0] ??
     declared ??
-    unassigned.find((groupId) => locateFinding({ role: 'consumer', groupId }, [listener]).length > 0)
+    unassigned.find(
+      (groupId) =>
+        locateFinding({ role: 'consumer', groupId }, { references: [listener], assignments }).length > 0,
+    )
   );
 }

@@ -1,6 +1,6 @@
 /** Finds the listener or publisher that a finding concerns, by its topic and its group ID or client ID. */
 
-import { findAssignment } from './assignment.ts';
+import { type Assignment, findAssignment } from './assignment.ts';
 import { getIdValue } from './ids.ts';
 import { containsServiceWords, splitIdWords } from './idWords.ts';
 import type { ServiceLocation } from './topicMap.ts';
@@ -10,6 +10,12 @@ export interface CodeReference extends ServiceLocation {
   readonly file: string;
   /** The path relative to the service's folder. */
   readonly pathInService: string;
+}
+
+/** The part of the workspace model that locates a client. */
+export interface CodeModel<Reference = CodeReference> {
+  readonly references: readonly Reference[];
+  readonly assignments: readonly Assignment[];
 }
 
 interface ClientSelection {
@@ -29,7 +35,7 @@ const clientSuffix = /-(?:server|client|(?:producer-)?\d+)$/;
  */
 export function locateFinding<Reference extends ServiceLocation>(
   { role, topic, groupId, clientId }: ClientSelection,
-  references: readonly Reference[],
+  { references, assignments }: CodeModel<Reference>,
 ): readonly Reference[] {
   const [act, field, id, suffix] =
     role === 'consumer'
@@ -38,7 +44,7 @@ export function locateFinding<Reference extends ServiceLocation>(
   let candidates = references.filter((use) => use.act === act && use.name === (topic ?? use.name));
   if (id === undefined) return topic === undefined ? [] : candidates;
   const kind = role === 'consumer' ? 'group' : 'client';
-  const assigned = findAssignment(candidates[0]?.assignments ?? [], { kind, id, topic });
+  const assigned = findAssignment(assignments, { kind, id, topic });
   if (assigned !== undefined) candidates = candidates.filter(({ service }) => service === assigned.service);
   // A value from another file is often a setting, which the command line may override.
   const possible = candidates.filter(

@@ -1,5 +1,5 @@
 /** Finds the listeners and publishers of a service in the code. */
-import { type CodeReference, locateFinding } from './locateFinding.ts';
+import { type CodeModel, type CodeReference, locateFinding } from './locateFinding.ts';
 
 export interface ServiceSelection {
   readonly topic?: string | undefined;
@@ -13,7 +13,7 @@ export interface ServiceSelection {
 export function locateService<Reference extends CodeReference>(
   service: string,
   { topic, group }: ServiceSelection,
-  references: readonly Reference[],
+  { references, assignments }: CodeModel<Reference>,
 ): readonly Reference[] {
   let matches = references.filter((reference) => reference.service === service);
   const narrow = (isMatch: (reference: Reference) => boolean): void => {
@@ -23,7 +23,10 @@ export function locateService<Reference extends CodeReference>(
   narrow(({ name }) => name === topic);
   if (group !== undefined) {
     narrow(({ act }) => act === 'reads');
-    const listeners = locateFinding({ role: 'consumer', groupId: group }, matches);
+    const listeners = locateFinding(
+      { role: 'consumer', groupId: group },
+      { references: matches, assignments },
+    );
     narrow((reference) => listeners.includes(reference));
   }
   return [

@@ -5,7 +5,6 @@
 
 import { isTestPath } from '../../base/projectPaths.ts';
 import { validateTopicName } from '../../naming/validity.ts';
-import type { Assignment } from './assignment.ts';
 import type { UseIds } from './ids.ts';
 
 /** An occurrence of a topic name in a file. */
@@ -46,8 +45,6 @@ export interface TopicLocation extends Omit<UsedTopic, 'role'> {
 
 export interface ServiceLocation extends TopicLocation {
   readonly service: string;
-  /** All assignments of the model. Its references share the list, so a query on any subset applies them. */
-  readonly assignments?: readonly Assignment[];
 }
 
 export interface MappedTopic<Location extends TopicLocation = TopicLocation> {

@@ -67,18 +67,15 @@ export function buildWorkspaceModel(scans: readonly FolderFacts[]): WorkspaceMod
   const assignmentFiles = scans.flatMap(({ root, assignmentFile }) =>
     assignmentFile === undefined ? [] : { ...assignmentFile, root },
   );
-  const { assignments, assignmentProblems } = linkAssignments(
-    assignmentFiles,
-    models.flatMap(({ services }) => services),
-  );
-  const references = mergeScans(
-    models.map(({ references }) => references),
-    ({ file, line, act, name }) => `${file}:${line} ${act} ${name}`,
-  );
   return {
-    assignments,
-    assignmentProblems,
-    references: assignments.length === 0 ? references : references.map((use) => ({ ...use, assignments })),
+    ...linkAssignments(
+      assignmentFiles,
+      models.flatMap(({ services }) => services),
+    ),
+    references: mergeScans(
+      models.map(({ references }) => references),
+      ({ file, line, act, name }) => `${file}:${line} ${act} ${name}`,
+    ),
     services: mergeScans(
       models.map(({ services }) => services),
       ({ name }) => name,

@@ -41,7 +41,7 @@ describe('the progress of Spring consumers', function () {
     findPayloads: (_, topic) => scan.findTopicPayloads(topic),
     close: async () => {},
   }));
-  const findReferences = async () => (await code.read()).references;
+  const readCode = () => code.read();
   let server: KafkaServer;
   let client: ClusterClient;
   let reader: WorkspaceFindingsReader;
@@ -59,7 +59,7 @@ describe('the progress of Spring consumers', function () {
     );
     const address = `127.0.0.1:${server.nodes[0]?.port}`;
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [address] } });
-    reader = new WorkspaceFindingsReader(client, { disabledRules: () => [], findReferences });
+    reader = new WorkspaceFindingsReader(client, { disabledRules: () => [], readCode });
     stateFolder = await mkdtemp(join(tmpdir(), 'eddy-streams-'));
     const settings = [
       `--spring.kafka.bootstrap-servers=${address}`,
@@ -135,7 +135,7 @@ describe('the progress of Spring consumers', function () {
       toPlainFinding(finding).message,
       /^Group unreadable cannot read decisions, partition 0, offset 0\. Its __TypeId__ header is decision\./,
     );
-    const locations = locateFinding(finding.subject, await findReferences());
+    const locations = locateFinding(finding.subject, await readCode());
     assert.deepEqual(
       locations.map((reference) => [reference.path, reference.name]),
       [['src/main/java/progress/Services.java', 'decisions']],

@@ -44,10 +44,13 @@ async function find(typeId: string, changes: Files = {}) {
       await writeFile(join(root, path), text);
     }
     const place = { name: 'orders', line: 0, path: listenerPath, pathInService: listenerPath };
-    return await findUnreadableType(subject, typeId, [
-      { ...place, act: 'reads', service: 'payments', file: join(root, 'payments', listenerPath) },
-      { ...place, act: 'writes', service: 'orders', file: join(root, 'orders', listenerPath) },
-    ]);
+    return await findUnreadableType(subject, typeId, {
+      assignments: [],
+      references: [
+        { ...place, act: 'reads', service: 'payments', file: join(root, 'payments', listenerPath) },
+        { ...place, act: 'writes', service: 'orders', file: join(root, 'orders', listenerPath) },
+      ],
+    });
   } finally {
     await rm(root, { recursive: true });
   }

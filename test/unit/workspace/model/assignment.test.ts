@@ -26,10 +26,9 @@ const build = (file: object) =>
     },
   ]);
 const locate = (file: object, role = 'consumer') =>
-  locateFinding(
-    { role, groupId: 'billing', clientId: 'billing', topic: 'orders' },
-    build(file).references,
-  ).map(({ service }) => service);
+  locateFinding({ role, groupId: 'billing', clientId: 'billing', topic: 'orders' }, build(file)).map(
+    ({ service }) => service,
+  );
 
 describe('assignments in the model', () => {
   it('locates a finding only in the assigned service', () => {

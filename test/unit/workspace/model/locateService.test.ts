@@ -13,7 +13,7 @@ const references = [
 ] as const;
 
 function findLines(service: string, selection: ServiceSelection): readonly number[] {
-  const found = locateService(service, selection, references);
+  const found = locateService(service, selection, { references, assignments: [] });
   return found.map(({ line }) => line);
 }
 
