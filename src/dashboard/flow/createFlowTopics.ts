@@ -18,10 +18,12 @@ export interface TopicCreationDependencies {
 }
 
 const maxListedFailures = 3;
+/** The values with which the application itself requests the broker's defaults (KIP-464). */
+const brokerDefaults = { partitions: -1, replicationFactor: -1 };
 
 /**
- * Uses the values that the code declares, and defaults for the rest. A failure does not stop the other
- * topics.
+ * Uses the values that the code declares, and Eddy's defaults for an undeclared topic. A failure does not
+ * stop the other topics.
  * @throws {KafkaError} if the cluster is read-only, or with the reasons why topics were not created
  */
 export async function createFlowTopics(
@@ -45,7 +47,8 @@ export async function createFlowTopics(
     const plan = planTopicCreation(name, declared, cluster.brokers.length, l10n);
     if ('reason' in plan)
       failures.push(l10n.t('Left for the application to create: {0}. {1}', name, plan.reason));
-    else topics.push({ name, partitions, replicationFactor, ...plan });
+    else if (declared.some((topic) => topic.name === name)) topics.push({ name, ...brokerDefaults, ...plan });
+    else topics.push({ name, partitions, replicationFactor });
   }
   if (topics.length > 0 && !(await deps.confirmNewTopics(topics))) return;
   const existing = cluster.topics.map(({ name }) => name);

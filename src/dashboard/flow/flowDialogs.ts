@@ -21,7 +21,9 @@ export async function confirmNewTopics(
   const cluster = choices.all.find(({ id }) => id === choices.selected)?.name ?? '';
   const lines = topics
     .slice(0, maxListedTopics)
-    .map(({ name, partitions }) => l10n.t('{0} (partitions: {1})', name, partitions));
+    .map(({ name, partitions }) =>
+      partitions < 0 ? name : l10n.t('{0} (partitions: {1})', name, partitions),
+    );
   if (topics.length > maxListedTopics) lines.push('…');
   const action = await host.confirm({
     severity: 'warning',

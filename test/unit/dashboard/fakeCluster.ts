@@ -298,7 +298,7 @@ export class FakeCluster {
         message: `${name} exists`,
       });
     }
-    this.topics.set(name, new Array<number>(partitions).fill(0));
+    this.topics.set(name, new Array<number>(partitions === -1 ? 1 : partitions).fill(0));
   }
 
   #append({ topic, partition = 0 }: RecordToSend): SentRecord {
