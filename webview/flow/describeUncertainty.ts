@@ -12,6 +12,7 @@ export function explainInference(match: ServiceMatch | undefined): string | unde
     'application-name': l10n.t('The framework derives the ID from the name of the application.'),
     'framework-default': l10n.t('The service sets no ID, and this is the default of its framework.'),
     'inactive-profile': l10n.t('The service sets the ID only in a profile that may not be active.'),
+    'placeholder-default': l10n.t('This is the default in the code. External configuration may override it.'),
     'only-value-in-service': l10n.t('This is the only ID that the service configures.'),
   };
   return match && reasons[match];

@@ -82,11 +82,11 @@ function toJsonLocation({
 }
 
 function toJsonDeclaration(topic: WorkspaceModel['declaredTopics'][number]): object {
-  const { name, service, serviceFolder, file, line } = topic;
+  const { name, service, serviceFolder, file, line, isConditional } = topic;
   const [partitions, replicas, configs] = [topic.partitions, topic.replicas, topic.configs].map(
     (fact) => fact && { ...fact, source: undefined },
   );
-  return { name, service, serviceFolder, file, line: line + 1, partitions, replicas, configs };
+  return { name, service, serviceFolder, file, line: line + 1, isConditional, partitions, replicas, configs };
 }
 
 function toJsonMismatches({ file, location, findings }: CheckedName): readonly object[] {

@@ -202,6 +202,8 @@ export interface Declaration {
   readonly value?: Expression | undefined;
   /** Set for a parameter. Its values are the arguments at the call sites in this file. */
   readonly parameter?: Parameter | undefined;
+  /** The environment variable that overrides the value. */
+  readonly overriddenBy?: string | undefined;
   readonly isFunction?: true | undefined;
   /** True if subclasses provide the value. */
   readonly isAbstract?: boolean | undefined;

@@ -32,6 +32,7 @@ import {
   rightOperator,
   spread,
 } from './expressionReaders.ts';
+import { findPydanticVariable } from './findPydanticVariable.ts';
 import { childAt, field, fields, findAncestor, memoisePerFile, namedChildren, textAt } from './nodes.ts';
 import { type Argument, type Declaration, type Expression, simpleName, unknownValue } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
@@ -165,6 +166,7 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
   const declared = {
     type: field(node, 'type')?.text,
     value: isNone ? undefined : readOptional(node, 'right', read),
+    overriddenBy: findPydanticVariable(node, read),
   };
   if (target.kind === 'member' && selfReference.test(simpleName(target.object) ?? ''))
     collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), ...declared });

@@ -1,4 +1,5 @@
 /** Builds a `Program` in one traversal of a syntax tree, using the readers of its language. */
+import { addTo } from '../../base/multimap.ts';
 import type { SyntaxTree } from '../syntaxTree.ts';
 import { expandFunctionReference } from './callbackArguments.ts';
 import {
@@ -64,27 +65,7 @@ export function readProgram(
   const file = new SyntaxNode(tree);
   let current = file;
   const collector: DeclarationCollector = {
-    declare: ({ name, from, to, owner, type, value, parameter, isFunction, isAbstract, isAssignment }) => {
-      const [end, blockEnd] = [current.endIndex, isAssignment && findBlockEnd(current)];
-      // Giving all declarations the same object shape keeps the analysis fast.
-      const declaration = {
-        name,
-        from,
-        to,
-        owner,
-        type,
-        value,
-        parameter,
-        isFunction,
-        isAbstract,
-        isAssignment,
-        end,
-        blockEnd,
-      };
-      const existing = declarations.get(declaration.name);
-      if (existing === undefined) declarations.set(declaration.name, [declaration]);
-      else existing.push(declaration);
-    },
+    declare: (declared) => addTo(declarations, declared.name, completeDeclaration(declared, current)),
     assignMember: ({ object, name, offset }, value) => {
       if (value.kind !== 'unknown' || value.integer !== undefined)
         calls.push(createMethodCall(object, `${name}=`, [value], offset));
@@ -116,6 +97,26 @@ export function readProgram(
   };
 }
 
+/** Giving all declarations the same object shape keeps the analysis fast. */
+function completeDeclaration(declared: Declaration, node: SyntaxNode): Declaration {
+  const replacesValue = declared.isAssignment && declared.value !== updatedValue;
+  return {
+    name: declared.name,
+    from: declared.from,
+    to: declared.to,
+    owner: declared.owner,
+    type: declared.type,
+    value: declared.value,
+    parameter: declared.parameter,
+    overriddenBy: declared.overriddenBy,
+    isFunction: declared.isFunction,
+    isAbstract: declared.isAbstract,
+    isAssignment: declared.isAssignment,
+    end: node.endIndex,
+    blockEnd: replacesValue ? findBlockEnd(node) : undefined,
+  };
+}
+
 /** The node types of all grammars that can be an integer with an optional sign. */
 const integerTypes = new Set([
   ...['decimal_integer_literal', 'number_literal', 'integer_literal', 'int_literal', 'integer', 'number'],
@@ -129,15 +130,20 @@ function readScalar(node: SyntaxNode): Expression | undefined {
   return digits === undefined ? undefined : { kind: 'unknown', integer: digits.replaceAll('_', '') };
 }
 
-const updateTypes = new Set(['update_expression', 'inc_statement', 'dec_statement']);
+const updateTypes = new Set([
+  ...['update_expression', 'inc_statement', 'dec_statement', 'assignment_statement', 'assignment_expression'],
+  ...['augmented_assignment', 'augmented_assignment_expression', 'compound_assignment_expr'],
+]);
+/** An update does not replace the earlier value: the first topics remain after `topics += more`. */
+const updatedValue: Expression = { kind: 'unknown' };
 
-/** Records `count++` as an assignment, so that the initial number is not the variable's only value. */
+/** Records `count++` and `name += suffix`, so that the initial value is not the variable's only value. */
 function declareUpdate(
-  { named: [operand], startIndex: from, endIndex: to }: SyntaxNode,
+  { text, startIndex: from, endIndex: to }: SyntaxNode,
   collector: DeclarationCollector,
 ): void {
-  if (operand?.type === 'identifier')
-    collector.declare({ name: operand.text, from, to, value: unknownValue, isAssignment: true });
+  const name = /^(?:(\w+)\s*(?:\+\+|--|[-+*/]=)|(?:\+\+|--)(\w+)$)/.exec(text)?.slice(1).join('');
+  if (name !== undefined) collector.declare({ name, from, to, value: updatedValue, isAssignment: true });
 }
 
 function findBlockEnd({ parent }: SyntaxNode): number | undefined {

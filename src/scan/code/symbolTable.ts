@@ -34,6 +34,7 @@ export class SymbolTable {
    * The calls in `insertions`, keyed by the declaration of the collection. The index is built on first use.
    */
   #insertionsByDeclaration: ReadonlyMap<Declaration, readonly Call[]> | undefined;
+  #callsByReceiver: ReadonlyMap<Declaration, readonly Call[]> | undefined;
   /** Caches the arguments that the file's call sites pass to each parameter. */
   readonly #argumentsByParameter = new Map<Declaration, readonly Expression[]>();
   /** Caches the inferred types of declarations that have no declared type. */
@@ -250,17 +251,23 @@ export class SymbolTable {
 
   /** Returns the calls that insert a value into a declared collection: `topics.add("orders")`. */
   getInsertions(declaration: Declaration): readonly Call[] {
-    this.#insertionsByDeclaration ??= this.#indexInsertions();
+    this.#insertionsByDeclaration ??= this.#indexByReceiver(this.insertions);
     return this.#insertionsByDeclaration.get(declaration) ?? [];
   }
 
-  #indexInsertions(): ReadonlyMap<Declaration, readonly Call[]> {
-    const insertions = new Map<Declaration, Call[]>();
-    for (const call of this.insertions) {
+  /** Returns the method calls and member assignments whose receiver is a variable. */
+  getCallsOn(variable: Declaration): readonly Call[] {
+    this.#callsByReceiver ??= this.#indexByReceiver([...this.#callsByName.values()].flat());
+    return this.#callsByReceiver.get(variable) ?? [];
+  }
+
+  #indexByReceiver(calls: readonly Call[]): ReadonlyMap<Declaration, readonly Call[]> {
+    const index = new Map<Declaration, Call[]>();
+    for (const call of calls) {
       const declarations = call.callee.kind === 'member' ? this.getDeclarations(call.callee.object) : [];
-      for (const declaration of declarations) addTo(insertions, declaration, call);
+      for (const declaration of declarations) addTo(index, declaration, call);
     }
-    return insertions;
+    return index;
   }
 
   /** Returns the entries of an enum, or the constants of a class that have the class itself as their type. */

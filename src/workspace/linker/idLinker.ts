@@ -1,20 +1,21 @@
-/** Adds IDs to the uses and services of a folder. It examines only services that publish or read. */
-import { basename, join } from 'node:path';
+/** Adds IDs to the uses and services of a folder. It examines only services that use a topic. */
+import { basename, join, posix } from 'node:path';
 import { addTo } from '../../base/multimap.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
 import { readManifestName } from '../../scan/declaredNames.ts';
 import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
 import { findConfiguredIds } from '../analysis/findConfiguredIds.ts';
 import type { LocatedUse } from '../analysis/locatedName.ts';
-import { readText } from '../analysis/nameOrigins.ts';
 import type { SourceFile } from '../analysis/sourceFile.ts';
 import type { DeclaredIds } from '../model/ids.ts';
+import type { BuildFiles } from '../modules/buildFiles.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import type { ServiceSettings } from '../settings/serviceSettings.ts';
 import { ServiceIdLinker } from './serviceIdLinker.ts';
 
 interface ScannedFolder {
   readonly root: string;
+  readonly build: BuildFiles;
   readonly files: readonly SourceFile[];
   readonly results: ReadonlyMap<SourceFile, FileAnalysis>;
   readonly modules: ModuleGraph;
@@ -61,17 +62,15 @@ export class IdLinker {
 
   /** @param uses the results of `linkUses` */
   listIds(folder: string, uses: readonly LocatedUse[]): DeclaredIds {
-    const service = this.#services.get(folder);
-    if (service === undefined) return { groupIds: [], clientIds: [], transactionalIds: [] };
-    return service.list(
-      uses.filter((use) => use.serviceFolder === folder).flatMap((use) => use.groupId ?? []),
-    );
+    const own = uses.filter(({ serviceFolder, path }) => serviceFolder === folder && !isTestPath(path));
+    if (own.length === 0) return { groupIds: [], clientIds: [], transactionalIds: [] };
+    return this.#getService(folder).list(own.flatMap((use) => use.groupId ?? []));
   }
 
   #getService(folder: string): ServiceIdLinker {
     const cached = this.#services.get(folder);
     if (cached !== undefined) return cached;
-    const { root, modules, results, getSettings } = this.#folder;
+    const { modules, results, getSettings } = this.#folder;
     const files = [folder, ...modules.listLibraries(folder)].flatMap(
       (module) => this.#filesByModule.get(module) ?? [],
     );
@@ -85,7 +84,7 @@ export class IdLinker {
       ),
       factories: programs.flatMap(({ path, factories = [] }) => factories.map((bean) => ({ ...bean, path }))),
       configured: configs.flatMap(({ record }) => record.configuredIds ?? []),
-      readArtifactName: () => readQuarkusArtifact(join(root, folder)),
+      readArtifactName: () => readQuarkusArtifact(this.#folder, folder),
     });
     this.#services.set(folder, service);
     return service;
@@ -93,10 +92,10 @@ export class IdLinker {
 }
 
 /** Other implementations of Reactive Messaging generate a random group. */
-function readQuarkusArtifact(folder: string): string | undefined {
-  const read = (name: string) => readText(join(folder, name)) || readText(join(folder, `${name}.kts`));
-  const pom = read('pom.xml');
-  if (pom.includes('quarkus')) return readManifestName('pom.xml', () => pom);
-  if (!read('build.gradle').includes('quarkus')) return undefined;
-  return /rootProject\.name\s*=\s*["']([^"']+)/.exec(read('settings.gradle'))?.[1] ?? basename(folder);
+function readQuarkusArtifact({ root, build }: ScannedFolder, folder: string): string | undefined {
+  if (!build.readJvmBuild(folder).includes('quarkus')) return undefined;
+  const read = (name: string) => build.read(posix.join(folder, name));
+  if (build.has(folder, 'pom.xml')) return readManifestName('pom.xml', () => read('pom.xml'));
+  const settings = read('settings.gradle') || read('settings.gradle.kts');
+  return /rootProject\.name\s*=\s*["']([^"']+)/.exec(settings)?.[1] ?? basename(join(root, folder));
 }

@@ -25,16 +25,19 @@ export function linkDeclaredTopics(
   const isCaller = ({ creationId, path }: LocatedDeclaration) =>
     !creationId.startsWith(`${path}:`) && !creationId.startsWith(':');
   const calledHelpers = new Set(declarations.filter(isCaller).map(({ creationId }) => creationId));
-  const topics = declarations
-    .filter(
-      (declaration) =>
-        declaration.name !== null || isCaller(declaration) || !calledHelpers.has(declaration.creationId),
-    )
-    .flatMap((declaration) =>
-      assign(declaration).flatMap(({ serviceFolder: folder }) =>
-        linkDeclaration(declaration, folder, getSettings(folder)),
-      ),
+  const effective = declarations.filter(
+    (declaration) =>
+      declaration.name !== null || isCaller(declaration) || !calledHelpers.has(declaration.creationId),
+  );
+  const link = (declaration: LocatedDeclaration) =>
+    assign(declaration).flatMap(({ serviceFolder }) =>
+      linkDeclaration(declaration, serviceFolder, getSettings(serviceFolder)),
     );
+  const explicit = effective.filter(({ isFallback }) => !isFallback).flatMap(link);
+  const fallbacks = effective.filter(({ isFallback }) => isFallback).flatMap(link);
+  const isReplaced = ({ name, serviceFolder }: DeclaredTopic) =>
+    explicit.some((topic) => topic.name === name && topic.serviceFolder === serviceFolder);
+  const topics = [...explicit, ...fallbacks.filter((topic) => !isReplaced(topic))];
   const named = deduplicate(topics).flatMap((topic) =>
     topic.name === '' ? findNames(topic, topics, uses) : topic,
   );
@@ -51,6 +54,7 @@ function linkDeclaration(
   settings: ServiceSettings,
 ): readonly DeclaredTopic[] {
   const source = { path: declaration.path, line: declaration.line };
+  const isAdminDisabled = getValue(settings.get('spring.kafka.admin.auto-create')) === 'false';
   return listIterations(declaration, settings).map((substitute) => {
     const link: Link = (template) => {
       const text = template === null ? undefined : substitute(template);
@@ -61,6 +65,7 @@ function linkDeclaration(
       ...source,
       serviceFolder,
       name: name.kind === 'unknown' || validateTopicName(name.value) !== undefined ? '' : name.value,
+      isConditional: declaration.isConditional || isAdminDisabled || undefined,
       partitions: linkCount(declaration.partitions, link, source),
       replicas: linkCount(declaration.replicas, link, source),
       configs: linkConfigs(declaration.configs, link, source),

@@ -73,7 +73,8 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
   const { getSettings } = settings;
   const configured = new ConfiguredTopics(analyses, modules, settings, binders);
   const assigner = new ServiceAssigner({ modules, build, files, grammars, getSettings });
-  for (const use of unresolvedUses) await assigner.prepare(use);
+  const declarations = analyses.flatMap((analysis) => analysis.declarations);
+  for (const source of [...unresolvedUses, ...declarations]) await assigner.prepare(source);
   const topics = new FolderLinker(
     analyses,
     modules,
@@ -82,7 +83,7 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     build.projects,
     configured,
   );
-  const ids = new IdLinker({ root, files, results, modules, getSettings });
+  const ids = new IdLinker({ root, build, files, results, modules, getSettings });
   const fileLinker: FileLinker = {
     linkNames: topics.linkNames.bind(topics),
     linkUses: (analysis) => ids.linkUses(topics.linkUses(analysis.uses), analysis),

@@ -31,6 +31,8 @@ const defaultFactory = 'kafkaListenerContainerFactory';
 const springGroupKeys = ['consumer.properties.group.id', 'consumer.group-id', 'properties.group.id'].map(
   (key) => `spring.kafka.${key}`,
 );
+/** Such a group applies only to the listeners of one container factory. */
+const containerOption = /containerProperties/i;
 const nestClient = /Client|register/;
 const nestOptions = / consumer$/;
 
@@ -73,7 +75,6 @@ export class ServiceIdLinker {
   findGroupId(use: ClientUse & SourceLine, topicKey: string): Id | undefined {
     if (use.groupId !== undefined) return this.#link(use.groupId, use);
     if (use.framework === 'spring') return this.#findSpringGroup(use);
-    if (use.framework === 'micronaut') return this.#getApplicationName('micronaut');
     if (use.framework === 'streams') return this.#findStreamsGroup(use);
     const binding = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/.exec(topicKey)?.[1];
     if (binding !== undefined) return this.#findBindingGroup(binding);
@@ -121,7 +122,8 @@ export class ServiceIdLinker {
       const named = consumers.filter(({ name }) => bean.injectedNames.includes(name));
       if (consumers.length > 0) return this.#findFactoryGroup(named.length > 0 ? named : consumers);
       // A helper in another file may create the consumer factory.
-      const inCode = this.#findInCode(bean, this.#getDeclarations('group'));
+      const shared = this.#getDeclarations('group').filter(({ context }) => !containerOption.test(context));
+      const inCode = this.#findInCode(bean, shared);
       return agree([configured, inCode].filter((id) => id !== undefined));
     });
     return agree(groups.map((id) => id ?? unknown)) ?? configured;
@@ -137,15 +139,17 @@ export class ServiceIdLinker {
     );
   }
 
-  /** A binding without a group gets a random one. */
+  /** A binding without a group gets a random one, unless it belongs to the Kafka Streams binder. */
   #findBindingGroup(binding: string): Id | undefined {
-    return this.#get(
+    const id = this.#get(
       `${stream}.kafka.streams.binder.functions.${binding.replace(/-in-\d+$/, '')}.application-id`,
       `${stream}.kafka.streams.bindings.${binding}.consumer.application-id`,
       `${stream}.bindings.${binding}.group`,
       `${stream}.kafka.streams.binder.application-id`,
       `${stream}.default.group`,
     );
+    if (id !== undefined || this.#sources.settings.getBelow(`${stream}.kafka.streams`).size === 0) return id;
+    return infer(agree(this.#getConfigured('application'))) ?? this.#getApplicationName('spring');
   }
 
   #findChannelGroup(channel: string): Id | undefined {
@@ -210,7 +214,11 @@ export class ServiceIdLinker {
   }
 
   #link(value: CodeValue | undefined, { path, line }: SourceLine): Id | undefined {
-    return value && linkCodeValue(value, this.#sources.settings, { path, line });
+    if (value === undefined) return undefined;
+    const { settings } = this.#sources;
+    const id = linkCodeValue(value, settings, { path, line });
+    if (id.kind !== 'unknown' || settings.isComplete) return id;
+    return infer(linkCodeValue(value, settings.withoutUnreadable(), { path, line }), 'placeholder-default');
   }
 }
 

@@ -8,6 +8,8 @@ export interface DeclaredTopic extends SourceLine {
   /** If the name is empty, the topics of the service. The declaration may create any of them. */
   readonly possibleNames?: readonly string[];
   readonly serviceFolder: string;
+  /** True if a filter, a profile or a setting may keep the application from creating the topic. */
+  readonly isConditional?: true | undefined;
   readonly partitions?: Fact<number> | undefined;
   readonly replicas?: Fact<number> | undefined;
   /** Unknown if any key or value is. */

@@ -37,5 +37,7 @@ export type InferenceReason =
   | 'framework-default'
   /** Only profiles that no file activates set the value, and they agree. */
   | 'inactive-profile'
+  /** The default of a placeholder, which a source that Eddy cannot read may override. */
+  | 'placeholder-default'
   /** The service configures one value, but Eddy could not follow it to this use. */
   | 'only-value-in-service';

@@ -31,6 +31,10 @@ export function planTopicCreation(
   const values = getValues(first);
   const other = named.find((topic) => JSON.stringify(getValues(topic)) !== JSON.stringify(values));
   if (other) return { reason: l10n.t('{0} and {1} declare different values.', locate(first), locate(other)) };
+  if (named.every(({ isConditional }) => isConditional))
+    return {
+      reason: l10n.t('The declaration at {0} depends on a filter, a profile or a setting.', locate(first)),
+    };
   const { replicationFactor = 0 } = values;
   if (replicationFactor <= brokerCount) return values;
   return {

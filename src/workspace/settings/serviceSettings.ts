@@ -57,6 +57,15 @@ export class ServiceSettings {
     return this.#sources.unreadable === undefined;
   }
 
+  /** Returns the settings that apply if the source that Eddy cannot read sets nothing. */
+  withoutUnreadable(): ServiceSettings {
+    return new ServiceSettings({
+      ...this.#sources,
+      unreadable: undefined,
+      listVariants: () => this.variants,
+    });
+  }
+
   /** Returns undefined if the key is certainly not set. The items of a list are separated by commas. */
   get(key: string): Fact<string> | undefined {
     return this.#combine((settings) => settings.#getOwn(key));

@@ -272,6 +272,78 @@ func run(admin *kadm.Client) { admin.CreateTopics(ctx, 3, 1, nil, "cat", "dog") 
     'bee 4 1 segment.ms,7',
     'cat 5 -',
   ],
+  'other JavaScript clients': [
+    {
+      'a.js': `import { Admin } from '@platformatic/kafka';
+      new Admin({}).createTopics({ topics: ['ant', 'bee'], partitions: 2, replicas: 3 });`,
+      'b.js': `const kafka = require('kafka-node');
+      const client = new kafka.KafkaClient();
+      client.createTopics([{ topic: 'cat', partitions: 4, replicationFactor: 1 }], done);`,
+      'c.js': `const Kafka = require('node-rdkafka');
+      const client = Kafka.AdminClient.create({});
+      client.createTopic({ topic: 'dog', num_partitions: 5, replication_factor: 2, config: { 'segment.ms': '7' } });`,
+    },
+    'ant 2 3',
+    'bee 2 3',
+    'cat 4 1',
+    'dog 5 2 segment.ms,7',
+  ],
+  'rskafka, KafkaFlow and PHP': [
+    {
+      'main.rs':
+        'use rskafka::client::Client;\nasync fn a(client: Client) { let controller = client.controller_client().unwrap(); controller.create_topic("ant", 2, 1, 5_000).await; }',
+      'Setup.cs':
+        'using KafkaFlow;\nservices.AddKafka(kafka => kafka.AddCluster(cluster => cluster.WithBrokers(all).CreateTopicIfNotExists("bee", 3, 2)));',
+      'setup.php': "<?php use RdKafka\\Admin\\NewTopic;\n$topic = new NewTopic('cat', 4, 1);",
+    },
+    'ant 2 1',
+    'bee 3 2',
+    'cat 4 1',
+  ],
+  'filters and profiles as conditions': [
+    {
+      ...java(`Object a() { return Stream.of("ant").filter(this::isBig).map(name -> new NewTopic(name, 2, 1)); }
+      NewTopic b() { return new NewTopic("bee", 2, 1); }`),
+      ...other('Live', '@Profile("live") class Live { NewTopic a() { return new NewTopic("cat", 9, 3); } }'),
+      ...other('Main', '@Profile("!test") class Main { NewTopic a() { return new NewTopic("dog", 2, 1); } }'),
+      ...kotlin('fun a() = listOf("eel").filter { isBig(it) }.map { NewTopic(it, 2, 1) }'),
+    },
+    'maybe ant 2 1',
+    'bee 2 1',
+    'maybe cat 9 3',
+    'dog 2 1',
+    'maybe eel 2 1',
+  ],
+  'a disabled KafkaAdmin as a condition': [
+    { ...yaml('spring.kafka.admin.auto-create: false'), ...java('NewTopic a = new NewTopic("ant", 2, 1);') },
+    'maybe ant 2 1',
+  ],
+  'the counts of @RetryableTopic, unless a bean declares the topic': [
+    java(`
+      @RetryableTopic(numPartitions = "4") @KafkaListener(topics = {"ant", "bee"}) void a() {}
+      @KafkaListener(topics = "cat") @RetryableTopic(replicationFactor = "3") void b() {}
+      @KafkaListener(topics = "dog") void c() {}
+      @RetryableTopic(numPartitions = "4", autoCreateTopics = "false") @KafkaListener(topics = "eel") void d() {}
+      NewTopic e() { return new NewTopic("bee", 2, 1); }`),
+    'ant 4 -',
+    'bee 2 1',
+    'cat 1 3',
+  ],
+  'changed variables and members as unknown': [
+    {
+      ...java('NewTopic a() { int size = 2; size *= cores; return new NewTopic("ant", size, 3 - spare); }'),
+      ...kotlin('fun a() { var size = 2\n size += cores\n add(NewTopic("bee", size, 1)) }'),
+      'a.py': 'from kafka.admin import NewTopic\nsize = 2\nsize *= cores\nNewTopic("cat", size, 1)',
+      'a.js': `const { Kafka } = require('kafkajs');
+      const pen = { topic: 'dog', numPartitions: 2 };
+      pen.numPartitions = cores;
+      admin.createTopics({ topics: [pen] });`,
+    },
+    'ant ? ?',
+    'bee ? 1',
+    'cat ? 1',
+    'dog ? -',
+  ],
 };
 
 function format(fact: Fact<number | object> | undefined): string {
@@ -289,8 +361,8 @@ describe('declared topics', function () {
   async function read(scan = new FolderScan(folder.root, installedGrammars)) {
     const { declaredTopics } = await scan.scan();
     return declaredTopics
-      .map(({ name, partitions, replicas, configs }) =>
-        `${name} ${format(partitions)} ${format(replicas)} ${configs ? format(configs) : ''}`.trimEnd(),
+      .map(({ name, partitions, replicas, configs, isConditional }) =>
+        `${isConditional ? 'maybe ' : ''}${name} ${format(partitions)} ${format(replicas)} ${configs ? format(configs) : ''}`.trimEnd(),
       )
       .sort();
   }

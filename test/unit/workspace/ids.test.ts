@@ -159,6 +159,90 @@ func Open(topic, team string) { kafka.NewReader(kafka.ReaderConfig{Topic: topic,
       'main.go': 'package main\nimport "shop/bus"\nfunc main() { bus.Open("orders", "a") }',
     },
   ],
+  [
+    'a wrapper that its own file also calls',
+    'a b',
+    {
+      'bus.py': `from kafka import KafkaConsumer
+def start(topic, team):
+    KafkaConsumer(topic, group_id=team)
+start('orders', 'a')`,
+      'main.py': "from bus import start\nstart('refunds', 'b')",
+    },
+  ],
+  [
+    "Go's flags and defaults of variables",
+    'a b c d ?',
+    {
+      'go.mod': 'module shop',
+      'main.go': `package main
+import "github.com/segmentio/kafka-go"
+func pickEnv(key, other string) string { value := os.Getenv(key); if value == "" { return other }; return value }
+func find(key, other string) string { if value, ok := os.LookupEnv(key); ok { return value }; return other }
+func main() {
+  a := flag.String("team", "a", "")
+  b := os.Getenv("TEAM")
+  if b == "" { b = "b" }
+  e := os.Getenv("TEAM")
+  e += "-slow"
+  ${['strings.TrimSpace(*a)', 'b', 'pickEnv("TEAM", "c")', 'find("TEAM", "d")', 'e']
+    .map((group) => `kafka.NewReader(kafka.ReaderConfig{Topic: "orders", GroupID: ${group}})`)
+    .join('\n')}
+}`,
+    },
+  ],
+  [
+    'pydantic settings',
+    'a b c d',
+    {
+      '.env': 'SHOP_FIRST=a\r\nSECOND=no\r\nTEAM=c\r\n',
+      'config.py': `class Settings(BaseSettings):
+    model_config = SettingsConfigDict(env_prefix="shop_", env_file=".env")
+    first: str = "no"
+    SECOND: str = "b"
+    third: str = Field("no", alias="TEAM")
+    fourth: str = Field(description="no", default="d")
+settings = Settings()`,
+      'main.py': `from kafka import KafkaConsumer\nfrom config import settings
+${['first', 'SECOND', 'third', 'fourth'].map((name) => `KafkaConsumer('orders', group_id=settings.${name})`).join('\n')}`,
+    },
+  ],
+  [
+    'a default that a config server may override',
+    '~a-slow ?',
+    {
+      ...listeners(`groupId = "\${app.team:a}-slow"`, ''),
+      [properties]: 'spring.config.import=optional:configserver:http://localhost:8888',
+    },
+  ],
+  [
+    "Cloud Stream's binder for Kafka Streams",
+    '~shop',
+    {
+      'pom.xml': '',
+      [properties]: `spring.application.name=shop
+spring.cloud.stream.kafka.streams.binder.brokers=localhost
+spring.cloud.stream.bindings.x-in-0.destination=orders`,
+    },
+  ],
+  [
+    'a group that is changed later',
+    '? ?',
+    {
+      'main.ts': `${kafkaJs}let team = 'a';\nteam += random();\n${subscriber('team')}
+      const names = { team: 'b' };\nnames.team = random();\n${subscriber('names.team', 'bConsumer')}`,
+    },
+  ],
+  [
+    "a listener without a container factory's group",
+    'standard a',
+    {
+      ...listeners('', 'containerFactory = "slow"'),
+      'src/main/java/shop/Setup.java': `${imports}class Setup {
+      @Bean KafkaListenerContainerFactory kafkaListenerContainerFactory(ConsumerFactory source) { f.setConsumerFactory(source); }
+      @Bean KafkaListenerContainerFactory slow(ConsumerFactory source) { f.getContainerProperties().setGroupId("a"); } }`,
+    },
+  ],
 ];
 
 describe('the IDs of a project', () => {
@@ -181,6 +265,14 @@ describe('the IDs of a project', () => {
   it('adds the group in which a NestJS client reads replies', async () => {
     const { services } = await scan(cases.find(([title]) => title === 'a NestJS server')?.[2] ?? {});
     assert.deepEqual(services[0]?.groupIds?.map(getIdValue).sort(), ['a', 'a-server', 'b', 'b-client']);
+  });
+
+  it('lists the group of a Micronaut listener, whose direction is unknown', async () => {
+    const { services } = await scan({
+      'Desk.java': `import io.micronaut.configuration.kafka.annotation.*;
+      @KafkaListener(groupId = "a") class Desk { @Topic("orders") void on() {} }`,
+    });
+    assert.deepEqual(services[0]?.groupIds?.map(getIdValue), ['a']);
   });
 
   it('lists the IDs in each language, without comments, tests and other services', async () => {

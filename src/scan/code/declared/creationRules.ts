@@ -16,6 +16,8 @@ export interface CreationRule extends Readonly<Partial<Record<TopicField, string
   readonly topic: string;
   /** The declaration is complete only after `build()`. */
   readonly isBuilder?: true;
+  /** Another declaration of the topic in the same service replaces this one. */
+  readonly isFallback?: true;
 }
 
 const positional = { topic: '0', partitions: '1', replicas: '2' };

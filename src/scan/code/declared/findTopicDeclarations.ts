@@ -4,15 +4,19 @@ import { type Call, expressionText, type Mapping, type Program, simpleName } fro
 import type { LanguageRules, TopicSite } from '../rules.ts';
 import type { ValueResolver } from '../valueResolver.ts';
 import { creationRules } from './creationRules.ts';
-import { type Creation, readCreation, type TopicTemplate } from './readCreation.ts';
+import { findRetryableTopics } from './findRetryableTopics.ts';
+import { type Creation, readCreation, type TopicTemplate, unknownTemplate } from './readCreation.ts';
 
 export interface TopicDeclaration extends TopicTemplate {
   readonly offset: number;
   /** Identifies the call of the library. A helper function and its callers have the same ID. */
   readonly creationId: string;
+  /** See `CreationRule.isFallback`. */
+  readonly isFallback?: true | undefined;
 }
 
 const creationWord = /NewTopic|Topic(?:Builder|Specification|Config)|[cC]reate_?[tT]opic/;
+const conditionAnnotation = /^(?:Profile|Requires|Conditional(?:On(?:\w*Property|Expression))?)$/;
 /** Further creations in one file are reported as unknown. */
 const maxCreations = 300;
 
@@ -22,15 +26,15 @@ export function findTopicDeclarations(
   sites: readonly TopicSite[],
   values: ValueResolver,
 ): readonly TopicDeclaration[] {
-  const own = findCreations(program, language, values, sites).flatMap((creation, index) => {
+  const creations = [...findCreations(program, language, values, sites), ...findRetryableTopics(program)];
+  const own = creations.flatMap((creation, index) => {
     const templates =
-      index < maxCreations
-        ? readCreation(creation, values, { file: values })
-        : [{ name: null, partitions: null, replicas: null }];
+      index < maxCreations ? readCreation(creation, values, { file: values }) : [unknownTemplate];
     return templates.map((template) => ({
       ...template,
       offset: creation.site.offset,
       creationId: getId(creation, values),
+      isFallback: creation.rule.isFallback,
     }));
   });
   const helperOffsets = new Set(
@@ -38,10 +42,19 @@ export function findTopicDeclarations(
   );
   const helperCalls =
     helperOffsets.size === 0 ? [] : program.calls.filter(({ offset }) => helperOffsets.has(offset));
-  return [
+  const declarations = [
     ...own,
     ...helperCalls.slice(0, maxCreations).flatMap((call) => readHelperCall(call, language, values)),
   ];
+  // A conditional bean can call any helper of its file, so the condition applies to the whole file.
+  if (declarations.length === 0 || !program.calls.some(isBeanCondition)) return declarations;
+  return declarations.map((declaration) => ({ ...declaration, isConditional: true }));
+}
+
+/** A profile that only excludes tests is no condition. */
+function isBeanCondition({ form, callee, arguments: args }: Call): boolean {
+  if (form !== 'annotation' || !conditionAnnotation.test(simpleName(callee) ?? '')) return false;
+  return !args.every(({ value }) => /^![\w-]*test$/.test(expressionText(value)));
 }
 
 function findCreations(

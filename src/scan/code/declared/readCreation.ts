@@ -20,6 +20,7 @@ export interface TopicTemplate {
   readonly partitions?: string | null | undefined;
   readonly replicas?: string | null | undefined;
   readonly configs?: readonly ConfigTemplate[] | null | undefined;
+  readonly isConditional?: boolean | undefined;
 }
 
 type ConfigTemplate = readonly [key: string, value: string];
@@ -29,7 +30,7 @@ export interface Creation {
   readonly rule: CreationRule;
 }
 
-const unknownFields = { partitions: null, replicas: null, configs: null };
+export const unknownTemplate: TopicTemplate = { name: null, partitions: null, replicas: null, configs: null };
 const maxAliasDepth = 4;
 
 /** Returns one template for each caller, loop element and branch. `root` is the file under analysis. */
@@ -78,15 +79,16 @@ export function readCreation(
   const templates = evaluator.enumerate((): TopicTemplate => {
     const topic = select(rule.topic)?.();
     const name = toText(topic?.kind === 'list' ? evaluator.selectElement(topic, 'names') : topic) ?? null;
-    if (!isBuilt) return { name, ...unknownFields };
+    if (!isBuilt) return { ...unknownTemplate, name };
     return {
       name,
       partitions: readCount('partitions'),
       replicas: readCount('replicas'),
       configs: readConfigs(),
+      isConditional: evaluator.isFiltered,
     };
   });
-  return templates === undefined ? [{ name: null, ...unknownFields }] : mergeAlternatives(templates);
+  return templates === undefined ? [unknownTemplate] : mergeAlternatives(templates);
 }
 
 /** Returns one template for each name. A field is unknown if it depends on a condition. */
@@ -101,6 +103,7 @@ function mergeAlternatives(templates: readonly TopicTemplate[]): readonly TopicT
       partitions: merge('partitions'),
       replicas: merge('replicas'),
       configs: merge('configs'),
+      isConditional: previous.isConditional && template.isConditional,
     });
   }
   return [...byName.values()];

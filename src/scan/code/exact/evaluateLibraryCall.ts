@@ -18,12 +18,15 @@ import {
 const returnsArgument = equalsAny({
   casts: /u?int(?:16|32|64)?|str|[sS]tring|Number|Some|(?:\w+\.)?(?:Fixed|(?:String)?Ptr)/,
   parsers: /(?:\w+\.)?(?:parse(?:Int|Short|Long)|Atoi|Itoa)|(?:int|short)\.Parse/,
+  trimming: /strings\.TrimSpace/,
   boxes: /(?:String|Integer|Short|Long)\.(?:valueOf|toString)|Optional\.of(?:Nullable)?/,
   copies: /Arrays\.stream|\w+\.copyOf|Object\.freeze|(?:Objects\.)?requireNo[nt]Null|list|lazy/,
 });
+export const filterCall = /filter(?:Not)?|Where/;
 const returnsReceiver = equalsAny({
   conversions: /to(?:Int|Short|Long|String)|(?:int|short|long)Value|ToString|to_(?:string|owned|i|s)|trim/,
-  lists: /stream|asSequence|to(?:List|Set|Array|TypedArray)|ToList|iter|distinct|sorted|filter(?:Not)?|Where/,
+  lists: /stream|asSequence|to(?:List|Set|Array|TypedArray)|ToList|iter|distinct|sorted/,
+  filters: filterCall,
 });
 const unitsMs: Readonly<Record<string, number>> = {
   days: 86_400_000,
@@ -47,6 +50,9 @@ export function evaluateLibraryCall(
   const [first = () => undefined, second] = args;
   if (qualifiedName === 'iter') return readCollectionView(first(), 'keys') ?? first();
   if (returnsArgument.test(qualifiedName)) return first();
+  if (/^p?flag\.(?:String|Int)$/.test(qualifiedName)) return second?.();
+  if (/^(?:pydantic\.)?Field$/.test(qualifiedName))
+    return args[call.arguments.findIndex((argument) => (argument.name ?? 'default') === 'default')]?.();
   if (/^Object\.(?:keys|values|entries)$/.test(qualifiedName)) return callMethod(first(), name, []);
   // Kafka's protocol uses -1 for "the broker's default".
   if (qualifiedName === 'Optional.empty') return createNumber(-1);

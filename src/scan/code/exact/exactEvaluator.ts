@@ -25,7 +25,8 @@ import { maxValues } from '../stringLiterals.ts';
 import { findArgument } from '../symbolTable.ts';
 import type { ValueResolver } from '../valueResolver.ts';
 import { WorkBudget } from '../workBudget.ts';
-import { evaluateLibraryCall, readCollectionView } from './evaluateLibraryCall.ts';
+import { applyChanges } from './applyChanges.ts';
+import { evaluateLibraryCall, filterCall, readCollectionView } from './evaluateLibraryCall.ts';
 import {
   acceptsCall,
   findFunctions,
@@ -35,9 +36,9 @@ import {
   toObject,
 } from './exactMembers.ts';
 import {
+  addDefault,
   createNumber,
   createText,
-  type ExactEntry,
   type ExactObject,
   type ExactValue,
   type Frame,
@@ -47,10 +48,10 @@ import {
 import { readTopicConfigConstant } from './topicConfigConstants.ts';
 
 const maxSteps = 50_000;
-/** Calls that change a collection in a way that is not modelled. */
-const untrackedChanges = ['putAll', 'remove', 'update'];
 
 export class ExactEvaluator {
+  /** True if the current run has used a filtered list, so its element may be excluded. */
+  isFiltered = false;
   readonly #root: ValueResolver;
   readonly #budget = new WorkBudget(maxSteps);
   readonly #openedPaths = new Set<string>();
@@ -65,6 +66,7 @@ export class ExactEvaluator {
   enumerate<Result>(run: () => Result): readonly Result[] | undefined {
     const results: Result[] = [];
     do {
+      this.isFiltered = false;
       results.push(run());
       this.#selections.length = this.#selections.findLastIndex(({ index, count }) => index + 1 < count) + 1;
       const last = this.#selections.at(-1);
@@ -124,8 +126,13 @@ export class ExactEvaluator {
     const value = this.evaluate(first, frame);
     if (choice.isDefaulted && second?.kind === 'text')
       return { kind: 'setting', key: second.value.slice(2, -1), fallback: () => value };
-    if (choice.options.length === 2 && value?.kind === 'setting' && value.isLookup && !value.fallback)
-      return { ...value, fallback: () => this.evaluate(second, frame) };
+    if (choice.options.length === 2) {
+      const other = () => this.evaluate(second, frame);
+      let lookup = addDefault(value, other);
+      // A helper such as `getEnv(key, fallback)` may return its default first.
+      if (/env/i.test(frame.calls?.[0]?.name ?? '')) lookup ??= addDefault(other(), () => value);
+      if (lookup !== undefined) return lookup;
+    }
     const option = this.select(choice, choice.options);
     return option === first ? value : this.evaluate(option, frame);
   }
@@ -262,11 +269,25 @@ export class ExactEvaluator {
       };
     }
     const value = this.#readAssigned(assignments, first, frame);
+    if (first.overriddenBy !== undefined && (value === undefined || toText(value) !== undefined))
+      return { kind: 'setting', key: first.overriddenBy, fallback: () => value };
     if (mayBeReplaced(first, frame) && value?.kind === 'text' && !value.text.includes('${')) return undefined;
-    return this.#applyInsertions(value, first, frame) ?? this.#findClass(type, frame);
+    return (
+      applyChanges(value, first, scopes, (expression) => this.evaluate(expression, frame)) ??
+      this.#findClass(type, frame)
+    );
   }
 
   #readAssigned(assignments: readonly Declaration[], variable: Declaration, frame: Frame): ExactValue {
+    // In Go, a default is a second assignment: `group := os.Getenv(key); if group == "" { group = "a" }`.
+    const [initial, second] = assignments;
+    const isConstant = second?.value?.kind === 'text' || second?.value?.kind === 'reference';
+    if (assignments.length === 2 && isConstant && initial?.value?.kind === 'call') {
+      const lookup = addDefault(this.evaluate(initial.value, frame), () =>
+        this.evaluate(second?.value, frame),
+      );
+      if (lookup !== undefined) return lookup;
+    }
     const assignment = this.select(variable, assignments);
     if (assignment?.parameter !== undefined) return this.#readParameter(assignment, frame);
     const { owner = '', name } = variable;
@@ -295,27 +316,6 @@ export class ExactEvaluator {
     const fallback = this.evaluate(value, frame);
     // An unknown caller may replace a default value, but not an injected setting.
     return call !== undefined || toText(fallback)?.includes('${') ? fallback : undefined;
-  }
-
-  #applyInsertions(value: ExactValue, variable: Declaration, frame: Frame): ExactValue {
-    if (value?.kind !== 'list' && value?.kind !== 'map') return value;
-    const { scopes } = frame.file;
-    const isChanged = untrackedChanges
-      .flatMap((name) => scopes.getCalls(name))
-      .some(
-        ({ callee }) => callee.kind === 'member' && scopes.getDeclarations(callee.object).includes(variable),
-      );
-    if (isChanged) return undefined;
-    const inserted = scopes
-      .getInsertions(variable)
-      .map(
-        ({ arguments: [first, second] }): ExactEntry => [
-          () => this.evaluate(first?.value, frame),
-          () => this.evaluate(second?.value, frame),
-        ],
-      );
-    if (value.kind === 'map') return { kind: 'map', entries: [...value.entries, ...inserted] };
-    return { ...value, items: [...value.items, ...inserted.map(([item]) => item)] };
   }
 
   #findClass(type: string, frame: Frame): ExactObject | undefined {
@@ -358,6 +358,7 @@ export class ExactEvaluator {
       return isSetting ? this.#readVariable([selected], frame) : this.evaluate(selected?.value, frame);
     }
     const result = evaluateLibraryCall(call, receiver, (argument) => this.evaluate(argument, caller));
+    this.isFiltered ||= filterCall.test(name);
     if (result !== undefined) return result;
     const [argument, ...others] = call.arguments;
     if (argument === undefined) return this.readMember(receiver, toPropertyName(name));

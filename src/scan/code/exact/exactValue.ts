@@ -68,6 +68,12 @@ export function toText(value: ExactValue): string | undefined {
   return fallback === undefined ? `\${${value.key}}` : `\${${value.key}:${fallback}}`;
 }
 
+/** Returns undefined unless the value is a lookup that has no default yet. */
+export function addDefault(value: ExactValue, fallback: LazyValue): ExactValue {
+  if (value?.kind !== 'setting' || !value.isLookup) return undefined;
+  return value.fallback ? undefined : { ...value, fallback };
+}
+
 export function joinValues(parts: readonly ExactValue[]): ExactValue {
   const texts = parts.map(toText);
   if (texts.includes(undefined)) return undefined;

@@ -26,7 +26,7 @@ export interface IdDeclaration extends Omit<IdSite, 'value'> {
 /** The client of the listener or publisher in a line. */
 export interface ClientUse {
   readonly line: number;
-  readonly framework?: 'spring' | 'micronaut' | 'nest' | 'streams' | undefined;
+  readonly framework?: 'spring' | 'nest' | 'streams' | undefined;
   /** The offsets of the declarations that configure this client. */
   readonly offsets?: readonly number[];
   readonly groupId?: CodeValue | undefined;
@@ -62,7 +62,10 @@ export function findIds(
   const sites = [...findIdSites(program), ...suppliedSites];
   const declarations = sites.map((site, index): IdDeclaration => {
     const value: CodeValue = index < maxSites ? readCodeValue(site.value, values) : { kind: 'unknown' };
-    const origins = value.kind === 'unknown' ? values.resolve(site.value) : [];
+    // Other files may pass further values to a parameter that has a caller in this file.
+    const origins = values
+      .resolve(site.value)
+      .filter(({ kind }) => value.kind === 'unknown' || kind === 'parameter');
     const siteSinks = origins.flatMap((origin) => toSink(file, origin, site) ?? []);
     sinks.add(siteSinks, site.supplies);
     const isSetting = origins.some(
@@ -83,7 +86,7 @@ export function findIds(
     if (isCall(/^(?:Event|Message)Pattern$/)) return { line, framework: 'nest' };
     if (isStreams && isCall(/^(?:stream|table|addSource)$/i)) return { line, framework: 'streams' };
     const annotation =
-      isCall(/^(?:KafkaListener|Topic|TopicPartition|Incoming|Channel)$/) &&
+      isCall(/^(?:KafkaListener|TopicPartition|Incoming|Channel)$/) &&
       annotations.findLast(
         (call) =>
           call.offset <= offset && /(?:KafkaListener|Incoming|Channel)$/.test(expressionText(call.callee)),
@@ -107,17 +110,12 @@ function toSink(file: OpenFile, origin: Expression, { kind }: IdSite): Sink | un
   return { ...origin, kind: 'property', purpose };
 }
 
-function readAnnotation(
-  { callee, arguments: args }: Call,
-  { program, values }: OpenFile,
-): Omit<ClientUse, 'line'> {
+function readAnnotation({ callee, arguments: args }: Call, { values }: OpenFile): Omit<ClientUse, 'line'> {
   const read = (key: string): CodeValue | undefined => {
     const value = args.find(({ name = 'value' }) => name === key)?.value;
     return value?.kind === 'text' && value.value === '' ? undefined : value && readCodeValue(value, values);
   };
   if (simpleName(callee) !== 'KafkaListener') return { channel: read('value') };
-  if (program.imports.some(({ module }) => module.startsWith('io.micronaut')))
-    return { framework: 'micronaut', groupId: read('uniqueGroupId') ?? read('groupId') ?? read('value') };
   const idIsGroup = args.every(({ name, value }) => name !== 'idIsGroup' || simpleName(value) === 'true');
   const groupId = read('groupId') ?? (idIsGroup ? read('id') : undefined);
   return { framework: 'spring', groupId, containerFactory: read('containerFactory') };

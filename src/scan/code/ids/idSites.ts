@@ -55,7 +55,8 @@ export function findIdKind(name: string): IdKind | undefined {
   return optionRules.find(([, pattern]) => pattern.test(key))?.[0];
 }
 
-export function findIdSites({ calls, structs, declarations }: Program): readonly IdSite[] {
+export function findIdSites({ calls, structs, declarations, imports }: Program): readonly IdSite[] {
+  const isMicronaut = imports.some(({ module }) => module.startsWith('io.micronaut'));
   const sites = new Map<Expression, IdSite>();
   const visit = (value: Expression, context: string): void => {
     if (value.kind === 'sequence') for (const item of value.items) visit(item, context);
@@ -72,8 +73,8 @@ export function findIdSites({ calls, structs, declarations }: Program): readonly
   for (const call of calls) {
     const { callee, arguments: args, offset } = call;
     const method = simpleName(callee) ?? '';
-    // The group of such a listener applies to no other listener.
-    if (method === 'KafkaListener') continue;
+    // The group of a Spring listener applies to no other listener.
+    if (method === 'KafkaListener' && !isMicronaut) continue;
     const context = describeCallee(call);
     const groupIndex = positionalRules.find((rule) => rule.callee.test(context))?.index;
     for (const [index, { name, value }] of args.entries()) {

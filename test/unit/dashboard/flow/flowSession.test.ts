@@ -131,6 +131,22 @@ describe('FlowSession', () => {
     assert.deepEqual([flow.getNode('stock').state, flow.getNode('mail').state], ['exists', 'missing']);
   });
 
+  it("uses the broker's default for a count that a declaration omits", async () => {
+    flow.code.declaredTopics.push({ ...declareTopic('mail', 6), partitions: undefined });
+    await openWithMissing('mail');
+    await flow.session.receive({ type: 'flowCreateTopics', topics: ['mail'] });
+    assert.equal(cluster.topics.get('mail')?.length, 1);
+  });
+
+  it('does not create a topic whose declaration may not apply', async () => {
+    flow.code.declaredTopics.push({ ...declareTopic('mail', 6), isConditional: true });
+    await openWithMissing('mail');
+    await assert.rejects(
+      async () => flow.session.receive({ type: 'flowCreateTopics', topics: ['mail'] }),
+      /App\.java:1 depends on a filter/,
+    );
+  });
+
   it('leaves a topic with an unreadable declaration to the application', async () => {
     flow.code.declaredTopics.push({ ...declareTopic('mail', 6), replicas: { kind: 'unknown' } });
     await openWithMissing('mail', 'stock');
