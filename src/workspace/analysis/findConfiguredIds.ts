@@ -1,4 +1,4 @@
-/** Finds the settings whose keys look like those of IDs, for code that reads them in a way that is not traced. */
+/** Finds the settings whose keys look like those of IDs, for code whose lookups are not traced. */
 import { LineIndex } from '../../base/lineIndex.ts';
 import { findIdKind, type IdKind } from '../../scan/code/ids/idSites.ts';
 import { parseBlocks } from '../../scan/text/blockTree.ts';
