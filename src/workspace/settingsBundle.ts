@@ -27,7 +27,7 @@ export async function findConfiguredPorts(
     ...[...modules].map((folder) => readServiceSettings(files, folder || '.')),
     // A port also counts if its file cannot be assigned to a service.
     ...files.paths.map(
-      (path) => new ServiceSettings({ documents: files.read(path) ?? [], hasShellDefaults: true }),
+      (path) => new ServiceSettings({ documents: files.read(path), hasShellDefaults: true }),
     ),
   ].flatMap(listPorts);
 }

@@ -15,15 +15,27 @@ const maxDepth = 60;
  */
 const maxAliasLength = 300;
 
-/**
- * @param isComplete also resolves all aliases and merge keys, and reads null as ''. Nodes are then shared, so
- * the caller must limit its traversal.
- */
-export function parseYamlTrees(text: string, { isComplete = false } = {}): readonly ConfigNode[] {
+interface YamlOptions {
+  /**
+   * Also resolves all aliases and merge keys, and reads null as ''. Nodes are then shared, so the caller must
+   * limit its traversal.
+   */
+  readonly isComplete?: boolean;
+  /** Receives the first syntax error of each document. The tree is then only an approximation. */
+  readonly onError?: (offset: number) => void;
+}
+
+export function parseYamlTrees(
+  text: string,
+  { isComplete, onError }: YamlOptions = {},
+): readonly ConfigNode[] {
   const source = maskTemplates(text);
   const documents = parseAllDocuments(source, { logLevel: 'silent', uniqueKeys: false, strict: false });
   if (!Array.isArray(documents)) return [];
   return documents.flatMap((document) => {
+    // Maven's `@name@` and masked templates begin with a reserved character, which the build replaces.
+    const error = document.errors.find(({ code }) => code !== 'BAD_SCALAR_START');
+    if (error !== undefined) onError?.(error.pos[0]);
     const anchors = new Map<string, ConfigNode>();
     const read = (node: Node | null | undefined, depth: number): ConfigNode | undefined => {
       if (node === null || node === undefined || depth > maxDepth) return undefined;

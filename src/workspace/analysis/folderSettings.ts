@@ -39,7 +39,7 @@ export class FolderSettings {
    */
   listCandidates(path: string): readonly ServiceSettings[] {
     const services = this.modules.findServices(path).map(this.getSettings);
-    const own = new ServiceSettings({ documents: this.files.read(path) ?? [] });
+    const own = new ServiceSettings({ documents: this.files.read(path) });
     return [...services, ...services.flatMap(({ variants }) => variants), own];
   }
 

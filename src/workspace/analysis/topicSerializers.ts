@@ -24,7 +24,7 @@ export function findTopicSerializers(
   const serializers = [...new Set(folders)].slice(0, maxServices).flatMap((serviceFolder) => {
     const clients = clientFiles
       .filter((path) => modules.findServices(path).includes(serviceFolder))
-      .map((path) => new ServiceSettings({ documents: files.read(path) ?? [] }));
+      .map((path) => new ServiceSettings({ documents: files.read(path) }));
     return [getSettings(serviceFolder), ...clients]
       .flatMap(readSerializerSettings)
       .map((setting) => ({ ...setting, serviceFolder }));

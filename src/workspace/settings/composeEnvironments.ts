@@ -9,7 +9,7 @@ import { getBaseName, joinPath, type SettingsFiles } from './settingsFiles.ts';
 export function readComposeEnvironments(files: SettingsFiles, folder: string): readonly SettingsDocument[] {
   return files.composePaths.flatMap((path) => {
     const containers = new Map<string, Setting[]>();
-    for (const setting of files.read(path)?.[0]?.values() ?? []) {
+    for (const setting of files.read(path)[0]?.values() ?? []) {
       const [, name, key = ''] =
         /^services\.(.+?)\.((?:build|environment|env_file)\b.*)/.exec(setting.key) ?? [];
       if (name !== undefined) addTo(containers, name, { ...setting, key });
@@ -31,7 +31,7 @@ function readEnvironment(
   folder: string,
   settings: readonly Setting[],
 ): SettingsDocument {
-  const read = (name: string) => files.read(joinPath(folder, name)) ?? [];
+  const read = (name: string) => files.read(joinPath(folder, name));
   const variables = new ServiceSettings({ documents: read('.env'), hasShellDefaults: true });
   const envFiles = settings.flatMap(({ key, text = '' }) => (key.startsWith('env_file') ? read(text) : []));
   const environment = new Map(envFiles.flatMap((document) => [...document]));

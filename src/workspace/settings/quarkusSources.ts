@@ -11,7 +11,7 @@ export function readQuarkusSources(
   variables: readonly SettingsDocument[],
   selectedProfile?: string,
 ): ProfiledSources {
-  const read = (...parts: string[]) => files.read(joinPath(...parts)) ?? [];
+  const read = (...parts: string[]) => files.read(joinPath(...parts));
   const roots = [folder, ...classpath.toReversed(), joinPath(folder, 'config')];
   // Unlike Spring, Quarkus merges the files of all libraries, and YAML overrides properties.
   const readAll = (names: readonly string[]) => [
@@ -25,6 +25,7 @@ export function readQuarkusSources(
   const declaredProfiles = new Set(['prod']);
   const documents = readAll(['application', ...profiles.map((name) => `application-${name}`)]).map(
     (document) => {
+      if (document.unreadable) return document;
       const selected = new Map<string, Setting>([...document].filter(([key]) => !key.startsWith('%')));
       for (const setting of document.values()) {
         const [, names, key = ''] = /^%([^.]+)\.(.*)/.exec(setting.key) ?? [];

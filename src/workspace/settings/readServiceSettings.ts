@@ -32,7 +32,7 @@ export function readServiceSettings(
     .flatMap((root) => ['.', 'config', 'META-INF'].flatMap((name) => files.listFolder(joinPath(root, name))))
     .filter((path) => /^(?:application|bootstrap|microprofile-config)\b/.test(getBaseName(path)));
   if (build === '' && paths.length + propertySources.length === 0) return readPlainSettings(files, folder);
-  const keys = paths.flatMap((path) => [...(files.read(path)?.[0]?.keys() ?? [])]);
+  const keys = paths.flatMap((path) => [...(files.read(path)[0]?.keys() ?? [])]);
   const isQuarkus =
     build.includes('io.quarkus') || keys.some((key) => /^(?:%|quarkus\.|mp\.messaging\.)/.test(key));
   const getBuildProperty = (name: string) => readMavenProperty(files, folder, name);
@@ -59,7 +59,7 @@ function readPlainSettings(files: SettingsFiles, folder: string): ServiceSetting
   );
   const documents = configNames
     .flatMap((pattern) => paths.filter((path) => pattern.test(getBaseName(path))))
-    .flatMap((path) => files.read(path) ?? []);
+    .flatMap((path) => files.read(path));
   const environment = readNearest(files, folder, envNames);
   const sources = { documents, environment, hasShellDefaults: true };
   const containers = readComposeEnvironments(files, folder);
@@ -82,7 +82,7 @@ function readNearest(
   folder: string,
   names: readonly string[],
 ): readonly SettingsDocument[] {
-  const documents = names.flatMap((name) => files.read(joinPath(folder, name)) ?? []);
+  const documents = names.flatMap((name) => files.read(joinPath(folder, name)));
   const isRoot = folder === '.' || folder.startsWith('..');
   return documents.length > 0 || isRoot ? documents : readNearest(files, joinPath(folder, '..'), names);
 }

@@ -9,13 +9,16 @@ import type { Fact, SourceLine } from '../model/fact.ts';
 export interface Setting {
   /** The key as written, with dots instead of brackets. */
   readonly key: string;
-  /** Undefined for a secret. */
+  /** Undefined for a secret, and in an unreadable file. */
   readonly text: string | undefined;
   readonly source: SourceLine;
 }
 
 /** Settings by relaxed key. */
-export type SettingsDocument = ReadonlyMap<string, Setting>;
+export interface SettingsDocument extends ReadonlyMap<string, Setting> {
+  /** Set if the file is invalid or exceeds a limit. It may then override any key. */
+  readonly unreadable?: SourceLine;
+}
 
 export interface SettingsSources {
   /** The last document has the highest precedence. */
@@ -41,6 +44,7 @@ const developmentProfile = /^(?:dev|development|local)$/;
 
 export class ServiceSettings {
   readonly #sources: SettingsSources;
+  readonly #listOwners = new Map<string, SettingsDocument | undefined>();
   #variants: readonly ServiceSettings[] | undefined;
 
   constructor(sources: SettingsSources = { documents: [] }) {
@@ -54,7 +58,8 @@ export class ServiceSettings {
 
   /** False if a source that Eddy cannot read may set further keys. */
   get isComplete(): boolean {
-    return this.#sources.unreadable === undefined;
+    const { unreadable, documents } = this.#sources;
+    return unreadable === undefined && documents.every((document) => !document.unreadable);
   }
 
   /** Returns the settings that apply if the source that Eddy cannot read sets nothing. */
@@ -96,7 +101,8 @@ export class ServiceSettings {
     const facts = new Map<string, Fact<string>>();
     for (const key of keys.values()) {
       const fact = this.get(key);
-      if (fact !== undefined) facts.set(key.split('.').slice(depth).join('.'), fact);
+      if (fact !== undefined && !this.#isInReplacedList(key))
+        facts.set(key.split('.').slice(depth).join('.'), fact);
     }
     return facts;
   }
@@ -116,11 +122,24 @@ export class ServiceSettings {
     const relaxed = relaxKey(key.replaceAll(':', '.'));
     const variable = relaxed.replaceAll('.', '');
     const candidates = [
-      ...documents.map((document) => document.get(relaxed)),
+      ...documents.map((document) => findInDocument(document, relaxed)),
       ...environment.map((document) => document.get(variable) ?? document.get(relaxed)),
     ];
     // `port: ${PORT}` does not refer to itself.
     return candidates.findLast((setting) => setting && (setting.key === key || !variableName.test(key)));
+  }
+
+  /** Lists are not merged: the document with the highest precedence supplies all items. */
+  #isInReplacedList(key: string): boolean {
+    const relaxed = relaxKey(key);
+    const list = /^(.*?)\.\d+(?:\.|$)/.exec(relaxed)?.[1];
+    if (list === undefined) return false;
+    if (!this.#listOwners.has(list)) {
+      const hasList = (document: SettingsDocument) =>
+        [...document.keys()].some((other) => `${other}.`.startsWith(`${list}.0.`));
+      this.#listOwners.set(list, this.#sources.documents.findLast(hasList));
+    }
+    return this.#listOwners.get(list)?.has(relaxed) === false;
   }
 
   #hasProfile(pattern = /./): boolean {
@@ -172,13 +191,20 @@ export class ServiceSettings {
     if (setting !== undefined) return setting.text;
     if (colon === content.length || !(this.isComplete || variableName.test(key))) return undefined;
     const fallback = content.slice(colon + 1);
-    return this.#sources.hasShellDefaults ? fallback.replace(/^-/, '') : fallback;
+    if (!this.#sources.hasShellDefaults) return fallback;
+    // `:?` is followed by an error message, and `:+` by the text for a variable that is set.
+    return /^[?+]/.test(fallback) ? undefined : fallback.replace(/^-/, '');
   }
 }
 
 /** Returns undefined for a missing or unknown fact. */
 export function getValue(fact: Fact<string> | undefined): string | undefined {
   return fact?.kind === 'unknown' ? undefined : fact?.value;
+}
+
+function findInDocument(document: SettingsDocument, key: string): Setting | undefined {
+  const source = document.unreadable;
+  return source === undefined ? document.get(key) : { key, text: undefined, source };
 }
 
 function agree(facts: readonly Fact<string>[]): Fact<string> | undefined {

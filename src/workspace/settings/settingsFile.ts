@@ -10,6 +10,7 @@ import type { ConfigEntry, ConfigNode } from '../../scan/text/configTree.ts';
 import { parseJsonTree } from '../../scan/text/jsonTree.ts';
 import { parseEnvironmentTree, parseIniTree } from '../../scan/text/properties.ts';
 import { parseYamlTrees } from '../../scan/text/yamlTree.ts';
+import type { SourceLine } from '../model/fact.ts';
 import type { Setting, SettingsDocument } from './serviceSettings.ts';
 
 /** Aliases can make a YAML tree much larger than its text. */
@@ -18,14 +19,18 @@ const maxTextLength = 512 * 1024;
 const maxKeyLength = 1_000;
 const secretKey =
   /(?:passw(?:or)?d|passphrase|secret|token|credentials?|jaas.config|user.info|(?:api|access|private|secret|store).?key|(?:\b|_)(?:pass|pwd))$/i;
+/** The key of a name can end like that of a secret, as in `topics.refresh-token` or `forgot-password`. */
+const nameKey = /topic|group|destination|(?:reset|forg[eo]t|change|update).?password$/i;
+const loginKey = /sasl|ssl[._]|jaas|user.info/i;
 const secretValue = /:\/\/[^\s/@:]*:[^\s/@]+@|password\s*=|^\{cipher\}|^ENC\(|PRIVATE KEY/i;
 
-/** Returns undefined if the file exceeds a limit. */
-export function parseSettingsFile(path: string, text: string): readonly SettingsDocument[] | undefined {
-  if (text.length > maxTextLength) return undefined;
+export function parseSettingsFile(path: string, text: string): readonly SettingsDocument[] {
+  if (text.length > maxTextLength) return [toUnreadable([], { path, line: 0 })];
   const lines = new LineIndex(text);
   let remainingNodes = maxNodes;
-  const documents = parseTrees(path, text).map((tree) => {
+  const errorLines: number[] = [];
+  const trees = parseTrees(path, text, (offset) => errorLines.push(lines.lineAt(offset)));
+  const documents = trees.map((tree) => {
     const document = new Map<string, Setting>();
     const add = (key: string, value: string, start: number): void => {
       const source = { path, line: lines.lineAt(start) };
@@ -40,11 +45,20 @@ export function parseSettingsFile(path: string, text: string): readonly Settings
     visit(tree, '');
     return joinLists(document);
   });
-  return remainingNodes < 0 ? undefined : documents;
+  if (errorLines.length === 0 && remainingNodes >= 0) return documents;
+  return [toUnreadable(documents, { path, line: errorLines[0] ?? 0 })];
+}
+
+/** Retains the keys, so that a binding or a topic becomes unknown instead of disappearing. */
+function toUnreadable(documents: readonly SettingsDocument[], unreadable: SourceLine): SettingsDocument {
+  const settings = new Map<string, Setting>();
+  for (const document of documents)
+    for (const [key, setting] of document) settings.set(key, { ...setting, text: undefined });
+  return Object.assign(settings, { unreadable });
 }
 
 export function hideSecret(key: string, text: string): string | undefined {
-  const isSecret = secretKey.test(key) && !/(?:topics?|groups?)[._-]/i.test(key);
+  const isSecret = secretKey.test(key) && (loginKey.test(key) || !nameKey.test(key));
   return isSecret || secretValue.test(text) ? undefined : text;
 }
 
@@ -73,8 +87,8 @@ function joinLists(document: Map<string, Setting>): SettingsDocument {
   return document;
 }
 
-function parseTrees(path: string, text: string): readonly ConfigNode[] {
-  if (/\.ya?ml$/.test(path)) return parseYamlTrees(text, { isComplete: true });
+function parseTrees(path: string, text: string, onError: (offset: number) => void): readonly ConfigNode[] {
+  if (/\.ya?ml$/.test(path)) return parseYamlTrees(text, { isComplete: true, onError });
   if (path.endsWith('.json')) return [parseJsonTree(text) ?? []].flat();
   if (path.endsWith('.ini')) return [parseIniTree(text)];
   if (!path.endsWith('.properties')) return [parseEnvironmentTree(text)];

@@ -5,10 +5,7 @@ import type { SettingsDocument } from './serviceSettings.ts';
 import { parseSettingsFile } from './settingsFile.ts';
 
 /** Parsed files by path. The next scan reuses an entry if its text is unchanged. */
-export type ParsedSettings = Map<
-  string,
-  { text: string; documents: readonly SettingsDocument[] | undefined }
->;
+export type ParsedSettings = Map<string, { text: string; documents: readonly SettingsDocument[] }>;
 
 const settingsPath = /\.(?:ya?ml|properties|json|ini|env)$|(?:^|\/)\.env[\w.-]*$/;
 
@@ -59,8 +56,7 @@ export class SettingsFiles {
     return this.listFolder(joinPath(path, '..')).includes(path);
   }
 
-  /** Returns undefined if the file exceeds a limit. */
-  read(path: string): readonly SettingsDocument[] | undefined {
+  read(path: string): readonly SettingsDocument[] {
     if (!this.has(path)) return [];
     if (!this.#currentPaths.has(path)) {
       this.#currentPaths.add(path);
@@ -68,7 +64,7 @@ export class SettingsFiles {
       if (this.#parsed.get(path)?.text !== text)
         this.#parsed.set(path, { text, documents: parseSettingsFile(path, text) });
     }
-    return this.#parsed.get(path)?.documents;
+    return this.#parsed.get(path)?.documents ?? [];
   }
 }
 

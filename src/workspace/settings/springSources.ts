@@ -133,9 +133,12 @@ class SpringLoader {
   #addFile(path: string): void {
     if (this.#loadedPaths.has(path)) return;
     this.#loadedPaths.add(path);
-    const documents = this.#loadedPaths.size > maxFiles ? undefined : this.#application.files.read(path);
-    if (documents === undefined) this.unreadable ??= { path, line: 0 };
-    for (const document of (documents ?? []).filter((candidate) => this.#isActive(candidate))) {
+    if (this.#loadedPaths.size > maxFiles) {
+      this.unreadable ??= { path, line: 0 };
+      return;
+    }
+    for (const document of this.#application.files.read(path)) {
+      if (!this.#isActive(document)) continue;
       this.documents.push(document);
       const imports = document.get('spring.config.import');
       if (imports === undefined) continue;
@@ -200,7 +203,7 @@ class SpringLoader {
       const stem = /([^/]+)\.(?:ya?ml|properties)$/.exec(path)?.[1];
       if (!names.some((name) => `${stem}-`.startsWith(`${name}-`)) || isTestPath(path)) return false;
       // Kubernetes manifests, workflows, API descriptions and Compose files are also named after services.
-      const keys = [...(files.read(path)?.[0]?.keys() ?? [])];
+      const keys = [...(files.read(path)[0]?.keys() ?? [])];
       return !keys.some((key) =>
         /^(?:apiversion|openapi|asyncapi|image\..*|.*\.(?:runson|image))$/.test(key),
       );

@@ -115,6 +115,7 @@ describe('findUnreadableType', () => {
     ['a placeholder', foreignType, { [profilePath]: `${json}.trusted.packages=\${PACKAGES}` }],
     ['another deserializer', foreignType, { [profilePath]: 'spring.kafka.consumer.value-deserializer=a.B' }],
     ['imported settings', foreignType, { [profilePath]: 'spring.config.import=configserver:' }],
+    ['invalid YAML', foreignType, { 'payments/src/main/resources/application-dev.yml': 'a: [' }],
     ['settings in a Compose file', foreignType, { 'compose.yml': 'SPRING_JSON_TRUSTED_PACKAGES' }],
     ['a factory in the code', foreignType, { 'payments/src/main/java/A.java': 'ConsumerFactory factory()' }],
     [

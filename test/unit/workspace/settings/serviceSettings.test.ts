@@ -85,6 +85,21 @@ const cases: readonly (readonly [title: string, files: Files, expected: string |
   ['a circular reference', { [yml]: 'a.b: #{a.b}' }, 'unknown'],
   ['a random value', { [yml]: 'a.b: x-#{random.uuid}' }, 'unknown'],
   ['a secret', { [yml]: 'a.b: #{db.password}\ndb.password: x' }, 'unknown'],
+  ['invalid YAML', { [yml]: 'a.b: x\nc: [' }, 'unknown'],
+  ['an invalid override', { [yml]: 'a.b: y\nspring.profiles.active: dev', [dev]: 'a: [' }, 'unknown'],
+  ['an overridden invalid file', { [yml]: 'a: [', [properties]: 'a.b=x' }, 'known x'],
+  ['an invalid file outside Spring', { 'app/config.yml': 'a: [' }, 'unknown'],
+  ['an override that is too large', { [yml]: 'a.b: y', [properties]: '#'.repeat(600_000) }, 'unknown'],
+  ['CRLF', { [yml]: 'a:\r\n  b: >\r\n    #{c}\r\n', [properties]: 'c=x\r\n' }, 'known x'],
+  ['a required variable', { 'app/config.yml': 'a.b: #{B:?missing}' }, 'unknown'],
+  ...[
+    'topics.password-reset',
+    'kafka.token-issued',
+    'topicNames.refreshToken',
+    'destinations.token',
+    'kafka.forgot-password',
+  ].map((key) => [`the topic in ${key}`, { [yml]: `a.b: #{${key}}\n${key}: x` }, 'known x'] as const),
+  ['the login of a topic', { [yml]: 'a.b: #{topic.sasl.password}\ntopic.sasl.password: x' }, 'unknown'],
   ['a Quarkus profile', { [properties]: '%dev.a.b=x\na.b=y\n%test.a.b=z' }, 'known x'],
   ['appsettings', { 'app/appsettings.json': '{ "A": { "B": "x" } }' }, 'known x'],
   ['.env over a config file', { 'app/config/config.yaml': 'a.b: y', '.env': 'A_B=x' }, 'known x'],
@@ -113,6 +128,11 @@ describe('the settings of a service', () => {
       [...facts],
       [['in-0.ms', { kind: 'known', value: '5', source: { path: yml, line: 1 } }]],
     );
+  });
+
+  it('replaces a list as a whole', () => {
+    const facts = read({ [yml]: 'a: [{ b: x, c: y }, { b: z }]', [properties]: 'a[0].b=x' }).getBelow('a');
+    assert.deepEqual([...facts.keys()], ['0.b']);
   });
 
   const naming = 'spring.jackson.property-naming-strategy';
