@@ -44,6 +44,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     const code = getFolderIndex(findProjectFolder(path));
     const reader = new WorkspaceFindingsReader(service, {
       disabledRules: () => file.disabledRules ?? [],
+      checkTypeId: code.checkTypeId,
       readCode: () => code.read(),
     });
     const report = await observe(reader, durationMs);

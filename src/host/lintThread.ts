@@ -15,6 +15,8 @@ import type {
   ScanProgress,
   TextScanResult,
   TopicPayloads,
+  TypeIdQuery,
+  TypeIdRejection,
 } from '../workspace/control.ts';
 
 export interface LintThreadOptions extends LintSetup {
@@ -107,6 +109,18 @@ export class LintThread {
     );
     if (response.kind === 'payloads') return response.result;
     throw new Error(`the linter responded to a request for types with "${response.kind}"`);
+  }
+
+  /** Uses the last scan, like `findPayloads`. */
+  async checkTypeId(query: TypeIdQuery): Promise<TypeIdRejection | undefined> {
+    const folder = query.root;
+    const response = await this.#requestWithRestarts(
+      (id, excluded) => ({ kind: 'typeId', id, folder, query, excluded }),
+      folder,
+      {},
+    );
+    if (response.kind === 'typeId') return response.result;
+    throw new Error(`the linter responded to a check of a type ID with "${response.kind}"`);
   }
 
   async close(): Promise<void> {

@@ -166,6 +166,7 @@ export class McpClusters {
       registry: schemaRegistry && new RegistryClient(schemaRegistry, readOnly ? reason : undefined),
       findings: new WorkspaceFindingsReader(service, {
         disabledRules: () => this.#file?.content.disabledRules ?? [],
+        checkTypeId: (query) => getFolderIndex(query.root).checkTypeId(query),
         readCode: () => getFolderIndex(this.#sources.root).read(),
       }),
     };

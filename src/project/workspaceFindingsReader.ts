@@ -12,14 +12,16 @@ import { typeHeader } from '../diagnosis/consumers/outlier.ts';
 import type { StalledMessage } from '../diagnosis/report.ts';
 import type { Finding } from '../diagnosis/rule.ts';
 import { type UnreadableType, unreadableType } from '../diagnosis/rules/unreadableType.ts';
-import type { CodeModel } from '../workspace/model/locateFinding.ts';
+import type { TypeIdCheck } from '../workspace/control.ts';
+import type { WorkspaceModel } from '../workspace/model/workspaceModel.ts';
 import { findUnreadableType } from './findUnreadableType.ts';
 
 interface WorkspaceFindingsOptions {
   /** Called for each read, because the project's file can change. */
   disabledRules(): readonly string[];
   /** Called only if a stalled message has a type header, because it can start a scan. */
-  readCode(): Promise<CodeModel>;
+  readCode(): Promise<WorkspaceModel>;
+  readonly checkTypeId: TypeIdCheck;
 }
 
 interface Verdict {
@@ -67,7 +69,7 @@ export class WorkspaceFindingsReader extends FindingsReader {
     const { id: rule, severity } = unreadableType;
     const verdicts = new Map<string, Verdict>();
     const findings = new Map<string, Finding>();
-    let code: CodeModel | undefined;
+    let code: WorkspaceModel | undefined;
     for (const [stall, typeId] of await this.#readTypeIds(stalls)) {
       const { topicId, ...place } = stall;
       const subject = { role: 'consumer', ...place } as const;
@@ -78,7 +80,8 @@ export class WorkspaceFindingsReader extends FindingsReader {
         code ??= await this.#options.readCode();
         // The editor has no references until its first scan has ended.
         if (code.references.length === 0) break;
-        verdict = { evidence: await findUnreadableType(subject, typeId, code), at: Date.now() };
+        const evidence = await findUnreadableType(subject, typeId, code, this.#options.checkTypeId);
+        verdict = { evidence, at: Date.now() };
       }
       verdicts.set(verdictKey, verdict);
       if (verdict.evidence === undefined || findings.has(key)) continue;

@@ -6,6 +6,7 @@ import type { CodeLocation, TopicPayloads } from '../messages/shape/declaredPayl
 import type { LocatedName, LocatedUse } from './analysis/locatedName.ts';
 import type { FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
 import type { FileNames } from './linker/linkFolder.ts';
+import type { TypeIdQuery, TypeIdRejection } from './model/typeIdCheck.ts';
 
 export type {
   CodeLocation,
@@ -16,7 +17,11 @@ export type {
   ScanProgress,
   TextScanResult,
   TopicPayloads,
+  TypeIdQuery,
+  TypeIdRejection,
 };
+
+export type TypeIdCheck = (query: TypeIdQuery) => Promise<TypeIdRejection | undefined>;
 
 /** The thread's `workerData`. */
 export interface LintSetup {
@@ -56,6 +61,13 @@ export type LintRequest =
       readonly preferred: CodeLocation | undefined;
       readonly excluded: readonly string[];
     }
+  | {
+      readonly kind: 'typeId';
+      readonly id: number;
+      readonly folder: string;
+      readonly query: TypeIdQuery;
+      readonly excluded: readonly string[];
+    }
   | { readonly kind: 'cancel'; readonly id: number };
 
 export type LintResponse =
@@ -68,4 +80,5 @@ export type LintResponse =
     }
   | { readonly kind: 'scanned'; readonly id: number; readonly result: FolderScanResult }
   | { readonly kind: 'payloads'; readonly id: number; readonly result: TopicPayloads }
+  | { readonly kind: 'typeId'; readonly id: number; readonly result: TypeIdRejection | undefined }
   | { readonly kind: 'failed'; readonly id: number; readonly reason: string };

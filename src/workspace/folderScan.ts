@@ -10,6 +10,7 @@ import type { LanguageFamily } from '../scan/code/outline.ts';
 import { createWordSet } from '../scan/code/wordSet.ts';
 import type { TopicSite } from '../scan/payload/payloadType.ts';
 import { findRecogniser } from '../scan/recognisers.ts';
+import { checkTypeId } from './analysis/checkTypeId.ts';
 import { analyseProgram, toFileAnalysis } from './analysis/fileAnalysis.ts';
 import {
   type FileFindings,
@@ -41,6 +42,7 @@ import { readAssignmentFile } from './files/readAssignmentFile.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { type FileLinker, type LinkedFacts, type LinkedFolder, linkFolder } from './linker/linkFolder.ts';
 import type { AssignmentFile } from './model/assignment.ts';
+import type { TypeIdQuery, TypeIdRejection } from './model/typeIdCheck.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
 
@@ -188,6 +190,10 @@ export class FolderScan {
     });
     const serializers = findTopicSerializers(topic, scanned.uses, found.payloads, scanned.settings);
     return serializers === undefined ? found : { ...found, serializers };
+  }
+
+  async checkTypeId(query: TypeIdQuery, options: ScanOptions = {}): Promise<TypeIdRejection | undefined> {
+    return await checkTypeId(query, await this.#getScannedFiles(options), this.#grammars);
   }
 
   /** Waits for a running scan, because it may follow a change of the listener. */

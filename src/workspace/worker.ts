@@ -44,6 +44,8 @@ async function handleRequest(request: Exclude<LintRequest, { kind: 'cancel' }>):
       const result = await getFolderScan(folder).findTopicPayloads(request.topic, request.preferred, options);
       return { kind: 'payloads', id, result };
     }
+    if (request.kind === 'typeId')
+      return { kind: 'typeId', id, result: await getFolderScan(folder).checkTypeId(request.query, options) };
     const { paths } = request;
     // Use a temporary `FolderScan` for single files, so that the stored results for the whole folder are not
     // replaced.

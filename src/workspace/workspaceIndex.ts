@@ -14,6 +14,7 @@ import type {
   LocatedUse,
   TextScanResult,
   TopicPayloads,
+  TypeIdCheck,
 } from './control.ts';
 import type { ScanOptions } from './folderScan.ts';
 import { scannedFolder, TopicOrigins } from './model/topicOrigins.ts';
@@ -23,6 +24,7 @@ import { buildWorkspaceModel, emptyModel, type WorkspaceModel } from './model/wo
 export interface FolderScanner {
   scan(root: string, options?: ScanOptions): Promise<FolderScanResult>;
   findPayloads(root: string, topic: string, options?: PayloadOptions): Promise<TopicPayloads>;
+  readonly checkTypeId: TypeIdCheck;
   close(): Promise<void>;
 }
 
@@ -206,6 +208,12 @@ export class WorkspaceIndex {
       options.signal,
     );
   }
+
+  /** Never rejects. After a failure, the stall is reported without its cause until the next check. */
+  readonly checkTypeId: TypeIdCheck = (query) =>
+    this.#getScanner()
+      .checkTypeId(query)
+      .catch(() => undefined);
 
   async close(): Promise<void> {
     this.#changed.dispose();

@@ -12,8 +12,8 @@ import { defaultConvention } from '../../naming/convention.ts';
 import { WorkspaceSuggestions, withQualifier } from '../../naming/suggestionIndex.ts';
 import { conventionFor } from '../../naming/teamConfig.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
-import type { CodeLocation, TopicPayloads } from '../../workspace/control.ts';
-import type { CodeModel } from '../../workspace/model/locateFinding.ts';
+import type { CodeLocation, TopicPayloads, TypeIdCheck } from '../../workspace/control.ts';
+import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import { type FolderScanner, WorkspaceIndex, waitForPayloads } from '../../workspace/workspaceIndex.ts';
 import { SchemaFileWatcher } from './folderFiles.ts';
 import { FolderSettings } from './folderSettings.ts';
@@ -49,7 +49,9 @@ export class FolderProject {
     });
   }
 
-  async readCode(): Promise<CodeModel> {
+  readonly checkTypeId: TypeIdCheck = (query) => this.#index.checkTypeId(query);
+
+  async readCode(): Promise<WorkspaceModel> {
     await this.#refresh();
     return this.#index.model;
   }

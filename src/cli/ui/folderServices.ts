@@ -147,6 +147,7 @@ function watchFindings(
           // A browser cannot open the code or the cluster file.
           hasProject: () => false,
           readDisabledRules: async () => project.settings.clusterFile.disabledRules ?? [],
+          checkTypeId: project.checkTypeId,
           readCode: () => project.readCode(),
         }),
     );

@@ -2,7 +2,8 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { WorkspaceFindingsReader } from '../../project/workspaceFindingsReader.ts';
-import type { CodeModel } from '../../workspace/model/locateFinding.ts';
+import type { TypeIdCheck } from '../../workspace/control.ts';
+import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import type { LiveCluster } from './liveCluster.ts';
 import type { FindingSource } from './liveFindings.ts';
 
@@ -14,13 +15,14 @@ interface FindingSourceOptions {
   /** Returns true if the actions that open or edit the project's files are available. */
   hasProject(): boolean;
   readDisabledRules(): Promise<readonly string[]>;
-  readCode(): Promise<CodeModel>;
+  readCode(): Promise<WorkspaceModel>;
+  readonly checkTypeId: TypeIdCheck;
 }
 
 const maxSnapshotAgeMs = 6_000;
 
 export function openFindingSource(options: FindingSourceOptions): FindingSource {
-  const { service, isRemote, live, l10n, readCode } = options;
+  const { service, isRemote, live, l10n, readCode, checkTypeId } = options;
   let reader: WorkspaceFindingsReader | undefined;
   let disabledIds: readonly string[] = [];
   return {
@@ -33,7 +35,11 @@ export function openFindingSource(options: FindingSourceOptions): FindingSource 
       const { WorkspaceFindingsReader } = await import('../../project/workspaceFindingsReader.ts');
       const { explainFinding } = await import('../../diagnosis/ruleTable.ts');
       disabledIds = await options.readDisabledRules();
-      reader ??= new WorkspaceFindingsReader(service, { disabledRules: () => disabledIds, readCode });
+      reader ??= new WorkspaceFindingsReader(service, {
+        disabledRules: () => disabledIds,
+        readCode,
+        checkTypeId,
+      });
       // While a remote cluster is diagnosed, the visible view already polls its topics and groups.
       const { snapshot, failure } = live;
       const isCurrent =

@@ -23,6 +23,7 @@ export function createFindingSource(
     l10n: vscode.l10n,
     hasProject: () => listProjectFolders().length > 0,
     readDisabledRules: () => disabledRules.read(),
+    checkTypeId: names.index.checkTypeId,
     readCode: async () => {
       names.startScan();
       return names.index.model;

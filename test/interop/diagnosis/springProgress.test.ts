@@ -38,6 +38,7 @@ describe('the progress of Spring consumers', function () {
   const scan = new FolderScan(folder, installedGrammars);
   const code = new WorkspaceIndex([folder], () => ({
     scan: () => scan.scan(),
+    checkTypeId: (query) => scan.checkTypeId(query),
     findPayloads: (_, topic) => scan.findTopicPayloads(topic),
     close: async () => {},
   }));
@@ -59,7 +60,11 @@ describe('the progress of Spring consumers', function () {
     );
     const address = `127.0.0.1:${server.nodes[0]?.port}`;
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [address] } });
-    reader = new WorkspaceFindingsReader(client, { disabledRules: () => [], readCode });
+    reader = new WorkspaceFindingsReader(client, {
+      disabledRules: () => [],
+      readCode,
+      checkTypeId: code.checkTypeId,
+    });
     stateFolder = await mkdtemp(join(tmpdir(), 'eddy-streams-'));
     const settings = [
       `--spring.kafka.bootstrap-servers=${address}`,

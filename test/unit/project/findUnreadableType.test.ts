@@ -1,11 +1,12 @@
 /** Tests when the files of a workspace prove that a Spring listener rejects a type ID. */
 import assert from 'node:assert/strict';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { unreadableType } from '../../../src/diagnosis/rules/unreadableType.ts';
 import { findUnreadableType } from '../../../src/project/findUnreadableType.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
+import { buildWorkspaceModel } from '../../../src/workspace/model/workspaceModel.ts';
+import { installedGrammars } from '../lint/installedGrammars.ts';
+import { TestFolder } from '../lint/testFolder.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -19,11 +20,24 @@ function createPom(group: string, parent = 'spring-boot-starter-parent'): string
   return `<parent>${parent}</parent><groupId>com.shop</groupId><dependency><groupId>${group}</groupId></dependency>`;
 }
 
+function createListener(attributes = 'groupId = "billing"'): string {
+  return `import org.springframework.kafka.annotation.KafkaListener;
+    class Listener { @KafkaListener(topics = "orders", ${attributes}) void read(Order order) {} } // JsonDeserializer`;
+}
+
+const withLibrary: Files = {
+  'settings.gradle': "include 'payments', 'shared'",
+  'shared/build.gradle': '',
+  'payments/build.gradle': "dependencies { implementation project(':shared') }",
+  'payments/src/main/java/App.java':
+    '@SpringBootApplication class App { public static void main(String[] args) {} }',
+};
 const workspace: Files = {
+  'orders/pom.xml': '',
   'orders/src/main/java/com/shop/orders/Order.java': 'package com.shop.orders;\nrecord Order() {}',
   'payments/pom.xml': createPom('org.springframework.kafka'),
   'payments/src/main/java/Order.java': 'package com.shop.payments;\nrecord Order() {}',
-  [`payments/${listenerPath}`]: '@KafkaListener(topics = "orders", groupId = "billing")\n// JsonDeserializer',
+  [`payments/${listenerPath}`]: createListener(),
   'payments/src/main/resources/application.yml': `
 spring.kafka:
   producer.properties.spring.json.type.mapping: paid:com.shop.payments.Paid
@@ -37,22 +51,15 @@ spring.kafka:
 const trustAll: Files = { [profilePath]: `${json}.trusted.packages=*` };
 
 async function find(typeId: string, changes: Files = {}) {
-  const root = await mkdtemp(join(tmpdir(), 'eddy-spring-'));
+  const folder = new TestFolder();
+  folder.create();
   try {
-    for (const [path, text] of Object.entries({ ...workspace, ...changes })) {
-      await mkdir(dirname(join(root, path)), { recursive: true });
-      await writeFile(join(root, path), text);
-    }
-    const place = { name: 'orders', line: 0, path: listenerPath, pathInService: listenerPath };
-    return await findUnreadableType(subject, typeId, {
-      assignments: [],
-      references: [
-        { ...place, act: 'reads', service: 'payments', file: join(root, 'payments', listenerPath) },
-        { ...place, act: 'writes', service: 'orders', file: join(root, 'orders', listenerPath) },
-      ],
-    });
+    folder.write({ ...workspace, ...changes });
+    const scan = new FolderScan(folder.root, installedGrammars);
+    const code = buildWorkspaceModel([{ ...(await scan.scan()), root: folder.root }]);
+    return await findUnreadableType(subject, typeId, code, (query) => scan.checkTypeId(query));
   } finally {
-    await rm(root, { recursive: true });
+    folder.remove();
   }
 }
 
@@ -91,6 +98,22 @@ describe('findUnreadableType', () => {
     assert.equal(await find(foreignType, gradle("implementation project(':events')")), undefined);
   });
 
+  it('checks the listener of a library with the settings of the application', async () => {
+    const moved = { [`payments/${listenerPath}`]: '', [`shared/${listenerPath}`]: createListener() };
+    assert.equal((await find(foreignType, { ...withLibrary, ...moved }))?.service, 'payments');
+  });
+
+  it('checks a Kotlin listener whose group is composed', async () => {
+    const listener = `import org.springframework.kafka.annotation.KafkaListener
+      @Component
+      class Listener {
+        @KafkaListener(topics = ["orders"], groupId = "bill" + "ing")
+        fun read(order: Order) {}
+      }\n`;
+    const changes = { [`payments/${listenerPath}`]: '', 'payments/src/main/kotlin/Listener.kt': listener };
+    assert.equal((await find(foreignType, changes))?.reason, 'untrusted');
+  });
+
   const silentCases: readonly (readonly [string, string, Files])[] = [
     ['a mapped ID', 'order', {}],
     ['a class of the service', 'com.shop.payments.Order', {}],
@@ -117,11 +140,29 @@ describe('findUnreadableType', () => {
     ['imported settings', foreignType, { [profilePath]: 'spring.config.import=configserver:' }],
     ['invalid YAML', foreignType, { 'payments/src/main/resources/application-dev.yml': 'a: [' }],
     ['settings in a Compose file', foreignType, { 'compose.yml': 'SPRING_JSON_TRUSTED_PACKAGES' }],
-    ['a factory in the code', foreignType, { 'payments/src/main/java/A.java': 'ConsumerFactory factory()' }],
+    [
+      'a factory in the code',
+      foreignType,
+      { 'payments/src/main/java/A.java': 'class A { ConsumerFactory factory; }' },
+    ],
+    [
+      'a factory in a library',
+      foreignType,
+      {
+        ...withLibrary,
+        'shared/src/main/kotlin/A.kt': 'fun create() = DefaultKafkaConsumerFactory(configs)\n',
+      },
+    ],
+    [
+      'another container factory',
+      foreignType,
+      { [`payments/${listenerPath}`]: createListener('groupId = "billing", containerFactory = "other"') },
+    ],
+    ['a profile that Git ignores', 'org.other.Order', { ...trustAll, '.gitignore': '*-dev.properties' }],
     [
       'an undeclared group',
       foreignType,
-      { [`payments/${listenerPath}`]: '@KafkaListener(topics = "orders")' },
+      { [`payments/${listenerPath}`]: createListener('clientIdPrefix = "billing"') },
     ],
   ];
   for (const [name, typeId, changes] of silentCases)

@@ -24,6 +24,7 @@ describe('WorkspaceIndex', () => {
         if (scanner.count <= failureCount) throw new Error('the thread ended');
         return result;
       },
+      checkTypeId: () => assert.fail(),
       findPayloads: () => assert.fail(),
       close: async () => {},
     };

@@ -94,6 +94,7 @@ function createScanner(folder: string): FolderScanner {
   const scan = new FolderScan(folder, installedGrammars);
   return {
     scan: (_folder, options) => scan.scan(options),
+    checkTypeId: (query) => scan.checkTypeId(query),
     findPayloads: (_folder, topic, options) => scan.findTopicPayloads(topic, options?.preferred),
     close: async () => {},
   };

@@ -55,7 +55,7 @@ describe('the folder of eddy ui', function () {
 
   it('shows the cluster while the scan is running', async () => {
     const never = () => new Promise<never>(() => {});
-    const scanner = { scan: never, findPayloads: never, close: async () => {} };
+    const scanner = { scan: never, findPayloads: never, checkTypeId: never, close: async () => {} };
     const { openTab, project } = await open((await startEddy()).profile, { scanner });
     const { session, last } = openTab();
     await session.receive({ type: 'ready', view: 'flow' });
@@ -67,7 +67,12 @@ describe('the folder of eddy ui', function () {
   });
 
   it('does not scan the home folder, and reports that once', async () => {
-    const scanner = { scan: () => assert.fail(), findPayloads: () => assert.fail(), close: async () => {} };
+    const scanner = {
+      scan: () => assert.fail(),
+      checkTypeId: () => assert.fail(),
+      findPayloads: () => assert.fail(),
+      close: async () => {},
+    };
     const { project, warnings } = await open((await startEddy()).profile, { scanner, folder: homedir() });
     await eventually('the status', () => project.flowCode.read().status === 'unavailable' || undefined);
     assert.equal(await project.findPayloads('orders'), undefined);
