@@ -88,7 +88,7 @@ const typeBridges: Readonly<Record<string, readonly string[]>> = {
     'learn',
     'ui',
   ].map((folder) => `src/${folder}`),
-  'src/workspace/control.ts': ['src/host', 'src/mcp', 'src/ui'],
+  'src/workspace/control.ts': ['src/host', 'src/project', 'src/clusters', 'src/mcp', 'src/ui'],
   'src/dashboard/dashboardProtocol.ts': ['webview'],
   'src/dashboard/host/browserProtocol.ts': ['webview/browser'],
   'src/learn/learnProtocol.ts': ['webview/learn'],

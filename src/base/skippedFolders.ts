@@ -1,6 +1,6 @@
 /**
- * The folders that searches in a user's project skip. Each list extends the previous one. A search for files
- * that may be anywhere, such as `.kafka` and schema files, uses only the first.
+ * The folders that searches in a user's project skip. A search for files that may be anywhere, such as
+ * `.kafka` and schema files, uses only the first list.
  */
 export const packageFolders: readonly string[] = ['node_modules'];
 
@@ -10,11 +10,19 @@ export const vendoredFolders: readonly string[] = [
   ...'bower_components vendor .venv venv __pycache__ .gradle .terraform'.split(' '),
 ];
 
-/** Adds build output, which contains copies of the project's files. */
-export const generatedFolders: readonly string[] = [...vendoredFolders, 'target', 'build', 'dist'];
+/** Build output contains copies of the project's files. */
+export const buildFolders: readonly string[] = ['target', 'build', 'dist'];
+
+export const generatedFolders: readonly string[] = [...vendoredFolders, ...buildFolders];
 
 /** Adds the folders into which IDEs copy resources. Other projects keep their own scripts there. */
 export const generatedOrIdeFolders: readonly string[] = [...generatedFolders, 'out', 'bin'];
+
+/** Adds the folders with tests and JVM packages, which contain no settings of a running service. */
+export const nonSettingsFolders: readonly string[] = [
+  ...generatedOrIdeFolders,
+  ...'obj test tests java kotlin scala'.split(' '),
+];
 
 /** The hidden folders that contain Compose files. */
 export const containerFolders: readonly string[] = ['.docker', '.devcontainer'];

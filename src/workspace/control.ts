@@ -1,6 +1,6 @@
 /**
- * The messages between the linter's thread and the thread that starts it. This file contains only types, and
- * is the only file of `lint/` that `host/` and `ui/` may import.
+ * The messages between the linter's thread and the thread that starts it. This file contains only types, so
+ * the code outside the thread may import it.
  */
 import type { CodeLocation, TopicPayloads } from '../messages/shape/declaredPayload.ts';
 import type { LocatedName, LocatedUse } from './analysis/locatedName.ts';

@@ -4,7 +4,6 @@
 import { join } from 'node:path';
 import { readSmallFileSync } from '../base/readSmallFile.ts';
 import { listPortFiles, maxPortFileBytes } from './files/listPortFiles.ts';
-import type { KnownFact } from './model/fact.ts';
 import { listPorts } from './settings/listPorts.ts';
 import { readServiceSettings } from './settings/readServiceSettings.ts';
 import { ServiceSettings } from './settings/serviceSettings.ts';
@@ -14,12 +13,9 @@ import { SettingsFiles } from './settings/settingsFiles.ts';
  * Returns the ports of all services, including those that do not use Kafka. It needs no scan.
  * @param paths the files to read, relative to `root`
  */
-export async function findConfiguredPorts(
-  root: string,
-  paths?: readonly string[],
-): Promise<readonly KnownFact<number>[]> {
+export function findConfiguredPorts(root: string, paths = listPortFiles(root)): readonly number[] {
   const read = (path: string): string => readSmallFileSync(join(root, path), maxPortFileBytes);
-  const files = new SettingsFiles(paths ?? (await listPortFiles(root)), read);
+  const files = new SettingsFiles(paths, read);
   const modules = new Set(files.paths.flatMap((path) => /^(.*?)\/?src\/main\//.exec(path)?.[1] ?? []));
   return [
     ...[...modules].map((folder) => readServiceSettings(files, folder || '.')),

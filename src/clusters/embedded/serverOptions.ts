@@ -84,7 +84,7 @@ export function isContainerPort({ containers }: ServerOptions, port: number): bo
 }
 
 /** Fallback ports are far apart, because Hyper-V reserves adjacent ranges of 100 ports. */
-const fallbackPortDistance = 10_000;
+export const fallbackPortDistance = 10_000;
 const fallbackFirstPorts = [1, 2, 3].map((step) => 9_092 + step * fallbackPortDistance);
 
 function clamp(value: number, min: number, max: number): number {

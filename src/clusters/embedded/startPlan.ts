@@ -62,6 +62,19 @@ export function usesDefaultRegistryPort({ file, explicitSettings }: StartSources
   return filePort === undefined && !explicitSettings.has('schemaRegistryPort');
 }
 
+/**
+ * Returns the default ports that clients learn from the metadata, and that can therefore change. Applications
+ * have the first port in their settings, and a file's listeners and containers refer to all ports.
+ */
+export function listMovableBrokerPorts(
+  { file, explicitSettings }: StartSources,
+  { ports }: ServerOptions,
+): readonly number[] {
+  const { port, listeners, containers } = file?.content ?? {};
+  const isChosen = explicitSettings.has('port') || (port ?? listeners ?? containers) !== undefined;
+  return isChosen ? [] : ports.slice(1);
+}
+
 /** The kinds of change that need a restart. The data of a cluster does not fit another number of brokers. */
 export type RestartReason = 'brokers' | 'ports' | 'options';
 

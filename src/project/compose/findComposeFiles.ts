@@ -1,7 +1,7 @@
 /** Finds the Compose files of a project that have a Kafka broker. */
 import { basename, dirname, join, resolve } from 'node:path';
 import { listFiles, listFolder } from '../../base/listFiles.ts';
-import { containerFolders, generatedFolders } from '../../base/skippedFolders.ts';
+import { buildFolders, containerFolders, packageFolders } from '../../base/skippedFolders.ts';
 import { findFileList } from './dotEnv.ts';
 import { defaultNames, developmentName, isProductionName, testName } from './fileNames.ts';
 import { loadProject } from './loadServices.ts';
@@ -12,7 +12,7 @@ import { classifyServices } from './serviceRoles.ts';
 const searchOptions = {
   maxDepth: 3,
   maxFolders: 2_000,
-  skippedFolders: generatedFolders,
+  skippedFolders: [...packageFolders, 'vendor', ...buildFolders],
   hiddenFolders: containerFolders,
 };
 /** The limit for YAML files without "compose" in their name, which are read to recognise them. */

@@ -72,8 +72,7 @@ async function convertProject(
       l10n.t('{0}: no service is a Kafka or Redpanda broker. Select another file.', files.join(', ')),
     );
   const { findConfiguredPorts } = await import('../../workspace/settingsBundle.ts');
-  const servicePorts = (await findConfiguredPorts(root)).map(({ value }) => value);
-  const replacement = replaceCluster(allServices, root, notes, servicePorts);
+  const replacement = replaceCluster(allServices, root, notes, findConfiguredPorts(root));
   const { services, ownServices, disabled, assignForwarders } = replacement;
   const brokers = services.filter(({ role }) => role === 'broker');
   const topics = convertTopics(ownServices, brokers.length, rules, notes);

@@ -12,12 +12,13 @@ import { listMemoryFiles } from '../../base/memoryFilePaths.ts';
 import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
 import type { ClusterDataPaths } from '../../clusters/embedded/dataPaths.ts';
 import type { EmbeddedSecurity } from '../../clusters/embedded/embeddedSecurity.ts';
-import { findServiceOnPort } from '../../clusters/embedded/findServiceOnPort.ts';
 import { isLockedByOtherProcess } from '../../clusters/embedded/handOver.ts';
 import type { PendingChanges } from '../../clusters/embedded/pendingChanges.ts';
+import { planPortMoves } from '../../clusters/embedded/planPortMoves.ts';
 import { avoidDeniedRegistryPort, toServerOptions } from '../../clusters/embedded/serverOptions.ts';
 import {
   findRestartReason,
+  listMovableBrokerPorts,
   planStart,
   type RestartReason,
   type StartPlan,
@@ -35,8 +36,6 @@ import { findProjectFile, listWorkspaceRoots, loadProjectFile, notifyFileError }
 import { type FileSelection, selectStartFile } from './selectStartFile.ts';
 import { listExplicitSettings, readClusterSettings } from './settings.ts';
 
-/** The registry's port if a service of the workspace uses the default one. */
-const alternativeRegistryPort = 18_081;
 const registryMovedKey = 'eddy.cluster.registryMoved';
 
 export interface ClusterProjectDependencies {
@@ -134,7 +133,7 @@ export class ClusterProject {
       this.#sources = sources;
       this.#file = sources.file;
       this.#stored = applied && { applied, topics: plan.options.topics };
-      const { options } = usesDefaultRegistryPort(sources) ? await this.#avoidServicePort(plan) : plan;
+      const options = await this.#avoidServicePorts(sources, plan.options, previous !== undefined);
       const topics = applied === undefined ? options.topics : [];
       return { ...plan, options: avoidDeniedRegistryPort({ ...options, topics }, this.#deniedRegistryPorts) };
     } catch (error) {
@@ -232,17 +231,32 @@ export class ClusterProject {
     return hasData && vscode.workspace.isTrusted ? await readAppliedFile(this.#directory) : undefined;
   }
 
-  async #avoidServicePort(plan: StartPlan): Promise<StartPlan> {
+  /** @param continuesRun true if the brokers must keep the ports of the previous run */
+  async #avoidServicePorts(
+    sources: StartSources,
+    options: ServerOptions,
+    continuesRun: boolean,
+  ): Promise<ServerOptions> {
     const { log, workspaceState } = this.#dependencies;
-    const port = plan.options.schemaRegistryPort;
-    const path = port ? await findServiceOnPort(listWorkspaceRoots(), port) : undefined;
-    if (port === undefined || path === undefined) return plan;
-    log.info(`the schema registry uses port ${alternativeRegistryPort}, because ${path} uses ${port}`);
-    if (workspaceState.get(registryMovedKey) === undefined) {
+    const { ports, schemaRegistryPort } = options;
+    const movable = continuesRun ? [] : [...listMovableBrokerPorts(sources, options)];
+    if (schemaRegistryPort && usesDefaultRegistryPort(sources)) movable.push(schemaRegistryPort);
+    const moves = await planPortMoves(listWorkspaceRoots(), movable);
+    for (const [port, { newPort, path }] of moves) {
+      const isRegistry = port === schemaRegistryPort;
+      log.info(
+        `${isRegistry ? 'the schema registry' : 'a broker'} uses port ${newPort}, because ${path} uses ${port}`,
+      );
+      if (!isRegistry || workspaceState.get(registryMovedKey) !== undefined) continue;
       await workspaceState.update(registryMovedKey, true);
-      void notifyRegistryMoved(path, port, alternativeRegistryPort);
+      void notifyRegistryMoved(path, port, newPort);
     }
-    return { ...plan, options: { ...plan.options, schemaRegistryPort: alternativeRegistryPort } };
+    const move = (port: number): number => moves.get(port)?.newPort ?? port;
+    return {
+      ...options,
+      ports: ports.map(move),
+      schemaRegistryPort: schemaRegistryPort && move(schemaRegistryPort),
+    };
   }
 }
 

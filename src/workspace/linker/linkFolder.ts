@@ -13,7 +13,6 @@ import type { DeclaredTopic } from '../model/declaredTopic.ts';
 import type { Service } from '../model/service.ts';
 import type { BuildFiles } from '../modules/buildFiles.ts';
 import { readModules } from '../modules/readModules.ts';
-import { listPorts } from '../settings/listPorts.ts';
 import type { ParsedSettings } from '../settings/settingsFiles.ts';
 import { ConfiguredTopics } from './configuredTopics.ts';
 import { FolderLinker } from './folderLinker.ts';
@@ -97,7 +96,6 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((serviceFolder) => ({
       folder: serviceFolder,
       libraries: modules.listLibraries(serviceFolder),
-      ports: listPorts(getSettings(serviceFolder)),
       ...ids.listIds(serviceFolder, uses),
     })),
     declaredTopics: linkDeclaredTopics(analyses, uses, assigner.assign, getSettings),

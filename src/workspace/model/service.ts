@@ -1,5 +1,4 @@
 /** The services of the user's project. */
-import type { Fact } from './fact.ts';
 
 import type { DeclaredIds } from './ids.ts';
 
@@ -9,6 +8,4 @@ export interface Service extends Partial<DeclaredIds> {
   readonly folder: string;
   /** The folders of the modules that the service depends on, directly or not, in classpath order. */
   readonly libraries: readonly string[];
-  /** The ports on which the service listens, in any profile. */
-  readonly ports?: readonly Fact<number>[];
 }

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { readSmallFile } from '../../../src/base/readSmallFile.ts';
 import { readClientConfig } from '../../../src/cli/clientConfig.ts';
 import { readAwsProfiles } from '../../../src/client/auth/awsProfiles.ts';
-import { findServiceOnPort } from '../../../src/clusters/embedded/findServiceOnPort.ts';
+import { planPortMoves } from '../../../src/clusters/embedded/planPortMoves.ts';
 import { temporaryDirectory } from '../../unit/server/temporaryDirectory.ts';
 
 describe('a UTF-16 file from PowerShell', () => {
@@ -45,7 +45,7 @@ describe('a UTF-16 file from PowerShell', () => {
 
   it('is searched for ports and client IDs', async () => {
     const path = write('.env', 'API_PORT=8081\r\n');
-    assert.equal(await findServiceOnPort([directory()], 8081), path);
+    assert.equal((await planPortMoves([directory()], [8081])).get(8081)?.path, path);
     assert.equal(await readSmallFile(path), 'API_PORT=8081\r\n');
   });
 });

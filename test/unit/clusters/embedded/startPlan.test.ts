@@ -9,6 +9,7 @@ import {
 } from '../../../../src/clusters/embedded/serverOptions.ts';
 import {
   findRestartReason,
+  listMovableBrokerPorts,
   planStart,
   type StartSources,
   usesDefaultRegistryPort,
@@ -40,6 +41,21 @@ function sources(content: ClusterFile | undefined, explicit: Partial<ClusterSett
     dataDirectory: '/data',
   };
 }
+
+describe('listMovableBrokerPorts', () => {
+  it('excludes the first port, and the ports that the user or the file has set', () => {
+    const starts = [
+      sources({}),
+      sources({}, { port: 9092 }),
+      sources({ port: 9092 }),
+      sources({ containers }),
+    ];
+    assert.deepEqual(
+      starts.map((start) => listMovableBrokerPorts(start, planStart(start).options)),
+      [[9093, 9094], [], [], []],
+    );
+  });
+});
 
 describe('planStart', () => {
   const file: ClusterFile = {

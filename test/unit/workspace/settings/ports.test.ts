@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { importCompose } from '../../../../src/project/compose/importCompose.ts';
 import { configRules } from '../../../../src/server/configRules.ts';
 import { FolderScan } from '../../../../src/workspace/folderScan.ts';
+import { findConfiguredPorts } from '../../../../src/workspace/settingsBundle.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 import { producerSource, TestFolder } from '../../lint/testFolder.ts';
 
@@ -33,9 +34,7 @@ describe('the ports of services', () => {
       'compose.yaml': compose,
     });
     const result = await new FolderScan(folder.root, installedGrammars).scan();
-    assert.deepEqual(result.services[0]?.ports, [
-      { kind: 'known', value: 3000, source: { path: '.env', line: 0 } },
-    ]);
+    assert.deepEqual(findConfiguredPorts(folder.root), [3000]);
     assert.doesNotMatch(JSON.stringify(result), /hunter/);
   });
 });

@@ -1,9 +1,9 @@
-/** Tests the search for a workspace's own service on the schema registry's default port. */
+/** Tests the search for a workspace's own service on Eddy's default ports. */
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { findServiceOnPort } from '../../../../src/clusters/embedded/findServiceOnPort.ts';
+import { planPortMoves } from '../../../../src/clusters/embedded/planPortMoves.ts';
 
 const resources = 'services/pay/src/main/resources';
 const compose = (image: string, ports: string) =>
@@ -25,19 +25,28 @@ const cases: readonly (readonly [title: string, path: string, text: string, isFo
   ['a dependency', 'node_modules/a/.env', 'PORT=8081', false],
 ];
 
-describe('findServiceOnPort', () => {
+describe('planPortMoves', () => {
   let root = '';
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), 'eddy-ports-'));
   });
   afterEach(() => rmSync(root, { recursive: true }));
 
+  it('moves each port to a fallback that no service uses', async () => {
+    writeFileSync(join(root, '.env'), 'PORT=8081\nADMIN_PORT=18081\nGRPC_PORT=9094\nCONTROLLER_PORT=9093');
+    const moves = await planPortMoves([root], [9093, 9094, 8081]);
+    assert.deepEqual(
+      [...moves].map(([port, { newPort }]) => `${port} ${newPort}`),
+      ['8081 28081', '9094 19094'],
+    );
+  });
+
   for (const [title, name, text, isFound] of cases) {
     it(`${isFound ? 'finds' : 'ignores'} ${title}`, async () => {
       const path = join(root, name);
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, text);
-      assert.equal(await findServiceOnPort([root], 8081), isFound ? path : undefined);
+      assert.equal((await planPortMoves([root], [8081])).get(8081)?.path, isFound ? path : undefined);
     });
   }
 });
