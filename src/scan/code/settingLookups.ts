@@ -13,7 +13,7 @@ import {
 type Resolve = (expression: Expression) => readonly Expression[];
 
 const environmentCall = /^(?:getenv|get_?env|lookupenv|getenvironmentvariable|env|var)$/i;
-const getterCall = /^(?:get|fetch|getorthrow|get_?string|getvalue|getproperty)$/i;
+const getterCall = /^(?:get|fetch|getorthrow|get_?string|getvalue|get(?:required)?property)$/i;
 const settingsReceiver = /^_?(?:env|environ|environment|server|viper|config\w*|settings)$/i;
 const environmentReceiver = /^_?(?:env|environ|server)$/i;
 

@@ -73,7 +73,8 @@ export class ServiceIdLinker {
 
   /** @param topicKey the key of the setting that contains the listener's topic */
   findGroupId(use: ClientUse & SourceLine, topicKey: string): Id | undefined {
-    if (use.groupId !== undefined) return this.#link(use.groupId, use);
+    const own = this.#link(use.groupId, use);
+    if (own !== undefined && getIdValue(own) !== '') return own;
     if (use.framework === 'spring') return this.#findSpringGroup(use);
     if (use.framework === 'streams') return this.#findStreamsGroup(use);
     const binding = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/.exec(topicKey)?.[1];

@@ -243,6 +243,22 @@ spring.cloud.stream.bindings.x-in-0.destination=orders`,
       @Bean KafkaListenerContainerFactory slow(ConsumerFactory source) { f.getContainerProperties().setGroupId("a"); } }`,
     },
   ],
+  [
+    'an empty group and a quoted placeholder',
+    'standard packers',
+    listeners(`groupId = "\${app.absent:}"`, `groupId = "#{'\${app.team}'}"`),
+  ],
+  [
+    'factories that read the settings',
+    'standard packers ?',
+    {
+      ...listeners('containerFactory = "a"', 'containerFactory = "b"', 'containerFactory = "c"'),
+      'src/main/java/shop/Setup.java': `${imports}class Setup {
+      @Bean KafkaListenerContainerFactory a() { use(new DefaultKafkaConsumerFactory<>(boot.getConsumer().buildProperties())); }
+      @Bean KafkaListenerContainerFactory b() { map.put("group.id", env.getRequiredProperty("app.team")); }
+      @Bean KafkaListenerContainerFactory c() { boot.buildConsumerProperties().putIfAbsent("group.id", "spare"); } }`,
+    },
+  ],
 ];
 
 describe('the IDs of a project', () => {

@@ -69,7 +69,8 @@ export function findFactoryBeans(
     if (!/ContainerFactory|ConsumerFactory/.test(type)) return [];
     let properties: FactoryBean['properties'] = 'injected';
     if (calledNames.has('DefaultKafkaConsumerFactory')) properties = 'code';
-    if (calledNames.has('buildConsumerProperties')) properties = 'settings';
+    if (calledNames.has('buildConsumerProperties') || calledNames.has('buildProperties'))
+      properties = 'settings';
     const qualifiers = findCalls('Qualifier').flatMap(readNames);
     const injectedNames =
       qualifiers.length > 0 ? qualifiers : scopes.getParameters(bean.name).map(({ name }) => name);

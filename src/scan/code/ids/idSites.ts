@@ -79,9 +79,11 @@ export function findIdSites({ calls, structs, declarations, imports }: Program):
     const groupIndex = positionalRules.find((rule) => rule.callee.test(context))?.index;
     for (const [index, { name, value }] of args.entries()) {
       const key = index % 2 === 1 && keyValueCall.test(method) ? args[index - 1]?.value : undefined;
+      // The properties may already contain another ID.
+      const stored: Expression = method === 'putIfAbsent' ? { kind: 'unknown' } : value;
       if (name !== undefined) visitOption(name, value, offset, context);
       else if (index === groupIndex) visitOption('group.id', value, offset, context);
-      else if (key !== undefined) visitOption(simpleName(key) ?? expressionText(key), value, offset, '');
+      else if (key !== undefined) visitOption(simpleName(key) ?? expressionText(key), stored, offset, '');
       else visitOption(args.length === 1 && call.form === 'call' ? method : '', value, offset, context);
     }
   }
