@@ -7,6 +7,9 @@ import { equalsAny } from '../patterns.ts';
 /** The keywords for the current object or class. */
 export const selfReference = /^(?:this|self|cls|static|Self|super|companion)$/;
 
+/** The name under which a Kotlin extension function declares the object that it extends. */
+export const extensionReceiver = 'this@';
+
 /** The keywords for the current module. */
 export const moduleReference = /^(?:exports|module|self|this)$/;
 

@@ -130,7 +130,7 @@ export class ExternalSymbols {
       const [first = '', ...rest] = name.split('.');
       const owner = rest.at(-1) ?? first;
       if (!/^[A-Z]/.test(owner) && this.#file.importContext.family !== 'go') return [];
-      const isDeclaredHere = rest.length === 0 && this.#file.scopes.getMembers(owner).length > 0;
+      const isDeclaredHere = rest.length === 0 && this.#declaresClass(owner);
       const paths = isDeclaredHere ? [this.path] : this.locateSymbol(first, rest[0]).map(({ path }) => path);
       return paths.map((path): Instance => ({ kind: 'instance', path, owner, access: [] }));
     });
@@ -146,6 +146,17 @@ export class ExternalSymbols {
       ({ path, names: [owner = ''] }) =>
         this.inspect(path, ({ scopes }) => scopes.getMembers(owner, name).length > 0),
     );
+  }
+
+  /** A Kotlin file may add extension functions to a class of another file. */
+  #declaresClass(name: string): boolean {
+    const { scopes } = this.#file;
+    const members = scopes.getMembers(name);
+    const isOnlyExtended =
+      this.path.endsWith('.kt') &&
+      members.every(({ isFunction }) => isFunction) &&
+      !scopes.getClassHeader(name);
+    return members.length > 0 && !(isOnlyExtended && this.locateSymbol(name).length > 0);
   }
 
   #isExternal(root: Reference): boolean {

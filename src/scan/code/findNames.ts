@@ -11,9 +11,9 @@ import { messageWord } from './callPatterns.ts';
 import { anchorAtTopLevel, CrossFileResolver, type OpenFile, type Project } from './crossFileResolver.ts';
 import { findTopicDeclarations, type TopicDeclaration } from './declared/findTopicDeclarations.ts';
 import { type ExternalLiteral, FindingsCollector, type TopicUse } from './findingsCollector.ts';
+import { findNameHint } from './findNameHint.ts';
 import { findIds, type ProgramIds } from './ids/findIds.ts';
 import type { ImportContext } from './imports.ts';
-import { markDeadLetter } from './markDeadLetter.ts';
 import { findOutboxProperties } from './outboxes.ts';
 import {
   type Expression,
@@ -118,8 +118,9 @@ export function findNames(
   const findings = new FindingsCollector(language.expand);
   const sinks = new SinkCollector();
   const untracedUses: TopicCallSite[] = [];
-  for (const site of sites) {
-    if (site.use?.id !== undefined) continue;
+  for (const site of sites
+    .filter(({ use }) => use?.id === undefined)
+    .map((site) => withNameHint(site, values))) {
     const { value, separator, use } = site;
     const texts = values.resolveStrings(value);
     for (const text of texts)
@@ -131,8 +132,7 @@ export function findNames(
       file === undefined ? [] : findSinks(site, file).filter((sink) => !hasRule(sink, language));
     sinks.add(siteSinks, use.supplies);
     if (texts.length + siteSinks.length === 0 && use.supplies === undefined) untracedUses.push(use);
-    const unknownUse = texts.length > 0 ? use : markDeadLetter(use, value, scopes, values);
-    findings.addUnknownUse(unknownUse, siteSinks.map(sinkId), values.resolve(value));
+    findings.addUnknownUse(use, siteSinks.map(sinkId), value, values);
   }
   for (const text of findSiblingConstants(program, (start) => findings.hasNameAt(start)))
     if (!findings.hasNameAt(text.start)) findings.add(text, {});
@@ -171,6 +171,12 @@ function findContradictedSinks(
     return properties.filter(({ owner, purpose }) => purpose.role !== role && types.has(owner));
   });
   return [...new Set(contradicted.map(sinkId))];
+}
+
+function withNameHint(site: TopicSite, values: ValueResolver): TopicSite {
+  const { use, value } = site;
+  if (use?.role === undefined || use.isChannel || use.certainty !== undefined) return site;
+  return { ...site, use: { ...use, nameHint: findNameHint(value, values) } };
 }
 
 function findSqlSites({ sqlTopicNames = [] }: Program): readonly TopicSite[] {

@@ -1,6 +1,8 @@
 /** Collects the topic names, topic uses and setting keys that are found in one program. */
 
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
+import { destinationKey } from '../text/streamBindings.ts';
+import { findChainRoot } from './externalSymbols.ts';
 import type { Expression, LiteralOrigin, StringLiteral } from './program.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
 import { unknownPrefix } from './sections.ts';
@@ -45,6 +47,8 @@ interface UnknownUse {
    * use is not reported as unknown.
    */
   readonly recordOffsets: readonly number[];
+  /** The offsets of the calls that may create the object that this use passes to a wrapper. */
+  readonly objectOffsets: readonly number[];
 }
 
 export class FindingsCollector {
@@ -66,7 +70,8 @@ export class FindingsCollector {
 
   add(text: StringLiteral, { through, use, tentative = use?.tentative }: Omit<TopicSite, 'value'>): void {
     if (use?.isChannel) {
-      this.#addUse(use, { name: text.value });
+      const setting = use.tentative === 'binding' ? destinationKey(text.value) : undefined;
+      this.#addUse(use, { name: text.value, setting });
       return;
     }
     const template = readTemplate(text);
@@ -91,15 +96,23 @@ export class FindingsCollector {
   /**
    * Records a use whose topic is not known yet. It is reported without a name, unless `add` finds the name.
    */
-  addUnknownUse(use: TopicCallSite, suppliedBy: readonly string[], values: readonly Expression[]): void {
+  addUnknownUse(
+    use: TopicCallSite,
+    suppliedBy: readonly string[],
+    topic: Expression,
+    values: ValueResolver,
+  ): void {
     if (use.certainty !== undefined || !isMessagingCall(use)) return;
+    const listCalls = (expression: Expression): readonly number[] =>
+      values.resolve(expression).flatMap((value) => (value.kind === 'call' ? [value.offset] : []));
     // For `send(record)`, the topic is set by the call that created the record.
-    const recordOffsets = values.flatMap((value) => (value.kind === 'call' ? [value.offset] : []));
+    const recordOffsets = listCalls(topic);
     const previous = this.#unknownUses.get(use.offset);
     this.#unknownUses.set(use.offset, {
       use,
       suppliedBy: [...(previous?.suppliedBy ?? []), ...suppliedBy],
       recordOffsets: [...(previous?.recordOffsets ?? []), ...recordOffsets],
+      objectOffsets: use.supplies === undefined ? [] : listCalls(findChainRoot(topic) ?? topic),
     });
   }
 
@@ -126,6 +139,7 @@ export class FindingsCollector {
         ({ use, recordOffsets }) =>
           ![use.offset, ...recordOffsets].some((offset) => this.#resolvedOffsets.has(offset)),
       )
+      .filter((unknown) => !this.#isReportedAtCreation(unknown))
       .map(({ use, suppliedBy }) => ({ ...use, name: '', suppliedBy }));
     return {
       names: [...this.#names.values()].sort((a, b) => a.start - b.start),
@@ -133,6 +147,18 @@ export class FindingsCollector {
       uses: [...this.#uses.values(), ...unresolvedUses],
       ...(this.#topicProperties.size === 0 ? {} : { topicProperties: [...this.#topicProperties] }),
     };
+  }
+
+  #isReportedAtCreation({ use, objectOffsets }: UnknownUse): boolean {
+    return objectOffsets.some((offset) => {
+      const creation = this.#unknownUses.get(offset)?.use;
+      return (
+        offset < use.offset &&
+        creation !== undefined &&
+        creation.role === use.role &&
+        !this.#resolvedOffsets.has(offset)
+      );
+    });
   }
 
   #addName(name: NameOccurrence): void {

@@ -1,6 +1,7 @@
 /** Rules for the annotations of Java and Kotlin frameworks. */
-import { unknownValue } from './program.ts';
+
 import type { LibraryRule } from './rules.ts';
+import { fromTopicPattern } from './topicExtractors.ts';
 
 const micronaut = /^io\.micronaut/;
 export const kafkaCdi = /^(?:org\.aerogear|net\.wessendorf)\.kafka/;
@@ -12,7 +13,7 @@ export const jvmAnnotationRules: readonly LibraryRule[] = [
     form: 'annotation',
     name: /^KafkaListener$/,
     topicAt: ['topicPattern'],
-    extract: (patterns) => patterns.map(() => unknownValue),
+    extract: fromTopicPattern,
   },
   { form: 'annotation', name: /^(?:TopicPartition)$/, topicAt: ['topic'], role: 'reads' },
   { form: 'annotation', name: /^(?:EmbeddedKafka|KafkaTest)$/, topicAt: ['topics', 'value', '0'] },
@@ -31,6 +32,14 @@ export const jvmAnnotationRules: readonly LibraryRule[] = [
     name: /^(?:Incoming|Outgoing|Channel)$/,
     topicAt: ['0', 'value'],
     library: /\.reactive\.messaging\b/,
+    isChannel: true,
+  },
+  {
+    form: 'annotation',
+    name: /^(?:Input|Output)$/,
+    topicAt: ['0', 'value'],
+    library: /^org\.springframework\.cloud\.stream\.annotation/,
+    tentative: 'binding',
     isChannel: true,
   },
 ];

@@ -86,7 +86,7 @@ const springRules: readonly LibraryRule[] = [
     arguments: [2, 6],
     library: spring,
   },
-  { form: 'call', name: /^(?:setDefaultTopic)$/, topicAt: ['0'], library: spring },
+  { form: 'call', name: /^setDefaultTopic$/, topicAt: ['0'], library: spring, isDefaultTopic: true },
   {
     form: 'call',
     name: /^(?:receive)$/,

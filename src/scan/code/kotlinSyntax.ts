@@ -1,7 +1,7 @@
 /** Converts Kotlin syntax nodes to the expressions and declarations of `program.ts`. */
 
 import { createPairAccess, findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
-import { annotationLookupCall, mockCall } from './callPatterns.ts';
+import { annotationLookupCall, extensionReceiver, mockCall } from './callPatterns.ts';
 import {
   declareAssignment,
   declareEnumEntry,
@@ -360,6 +360,8 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
   const extendedType = namedChildren(node).find(
     ({ type, endIndex }) => type === 'user_type' && endIndex <= (nameNode?.startIndex ?? 0),
   );
+  if (extendedType)
+    collector.declare({ name: extensionReceiver, ...toScopeRange(node), type: extendedType.text });
   const scope = scopeFinder.enclosingScope(node);
   collector.declare({
     name: nameNode?.text ?? '',

@@ -5,6 +5,7 @@
  */
 import { extendAccessPath, toPropertyKey } from './accessPath.ts';
 import {
+  extensionReceiver,
   getterCall,
   listPreservingCall,
   mapLookupCall,
@@ -74,6 +75,18 @@ export class MemberResolver {
       default:
         return [];
     }
+  }
+
+  /** Resolves `topic` or `this.topic` in a Kotlin extension function. */
+  readExtended(read: MemberRead): ResolvedValues {
+    const { scopes } = this.#values;
+    const { object, offset } = read.member;
+    const [receiver] = scopes.resolveReference({ name: extensionReceiver, offset });
+    if (receiver?.type === undefined) return [];
+    const isShadowed = scopes.resolveReference(read.member).some(({ from }) => from >= receiver.from);
+    if (isShadowed && object.kind === 'unknown') return [];
+    const instances = this.#externalSymbols?.resolveType(receiver.type) ?? [];
+    return instances.flatMap((instance) => this.#readInstance(instance, read, 0));
   }
 
   /**

@@ -5,6 +5,7 @@
  */
 
 import { addTo } from '../../base/multimap.ts';
+import type { NameHint } from '../../naming/nameHint.ts';
 import { validateTopicName } from '../../naming/validity.ts';
 import { equalsAny } from '../patterns.ts';
 import type { NameOccurrence, RecogniserResult, TentativeReason, TopicRole } from '../recogniser.ts';
@@ -45,10 +46,11 @@ export interface TopicCallSite extends UsePurpose {
    * The ID of the wrapper parameter or property (the sink) that this call passes the topic to. See `sinkId`.
    */
   readonly supplies?: string;
-  /** True if the name is that of a MicroProfile channel, which the settings map to a topic. */
+  /** True if the name is that of a MicroProfile or Spring channel, which the settings map to a topic. */
   readonly isChannel?: true | undefined;
-  /** True if the call writes to a dead-letter or retry topic whose full name is unknown. */
-  readonly isDeadLetter?: true | undefined;
+  /** True if the call only sets the topic for records that name none. */
+  readonly isDefaultTopic?: true | undefined;
+  readonly nameHint?: NameHint | undefined;
   /**
    * Unset for a normal use. A `nameOnly` use is never shown on the topic map. A `fallback` use is shown only
    * if the topic has no other use with the same role.
@@ -134,6 +136,7 @@ export interface LibraryRule {
   readonly role?: TopicRole | 'none';
   readonly tentative?: TentativeReason;
   readonly isChannel?: true;
+  readonly isDefaultTopic?: true;
 }
 
 /** The library rules of a language, and the settings for matching them. */
@@ -218,6 +221,7 @@ export function findTopicSites(
             offset: candidate.offset,
             role: getRole(rule, candidate, declarations),
             isChannel: rule.isChannel,
+            isDefaultTopic: rule.isDefaultTopic,
             tentative: rule.tentative,
             isAdministrative: isAdministrative(candidate),
           }

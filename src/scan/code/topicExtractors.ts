@@ -31,6 +31,15 @@ export const fromSparkAssignment: TopicExtractor = (args, values) =>
 export const afterTopicOption: TopicExtractor = (args) =>
   args.flatMap((word, index) => (expressionText(word) === '--topic' ? args.slice(index + 1, index + 2) : []));
 
+/** Converts a regular expression to an unknown name that keeps the expression's first literal word. */
+export const fromTopicPattern: TopicExtractor = (patterns, values) =>
+  patterns.map((pattern) => {
+    const [text] = values.resolveStrings(pattern);
+    if (text === undefined || text.value.includes('|')) return { kind: 'unknown' };
+    const word = /^(?:\^|\.[*+]|\\+\.)*([\w-]+)(?![?*{])/.exec(text.value)?.[1] ?? '';
+    return { kind: 'concatenation', parts: [{ ...text, value: word }, { kind: 'unknown' }] };
+  });
+
 /** Returns `record.topic` for a record that is not an object literal, such as a parameter. */
 export const fromOpaqueRecord: TopicExtractor = (args, values) =>
   args

@@ -83,7 +83,7 @@ function findAssignedValues(
     if (!isOwnerType(file, expressionText(callee), property)) return [];
     return namedValues.length > 0 ? namedValues : findPositionalArgument(call, key, property, file);
   }
-  const isSetter = args.length === 1 && toSetterKey(method) === key;
+  const isSetter = args.length === 1 && toSetterKey(method) === key && !isQuery(property, file);
   const values = isSetter ? args.map(({ value }) => value) : namedValues;
   if (values.length === 0 || callee.kind !== 'member' || /^(?:find|filter|get|count|delete)/i.test(method))
     return [];
@@ -93,6 +93,16 @@ function findAssignedValues(
       ({ owner, path }) => owner === property.owner && path === property.path,
     );
   return isOnOwner ? values : [];
+}
+
+/** Returns true for a method such as a repository's `findDue(time)`. Its calls look like a builder's. */
+function isQuery({ path, owner, access }: PropertySink, { externalSymbols }: OpenFile): boolean {
+  const name = access[0]?.name ?? '';
+  const hasParameters = externalSymbols.inspect(path, ({ scopes }) => {
+    const members = scopes.getMembers(owner, name);
+    return members.every(({ isAbstract }) => isAbstract) && scopes.getParameters(name).length > 0;
+  });
+  return hasParameters === true;
 }
 
 function findPositionalArgument(

@@ -44,7 +44,7 @@ export const typescriptDeclarations: NodeTable<DeclarationReader> = {
   enum_assignment: (node, collector, read) => {
     const scope = scopeFinder.enclosingClass(node);
     collector.declare({
-      name: textAt(node, 'name'),
+      name: textAt(node, 'name').replace(/^["']|["']$/g, ''),
       ...scope,
       type: scope.owner,
       value: readOptional(node, 'value', read),

@@ -215,6 +215,8 @@ export class ValueResolver {
 
   /** Resolves a member that is abstract in the enclosing class, or inherited from a class in another file. */
   #resolveOwnClassMember(member: MemberAccess, call?: Call): ResolvedValues {
+    const extended = this.#members.readExtended(call ? { member, call } : { member });
+    if (extended.length > 0) return extended;
     const owner = this.scopes.classAt(member.offset);
     const path = this.externalSymbols?.path;
     if (owner === undefined || path === undefined) return [];

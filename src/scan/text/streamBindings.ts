@@ -108,6 +108,10 @@ export class StreamBindings {
   }
 }
 
+export function destinationKey(binding: string): string {
+  return `spring.cloud.stream.bindings.${binding}.destination`;
+}
+
 export function isOtherBinder(type: string): boolean {
   return mentionsOtherBroker(type) || /rocketmq|eventhubs/i.test(type);
 }

@@ -4,6 +4,7 @@
  */
 
 import { LineIndex } from '../../base/lineIndex.ts';
+import type { NameHint } from '../../naming/nameHint.ts';
 import type { NameOccurrence, TentativeReason, TopicRole } from '../../scan/recogniser.ts';
 import type { UseIds } from '../model/ids.ts';
 
@@ -56,8 +57,8 @@ export interface LocatedUse extends UseIds {
   readonly isServiceInferred?: true;
   /** True if the call creates, describes or deletes the topic. */
   readonly isAdministrative?: true;
-  /** True if the topic is unknown, but certainly a dead-letter or retry topic. */
-  readonly isDeadLetter?: true;
+  /** Set only if the topic is unknown. */
+  readonly nameHint?: NameHint;
   /** The path relative to the folder, with forward slashes. */
   readonly path: string;
   /** The zero-based line. */

@@ -28,7 +28,7 @@ export class ModuleBinders {
 
   hasOnlyKafkaConnector(path: string): boolean {
     const artifacts = this.#getArtifacts(posix.dirname(path));
-    return artifacts.length > 0 && artifacts.every(mentionsKafka);
+    return artifacts.some(mentionsKafka) && !artifacts.some(isOtherBinder);
   }
 
   /** Includes the artifacts of the parent modules. */

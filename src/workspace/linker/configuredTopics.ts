@@ -2,8 +2,10 @@
  * Resolves the topics of JVM code with the settings of its service: placeholders, their defaults, and
  * MicroProfile channels.
  */
+
 import { isTestPath } from '../../base/projectPaths.ts';
 import { getLanguageFamily } from '../../scan/code/outline.ts';
+import { destinationKey } from '../../scan/text/streamBindings.ts';
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 import type { FolderSettings } from '../analysis/folderSettings.ts';
 import type { ModuleBinders } from '../analysis/moduleBinders.ts';
@@ -37,6 +39,7 @@ export class ConfiguredTopics {
   /** Returns undefined if the settings do not determine the topics. An empty name is an unknown topic. */
   resolve(use: UnresolvedUse, service: string): readonly string[] | undefined {
     const { name, setting, template, defaultOf, isChannel, tentative, path } = use;
+    if (isChannel && tentative === 'binding') return this.#resolveAnnotatedBinding(use, service);
     if (isChannel) return name === '' ? undefined : this.#resolveChannel(use, service);
     if (name !== '' && defaultOf === undefined && this.isKafkaBinding(use))
       return this.#resolveBinding(name, service);
@@ -44,10 +47,13 @@ export class ConfiguredTopics {
     if (key === undefined || tentative !== undefined || getLanguageFamily(path) !== 'jvm') return undefined;
     const settings = this.#settings.getSettings(service);
     if (defaultOf !== undefined) return isOverridden(defaultOf, use, settings) ? [] : undefined;
-    return toNames(template === undefined ? settings.get(key) : settings.expand(template, use));
+    const names = toNames(template === undefined ? settings.get(key) : settings.expand(template, use));
+    // Values in other files must not replace a setting that only the environment can complete.
+    const needsEnvironment = /\$\{[^:}]*\}/.test(settings.find(setting ?? key)?.text ?? '');
+    return names ?? (needsEnvironment ? [] : undefined);
   }
 
-  /** Returns true for a `StreamBridge` call in a module whose only binder is Kafka. */
+  /** Returns true for the use of a binding in a module whose only binder is Kafka. */
   isKafkaBinding({ tentative, path }: UnresolvedUse): boolean {
     return tentative === 'binding' && this.#binders.hasOnlyKafkaConnector(path);
   }
@@ -56,6 +62,20 @@ export class ConfiguredTopics {
     const destination = this.#settings.getSettings(service).get(destinationKey(name));
     // A name such as `ship-out-0` is meant to get its destination from a setting.
     return destination === undefined && !/-out-\d+$/.test(name) ? [name] : toNames(destination);
+  }
+
+  /** Resolves `@Input` or `@Output`, unless the destination setting already shows that direction. */
+  #resolveAnnotatedBinding(use: UnresolvedUse, service: string): readonly string[] {
+    if (!this.isKafkaBinding(use)) return [];
+    return this.#omitConfigured(this.#resolveBinding(use.name, service), service, use.role);
+  }
+
+  #omitConfigured(
+    names: readonly string[] | undefined,
+    service: string,
+    role: UnresolvedUse['role'],
+  ): readonly string[] {
+    return names?.filter((name) => !this.#configuredUses.has(`${service} ${role} ${name}`)) ?? [''];
   }
 
   #resolveChannel({ name, role, path }: UnresolvedUse, service: string): readonly string[] {
@@ -72,12 +92,8 @@ export class ConfiguredTopics {
     if (getValue(read('pattern')) === 'true') return [''];
     const topic = read('topics') ?? read('topic');
     if (topic === undefined) return [name];
-    return toNames(topic)?.filter((item) => !this.#configuredUses.has(`${service} ${role} ${item}`)) ?? [''];
+    return this.#omitConfigured(toNames(topic), service, role);
   }
-}
-
-export function destinationKey(binding: string): string {
-  return `spring.cloud.stream.bindings.${binding}.destination`;
 }
 
 function isOverridden(key: string, use: UnresolvedUse, settings: ServiceSettings): boolean {

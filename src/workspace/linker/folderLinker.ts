@@ -9,22 +9,37 @@ import { type ConnectorRule, routedValue } from '../../naming/derivedNames.ts';
 import { declaredTopic, unknownPrefix } from '../../scan/code/sections.ts';
 import type { TopicRole } from '../../scan/recogniser.ts';
 import { isCompound } from '../../scan/text/names.ts';
+import { destinationKey } from '../../scan/text/streamBindings.ts';
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 import type { TopicSetting } from '../analysis/findTopicSettings.ts';
 import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
-import { type ConfiguredTopics, destinationKey } from './configuredTopics.ts';
+import type { ConfiguredTopics } from './configuredTopics.ts';
+import { findSuppliedSinks } from './findSuppliedSinks.ts';
 import type { AssignServices, ServiceAssignment } from './serviceAssigner.ts';
 import { SinkDirections } from './sinkDirections.ts';
 import { TopicSettings } from './topicSettings.ts';
+import type { UnusedSettings } from './unusedSettings.ts';
 
 type ServiceUse = UnresolvedUse & ServiceAssignment;
+
+interface LinkerSources {
+  readonly analyses: readonly FileAnalysis[];
+  readonly modules: ModuleGraph;
+  readonly connectorRules: readonly ConnectorRule[];
+  readonly assignServices: AssignServices;
+  /** The folders with a build file. */
+  readonly projects: ReadonlySet<string>;
+  readonly configured: ConfiguredTopics;
+  readonly unused: UnusedSettings;
+}
 
 export class FolderLinker {
   readonly #modules: ModuleGraph;
   readonly #assignServices: AssignServices;
   readonly #settings: TopicSettings;
-  readonly #configured: ConfiguredTopics | undefined;
+  readonly #configured: ConfiguredTopics;
+  readonly #unused: UnusedSettings;
   readonly #directions: SinkDirections;
   /** The names that are certainly Kafka topics. */
   readonly #topics = new Set<string>();
@@ -37,11 +52,8 @@ export class FolderLinker {
   readonly #outboxRoutes: readonly string[];
   /** The uses that create or manage a topic. */
   readonly #declarations: readonly ServiceUse[];
-  /**
-   * The IDs of the sinks that receive a topic from non-test code. A sink is, for example, the topic parameter
-   * of a wrapper function.
-   */
-  readonly #suppliedSinks = new Set<string>();
+  /** The IDs of the sinks that receive a topic from non-test code. */
+  readonly #suppliedSinks: ReadonlySet<string>;
   /** The role and name of each use that is not a fallback. */
   readonly #nonFallbackUses = new Set<string>();
   /**
@@ -56,18 +68,20 @@ export class FolderLinker {
    */
   readonly #sharedModuleRoles = new Map<string, TopicRole[]>();
 
-  constructor(
-    analyses: readonly FileAnalysis[],
-    modules: ModuleGraph,
-    connectors: readonly ConnectorRule[],
-    assignServices: AssignServices = () => [{ serviceFolder: '.' }],
-    projects: ReadonlySet<string> = new Set(),
-    configured?: ConfiguredTopics,
-  ) {
+  constructor({
+    analyses,
+    modules,
+    connectorRules,
+    assignServices,
+    projects,
+    configured,
+    unused,
+  }: LinkerSources) {
+    this.#unused = unused;
     this.#configured = configured;
     this.#modules = modules;
     this.#assignServices = assignServices;
-    const routes = connectors.filter(({ setting }) => setting === 'route.topic.replacement');
+    const routes = connectorRules.filter(({ setting }) => setting === 'route.topic.replacement');
     this.#outboxRoutes = [
       `outbox.event.${routedValue}`,
       ...routes.map(({ pattern }) => pattern.replaceAll('\\.', '.')),
@@ -86,17 +100,14 @@ export class FolderLinker {
     const uses = allUses.filter(({ path }) => !isTestPath(path)).flatMap((use) => this.#expand(use));
     this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
     for (const use of uses) {
-      if (use.supplies !== undefined) this.#suppliedSinks.add(use.supplies);
       for (const setting of this.#findSettings(use)) this.#usedSettings.add(locationKey(setting));
       if (use.certainty === undefined)
         for (const name of this.#resolveTopics(use)) this.#nonFallbackUses.add(`${use.role} ${name}`);
     }
-    // A constructor passes its argument on to a property. The loop also visits the sinks that it adds.
-    const targets = new Map<string, string[]>();
-    for (const { sink, target } of analyses.flatMap(({ sinkLinks }) => sinkLinks))
-      addTo(targets, sink, target);
-    for (const sink of this.#suppliedSinks)
-      for (const target of targets.get(sink) ?? []) this.#suppliedSinks.add(target);
+    this.#suppliedSinks = findSuppliedSinks(
+      uses,
+      analyses.flatMap(({ sinkLinks }) => sinkLinks),
+    );
     for (const { setting: key, role, path, tentative } of uses) {
       if (key === undefined || role === undefined || tentative !== undefined) continue;
       // The build files show which services use this module.
@@ -133,6 +144,7 @@ export class FolderLinker {
         (use) => this.#sharedModuleRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use],
       )
       .flatMap((use) => this.#expand(use))
+      .map((use) => (this.#unused.has(use, use.serviceFolder) ? { ...use, role: undefined } : use))
       .map((use) => ({ use, topics: this.#resolveTopics(use) }));
     const linesWithTopic = new Set(
       resolvedUses.flatMap(({ use, topics }) =>
@@ -152,7 +164,7 @@ export class FolderLinker {
         line,
         ...(isServiceInferred && { isServiceInferred }),
         ...(isAdministrative && { isAdministrative }),
-        ...(use.isDeadLetter && { isDeadLetter: true as const }),
+        ...(isUnknown && use.nameHint && { nameHint: use.nameHint }),
       }));
     });
     return [
@@ -177,7 +189,7 @@ export class FolderLinker {
 
   #resolveTopics(use: ServiceUse): readonly string[] {
     if (isDeclaredTopic(use)) return this.#resolveDeclaredTopic(use.serviceFolder);
-    const exactNames = this.#configured?.resolve(use, use.serviceFolder);
+    const exactNames = this.#configured.resolve(use, use.serviceFolder);
     if (exactNames !== undefined) return exactNames;
     const configuredNames = this.#findSettings(use).map(({ name }) => name);
     if (configuredNames.length > 0 || use.name === '') return [...new Set(configuredNames)];
@@ -218,7 +230,9 @@ export class FolderLinker {
 
   #isUnknown(use: UnresolvedUse): boolean {
     const { name, tentative, certainty, setting, suppliedBy = [] } = use;
-    const needsTopic = tentative === undefined ? name === '' : this.#configured?.isKafkaBinding(use);
+    // `ConfiguredTopics` reports the unknown topic of a named channel itself.
+    if (use.isChannel && name !== '') return false;
+    const needsTopic = tentative === undefined ? name === '' : this.#configured.isKafkaBinding(use);
     // Do not report these as unknown topics. A tentative use may belong to another messaging system. If the
     // setting key was guessed, a separate use already reports the unknown topic.
     if (!needsTopic || certainty !== undefined || setting?.startsWith(unknownPrefix) === true) return false;

@@ -19,6 +19,7 @@ import { FolderLinker } from './folderLinker.ts';
 import { IdLinker } from './idLinker.ts';
 import { linkDeclaredTopics } from './linkDeclaredTopics.ts';
 import { ServiceAssigner } from './serviceAssigner.ts';
+import { UnusedSettings } from './unusedSettings.ts';
 
 export interface FileNames {
   /** The path relative to the folder, with forward slashes. */
@@ -74,14 +75,15 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
   const assigner = new ServiceAssigner({ modules, build, files, grammars, getSettings });
   const declarations = analyses.flatMap((analysis) => analysis.declarations);
   for (const source of [...unresolvedUses, ...declarations]) await assigner.prepare(source);
-  const topics = new FolderLinker(
+  const topics = new FolderLinker({
     analyses,
     modules,
     connectorRules,
-    assigner.assign,
-    build.projects,
+    assignServices: assigner.assign,
+    projects: build.projects,
     configured,
-  );
+    unused: new UnusedSettings(analyses, files, modules, getSettings),
+  });
   const ids = new IdLinker({ root, build, files, results, modules, getSettings });
   const fileLinker: FileLinker = {
     linkNames: topics.linkNames.bind(topics),

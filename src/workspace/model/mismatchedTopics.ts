@@ -2,7 +2,9 @@
  * Finds a publisher and a listener that were probably meant to use the same topic, but use two similar names.
  * A false pair is worse than a missing one, so only the differences that keep the meaning of a name count.
  */
+
 import { addTo } from '../../base/multimap.ts';
+import { mayBeOnlyUse } from '../../naming/nameHint.ts';
 import { NameIndex } from '../../naming/nameIndex.ts';
 import { differByTypo, normalizeSpelling } from '../../naming/typos.ts';
 import { validateTopicName } from '../../naming/validity.ts';
@@ -19,23 +21,23 @@ const minSingularLength = 4;
  * makes a different event, as in `payment.refund.failed`.
  */
 const impliedActions = new Set(['create', 'creation', 'process', 'processing']);
-const deadLetterWord = /dlq|dlt|dead.?letter|retry/i;
 
 /**
  * Pairs the topics that have only publishers with similar topics that have only listeners. Returns the first
  * use of the other topic, by topic name. The result is empty if a publisher or listener has an unknown topic,
- * because it may be the missing side of any pair. A dead-letter handler only excludes dead-letter topics.
+ * because it may be the missing side of any pair. A partly known topic excludes only the names that fit it.
  */
 export function findMismatchedTopics<Location extends ServiceLocation>(
   locations: readonly Location[],
 ): ReadonlyMap<string, Location> {
   const counterparts = new Map<string, Location>();
   const unresolved = locations.filter(({ name }) => name === '');
-  if (unresolved.some(({ isDeadLetter }) => !isDeadLetter)) return counterparts;
-  const mayHaveUnknownPublisher = (name: string) => unresolved.length > 0 && deadLetterWord.test(name);
+  const hints = unresolved.flatMap(({ nameHint }) => nameHint ?? []);
+  if (hints.length < unresolved.length) return counterparts;
+  const mayHaveUnknownUse = (name: string): boolean => hints.some((hint) => mayBeOnlyUse(hint, name));
   const topics = buildTopicMap(locations).filter(
     ({ name, unknown }) =>
-      unknown.length === 0 && !mayHaveUnknownPublisher(name) && validateTopicName(name) === undefined,
+      unknown.length === 0 && !mayHaveUnknownUse(name) && validateTopicName(name) === undefined,
   );
   const unread = topics.filter(({ writes, reads }) => writes.length > 0 && reads.length === 0);
   const unwritten = topics.filter(({ writes, reads }) => writes.length === 0 && reads.length > 0);

@@ -4,6 +4,7 @@
  */
 
 import { isTestPath } from '../../base/projectPaths.ts';
+import type { NameHint } from '../../naming/nameHint.ts';
 import { validateTopicName } from '../../naming/validity.ts';
 import type { UseIds } from './ids.ts';
 
@@ -29,8 +30,8 @@ export interface UsedTopic extends Omit<NameOccurrence, 'mention'>, UseIds {
   /** See `LocatedUse`. */
   readonly serviceFolder?: string;
   readonly isServiceInferred?: true;
-  /** True if the topic is unknown, but certainly a dead-letter or retry topic. */
-  readonly isDeadLetter?: true;
+  /** Set only if the topic is unknown. */
+  readonly nameHint?: NameHint;
 }
 
 /** A location that refers to a topic. In configuration, scripts and tests, `act` is always `named`. */

@@ -12,6 +12,11 @@ type Files = Readonly<Record<string, string>>;
 const spring = `import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;\n`;
 
+const main =
+  '@SpringBootApplication class App { public static void main(String[] args) { SpringApplication.run(App.class, args); } }';
+const streamBuild = `implementation 'org.springframework.cloud:spring-cloud-stream-binder-kafka'
+testImplementation 'org.springframework.cloud:spring-cloud-stream-test-binder'`;
+
 function listener(attributes: string): string {
   return `${spring}class Desk { @KafkaListener(${attributes}) void on(String text) {} }`;
 }
@@ -135,8 +140,6 @@ describe('the topics of publishers and listeners', () => {
   });
 
   it('does not use the setting of another application', async () => {
-    const main =
-      '@SpringBootApplication class App { public static void main(String[] args) { SpringApplication.run(App.class, args); } }';
     const arrows = await listArrows({
       'sea/build.gradle': '',
       'sea/src/main/java/App.java': main,
@@ -150,12 +153,94 @@ describe('the topics of publishers and listeners', () => {
 
   it('shows the destinations of a StreamBridge that has only the Kafka binder', async () => {
     const arrows = await listArrows({
-      'build.gradle': "implementation 'org.springframework.cloud:spring-cloud-stream-binder-kafka'",
+      'build.gradle': streamBuild,
       'Sender.java': `import org.springframework.cloud.stream.function.StreamBridge;
         class Sender { StreamBridge bridge; void go() { bridge.send("sailed", 1);
         bridge.send(Library.pick(), 1); } }`,
     });
     assert.deepEqual(arrows, ['writes ?', 'writes sailed']);
+  });
+
+  it('takes the direction of a binding from its annotation', async () => {
+    const arrows = await listArrows({
+      'build.gradle': streamBuild,
+      [settingsPath]: `spring.cloud.stream.bindings.sea.destination=sailed
+spring.cloud.stream.bindings.air-out.destination=flown`,
+      'Ports.java': `import org.springframework.cloud.stream.annotation.*;
+        interface Ports { String SEA = "sea"; @Input(SEA) SubscribableChannel sea();
+        @Output("air-out") MessageChannel air();
+        @Input("walked") SubscribableChannel land(); }`,
+    });
+    assert.deepEqual(arrows, ['reads sailed', 'reads walked', 'writes flown']);
+  });
+
+  it('shows the input of a function only if the application has that function', async () => {
+    const files = {
+      'build.gradle': streamBuild,
+      'src/main/java/App.java': main,
+      [settingsPath]: 'spring.cloud.stream.bindings.dock-in-0.destination=sailed',
+    };
+    assert.deepEqual(await listArrows(files), []);
+    const bean = { 'src/main/java/Dock.java': '@Component class Dock implements Consumer<String> {}' };
+    assert.deepEqual(await listArrows(bean), ['reads sailed']);
+  });
+
+  it('shows a default topic only if the application can send to it', async () => {
+    const sender = (call: string) => ({
+      'src/main/java/Sender.java': publisher(`void go() { kafka.setDefaultTopic("rowed");\n${call}; }`),
+    });
+    const files = {
+      'build.gradle': '',
+      'src/main/java/App.java': main,
+      [settingsPath]: 'spring.kafka.template.default-topic=sailed',
+    };
+    assert.deepEqual(await listArrows({ ...files, ...sender('kafka.send("flown", "")') }), ['writes flown']);
+    assert.deepEqual(await listArrows(sender('kafka.sendDefault("")')), ['writes rowed', 'writes sailed']);
+  });
+
+  it('does not replace an unknown setting with a value that it overrides', async () => {
+    const arrows = await listArrows({
+      [settingsPath]: 'spring.profiles.active=live\r\ntrip.topic=sailed\r\n',
+      'src/main/resources/application-live.properties': `trip.topic=\${FROM_OUTSIDE}`,
+      'Desk.java': listener(`topics = "\${trip.topic}"`),
+    });
+    assert.deepEqual(arrows, ['reads ?']);
+  });
+
+  it('reads a TypeScript enum member with a quoted name', async () => {
+    const source = `enum Trip { 'sea' = 'sailed' }\n${producerSource('x').replace("'x'", 'Trip.sea')}`;
+    assert.deepEqual(await listArrows({ 'main.ts': source }), ['writes sailed']);
+  });
+
+  for (const [kind, mapper] of Object.entries({
+    functions: `fun load(row: EventRow) = Event(topic = row.topic)\nfun store(event: Event) = EventRow(topic = event.topic)`,
+    extensions: `fun EventRow.load() = Event(topic = this.topic)\nfun Event.store() = EventRow(topic = topic)`,
+  })) {
+    it(`follows an outbox topic through ${kind} that copy rows`, async () => {
+      const withoutOrigin = await listArrows({
+        'Event.kt': 'class Event(val topic: String)',
+        'EventRow.kt': 'class EventRow(val topic: String)',
+        'Mapper.kt': mapper,
+        'Sender.java': publisher('void relay(Event event) { kafka.send(event.getTopic(), ""); }'),
+      });
+      assert.deepEqual([...new Set(withoutOrigin)], ['writes ?']);
+      assert.deepEqual(await listArrows({ 'Trips.kt': 'fun book() = Event("sailed")' }), ['writes sailed']);
+    });
+  }
+
+  it('reports an unknown topic only where it enters an object', async () => {
+    const { uses } = await scan({
+      'Event.java': 'record Event(String topic) {}',
+      'EventStore.java': 'interface EventStore { Event due(long time); }',
+      'Sender.java': publisher(`EventStore store; void post(Event event) { kafka.send(event.topic(), ""); }
+        void relay() { post(store.due(Library.now())); }`),
+      'Trips.java': `class Trips { Sender sender; void go() { var event = new Event(Library.pick());
+        sender.post(event); } }`,
+    });
+    assert.deepEqual(
+      uses.map(({ path, line }) => `${path}:${line}`),
+      ['Trips.java:0'],
+    );
   });
 
   it('reports a KafkaJS record of unknown origin', async () => {
@@ -236,6 +321,29 @@ mp.messaging.incoming.docked.connector=smallrye-kafka`,
       assert.deepEqual(await listMismatches(sendTo('failed.topic() + ".DLT"')), pair);
       assert.deepEqual(await listMismatches(sendTo('failed.key() + ".booked"')), []);
     });
+
+    for (const [members, expected] of [
+      ['@KafkaListener(topicPattern = "audit.*") void on() {}', pair],
+      ['@KafkaListener(topicPattern = "audit|trip.*") void on() {}', []],
+      ['@KafkaListener(topicPattern = "trips?.*") void on() {}', []],
+      [`@KafkaListener(topics = "\${zone}.audit") void on() {}`, pair],
+      [`@KafkaListener(topics = "\${zone}-booked") void on() {}`, []],
+      [`@Value("\${app.dlq}") String target; void go() { kafka.send(target, ""); }`, pair],
+      ['void go() { kafka.send("audit." + Library.pick(), ""); }', pair],
+      ['void go(ConsumerRecord<String, String> late) { kafka.send(late.topic(), ""); }', pair],
+      [
+        'String pick() { String area = "audit"; return area + Library.pick(); } void go() { kafka.send(pick(), ""); }',
+        pair,
+      ],
+      ['void go(Parcel late) { kafka.send(late.topic(), ""); }', []],
+    ] as const) {
+      it(`reports ${expected.length} names with ${members}`, async () => {
+        assert.deepEqual(
+          await listMismatches(`void book() { kafka.send("trip-booked", ""); }\n${members}`),
+          expected,
+        );
+      });
+    }
 
     it('reports them despite an outbox relay', async () => {
       const relay =
