@@ -4,21 +4,17 @@
  */
 import { posix } from 'node:path';
 import { isTestPath } from '../../base/projectPaths.ts';
-import { findExportedNames } from '../../scan/code/outline.ts';
 import { GrammarNotLoaded, type Grammars } from '../analysis/grammars.ts';
 import type { LocatedUse } from '../analysis/locatedName.ts';
-import type { Fact, SourceLine } from '../model/fact.ts';
+import type { SourceLine } from '../model/fact.ts';
 import type { BuildFiles } from '../modules/buildFiles.ts';
-import { type Activation, JvmActivation } from '../modules/jvmActivation.ts';
+import type { Activation } from '../modules/evaluateCondition.ts';
+import { findReference } from '../modules/findReference.ts';
+import { JvmActivation } from '../modules/jvmActivation.ts';
 import { type JvmMember, readJvmMembers } from '../modules/jvmMembers.ts';
 import { containsFolder, type ModuleGraph } from '../modules/moduleGraph.ts';
-import {
-  groupSources,
-  type ListSources,
-  type ModuleSource,
-  mentions,
-  mentionsName,
-} from '../modules/moduleSources.ts';
+import { groupSources, type ListSources, type ModuleSource } from '../modules/moduleSources.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
 
 export type ServiceAssignment = Pick<LocatedUse, 'serviceFolder' | 'isServiceInferred'>;
 export type AssignServices = (source: SourceLine) => readonly ServiceAssignment[];
@@ -28,11 +24,10 @@ interface AssignerInput {
   readonly build: BuildFiles;
   readonly files: readonly ModuleSource[];
   readonly grammars: Grammars;
-  readonly getSettings: (serviceFolder: string) => { get(key: string): Fact<string> | undefined };
+  readonly getSettings: (serviceFolder: string) => ServiceSettings;
 }
 
-/** Beyond these limits, the service is inferred. */
-const maxFollowedFiles = 100;
+/** Beyond this limit, the service is inferred. */
 const maxParsedFiles = 2_000;
 const javaOrKotlin = /\.(?:java|kt)$/;
 const autoConfigurationLists = [
@@ -73,7 +68,7 @@ export class ServiceAssigner {
   };
 
   #assign(source: SourceLine): readonly ServiceAssignment[] {
-    const key = `${source.path}:${source.line}`;
+    const key = javaOrKotlin.test(source.path) ? `${source.path}:${source.line}` : source.path;
     const assignments = this.#assignments.get(key) ?? this.#decide(source);
     this.#assignments.set(key, assignments);
     return assignments;
@@ -92,14 +87,19 @@ export class ServiceAssigner {
     const member = this.#readMembers(file).findLast(
       ({ firstLine, lastLine }) => firstLine <= line && line <= lastLine,
     );
-    const running = others.flatMap((serviceFolder) => {
-      const activation: Activation = member?.name
-        ? this.#getActivation(serviceFolder).decide(member)
-        : 'possible';
-      return { active: [{ serviceFolder }], possible: [infer(serviceFolder)], inactive: [] }[activation];
-    });
+    const running = others.flatMap((service) =>
+      toAssignments(service, member?.name ? this.#getActivation(service).decide(member) : 'possible'),
+    );
+    const runsElsewhere = running.some(({ isServiceInferred }) => !isServiceInferred);
+    if (own.length > 0 && runsElsewhere && !this.#isDeployed(module)) return running;
     if (own.length + running.length > 0) return [...own, ...running];
     return others.length === 1 ? others.map(infer) : [infer(module)];
+  }
+
+  /** Distinguishes a service from a library that still has its generated main class. */
+  #isDeployed(module: string): boolean {
+    const { build, getSettings } = this.#input;
+    return build.has(module, 'Dockerfile') || getSettings(module).get('server.port') !== undefined;
   }
 
   #isUnusedLibrary(module: string, path: string): boolean {
@@ -116,26 +116,17 @@ export class ServiceAssigner {
   ): readonly ServiceAssignment[] {
     // The folder around the programs also holds unrelated scripts.
     const isAround = services.some((service) => containsFolder(module, service));
-    if (services.length === 1 && !isAround) return services.map((serviceFolder) => ({ serviceFolder }));
-    const users = services.filter((service) => file !== undefined && this.#refersTo(service, file));
-    if (users.length === 0) return [isAround ? { serviceFolder: module } : infer(module)];
-    return users.length > 1 || isAround
-      ? users.map(infer)
-      : users.map((serviceFolder) => ({ serviceFolder }));
-  }
-
-  /** Returns true if the service mentions a declaration of the file, directly or through other files. */
-  #refersTo(service: string, start: ModuleSource): boolean {
-    const candidates = this.#listCode(service).filter(({ family }) => family === start.family);
-    const files = new Set([start]);
-    for (const file of files) {
-      if (files.size > maxFollowedFiles || this.#input.modules.findModule(file.path) === service) return true;
-      const names = listPublicNames(file);
-      const importName = file.family === 'python' ? (file.index.outline?.module.at(-1) ?? '') : '';
-      for (const other of candidates)
-        if (mentions(other, names) && mentionsName(other, importName)) files.add(other);
-    }
-    return false;
+    const isOnlyUser = services.length === 1 && !isAround;
+    const users = services.flatMap((service) => {
+      if (file === undefined) return isOnlyUser ? [{ serviceFolder: service }] : [];
+      const isOwnFile = (path: string): boolean => this.#input.modules.findModule(path) === service;
+      return toAssignments(service, findReference(file, this.#listCode(service), isOwnFile));
+    });
+    if (users.length === 1 && !isAround) return users;
+    // Each service may use a different part of the file.
+    if (users.length > 0) return users.map(({ serviceFolder }) => infer(serviceFolder));
+    if (isOnlyUser) return services.map(infer);
+    return [isAround ? { serviceFolder: module } : infer(module)];
   }
 
   #listCode(service: string): readonly ModuleSource[] {
@@ -150,7 +141,7 @@ export class ServiceAssigner {
         files: this.#listCode(service).filter(({ path }) => javaOrKotlin.test(path)),
         readMembers: (file) => this.#readMembers(file),
         isOwnFile: (path) => modules.findModule(path) === service,
-        getSetting: (key) => getSettings(service).get(key),
+        getSettings: () => getSettings(service),
         isAutoConfiguration: ({ path, packageName, name }) =>
           autoConfigurationLists
             .map((list) =>
@@ -177,9 +168,7 @@ function infer(serviceFolder: string): ServiceAssignment {
   return { serviceFolder, isServiceInferred: true };
 }
 
-function listPublicNames(file: ModuleSource): readonly string[] {
-  const names = file.index.outline?.names ?? [];
-  if (file.family === 'go') return names.filter((name) => /^[A-Z]/.test(name));
-  const exported = file.family === 'javascript' ? findExportedNames(file.readText()) : undefined;
-  return names.filter((name) => exported?.has(name) !== false);
+function toAssignments(serviceFolder: string, activation: Activation): readonly ServiceAssignment[] {
+  if (activation === 'inactive') return [];
+  return [activation === 'active' ? { serviceFolder } : infer(serviceFolder)];
 }

@@ -4,7 +4,7 @@ import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { isManifest } from '../model/services.ts';
 
 const maxFileBytes = 256 * 1024;
-const layoutFile = /(?:^|\/)(?:settings\.gradle(?:\.kts)?|nest-cli\.json|Dockerfile)$/;
+const layoutFile = /\.gradle(?:\.kts)?$|(?:^|\/)(?:nest-cli\.json|Dockerfile)$/;
 
 export class BuildFiles {
   /** The folders with a manifest. */

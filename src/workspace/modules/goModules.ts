@@ -5,16 +5,10 @@
 import { posix } from 'node:path';
 import { addTo } from '../../base/multimap.ts';
 import type { BuildFiles } from './buildFiles.ts';
+import { findReference } from './findReference.ts';
+import { readGoOutline } from './goOutline.ts';
 import { containsFolder, findEnclosingFolder, listReachable, type Module } from './moduleGraph.ts';
 import { groupSources, type ModuleSource } from './moduleSources.ts';
-
-interface GoHeader {
-  readonly isMain: boolean;
-  readonly imports: readonly string[];
-}
-
-/** A record is replaced when its file changes, so later scans do not read unchanged files again. */
-const headersByRecord = new WeakMap<object, GoHeader>();
 
 export function readGoModules(
   build: BuildFiles,
@@ -51,36 +45,47 @@ export function readGoModules(
       dependencies: required.map((other) => other.folder),
       isApplication: () => programs.length > 0,
     };
-    if (programs.length < 2 || usingFolders.size < 2) return [module];
+    const usingFiles = listSources(folder).filter(({ path }) => usingPaths.includes(path));
+    if (programs.length < 2 || usingFiles.length < 2) return [module];
     const listImports = (path: string): readonly string[] =>
       (packages.get(path) ?? [])
-        .flatMap((file) => readHeader(file).imports)
+        .flatMap((file) => readGoOutline(file).imports)
         .filter((imported) => `${imported}/`.startsWith(`${importPath}/`))
         .map((imported) => posix.join(folder, imported.slice(importPath.length)));
-    return splitModule(
-      module,
-      new Map(programs.map((path) => [path, listReachable(path, listImports)])),
-      usingFolders,
+    const packagesByProgram = new Map(programs.map((path) => [path, listReachable(path, listImports)]));
+    const listUsers = (file: ModuleSource): readonly string[] => {
+      const importers = [...packagesByProgram].filter(([, paths]) =>
+        paths.includes(posix.dirname(file.path)),
+      );
+      return importers
+        .filter(([program, paths]) => {
+          const code = paths.flatMap((path) => packages.get(path) ?? []);
+          return (
+            importers.length === 1 ||
+            findReference(file, code, (path) => posix.dirname(path) === program) !== 'inactive'
+          );
+        })
+        .map(([program]) => program);
+    };
+    const owners = new Set(
+      usingFiles
+        .map(listUsers)
+        .filter(({ length }) => length === 1)
+        .flat(),
     );
+    return owners.size < 2 ? [module] : splitModule(module, packagesByProgram, owners);
   });
 }
 
-/** Splits a module only if several programs use topics in packages that they do not share. */
+/** @param owners the programs that use topics in files that they do not share */
 function splitModule(
   module: Module,
   packagesByProgram: ReadonlyMap<string, readonly string[]>,
-  usingFolders: ReadonlySet<string>,
+  owners: ReadonlySet<string>,
 ): readonly Module[] {
   const importers = new Map<string, string[]>();
   for (const [program, packages] of packagesByProgram)
     for (const path of packages) addTo(importers, path, program);
-  const owners = new Set(
-    [...usingFolders]
-      .map((path) => importers.get(path) ?? [])
-      .filter(({ length }) => length === 1)
-      .flat(),
-  );
-  if (owners.size < 2) return [module];
   const programs = [...packagesByProgram].map(([program, packages]): Module => {
     // The service of `shelf/cmd` or `shelf/cmd/server` is `shelf`, unless that folder has further services.
     const parent = program.replace(/\/cmd(?:\/[^/]+)?$/, '');
@@ -110,18 +115,5 @@ function splitModule(
 function isProgram(sources: readonly ModuleSource[], usesTopics: boolean): boolean {
   if (sources.some(({ path }) => posix.basename(path) === 'main.go')) return true;
   const isLikely = usesTopics || sources.some(({ path }) => /(?:^|\/)cmd\//.test(path));
-  return isLikely && sources.every((file) => readHeader(file).isMain);
-}
-
-function readHeader(file: ModuleSource): GoHeader {
-  const cached = headersByRecord.get(file.record);
-  if (cached !== undefined) return cached;
-  const [text = ''] = file.readText().split(/^(?:func|type|var|const)\b/m, 1);
-  const lines = text.matchAll(/^[ \t]*(?:import[ \t(]+)?(?:[\w.]+[ \t]+)?"([^"\n]+)"/gm);
-  const header = {
-    isMain: /^package\s+main\b/m.test(text),
-    imports: [...lines].map(([, path = '']) => path),
-  };
-  headersByRecord.set(file.record, header);
-  return header;
+  return isLikely && sources.every((file) => readGoOutline(file).isMain);
 }

@@ -2,13 +2,13 @@
  * Decides whether one application runs a method of a library. It searches backwards for a path to the
  * application's own code: from a method to its callers, from a method that the framework calls to its class,
  * and from a class to the code that scans, imports or creates it. Calls are matched by the names of the
- * method and its type, so overloads are not distinguished.
+ * method and its type.
  */
-import type { Fact } from '../model/fact.ts';
-import type { JvmMember, MemberAnnotation } from './jvmMembers.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
+import { type Activation, evaluateCondition } from './evaluateCondition.ts';
+import { type JvmMember, listValues, type MemberAnnotation } from './jvmMembers.ts';
+import { listReachable } from './moduleGraph.ts';
 import { type ModuleSource, mentions } from './moduleSources.ts';
-
-export type Activation = 'active' | 'possible' | 'inactive';
 
 export interface JvmApplication {
   /** The code of the application, followed by that of its libraries. */
@@ -16,7 +16,7 @@ export interface JvmApplication {
   readonly readMembers: (file: ModuleSource) => readonly JvmMember[];
   readonly isOwnFile: (path: string) => boolean;
   readonly isAutoConfiguration: (member: JvmMember) => boolean;
-  readonly getSetting: (key: string) => Fact<string> | undefined;
+  readonly getSettings: () => ServiceSettings;
 }
 
 /** A member that leads to another one, and whether it certainly does. */
@@ -29,10 +29,12 @@ const entryAnnotation =
   /(?:Listeners?|Handler|Mapping)$|^(?:Scheduled|Bean|PostConstruct|Incoming|Outgoing|Topic|Around|Before|After\w*|GET|POST|PUT|DELETE)$/;
 const componentAnnotation =
   /(?:Component|Service|Repository|Controller|Configuration|Advice|Application|Named)$/;
-const undecidedCondition = /^(?:Profile|Conditional|ConditionalOn(?:Expression|Bean))$/;
+/** Most methods mention these types, so they do not identify an overload. */
+const commonType = /^(?:String|Object|Any|Long|Int|Integer|UUID|List|Map)$/;
 
 export class JvmActivation {
   readonly #application: JvmApplication;
+  readonly #classesByName = new Map<string, readonly JvmMember[]>();
   readonly #membersByWord = new Map<string, readonly JvmMember[]>();
 
   constructor(application: JvmApplication) {
@@ -51,7 +53,9 @@ export class JvmActivation {
     for (const member of members) {
       if (++visitedCount > maxVisitedMembers) return 'possible';
       const annotations = [...member.annotations, ...(member.owner?.annotations ?? [])];
-      const conditions = annotations.map((annotation) => this.#evaluateCondition(annotation));
+      const conditions = annotations.map((annotation) =>
+        evaluateCondition(annotation, this.#application.getSettings),
+      );
       if (conditions.includes('inactive') || (mustBeCertain && conditions.includes('possible'))) continue;
       if (this.#isRoot(member, mustBeCertain)) return 'active';
       const causes = member.owner ? this.#listCallers(member, member.owner) : this.#listLoaders(member);
@@ -77,7 +81,7 @@ export class JvmActivation {
     const [event] = entry?.name.endsWith('EventListener') ? this.#findClasses(method.types) : [];
     if (event !== undefined) {
       const isLoaded = this.#isRoot(owner, false) || this.#listLoaders(owner).length > 0;
-      return isLoaded ? this.#listUsers(event) : [];
+      return isLoaded ? this.#listPublishers(event) : [];
     }
     if (entry !== undefined) return [[owner, true]];
     const parents = this.#findClasses(owner.types);
@@ -85,14 +89,54 @@ export class JvmActivation {
     const callers = [owner, ...this.#listSubtypes(owner), ...supertypes].flatMap((type) => {
       // A call through a type with several implementations may reach another one.
       const isCertain = !supertypes.includes(type) || this.#listSubtypes(type).length === 1;
-      return this.#findMembers(type.name || method.name)
+      return this.#listClients(type.name || method.name)
         .filter((caller) => caller !== method && (caller.words.has(method.name) || method.name === 'invoke'))
-        .map((caller): Cause => [caller, isCertain]);
+        .flatMap((caller): readonly Cause[] => {
+          const match = this.#matchOverload(method, caller);
+          return match === 'inactive' ? [] : [[caller, isCertain && match === 'active']];
+        });
     });
     const isCallback =
       method.isOverride &&
       [owner, ...supertypes].some(({ types }) => this.#findClasses(types).length < types.length);
     return isCallback && callers.length === 0 ? [[owner, true]] : callers;
+  }
+
+  /** Returns the members that can have a variable of a type, including an inherited field. */
+  #listClients(typeName: string): readonly JvmMember[] {
+    const members = this.#findMembers(typeName);
+    const holders = members.filter(
+      ({ name, owner, words }) => name !== '' && owner === undefined && words.has(typeName),
+    );
+    const inheriting = holders.flatMap(({ name }) =>
+      this.#findMembers(name).filter(({ owner }) => owner?.types.includes(name)),
+    );
+    return [...members, ...inheriting];
+  }
+
+  /** A caller selects an overload by mentioning a parameter type that only this overload has. */
+  #matchOverload(method: JvmMember, caller: JvmMember): Activation {
+    const overloads = this.#findMembers(method.owner?.name || method.name).filter(
+      ({ owner, name, types }) =>
+        owner === method.owner && name === method.name && types.length === method.types.length,
+    );
+    if (overloads.length < 2) return 'active';
+    const mentioned = overloads
+      .flatMap(({ types }) => types)
+      .filter((type, _, all) => !commonType.test(type) && all.indexOf(type) === all.lastIndexOf(type))
+      .filter((type) => caller.words.has(type) || caller.types.includes(type));
+    if (mentioned.length === 0) return 'possible';
+    return mentioned.some((type) => method.types.includes(type)) ? 'active' : 'inactive';
+  }
+
+  /** Returns the code that raises a Spring event. A consumer that only deserializes it does not. */
+  #listPublishers(event: JvmMember): readonly Cause[] {
+    return listReachable(event, (type) => this.#listSubtypes(type)).flatMap((type) =>
+      this.#listUsers(type).flatMap(([user, isCertain]): readonly Cause[] => {
+        if (user.createdTypes.has(type.name)) return [[user, isCertain]];
+        return user.words.has('publishEvent') ? [[user, false]] : [];
+      }),
+    );
   }
 
   #listLoaders(type: JvmMember): readonly Cause[] {
@@ -137,10 +181,16 @@ export class JvmActivation {
 
   #findClasses(names: readonly string[]): readonly JvmMember[] {
     const { files, readMembers } = this.#application;
-    return files
-      .filter((file) => names.some((name) => file.index.outline?.names.includes(name)))
-      .flatMap(readMembers)
-      .filter(({ name, owner }) => owner === undefined && names.includes(name));
+    return names.flatMap((name) => {
+      const classes =
+        this.#classesByName.get(name) ??
+        files
+          .filter((file) => file.index.outline?.names.includes(name))
+          .flatMap(readMembers)
+          .filter((member) => member.owner === undefined && member.name === name);
+      this.#classesByName.set(name, classes);
+      return classes;
+    });
   }
 
   /** Returns all members of the files that contain a word. */
@@ -151,30 +201,11 @@ export class JvmActivation {
     this.#membersByWord.set(word, members);
     return members;
   }
-
-  #evaluateCondition(annotation: MemberAnnotation): Activation {
-    if (undecidedCondition.test(annotation.name)) return 'possible';
-    if (!/^ConditionalOn(?:Boolean)?Property$/.test(annotation.name)) return 'active';
-    if ([...annotation.attributes.values()].flat().includes(undefined)) return 'possible';
-    const [prefix = ''] = listValues(annotation, 'prefix');
-    const [expected = ''] = listValues(annotation, 'havingValue');
-    let result: Activation = 'active';
-    for (const name of listValues(annotation, 'name', 'value')) {
-      const setting = this.#application.getSetting(prefix.replace(/[^.]$/, '$&.') + name);
-      if (setting === undefined) {
-        if (!listValues(annotation, 'matchIfMissing').includes('true')) return 'inactive';
-      } else if (setting.kind !== 'known') result = 'possible';
-      else if (!matchesValue(setting.value.toLowerCase(), expected.toLowerCase())) return 'inactive';
-    }
-    return result;
-  }
-}
-
-function matchesValue(value: string, expected: string): boolean {
-  return expected === '' ? value !== 'false' : value === expected;
 }
 
 function matchScan(scanner: JvmMember, scan: MemberAnnotation, type: JvmMember): readonly Cause[] {
+  const isReplaced =
+    scan.name !== 'ComponentScan' && scanner.annotations.some(({ name }) => name === 'ComponentScan');
   const filters = scanner.annotations.flatMap((annotation) => listValues(annotation, 'excludeFilters'));
   if (filters.includes(type.name)) return [];
   const packages = [
@@ -185,13 +216,9 @@ function matchScan(scanner: JvmMember, scan: MemberAnnotation, type: JvmMember):
       name?.replace(/\.\w+$/, ''),
     ),
   ];
-  if (packages.length === 0) packages.push(scanner.packageName);
+  if (packages.length === 0 && !isReplaced) packages.push(scanner.packageName);
   const contains = (name: string | undefined): boolean =>
     name === '' || `${type.packageName}.`.startsWith(`${name?.replace(/\.\*+$/, '')}.`);
   if (packages.some(contains)) return [[scanner, !filters.includes('pattern')]];
   return packages.some((name) => name === undefined || name.includes('*.')) ? [[scanner, false]] : [];
-}
-
-function listValues({ attributes }: MemberAnnotation, ...names: string[]): readonly (string | undefined)[] {
-  return names.flatMap((name) => attributes.get(name) ?? []);
 }

@@ -1,12 +1,13 @@
 /**
  * Reads the run-time dependencies between the Gradle and Maven modules of a folder. Build scripts are not
- * executed, so a dependency that a plugin, a loop or a condition adds is not found.
+ * executed, so a dependency in a loop or a condition counts only for the modules that import the library.
  */
 import { posix } from 'node:path';
 import { addTo } from '../../base/multimap.ts';
 import { nearestFiles } from '../../base/projectPaths.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { containsFolder, findEnclosingFolder, listReachable } from './moduleGraph.ts';
+import { groupSources, importsClass, type ModuleSource } from './moduleSources.ts';
 
 interface Coordinates {
   readonly name: string;
@@ -18,6 +19,8 @@ interface Artifact extends Coordinates {
   /** The module's folder. */
   readonly path: string;
   readonly dependencies: (Coordinates | string)[];
+  /** The folders of the projects that a loop or a condition may add. */
+  readonly possibleDependencies?: Set<string>;
   readonly parent?: Coordinates;
 }
 
@@ -28,11 +31,16 @@ const include = /\binclude\b[\s(]*((?:["'][^"'\n]+["'][\s,]*)+)/g;
 const projectProperty = /[pP]roject\(["']([^"']+)["']\)[?!]*\.(name|projectDir)\s*=[^"'\n]*["']([^"']+)/g;
 const gradleToken =
   /\bproject\(["']([^"']+)["']\)\s*\{|\b((?:sub|all)projects\s*\{)|\b(?:api|implementation|compile|runtimeOnly)\b["']?[ (]\s*((?:,\s*\n|\$\{[^}\n]*\}|[^\n;{}])+)|\bdependencies\s*\{|[{}]/g;
+const appliedScript =
+  /\b(?:id|apply[ (]+(?:plugin|from)\s*[:=][^"'\n]{0,40})[ (]*["']([^"'\n]+)["'](?![) ]*apply false)|`([\w.-]+)`/g;
 const gradleDependency =
   /\bproject\s*\((?:mapOf\("path" to|path\s*[:=])?\s*["']([^"']+)|\bprojects\.([\w.]+)|["']([\w.-]+):([\w.-]+)/g;
 
 /** Returns the folders of the direct dependencies, by the folder of each module. */
-export function readJvmDependencies(build: BuildFiles): ReadonlyMap<string, readonly string[]> {
+export function readJvmDependencies(
+  build: BuildFiles,
+  files: readonly ModuleSource[],
+): ReadonlyMap<string, readonly string[]> {
   const poms = build.list(/^pom\.xml$/).map((path) => readPom(path, build));
   const artifacts = [...poms, ...readGradleBuilds(build)];
   const byName = new Map<string, Artifact[]>();
@@ -44,13 +52,18 @@ export function readJvmDependencies(build: BuildFiles): ReadonlyMap<string, read
     const nearest = nearestFiles(`${from.path}/`, matches);
     return new Set(nearest.map(({ path }) => path)).size === 1 ? nearest : [];
   };
+  const listSources = groupSources(files, new Set(artifacts.map(({ path }) => path)));
   const result = new Map<string, readonly string[]>();
   for (const artifact of artifacts) {
+    const imported = [...(artifact.possibleDependencies ?? [])].filter((library) =>
+      importsClass(listSources(artifact.path), listSources(library)),
+    );
     const folders = listReachable(artifact, (child) => child.parent && find(child.parent, child))
       .flatMap(({ dependencies }) => dependencies)
       .flatMap((target) =>
         typeof target === 'string' ? target : find(target, artifact).map(({ path }) => path),
       )
+      .concat(imported)
       .filter((folder) => folder !== artifact.path);
     result.set(artifact.path, [...(result.get(artifact.path) ?? []), ...folders]);
   }
@@ -89,8 +102,17 @@ function readGradleBuilds(build: BuildFiles): readonly Artifact[] {
     const name = /rootProject\.name\s*=\s*["']([^"']+)/.exec(settings.get(path) ?? '')?.[1];
     const ownAndRoot = `${scripts.get(path)}\n${scripts.get(findEnclosingFolder(path, builds))}`;
     const group = /^[ \t]*group[ =]+["']([\w.-]+)["']/m.exec(ownAndRoot)?.[1];
-    artifacts.set(path, { path, name: name ?? posix.basename(path), group, dependencies: [] });
+    artifacts.set(path, {
+      path,
+      name: name ?? posix.basename(path),
+      group,
+      dependencies: [],
+      possibleDependencies: new Set(),
+    });
   }
+  const plugins = new Map<string, { readonly path: string; readonly text: string }[]>();
+  for (const path of build.list(/(?<!^build|^settings)\.gradle/))
+    addTo(plugins, toPluginId(path), { path, text: read(path) });
   for (const [folder, script] of scripts) {
     // A generated module often has a leftover settings file, so the enclosing builds are searched too.
     const roots = listReachable(folder, (inner) => [findEnclosingFolder(inner, builds)]);
@@ -100,9 +122,21 @@ function readGradleBuilds(build: BuildFiles): readonly Artifact[] {
         .map((root) => builds.get(root)?.get(toProjectKey(name)) ?? posix.join(root, ...name.split(':')))
         .filter((path) => artifacts.has(path))
         .slice(0, 1);
-    addGradleDependencies(folder, script, artifacts, findProject);
+    const listApplied = (text: string): readonly string[] =>
+      [...text.matchAll(appliedScript)]
+        .flatMap(([, name, accessor = '']) =>
+          nearestFiles(`${folder}/`, plugins.get(toPluginId(name ?? accessor)) ?? []),
+        )
+        .map((plugin) => plugin.text);
+    for (const text of listReachable(script, listApplied))
+      addGradleDependencies(folder, text, artifacts, findProject);
   }
   return [...artifacts.values()];
+}
+
+/** The ID of a convention plugin is the name of its script. */
+function toPluginId(path: string): string {
+  return posix.basename(path).replace(/\.gradle(?:\.kts)?$/, '');
 }
 
 /** Returns the folders of a build's projects, by `toProjectKey`. */
@@ -135,19 +169,26 @@ function addGradleDependencies(
   artifacts: ReadonlyMap<string, Artifact>,
   findProject: (name: string) => readonly string[],
 ): void {
-  const isBelow = (path: string): boolean => path !== folder && containsFolder(folder, path);
-  // The projects that each open block configures.
+  const listProjects = (): readonly string[] =>
+    [...artifacts.keys()].filter((path) => containsFolder(folder, path));
+  const undecided = new Set<string>();
+  // The projects that each open block certainly configures.
   const blocks: (readonly string[])[] = [[folder]];
   for (const [token, project, subprojects, notation] of script.matchAll(gradleToken)) {
     const owners = blocks.at(-1) ?? [];
     if (notation !== undefined) {
       for (const [, path, accessor, group, name] of notation.matchAll(gradleDependency)) {
-        const targets = name === undefined ? findProject(path ?? accessor ?? '') : [{ group, name }];
+        const projects = name === undefined ? findProject(path ?? accessor ?? '') : [];
+        if (owners.length === 0) for (const target of projects) undecided.add(target);
+        const targets = name === undefined ? projects : [{ group, name }];
         for (const owner of owners) artifacts.get(owner)?.dependencies.push(...targets);
       }
     } else if (project !== undefined) blocks.push(findProject(project));
-    else if (subprojects !== undefined) blocks.push([...artifacts.keys()].filter(isBelow));
+    else if (subprojects !== undefined)
+      blocks.push(listProjects().filter((path) => path !== folder || token.startsWith('all')));
     else if (token === '}') blocks.pop();
     else blocks.push(token === '{' ? [] : owners);
   }
+  for (const target of undecided)
+    for (const owner of listProjects()) artifacts.get(owner)?.possibleDependencies?.add(target);
 }

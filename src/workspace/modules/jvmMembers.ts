@@ -27,8 +27,10 @@ export interface JvmMember {
   /** The simple names of a class's supertypes, or of a method's parameter types. */
   readonly types: readonly string[];
   readonly isOverride: boolean;
-  /** The identifiers in the code, without imports, scan filters and nested members. */
+  /** The identifiers, without imports, scan filters, nested members and qualifiers of constants. */
   readonly words: ReadonlySet<string>;
+  /** The types whose constructor or static method the code calls. */
+  readonly createdTypes: ReadonlySet<string>;
 }
 
 /** Lists each class before its members. */
@@ -44,9 +46,7 @@ export function readJvmMembers(path: string, tree: SyntaxTree): readonly JvmMemb
     annotations: annotations.map((annotation) => describeAnnotation(annotation, root.file)),
     isOverride:
       modifiers.includes('override') || annotations.some((annotation) => annotation.name === 'Override'),
-    words: new Set(
-      code.flatMap((part) => part.descendants(['identifier', 'type_identifier'])).map(({ text }) => text),
-    ),
+    ...readWords(code),
   });
   const classes = listClasses(root).flatMap((declared): readonly JvmMember[] => {
     const { annotations, fields, constructors, superclass, interfaces, methods } = declared;
@@ -80,6 +80,28 @@ export function readJvmMembers(path: string, tree: SyntaxTree): readonly JvmMemb
   return structuredClone([...classes, ...annotationTypes]);
 }
 
+function readWords(code: readonly SyntaxNode[]): Pick<JvmMember, 'words' | 'createdTypes'> {
+  const identifiers = code.flatMap((part) => part.descendants(['identifier', 'type_identifier']));
+  const toTexts = (nodes: readonly SyntaxNode[]) => new Set(nodes.map(({ text }) => text));
+  return {
+    words: toTexts(identifiers.filter((node) => !isConstantQualifier(node))),
+    createdTypes: toTexts(identifiers.filter(isCreatedType)),
+  };
+}
+
+function isConstantQualifier({ next }: SyntaxNode): boolean {
+  return next?.type === '.' && /^[A-Z][A-Z\d_]+$/.test(next.next?.text ?? '');
+}
+
+function isCreatedType(node: SyntaxNode): boolean {
+  if (!/^[A-Z]/.test(node.text) || isConstantQualifier(node)) return false;
+  const { parent } = node;
+  // Only Java has a node for type names. Kotlin wraps an identifier in `user_type`.
+  if (node.type === 'type_identifier')
+    return [parent, parent?.parent].some((outer) => outer?.type === 'object_creation_expression');
+  return parent?.type !== 'user_type' && node.next?.next?.text !== 'class';
+}
+
 function describeAnnotation({ name, attributes }: Annotation, file: JvmFile): MemberAnnotation {
   const readValue = ({ text }: SyntaxNode): string | undefined => {
     const type = /^(\w+)(?:\.|::)class$/.exec(text)?.[1];
@@ -91,4 +113,11 @@ function describeAnnotation({ name, attributes }: Annotation, file: JvmFile): Me
     return nodes.flatMap(({ text }) => text.match(/\w+/g) ?? []);
   };
   return { name, attributes: new Map([...attributes].map(([key, nodes]) => [key, readValues(key, nodes)])) };
+}
+
+export function listValues(
+  { attributes }: MemberAnnotation,
+  ...names: string[]
+): readonly (string | undefined)[] {
+  return names.flatMap((name) => attributes.get(name) ?? []);
 }

@@ -47,3 +47,17 @@ export function mentions(file: ModuleSource, words: readonly string[]): boolean 
 export function mentionsName(file: ModuleSource, name: string): boolean {
   return (name.match(/\w+/g) ?? []).every((word) => mentions(file, [word]));
 }
+
+/** Returns true if one of the files mentions a class of a JVM library together with its package. */
+export function importsClass(files: readonly ModuleSource[], library: readonly ModuleSource[]): boolean {
+  const classesByPackage = new Map<string, string[]>();
+  for (const {
+    index: { outline },
+  } of library)
+    if (outline?.package !== undefined)
+      for (const name of outline.names)
+        if (/^[A-Z]/.test(name)) addTo(classesByPackage, outline.package, name);
+  return [...classesByPackage].some(([packageName, classes]) =>
+    files.some((file) => mentionsName(file, packageName) && mentions(file, classes)),
+  );
+}

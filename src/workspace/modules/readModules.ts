@@ -17,7 +17,7 @@ const launchers = [
   'Quarkus',
 ];
 const applicationBuild = /quarkus-maven-plugin|["']io\.quarkus["']|<packaging>war/;
-const libraryBuild = /bootJar\W{1,40}(?:enabled|isEnabled)\W+false|java-library/;
+const disabledBootJar = /bootJar\W{1,40}(?:enabled|isEnabled)\W+false/;
 const libraryName = /\b(?:commons?|shared|libs?|library|starter)\b[^/]*$/i;
 
 export function readModules(
@@ -39,7 +39,7 @@ export function readModules(
 }
 
 function readJvmModules(build: BuildFiles, files: readonly ModuleSource[]): readonly Module[] {
-  const graph = readJvmDependencies(build);
+  const graph = readJvmDependencies(build, files);
   const libraries = new Set([...graph.values()].flat());
   const listSources = groupSources(files, new Set(graph.keys()));
   const isApplication = (folder: string): boolean => {
@@ -50,7 +50,9 @@ function readJvmModules(build: BuildFiles, files: readonly ModuleSource[]): read
         listSources(folder).some((file) => mentions(file, ['main(', 'SpringBootApplication']))
       );
     // A library from Spring Initializr often still has its generated main class.
-    if (libraryBuild.test(script) || libraryName.test(folder)) return false;
+    if (disabledBootJar.test(script)) return false;
+    const looksLikeLibrary = script.includes('java-library') || libraryName.test(folder);
+    if (looksLikeLibrary && !build.has(folder, 'Dockerfile')) return false;
     return listSources(folder).some((file) => mentions(file, ['main(']) && mentions(file, launchers));
   };
   return [...graph].map(([folder, dependencies]) => ({

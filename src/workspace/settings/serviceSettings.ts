@@ -5,6 +5,7 @@
  */
 import { relaxKey } from '../../base/clientConfig.ts';
 import type { Fact, SourceLine } from '../model/fact.ts';
+import { matchesProfiles } from './profiles.ts';
 
 export interface Setting {
   /** The key as written, with dots instead of brackets. */
@@ -29,6 +30,8 @@ export interface SettingsSources {
   readonly unreadable?: SourceLine | undefined;
   /** The selected profiles. They are unknown if the build or the environment must select them. */
   readonly profiles?: readonly string[] | 'unknown';
+  /** The selected Spring profiles, with the included ones and the members of their groups. */
+  readonly activeProfiles?: ReadonlySet<string>;
   readonly listVariants?: () => readonly ServiceSettings[];
   /** Returns the value of Maven's `@name@`. */
   readonly getBuildProperty?: (name: string) => string | undefined;
@@ -69,6 +72,12 @@ export class ServiceSettings {
       unreadable: undefined,
       listVariants: () => this.variants,
     });
+  }
+
+  /** Evaluates a Spring profile expression. Returns undefined if the active profiles are unknown. */
+  matchesProfiles(condition: string): boolean | undefined {
+    const { profiles, activeProfiles = new Set(['default']) } = this.#sources;
+    return profiles === 'unknown' ? undefined : matchesProfiles(condition, activeProfiles);
   }
 
   /** Returns undefined if the key is certainly not set. The items of a list are separated by commas. */

@@ -58,6 +58,7 @@ export function readSpringSources(
   return {
     ...loader,
     profiles: isUnknown ? 'unknown' : selected,
+    activeProfiles: active,
     declaredProfiles: new Set([...declaredProfiles, ...loader.declaredProfiles, ...groups]),
   };
 }

@@ -48,6 +48,17 @@ const shared: Files = { ...gradle, 'build.gradle': `subprojects { ${dependencies
 const unscanned: Files = { ...shared, 'mail/Main.java': application('mail', '') };
 const till = ['till reads paid'];
 const both = ['mail reads paid', 'till reads paid'];
+const pay = 'void pay() { template.send("paid", ""); }';
+const generatedMain = java(
+  'bus',
+  '@SpringBootApplication class Bus { static void main(String[] args) { SpringApplication.run(Bus.class); } }',
+);
+const npm: Files = {
+  'bus/package.json': '{"name":"@shop/bus","main":"index.ts"}',
+  'bus/index.ts': nodeSender,
+  'till/package.json': '{"dependencies":{"@shop/bus":"*"}}',
+};
+const goMain = (body: string) => `package main\r\nimport "shop/bus"\r\nfunc main() { ${body} }\r\n`;
 
 const cases: readonly (readonly [title: string, files: Files, uses: readonly string[]])[] = [
   ['keeps the name of an unused library', gradle, ['bus? reads paid']],
@@ -149,13 +160,164 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
   ],
   [
     'leaves a publisher without callers in its library',
-    { ...shared, 'bus/Inbox.java': sender('void pay() { template.send("paid", ""); }') },
+    { ...shared, 'bus/Inbox.java': sender(pay) },
     ['bus? writes paid'],
   ],
   [
     'shares an unknown topic among the users of its library',
     { ...shared, 'bus/Inbox.java': sender('void pay(String topic) { template.send(topic, ""); }') },
     ['mail? writes ', 'till? writes '],
+  ],
+  [
+    'follows convention plugins',
+    {
+      ...gradle,
+      'buildSrc/src/main/kotlin/shop.events.gradle.kts': dependencies('api(project(":bus"))'),
+      'buildSrc/src/main/kotlin/shop-app.gradle.kts': 'plugins { id("shop.events") }',
+      'till/build.gradle': "plugins { id 'shop-app' }",
+      'mail/build.gradle': "plugins { id 'shop-app' apply false }\ngroup = 'shop.events'",
+    },
+    till,
+  ],
+  [
+    'follows an applied script',
+    {
+      ...gradle,
+      'gradle/events.gradle': dependencies('api project(":bus")'),
+      'till/build.gradle': 'apply from: "$rootDir/gradle/events.gradle"',
+    },
+    till,
+  ],
+  ...['subprojects { if (name == "till") { # } }', 'configure(apps) { # }'].map(
+    (block) =>
+      [
+        `confirms the dependencies of ${block} by imports`,
+        {
+          ...gradle,
+          'build.gradle': block.replace('#', dependencies('api project(":bus")')),
+          'bus/Money.java': java('bus', 'class Money {}'),
+          'till/Till.java': java('till', 'import shop.bus.Money; class Till {}'),
+        },
+        till,
+      ] as const,
+  ),
+  ['evaluates a negated profile', { ...shared, 'bus/Inbox.java': listener('@Profile("!test")') }, both],
+  [
+    'evaluates an included profile',
+    {
+      ...shared,
+      'bus/Inbox.java': listener('@Profile({"a", "inbox"})'),
+      [`till/${settings}`]: 'spring.profiles.include=inbox',
+    },
+    till,
+  ],
+  [
+    'infers a service that has settings for an inactive profile',
+    {
+      ...shared,
+      'bus/Inbox.java': listener('@Profile("inbox")'),
+      'till/src/main/resources/application-inbox.properties': 'a=b',
+    },
+    ['till? reads paid'],
+  ],
+  [
+    'lets @ComponentScan replace the default scan',
+    {
+      ...shared,
+      'mail/Main.java': 'package shop; @SpringBootApplication @ComponentScan("shop.mail") class Main {}',
+    },
+    till,
+  ],
+  [
+    'does not load a class whose constant is read',
+    {
+      ...unscanned,
+      'mail/Mail.java': java('mail', 'class Mail { int size = Inbox.MAX_SIZE; }'),
+      'mail/Post.kt': 'class Post {\n  fun size() = Inbox.MAX_SIZE\n}\n',
+    },
+    till,
+  ],
+  ['ignores the generated main class of a library', { ...shared, 'bus/Bus.java': generatedMain }, both],
+  [
+    'keeps a service with a port that others depend on',
+    { ...unscanned, 'bus/Bus.java': generatedMain, [`bus/${settings}`]: 'server.port=8081' },
+    ['bus reads paid', 'till reads paid'],
+  ],
+  [
+    'keeps a service with a Dockerfile that is also built as a library',
+    {
+      ...gradle,
+      'bus/Bus.java': generatedMain,
+      'bus/Dockerfile': '',
+      'bus/build.gradle': "plugins { id 'java-library' }",
+      'mail/Main.java': application('mail', ''),
+      'mail/build.gradle': dependencies('api project(":bus")'),
+    },
+    ['bus reads paid'],
+  ],
+  [
+    'distinguishes overloads by their parameter types',
+    {
+      ...shared,
+      'bus/Inbox.java': sender(
+        'void emit(Paid event) { template.send("paid", ""); }\nvoid emit(Sent event) { template.send("sent", ""); }',
+      ),
+      'till/Till.java': java('till', 'class Till { Sender sender; void run() { sender.emit(new Paid()); } }'),
+      'mail/Mail.kt': 'class Mail(val sender: Sender) {\n  fun run(event: Sent) = sender.emit(event)\n}\n',
+    },
+    ['mail writes sent', 'till writes paid'],
+  ],
+  ...[
+    ['Till.java', 'class Till { Object run() { return new Paid(); } }'],
+    ['Till.java', 'class Till { Object run() { return Paid.builder().build(); } }'],
+    ['Till.kt', 'class Till {\n  fun run() = Paid()\n}\n'],
+    ['Till.kt', 'class Till {\n  fun run() = Paid.of(1)\n}\n'],
+  ].map(
+    ([name, text = ''], index) =>
+      [
+        `runs an event listener only where its event is created (${index + 1})`,
+        {
+          ...shared,
+          'bus/Inbox.java': sender('@EventListener void on(Paid event) { template.send("paid", ""); }'),
+          'bus/Paid.java': java('bus', 'class Paid {}'),
+          [`till/${name}`]: text,
+          'mail/Mail.java': java('mail', 'class Mail { void run() { Paid paid = parse(Paid.class); } }'),
+          'mail/Post.kt': 'class Post {\n  fun run() = parse(Paid::class.java)\n}\n',
+        },
+        ['till writes paid'],
+      ] as const,
+  ),
+  [
+    'finds a call through an inherited field',
+    {
+      ...shared,
+      'bus/Inbox.java': sender(pay),
+      'bus/Base.java': java('bus', 'class Base { protected Sender sender; }'),
+      'till/Till.java': java('till', 'class Till extends Base { void run() { sender.pay(); } }'),
+    },
+    ['till writes paid'],
+  ],
+  [
+    'finds a call of a companion object',
+    {
+      ...shared,
+      'bus/Inbox.java': '',
+      'bus/Sender.kt': `${imports}class Sender {\n  companion object {\n    fun pay(template: KafkaTemplate<String, String>) {\n      template.send("paid", "")\n    }\n  }\n}\n`,
+      'till/Till.kt': 'class Till {\n  fun run() = Sender.pay(template)\n}\n',
+    },
+    ['till writes paid'],
+  ],
+  [
+    'splits Go programs that use different files of one package',
+    {
+      'go.mod': 'module shop',
+      'bus/paid.go': `${goReader('bus', 'paid')}type Paid struct{}\nfunc (p *Paid) Close() {}`,
+      'bus/sent.go': goReader('bus', 'sent').replace('Read()', 'listen()'),
+      'bus/start.go': 'package bus\nfunc Start() { listen() }',
+      'cmd/till/main.go': goMain('bus.Read()'),
+      'cmd/mail/main.go': goMain('bus.Start(); file.Close()'),
+    },
+    ['cmd/mail reads sent', 'cmd/till reads paid'],
   ],
   [
     'splits a Nest monorepo',
@@ -176,17 +338,15 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
   ],
   [
     'follows npm workspaces',
-    {
-      'bus/package.json': '{"name":"@shop/bus","main":"index.ts"}',
-      'bus/index.ts': nodeSender,
-      'till/package.json': '{"dependencies":{"@shop/bus":"*"}}',
-    },
+    { ...npm, 'till/main.ts': "import { announce } from '@shop/bus';" },
     ['till writes paid'],
   ],
+  ['infers the only dependant if it does not refer to the file', npm, ['till? writes paid']],
   [
     'follows a project reference of .NET',
     {
       'Bus/Bus.csproj': '',
+      'Till/Program.cs': 'services.AddHostedService<Inbox>();',
       'Bus/Inbox.cs':
         'using Confluent.Kafka;\nclass Inbox(IConsumer<string, string> consumer) { void Run() => consumer.Subscribe("paid"); }',
       'Till/Till.csproj':
@@ -198,7 +358,7 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     'names a Go program after the folder above cmd',
     {
       'go.mod': 'module shop',
-      'till/cmd/main.go': 'package main\nimport "shop/inbox"\n',
+      'till/cmd/main.go': 'package main\nimport "shop/inbox"\nfunc main() { inbox.Read() }',
       'inbox/inbox.go': goReader('inbox', 'paid'),
       'mail/cmd/main.go': goReader('main', 'paid'),
     },
@@ -229,13 +389,29 @@ describe('services and their libraries', () => {
   beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
+  async function listArrows(
+    scan = new FolderScan(folder.root, installedGrammars),
+  ): Promise<readonly string[]> {
+    const { uses } = await scan.scan();
+    return uses
+      .filter(({ role }) => role !== undefined)
+      .map((use) => `${use.serviceFolder}${use.isServiceInferred ? '?' : ''} ${use.role} ${use.name}`)
+      .sort();
+  }
+
   for (const [title, files, expected] of cases)
     it(title, async () => {
       folder.write(files);
-      const { uses } = await new FolderScan(folder.root, installedGrammars).scan();
-      const arrows = uses
-        .filter(({ role }) => role !== undefined)
-        .map((use) => `${use.serviceFolder}${use.isServiceInferred ? '?' : ''} ${use.role} ${use.name}`);
-      assert.deepEqual(arrows.sort(), expected);
+      assert.deepEqual(await listArrows(), expected);
     });
+
+  it('updates the services of an unchanged library after edits of other files', async () => {
+    const scan = new FolderScan(folder.root, installedGrammars);
+    folder.write(shared);
+    assert.deepEqual(await listArrows(scan), both);
+    folder.write({ 'mail/Main.java': application('mail', '') });
+    assert.deepEqual(await listArrows(scan), till);
+    folder.write({ 'build.gradle': '' });
+    assert.deepEqual(await listArrows(scan), ['bus? reads paid']);
+  });
 });
