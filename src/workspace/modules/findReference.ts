@@ -26,17 +26,23 @@ export function findReference(
 }
 
 function listUsers(file: ModuleSource, candidates: readonly ModuleSource[]): readonly ModuleSource[] {
-  if (file.family === 'go') {
-    const { names } = readGoOutline(file);
-    const exported = names.filter((name) => /^[A-Z]/.test(name));
-    const folder = posix.dirname(file.path);
-    return candidates.filter((other) =>
-      mentions(other, posix.dirname(other.path) === folder ? names : exported),
-    );
-  }
+  if (file.family === 'go') return listGoUsers(file, candidates);
   const { outline } = file.index;
   const exported = file.family === 'javascript' ? findExportedNames(file.readText()) : undefined;
   const names = (outline?.names ?? []).filter((name) => exported?.has(name) !== false);
   const importName = file.family === 'python' ? (outline?.module.at(-1) ?? '') : '';
   return candidates.filter((other) => mentions(other, names) && mentionsName(other, importName));
+}
+
+function listGoUsers(file: ModuleSource, candidates: readonly ModuleSource[]): readonly ModuleSource[] {
+  const { names, methods } = readGoOutline(file);
+  const folder = posix.dirname(file.path);
+  const exportedMethods = methods.filter((name) => /^[A-Z]/.test(name));
+  const packageName = file.index.outline?.package ?? '';
+  return candidates.filter((other) => {
+    if (posix.dirname(other.path) === folder) return mentions(other, [...names, ...methods]);
+    if (mentions(other, exportedMethods)) return true;
+    const mayImport = mentions(other, [packageName]) || mentionsName(other, posix.basename(folder));
+    return mayImport && names.some((name) => readGoOutline(other).selectors.has(name));
+  });
 }

@@ -4,8 +4,12 @@ import type { ModuleSource } from './moduleSources.ts';
 interface GoOutline {
   readonly isMain: boolean;
   readonly imports: readonly string[];
-  /** Omits the methods of the file's own types, because a name such as `Close` does not identify the file. */
+  /** The functions, types and variables. */
   readonly names: readonly string[];
+  /** Only the methods of types in other files. A method of an own type is reached through that type. */
+  readonly methods: readonly string[];
+  /** The exported names that follow a dot. */
+  readonly selectors: ReadonlySet<string>;
 }
 
 const importLine = /^[ \t]*(?:import[ \t(]+)?(?:[\w.]+[ \t]+)?"([^"\n]+)"/gm;
@@ -20,13 +24,18 @@ export function readGoOutline(file: ModuleSource): GoOutline {
   const text = file.readText();
   const [header = ''] = text.split(/^(?:func|type|var|const)\b/m, 1);
   const names = new Set<string>();
-  for (const [, receiver = '', name = ''] of text.matchAll(declaration))
-    if (!names.has(receiver)) names.add(name);
+  const methods: string[] = [];
+  for (const [, receiver, name = ''] of text.matchAll(declaration)) {
+    if (receiver === undefined) names.add(name);
+    else if (!names.has(receiver)) methods.push(name);
+  }
   // A substring keeps its whole text in memory. The clone does not.
   const outline = structuredClone({
     isMain: /^package\s+main\b/m.test(header),
     imports: [...header.matchAll(importLine)].map(([, path = '']) => path),
     names: [...names],
+    methods,
+    selectors: new Set(text.match(/(?<=\.)[A-Z]\w*/g)),
   });
   outlinesByRecord.set(file.record, outline);
   return outline;

@@ -96,6 +96,26 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     },
     till,
   ],
+  [
+    'ignores a Maven dependency for tests',
+    {
+      ...code,
+      'bus/pom.xml': pom('events'),
+      'till/pom.xml': pom('till', busDependency.replace('</dependency>', '<scope>test</scope>$&')),
+    },
+    ['bus? reads paid'],
+  ],
+  [
+    'skips a class that the scan excludes',
+    {
+      ...shared,
+      'mail/Main.java': application(
+        'mail',
+        '@ComponentScan(value = "shop", excludeFilters = @Filter(classes = Inbox.class))',
+      ),
+    },
+    till,
+  ],
   ['gives a listener to every application that scans it', shared, both],
   ['skips an application that does not scan the package', unscanned, till],
   [
