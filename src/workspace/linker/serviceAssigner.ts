@@ -12,7 +12,7 @@ import type { Activation } from '../modules/evaluateCondition.ts';
 import { findReference } from '../modules/findReference.ts';
 import { JvmActivation } from '../modules/jvmActivation.ts';
 import { type JvmMember, readJvmMembers } from '../modules/jvmMembers.ts';
-import { containsFolder, type ModuleGraph } from '../modules/moduleGraph.ts';
+import { containsFolder, findEnclosingFolder, type ModuleGraph } from '../modules/moduleGraph.ts';
 import { groupSources, type ListSources, type ModuleSource } from '../modules/moduleSources.ts';
 import type { ServiceSettings } from '../settings/serviceSettings.ts';
 
@@ -126,6 +126,7 @@ export class ServiceAssigner {
     // Each service may use a different part of the file.
     if (users.length > 0) return users.map(({ serviceFolder }) => infer(serviceFolder));
     if (isOnlyUser) return services.map(infer);
+    if (file?.family === 'go') return [infer(findEnclosingFolder(file.path, this.#input.build.projects))];
     return [isAround ? { serviceFolder: module } : infer(module)];
   }
 
