@@ -1,6 +1,6 @@
 /** Tests how the side bar and the lenses show a healthy and a failing consumer of a transactional topic. */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { type Consumer, Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
@@ -23,6 +23,15 @@ consumer.subscribe({ topic: '${topic}' });
 const publisherSource = `const { Kafka } = require('kafkajs');
 new Kafka({ brokers: [] }).producer().send({ topic: '${topic}', messages: [] });
 `;
+const springFiles = {
+  'pom.xml': '<project/>',
+  'src/main/resources/application.properties': `parcels.topic=${topic}\nspring.kafka.consumer.group-id=audit`,
+  'src/main/java/Auditor.java': `import org.springframework.kafka.annotation.KafkaListener;
+class Auditor {
+  @KafkaListener(topics = "\${parcels.topic}")
+  void record(String parcel) {}
+}`,
+};
 
 describe('progress of groups in the workbench', function () {
   this.timeout(300_000);
@@ -42,6 +51,11 @@ describe('progress of groups in the workbench', function () {
     for (const groupId of ['audit', 'shipping', 'returns'])
       writeFileSync(join(workbench.workspace, `web/${groupId}.js`), listenerSource(groupId));
     writeFileSync(join(workbench.workspace, 'web/packing.js'), publisherSource);
+    for (const [path, text] of Object.entries(springFiles)) {
+      const file = join(workbench.workspace, 'audit-service', path);
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, text);
+    }
     await openEddy(page);
     await runCommand(page, 'Eddy: Start Cluster');
     await page.locator('.statusbar-item', { hasText: 'Kafka 3' }).waitFor();
@@ -109,6 +123,11 @@ describe('progress of groups in the workbench', function () {
     await lens(/^read by\s+shipping: not committing.* · audit$/).waitFor();
   });
 
+  it('shows the lag above a listener whose topic is a placeholder', async () => {
+    await openFile('Auditor.java');
+    await lens(/^\s*audit: lag 0.*shipping: not committing/).waitFor();
+  });
+
   it('runs no command on another topic if the row of an open context menu is lost', async () => {
     const admin = new Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: logLevel.NOTHING }).admin();
     await admin.connect();
@@ -129,7 +148,7 @@ describe('progress of groups in the workbench', function () {
 
   async function openFile(name: string): Promise<void> {
     await page.keyboard.press('Control+P');
-    await page.keyboard.type(`web/${name}`);
+    await page.keyboard.type(name);
     await page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first().click();
   }
 });
