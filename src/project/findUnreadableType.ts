@@ -2,7 +2,7 @@
 import type { Subject } from '../diagnosis/rule.ts';
 import type { UnreadableType } from '../diagnosis/rules/unreadableType.ts';
 import type { TypeIdCheck } from '../workspace/control.ts';
-import { getIdValue } from '../workspace/model/ids.ts';
+import { getValue } from '../workspace/model/fact.ts';
 import { locateFinding } from '../workspace/model/locateFinding.ts';
 import type { WorkspaceModel } from '../workspace/model/workspaceModel.ts';
 
@@ -16,7 +16,7 @@ export async function findUnreadableType(
   if (listener === undefined || others.some(({ service }) => service !== listener.service)) return undefined;
   const { root, path, service, serviceFolder, groupId } = listener;
   // A service outside the workspace can read the same topic.
-  if (getIdValue(groupId) !== subject.groupId) return undefined;
+  if (getValue(groupId) !== subject.groupId) return undefined;
   const rejection = await checkTypeId({ root, path, serviceFolder, typeId });
   return rejection && { ...rejection, typeId, service };
 }

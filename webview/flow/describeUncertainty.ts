@@ -10,7 +10,6 @@ export function explainInference(match: ServiceMatch | undefined): string | unde
     similarName: l10n.t('The ID resembles the name of the service.'),
     sameTopics: l10n.t('No other service in the code uses these topics in this way.'),
     'application-name': l10n.t('The framework derives the ID from the name of the application.'),
-    'framework-default': l10n.t('The service sets no ID, and this is the default of its framework.'),
     'inactive-profile': l10n.t('The service sets the ID only in a profile that may not be active.'),
     'placeholder-default': l10n.t('This is the default in the code. External configuration may override it.'),
     'only-value-in-service': l10n.t('This is the only ID that the service configures.'),

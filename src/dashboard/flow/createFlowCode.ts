@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { listInferences } from '../../flow/listInferences.ts';
-import { getIdValue } from '../../workspace/model/ids.ts';
+import { getValue } from '../../workspace/model/fact.ts';
 import { locateService } from '../../workspace/model/locateService.ts';
 import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import type { WorkspaceIndex } from '../../workspace/workspaceIndex.ts';
@@ -28,9 +28,9 @@ export function createFlowCode(index: WorkspaceIndex, startScan: () => void): Pr
       const serviceIds = model.services.map(
         ({ name, groupIds = [], clientIds = [], transactionalIds = [] }) => ({
           service: name,
-          groupIds: groupIds.flatMap((id) => getIdValue(id) ?? []),
-          clientIds: clientIds.flatMap((id) => getIdValue(id) ?? []),
-          transactionalIds: transactionalIds.flatMap((id) => getIdValue(id) ?? []),
+          groupIds: groupIds.flatMap((id) => getValue(id) ?? []),
+          clientIds: clientIds.flatMap((id) => getValue(id) ?? []),
+          transactionalIds: transactionalIds.flatMap((id) => getValue(id) ?? []),
           inferences: [...listInferences('group', groupIds), ...listInferences('client', clientIds)],
         }),
       );

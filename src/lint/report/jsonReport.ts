@@ -1,7 +1,7 @@
 /** Formats the report as one JSON object, for scripts. */
 
 import type { NameVerdict } from '../../naming/check.ts';
-import { getIdValue } from '../../workspace/model/ids.ts';
+import { getValue } from '../../workspace/model/fact.ts';
 import { buildTopicMap, unknownTopics } from '../../workspace/model/topicMap.ts';
 import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './lintReport.ts';
@@ -77,7 +77,7 @@ function toJsonLocation({
     isServiceInferred,
     file,
     line: line + 1,
-    groupId: groupId && { kind: groupId.kind, value: getIdValue(groupId), reason },
+    groupId: groupId && { kind: groupId.kind, value: getValue(groupId), reason },
   };
 }
 

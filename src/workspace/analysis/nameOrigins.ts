@@ -8,11 +8,11 @@ import { basename, dirname, join, posix, resolve } from 'node:path';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { findConnectorRules, mayDefineConnector } from '../../naming/derivedNames.ts';
 import { asLiteralName, readManifestName } from '../../scan/declaredNames.ts';
+import { getValue } from '../model/fact.ts';
 import { isManifest } from '../model/services.ts';
 import type { NameOrigins } from '../model/topicOrigins.ts';
 import type { BuildFiles } from '../modules/buildFiles.ts';
 import { readServiceSettings } from '../settings/readServiceSettings.ts';
-import { getValue } from '../settings/serviceSettings.ts';
 import { SettingsFiles } from '../settings/settingsFiles.ts';
 
 export type { NameOrigins };

@@ -2,7 +2,8 @@
 import { relaxKey } from '../../base/clientConfig.ts';
 import type { CodeLocation } from '../../messages/shape/declaredPayload.ts';
 import type { SiteSettings } from '../../scan/payload/payloadType.ts';
-import { getValue, ServiceSettings } from '../settings/serviceSettings.ts';
+import { getValue } from '../model/fact.ts';
+import { ServiceSettings } from '../settings/serviceSettings.ts';
 
 /** For a site in a configuration file, it selects the first of the candidates in which that line applies. */
 export function toSiteSettings(site: CodeLocation, candidates: readonly ServiceSettings[]): SiteSettings {

@@ -9,9 +9,9 @@ import { destinationKey } from '../../scan/text/streamBindings.ts';
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 import type { FolderSettings } from '../analysis/folderSettings.ts';
 import type { ModuleBinders } from '../analysis/moduleBinders.ts';
-import type { Fact } from '../model/fact.ts';
+import { type Fact, getValue } from '../model/fact.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
-import { getValue, type ServiceSettings } from '../settings/serviceSettings.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
 
 export class ConfiguredTopics {
   readonly #settings: FolderSettings;

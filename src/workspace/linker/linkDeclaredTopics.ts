@@ -6,8 +6,8 @@ import { entryKeySuffix } from '../../scan/code/exact/exactValue.ts';
 import type { FileAnalysis, LocatedDeclaration } from '../analysis/fileAnalysis.ts';
 import type { LocatedUse } from '../analysis/locatedName.ts';
 import type { DeclaredTopic } from '../model/declaredTopic.ts';
-import type { Fact, SourceLine } from '../model/fact.ts';
-import { getValue, type ServiceSettings } from '../settings/serviceSettings.ts';
+import { type Fact, getValue, type SourceLine } from '../model/fact.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
 import { linkCodeValue } from './linkCodeValue.ts';
 import type { AssignServices } from './serviceAssigner.ts';
 

@@ -7,8 +7,8 @@ import type { FactoryBean } from '../../scan/code/ids/factoryBeans.ts';
 import type { ClientUse, IdDeclaration } from '../../scan/code/ids/findIds.ts';
 import type { IdKind } from '../../scan/code/ids/idSites.ts';
 import type { ConfiguredId } from '../analysis/findConfiguredIds.ts';
-import type { Fact, InferenceReason, SourceLine } from '../model/fact.ts';
-import { type DeclaredIds, getIdValue } from '../model/ids.ts';
+import { type Fact, getValue, type InferenceReason, type SourceLine } from '../model/fact.ts';
+import type { DeclaredIds } from '../model/ids.ts';
 import type { ServiceSettings } from '../settings/serviceSettings.ts';
 import { linkCodeValue } from './linkCodeValue.ts';
 
@@ -74,13 +74,13 @@ export class ServiceIdLinker {
   /** @param topicKey the key of the setting that contains the listener's topic */
   findGroupId(use: ClientUse & SourceLine, topicKey: string): Id | undefined {
     const own = this.#link(use.groupId, use);
-    if (own !== undefined && getIdValue(own) !== '') return own;
+    if (own !== undefined && getValue(own) !== '') return own;
     if (use.framework === 'spring') return this.#findSpringGroup(use);
     if (use.framework === 'streams') return this.#findStreamsGroup(use);
     const binding = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/.exec(topicKey)?.[1];
     if (binding !== undefined) return this.#findBindingGroup(binding);
     const channel =
-      getIdValue(this.#link(use.channel, use)) ?? /mp\.messaging\.incoming\.(.+)\.\w+$/.exec(topicKey)?.[1];
+      getValue(this.#link(use.channel, use)) ?? /mp\.messaging\.incoming\.(.+)\.\w+$/.exec(topicKey)?.[1];
     if (channel !== undefined) return this.#findChannelGroup(channel);
     const groups = this.#getDeclarations('group');
     if (use.framework === 'nest') return agree(this.#listNestGroups('-server'));
@@ -103,7 +103,7 @@ export class ServiceIdLinker {
 
   #findSpringGroup(use: ClientUse & SourceLine): Id | undefined {
     const { factories } = this.#sources;
-    const name = use.containerFactory ? getIdValue(this.#link(use.containerFactory, use)) : defaultFactory;
+    const name = use.containerFactory ? getValue(this.#link(use.containerFactory, use)) : defaultFactory;
     const containers = factories.filter((bean) => bean.kind === 'container' && bean.name === name);
     if (containers.length > 0) return this.#findFactoryGroup(containers);
     if (name !== defaultFactory) return undefined;
@@ -224,7 +224,7 @@ export class ServiceIdLinker {
 }
 
 function agree(ids: readonly Id[]): Id | undefined {
-  return new Set(ids.map(getIdValue)).size > 1 ? unknown : ids[0];
+  return new Set(ids.map(getValue)).size > 1 ? unknown : ids[0];
 }
 
 function infer(id: Id | undefined, reason: InferenceReason = 'only-value-in-service'): Id | undefined {
@@ -232,6 +232,6 @@ function infer(id: Id | undefined, reason: InferenceReason = 'only-value-in-serv
 }
 
 function distinct(ids: readonly (Id | undefined)[]): readonly Id[] {
-  const byValue = new Map(ids.toReversed().map((id) => [getIdValue(id), id]));
+  const byValue = new Map(ids.toReversed().map((id) => [getValue(id), id]));
   return [...byValue].flatMap(([value, id]) => (value && id ? [id] : []));
 }

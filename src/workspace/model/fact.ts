@@ -33,11 +33,14 @@ export interface UnknownFact {
 export type InferenceReason =
   /** The framework derives the value from the application's name. */
   | 'application-name'
-  /** The project sets no value, so the framework's documented default applies. */
-  | 'framework-default'
   /** Only profiles that no file activates set the value, and they agree. */
   | 'inactive-profile'
   /** The default of a placeholder, which a source that Eddy cannot read may override. */
   | 'placeholder-default'
   /** The service configures one value, but Eddy could not follow it to this use. */
   | 'only-value-in-service';
+
+/** Returns undefined for a missing or unknown fact. */
+export function getValue<Value>(fact: Fact<Value> | undefined): Value | undefined {
+  return fact?.kind === 'unknown' ? undefined : fact?.value;
+}

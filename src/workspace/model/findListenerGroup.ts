@@ -1,6 +1,6 @@
 /** Selects the group of a listener among the groups that read its topic. */
 import { findAssignment } from './assignment.ts';
-import { getIdValue } from './ids.ts';
+import { getValue } from './fact.ts';
 import { locateFinding } from './locateFinding.ts';
 import type { UsedTopic } from './topicMap.ts';
 import type { WorkspaceModel } from './workspaceModel.ts';
@@ -20,7 +20,7 @@ export function findListenerGroup(
     );
   const assigned = groupIds.filter((id) => !unassigned.includes(id) && isOwn(id));
   const listener = { ...use, act: 'reads', service: use.serviceFolder ?? '' } as const;
-  const declared = [...assigned, ...unassigned].find((id) => id === getIdValue(use.groupId));
+  const declared = [...assigned, ...unassigned].find((id) => id === getValue(use.groupId));
   if (declared !== undefined && use.groupId?.kind === 'known') return declared;
   return (
     assigned[0] ??

@@ -15,7 +15,3 @@ export interface DeclaredIds {
   /** Whole IDs or prefixes. */
   readonly transactionalIds: readonly Fact<string>[];
 }
-
-export function getIdValue(id: Fact<string> | undefined): string | undefined {
-  return id?.kind === 'unknown' ? undefined : id?.value;
-}

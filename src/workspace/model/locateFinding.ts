@@ -1,7 +1,7 @@
 /** Finds the listener or publisher that a finding concerns, by its topic and its group ID or client ID. */
 
 import { type Assignment, findAssignment } from './assignment.ts';
-import { getIdValue } from './ids.ts';
+import { getValue } from './fact.ts';
 import { containsServiceWords, splitIdWords } from './idWords.ts';
 import type { ServiceLocation } from './topicMap.ts';
 
@@ -51,8 +51,8 @@ export function locateFinding<Reference extends ServiceLocation>(
     ({ [field]: fact, path }) => fact?.kind !== 'known' || fact.source.path !== path,
   );
   const matchesByRank = [
-    candidates.filter((use) => getIdValue(use[field]) === id),
-    candidates.filter((use) => getIdValue(use[field]) === id.replace(suffix, '')),
+    candidates.filter((use) => getValue(use[field]) === id),
+    candidates.filter((use) => getValue(use[field]) === id.replace(suffix, '')),
     possible.filter(({ service }) => containsServiceWords(splitIdWords(id), splitIdWords(service))),
     topic === undefined ? [] : possible,
   ];

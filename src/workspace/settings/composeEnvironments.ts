@@ -1,7 +1,8 @@
 /** Reads the variables that Compose files pass to the services that are built from the workspace. */
 import { relaxKey } from '../../base/clientConfig.ts';
 import { addTo } from '../../base/multimap.ts';
-import { getValue, ServiceSettings, type Setting, type SettingsDocument } from './serviceSettings.ts';
+import { getValue } from '../model/fact.ts';
+import { ServiceSettings, type Setting, type SettingsDocument } from './serviceSettings.ts';
 import { hideSecret } from './settingsFile.ts';
 import { getBaseName, joinPath, type SettingsFiles } from './settingsFiles.ts';
 

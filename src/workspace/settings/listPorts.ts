@@ -1,6 +1,7 @@
 /** Lists the ports on which a service is configured to listen, in any profile. */
 import { isComposePath } from '../../base/projectPaths.ts';
-import { getValue, type ServiceSettings } from './serviceSettings.ts';
+import { getValue } from '../model/fact.ts';
+import type { ServiceSettings } from './serviceSettings.ts';
 
 const serverPortKey =
   /^(?:%[^.]+\.)?(?:(?:(?:management|micronaut|(?:spring\.)?(?:grpc|rsocket))\.)?server|(?:quarkus\.)?(?:http|management|grpc(?:\.server)?))\.port$/i;

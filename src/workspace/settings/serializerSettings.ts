@@ -3,7 +3,8 @@
  * clients, and maps them to the formats of `.kafka` files. It does no I/O.
  */
 import { findSerializerFormat, relaxKey } from '../../base/clientConfig.ts';
-import { getValue, type ServiceSettings } from './serviceSettings.ts';
+import { getValue } from '../model/fact.ts';
+import type { ServiceSettings } from './serviceSettings.ts';
 
 export interface SerializerSetting {
   /** The configuration file. */

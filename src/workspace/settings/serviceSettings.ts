@@ -4,7 +4,7 @@
  * a missing value, and the result is then inferred.
  */
 import { relaxKey } from '../../base/clientConfig.ts';
-import type { Fact, SourceLine } from '../model/fact.ts';
+import { type Fact, getValue, type SourceLine } from '../model/fact.ts';
 import { matchesProfiles } from './profiles.ts';
 
 export interface Setting {
@@ -204,11 +204,6 @@ export class ServiceSettings {
     // `:?` is followed by an error message, and `:+` by the text for a variable that is set.
     return /^[?+]/.test(fallback) ? undefined : fallback.replace(/^-/, '');
   }
-}
-
-/** Returns undefined for a missing or unknown fact. */
-export function getValue(fact: Fact<string> | undefined): string | undefined {
-  return fact?.kind === 'unknown' ? undefined : fact?.value;
 }
 
 function findInDocument(document: SettingsDocument, key: string): Setting | undefined {

@@ -5,9 +5,9 @@
  * of that name.
  */
 import { isTestPath, nearestFiles } from '../../base/projectPaths.ts';
-import type { SourceLine } from '../model/fact.ts';
+import { getValue, type SourceLine } from '../model/fact.ts';
 import { expandProfileGroups, listProfiles, matchesProfiles } from './profiles.ts';
-import { getValue, ServiceSettings, type SettingsDocument, type SettingsSources } from './serviceSettings.ts';
+import { ServiceSettings, type SettingsDocument, type SettingsSources } from './serviceSettings.ts';
 import { getBaseName, joinPath, type SettingsFiles } from './settingsFiles.ts';
 
 export interface JvmApplication {

@@ -1,7 +1,7 @@
 /** The group of each listener is correct or unknown. In the expectations, `~` marks an inferred group. */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/workspace/folderScan.ts';
-import { getIdValue } from '../../../src/workspace/model/ids.ts';
+import { getValue } from '../../../src/workspace/model/fact.ts';
 import { installedGrammars } from '../lint/installedGrammars.ts';
 import { TestFolder } from '../lint/testFolder.ts';
 
@@ -274,13 +274,13 @@ describe('the IDs of a project', () => {
   for (const [title, expected, files] of cases)
     it(`follows ${title}`, async () => {
       const ids = (await scan(files)).uses.flatMap(({ groupId }) => groupId ?? []);
-      const groups = ids.map((id) => (id.kind === 'inferred' ? `~${id.value}` : (getIdValue(id) ?? '?')));
+      const groups = ids.map((id) => (id.kind === 'inferred' ? `~${id.value}` : (getValue(id) ?? '?')));
       assert.equal(groups.join(' '), expected);
     });
 
   it('adds the group in which a NestJS client reads replies', async () => {
     const { services } = await scan(cases.find(([title]) => title === 'a NestJS server')?.[2] ?? {});
-    assert.deepEqual(services[0]?.groupIds?.map(getIdValue).sort(), ['a', 'a-server', 'b', 'b-client']);
+    assert.deepEqual(services[0]?.groupIds?.map(getValue).sort(), ['a', 'a-server', 'b', 'b-client']);
   });
 
   it('lists the group of a Micronaut listener, whose direction is unknown', async () => {
@@ -288,7 +288,7 @@ describe('the IDs of a project', () => {
       'Desk.java': `import io.micronaut.configuration.kafka.annotation.*;
       @KafkaListener(groupId = "a") class Desk { @Topic("orders") void on() {} }`,
     });
-    assert.deepEqual(services[0]?.groupIds?.map(getIdValue), ['a']);
+    assert.deepEqual(services[0]?.groupIds?.map(getValue), ['a']);
   });
 
   it('lists the IDs in each language, without comments, tests and other services', async () => {
@@ -315,12 +315,12 @@ describe('the IDs of a project', () => {
     });
     const service = services.find((candidate) => candidate.folder === '.');
     assert.deepEqual(
-      service?.groupIds?.map(getIdValue).sort(),
+      service?.groupIds?.map(getValue).sort(),
       Object.keys(sources)
         .map((path) => path.split('.')[1])
         .sort(),
     );
-    assert.deepEqual(service?.clientIds?.map(getIdValue), ['till']);
-    assert.deepEqual(service?.transactionalIds?.map(getIdValue), ['tx']);
+    assert.deepEqual(service?.clientIds?.map(getValue), ['till']);
+    assert.deepEqual(service?.transactionalIds?.map(getValue), ['tx']);
   });
 });
