@@ -35,9 +35,11 @@ export function resolveDefault({ callee, arguments: args }: Call, resolve: Resol
   if (defaultArgument !== undefined) return resolve(defaultArgument.value);
   const positional = args.filter((argument) => argument.name === undefined);
   const lastArgument = positional.at(-1);
-  return lastArgument === undefined || (!isOrElseCall && !hasKeyArgument(positional, resolve))
-    ? []
-    : resolve(lastArgument.value);
+  if (lastArgument === undefined || (!isOrElseCall && !hasKeyArgument(positional, resolve))) return [];
+  const defaults = resolve(lastArgument.value);
+  const key = positional[0]?.value;
+  if (name !== 'getProperty' || key?.kind !== 'text') return defaults;
+  return defaults.map((value) => (value.kind === 'text' ? { ...value, defaultOf: key.value } : value));
 }
 
 /**

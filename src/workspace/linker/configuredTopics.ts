@@ -39,6 +39,8 @@ export class ConfiguredTopics {
   /** Returns undefined if the settings do not determine the topics. An empty name is an unknown topic. */
   resolve(use: UnresolvedUse, service: string): readonly string[] | undefined {
     const { name, setting, template, defaultOf, isChannel, tentative, path } = use;
+    // `expandDestinations` has resolved this use.
+    if (use.isConfiguration && setting !== undefined) return [name];
     if (isChannel && tentative === 'binding') return this.#resolveAnnotatedBinding(use, service);
     if (isChannel) return name === '' ? undefined : this.#resolveChannel(use, service);
     if (name !== '' && defaultOf === undefined && this.isKafkaBinding(use))
@@ -47,7 +49,7 @@ export class ConfiguredTopics {
     if (key === undefined || tentative !== undefined || getLanguageFamily(path) !== 'jvm') return undefined;
     const settings = this.#settings.getSettings(service);
     if (defaultOf !== undefined) return isOverridden(defaultOf, use, settings) ? [] : undefined;
-    const names = toNames(template === undefined ? settings.get(key) : settings.expand(template, use));
+    const names = toTopicNames(template === undefined ? settings.get(key) : settings.expand(template, use));
     // Values in other files must not replace a setting that only the environment can complete.
     const needsEnvironment = /\$\{[^:}]*\}/.test(settings.find(setting ?? key)?.text ?? '');
     return names ?? (needsEnvironment ? [] : undefined);
@@ -61,12 +63,13 @@ export class ConfiguredTopics {
   #resolveBinding(name: string, service: string): readonly string[] | undefined {
     const destination = this.#settings.getSettings(service).get(destinationKey(name));
     // A name such as `ship-out-0` is meant to get its destination from a setting.
-    return destination === undefined && !/-out-\d+$/.test(name) ? [name] : toNames(destination);
+    return destination === undefined && !/-out-\d+$/.test(name) ? [name] : toTopicNames(destination);
   }
 
   /** Resolves `@Input` or `@Output`, unless the destination setting already shows that direction. */
-  #resolveAnnotatedBinding(use: UnresolvedUse, service: string): readonly string[] {
-    if (!this.isKafkaBinding(use)) return [];
+  #resolveAnnotatedBinding(use: UnresolvedUse, service: string): readonly string[] | undefined {
+    // With several binders, the topic settings show which destinations belong to Kafka.
+    if (!this.isKafkaBinding(use)) return undefined;
     return this.#omitConfigured(this.#resolveBinding(use.name, service), service, use.role);
   }
 
@@ -92,7 +95,7 @@ export class ConfiguredTopics {
     if (getValue(read('pattern')) === 'true') return [''];
     const topic = read('topics') ?? read('topic');
     if (topic === undefined) return [name];
-    return this.#omitConfigured(toNames(topic), service, role);
+    return this.#omitConfigured(toTopicNames(topic), service, role);
   }
 }
 
@@ -100,7 +103,7 @@ function isOverridden(key: string, use: UnresolvedUse, settings: ServiceSettings
   return settings.find(key) !== undefined || Boolean(getValue(settings.expand(`\${${key}:}`, use)));
 }
 
-function toNames(fact: Fact<string> | undefined): readonly string[] | undefined {
+export function toTopicNames(fact: Fact<string> | undefined): readonly string[] | undefined {
   const value = getValue(fact);
   if (value === undefined || /[{}%]/.test(value)) return undefined;
   return value.match(/[^,\s](?:[^,]*[^,\s])?/g) ?? undefined;

@@ -192,7 +192,7 @@ export class FolderLinker {
     const exactNames = this.#configured.resolve(use, use.serviceFolder);
     if (exactNames !== undefined) return exactNames;
     const configuredNames = this.#findSettings(use).map(({ name }) => name);
-    if (configuredNames.length > 0 || use.name === '') return [...new Set(configuredNames)];
+    if (configuredNames.length > 0 || use.name === '' || use.isChannel) return [...new Set(configuredNames)];
     if (use.tentative === undefined) return [use.name];
     const routedNames =
       use.tentative === 'outbox'

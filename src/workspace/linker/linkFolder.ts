@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import type { TextEncoding } from '../../base/decodeText.ts';
+import { isOwnConfiguration } from '../../scan/text/settingRoles.ts';
 import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
 import type { FolderAnalysis } from '../analysis/folderAnalysis.ts';
 import { FolderSettings, readPropertySources } from '../analysis/folderSettings.ts';
@@ -15,6 +16,7 @@ import type { BuildFiles } from '../modules/buildFiles.ts';
 import { readModules } from '../modules/readModules.ts';
 import type { ParsedSettings } from '../settings/settingsFiles.ts';
 import { ConfiguredTopics } from './configuredTopics.ts';
+import { expandDestinations } from './expandDestinations.ts';
 import { FolderLinker } from './folderLinker.ts';
 import { IdLinker } from './idLinker.ts';
 import { linkDeclaredTopics } from './linkDeclaredTopics.ts';
@@ -90,7 +92,14 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     linkUses: (analysis) => ids.linkUses(topics.linkUses(analysis.uses), analysis),
   };
   const candidates = files.filter((file) => results.has(file) || file.record.labelledNames.length > 0);
-  const uses = candidates.flatMap((file) => results.get(file) ?? []).flatMap(fileLinker.linkUses);
+  const getExpanded = (file: SourceFile): FileAnalysis | undefined => {
+    const { path } = file;
+    const analysis = results.get(file);
+    if (analysis === undefined || !isOwnConfiguration(path) || !binders.hasOnlyKafkaConnector(path))
+      return analysis;
+    return expandDestinations(path, analysis, getSettings(modules.findOwner(path)));
+  };
+  const uses = candidates.flatMap((file) => getExpanded(file) ?? []).flatMap(fileLinker.linkUses);
   const facts: LinkedFacts = {
     files: candidates.flatMap((file) => linkFileNames(file, results.get(file), fileLinker) ?? []),
     uses,

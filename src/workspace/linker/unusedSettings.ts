@@ -52,8 +52,11 @@ export class UnusedSettings {
   }
 
   /** Returns the words of which the code must contain one, or none if the use needs no further code. */
-  #listCodeWords({ isDefaultTopic, path, line }: UnresolvedUse, service: string): readonly string[] {
-    const key = this.#keys.get(`${path}:${line}`) ?? '';
+  #listCodeWords(
+    { isDefaultTopic, isConfiguration, setting, path, line }: UnresolvedUse,
+    service: string,
+  ): readonly string[] {
+    const key = isConfiguration ? (setting ?? this.#keys.get(`${path}:${line}`) ?? '') : '';
     if (isDefaultTopic || defaultTopicKey.test(key)) return defaultTopicWords;
     const bean = functionInputKey.exec(key)?.[1];
     if (bean === undefined || bean === 'functionRouter') return [];

@@ -172,6 +172,34 @@ spring.cloud.stream.bindings.air-out.destination=flown`,
         @Input("walked") SubscribableChannel land(); }`,
     });
     assert.deepEqual(arrows, ['reads sailed', 'reads walked', 'writes flown']);
+    const withTwoBinders = await listArrows({
+      'build.gradle': streamBuild.replace('test-binder', 'binder-rabbit'),
+    });
+    assert.deepEqual([...new Set(withTwoBinders)], ['reads sailed', 'writes flown']);
+  });
+
+  for (const [destination, name] of [
+    [`\${trip.name}.late`, 'sailed.late'],
+    [`\${trip.name:flown}`, 'sailed'],
+    [`\${FROM_OUTSIDE}`, '?'],
+  ]) {
+    it(`resolves the destination ${destination} of a function`, async () => {
+      const arrows = await listArrows({
+        'build.gradle': streamBuild,
+        [settingsPath]: `trip.name=sailed\nspring.cloud.stream.bindings.dock-in-0.destination=${destination}`,
+      });
+      assert.deepEqual(arrows, [`reads ${name}`]);
+    });
+  }
+
+  it('omits the default of getProperty if the key is set', async () => {
+    const arrows = await listArrows({
+      [settingsPath]: 'trip.name=sailed',
+      'Sender.java': publisher(
+        'void go(Environment env) { kafka.send(env.getProperty("trip.name", "flown"), ""); }',
+      ),
+    });
+    assert.deepEqual(arrows, ['writes sailed']);
   });
 
   it('shows the input of a function only if the application has that function', async () => {
