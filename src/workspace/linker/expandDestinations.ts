@@ -1,6 +1,7 @@
 /** Expands the placeholders in the destinations of Spring Cloud Stream functions, which no call refers to. */
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
-import { getValue, type ServiceSettings } from '../settings/serviceSettings.ts';
+import { getValue } from '../model/fact.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
 import { toTopicNames } from './configuredTopics.ts';
 
 const functionDestination = /\.bindings\.(\w+)-(in|out)-\d+\.destination$/;
