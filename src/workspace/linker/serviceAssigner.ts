@@ -105,7 +105,9 @@ export class ServiceAssigner {
   #isUnusedLibrary(module: string, path: string): boolean {
     const { modules } = this.#input;
     if (module === '.' || isTestPath(path) || modules.isApplication(module)) return false;
-    return modules.folders.some((folder) => modules.isApplication(folder));
+    const isJvmModule = (folder: string) =>
+      this.#listSources(folder).some((file) => javaOrKotlin.test(file.path));
+    return modules.folders.some((folder) => isJvmModule(folder) && modules.isApplication(folder));
   }
 
   /** @param file undefined for a file that is not a program */

@@ -398,6 +398,11 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     ['. reads lost', 'mail reads paid', 'mail? reads sent', 'till reads paid'],
   ],
   [
+    'needs no main class in the only JVM module',
+    { 'bus/pom.xml': pom('bus'), 'bus/Inbox.java': listener(), 'web/package.json': '{}' },
+    ['bus reads paid'],
+  ],
+  [
     'keeps the name of a project with one Dockerfile',
     { 'package.json': '', 'src/Dockerfile': '', 'src/main.ts': nodeSender },
     ['. writes paid'],
