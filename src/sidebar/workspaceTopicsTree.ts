@@ -100,13 +100,17 @@ function serviceNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNod
     { act: 'reads', description: l10n.t('reads'), icon: 'eye' },
     { act: 'unknown', description: l10n.t('direction unknown'), icon: 'question' },
   ] as const;
-  return groups.flatMap(({ act, ...view }) =>
-    serviceNamesIn(topic[act]).map((service) =>
-      folderNode(`${topic.name} ${act} ${service}`, serviceReferenceNodes(service, topic[act]), {
+  return groups.flatMap(({ act, description, icon }) =>
+    serviceNamesIn(topic[act]).map((service) => {
+      const references = topic[act].filter((reference) => reference.service === service);
+      const isInferred = references.every(({ isServiceInferred }) => isServiceInferred);
+      const lines = references.map((reference) => referenceNode(reference, reference.pathInService));
+      return folderNode(`${topic.name} ${act} ${service}`, lines, {
         label: service,
-        ...view,
-      }),
-    ),
+        description: joinLabels([description, isInferred ? l10n.t('inferred') : undefined]),
+        icon,
+      });
+    }),
   );
 }
 
@@ -142,13 +146,16 @@ function folderNode(
 }
 
 /** @param displayPath The part of the path that the parent rows do not already show. */
-function referenceNode({ name, act, path, line, uri }: TopicReference, displayPath: string): TreeNode {
+function referenceNode(
+  { name, act, service, path, line, uri }: TopicReference,
+  displayPath: string,
+): TreeNode {
   const lastSlash = displayPath.lastIndexOf('/');
   const label = `${displayPath.slice(lastSlash + 1)}:${line + 1}`;
   const folder = displayPath.slice(0, Math.max(lastSlash, 0));
   const location = `${uri}#${line}`;
   return {
-    id: `${name} ${act} ${location}`,
+    id: `${name} ${act} ${service} ${location}`,
     target: {},
     view: {
       label,
@@ -163,10 +170,4 @@ function referenceNode({ name, act, path, line, uri }: TopicReference, displayPa
     },
     children: [],
   };
-}
-
-function serviceReferenceNodes(service: string, references: readonly TopicReference[]): readonly TreeNode[] {
-  return references
-    .filter((reference) => reference.service === service)
-    .map((reference) => referenceNode(reference, reference.pathInService));
 }

@@ -32,6 +32,25 @@ describe('Topics in This Workspace', () => {
     reference('named', 'shop', 'compose.yaml', 2),
   ];
 
+  describe('with the listener of a library', () => {
+    const listeners: readonly TopicReference[] = [
+      reference('reads', 'mail', 'bus/Inbox.java'),
+      { ...reference('reads', 'till', 'bus/Inbox.java'), isServiceInferred: true },
+    ];
+    const services = workspaceTopicsTree(listeners, () => false, l10n).flatMap(({ children }) => children);
+
+    it('gives the line a different ID under each service', () => {
+      assert.equal(new Set(services.map(({ children }) => children[0]?.id)).size, 2);
+    });
+
+    it('marks a service that is only inferred', () => {
+      assert.deepEqual(
+        services.map(({ view }) => view.description),
+        ['reads', 'reads · inferred'],
+      );
+    });
+  });
+
   it("lists each topic's producers, consumers and other references", () => {
     assert.deepEqual(outline(workspaceTopicsTree(references, () => true, l10n)), [
       'orders | shop → billing, web · on the cluster',
