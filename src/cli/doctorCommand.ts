@@ -10,7 +10,7 @@ import { describeLateStarts } from '../client/diagnosis/describeLateStarts.ts';
 import type { FindingsReader, FindingsReport } from '../client/diagnosis/findingsReader.ts';
 import { probeConnection } from '../client/probeConnection.ts';
 import { formatFinding } from '../connection/formatFinding.ts';
-import { getFolderIndex } from '../lint/folderIndexes.ts';
+import { checkAssignments, getFolderIndex } from '../lint/folderIndexes.ts';
 import type { ClusterFile } from '../project/clusterFile.ts';
 import { ClusterFileError, findClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
 import { WorkspaceFindingsReader } from '../project/workspaceFindingsReader.ts';
@@ -52,6 +52,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     // A fact is not a finding. Standard output and the exit code contain only the findings.
     for (const fact of describeGroupFacts(await reader.readProgress(), englishFormatter)) printError(fact);
     for (const fact of await describeLateStarts(service)) printError(fact);
+    for (const problem of await checkAssignments(findProjectFolder(path))) printError(problem);
     const findings = await locateFindings(report.findings, path);
     if (isJson) await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
     else await writeStdout(`${findings.map(formatFindingText).join('')}${formatSummary(report)}\n`);

@@ -28,7 +28,7 @@ export async function locateFindings(
     const locations = locateFinding(finding.subject, model);
     const code = locations.map((reference) => `${relative('.', reference.file)}:${reference.line + 1}`);
     const explained = toPlainFinding(finding);
-    located.push(code.length === 0 ? explained : { ...explained, code });
+    located.push(code.length === 0 ? explained : { ...explained, code: [...new Set(code)] });
   }
   return located;
 }

@@ -23,7 +23,7 @@ export function buildFlowGraph(input: FlowInput): FlowGraph {
 
 class GraphBuilder {
   readonly #cluster: FlowCluster | undefined;
-  readonly #locations: FlowInput['locations'];
+  readonly #input: FlowInput;
   readonly #code: CodeIndex;
   readonly #clusterTopics: ReadonlyMap<string, FlowTopic>;
   readonly #topicNames: Set<string>;
@@ -34,7 +34,7 @@ class GraphBuilder {
 
   constructor(input: FlowInput) {
     this.#cluster = input.cluster;
-    this.#locations = input.locations;
+    this.#input = input;
     this.#code = new CodeIndex(input);
     const topics = (input.cluster?.topics ?? []).filter(({ name }) => !isHiddenTopic(name));
     this.#clusterTopics = new Map(topics.map((topic) => [topic.name, topic]));
@@ -68,12 +68,12 @@ class GraphBuilder {
     const topics = this.#createTopicNodes(groups, problems.byTopic);
     const troubled = readings.filter(({ needsAttention }) => needsAttention);
     const services = this.#services.list(new Set(troubled.map(({ service }) => service)));
-    const mismatches = findMismatches(this.#locations, edges, services);
+    const mismatches = findMismatches(this.#input.mismatches, edges, services);
     const markedTopics = topics.map((topic) => {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
     });
-    const marked = markInferredEdges(this.#locations, edges, services);
+    const marked = markInferredEdges(this.#input.locations, edges, services);
     return {
       nodes: [...marked.services, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
       edges: marked.edges.sort((a, b) => compareIds(a.id, b.id)),

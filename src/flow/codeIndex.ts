@@ -39,7 +39,7 @@ export class CodeIndex {
   };
   readonly #ids: ReadonlyMap<string, ServiceIds>;
 
-  constructor({ locations, serviceIds, assignments = [] }: FlowInput) {
+  constructor({ locations, serviceIds, assignments }: FlowInput) {
     this.#ids = new Map(serviceIds.map((ids) => [ids.service, ids]));
     const uses = locations.filter(({ act, name }) => act !== 'named' && !isHiddenTopic(name));
     for (const { name, writers, readers, unknownDirection } of serviceTopics(uses)) {

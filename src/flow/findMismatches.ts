@@ -1,5 +1,4 @@
 /** Selects the mismatched topics that Flow marks. */
-import { findMismatchedTopics } from '../workspace/model/mismatchedTopics.ts';
 import type { FlowEdge, ServiceNode } from './flowGraph.ts';
 import { toTopicNodeId } from './flowIds.ts';
 import type { FlowInput } from './flowInput.ts';
@@ -10,7 +9,7 @@ import { isToolId } from './owner.ts';
  * on a side that the code lacks.
  */
 export function findMismatches(
-  locations: FlowInput['locations'],
+  pairs: FlowInput['mismatches'],
   edges: readonly FlowEdge[],
   services: readonly ServiceNode[],
 ): ReadonlyMap<string, string> {
@@ -24,6 +23,5 @@ export function findMismatches(
   );
   const hasBothSides = (topic: string) =>
     ['publishes', 'reads'].every((direction) => sides.has(`${direction} ${toTopicNodeId(topic)}`));
-  const pairs = [...findMismatchedTopics(locations)].map(([topic, { name }]) => [topic, name] as const);
   return new Map(pairs.filter((pair) => !pair.some(hasBothSides)));
 }

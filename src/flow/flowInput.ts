@@ -10,7 +10,9 @@ export interface FlowInput {
   /** The uses of topics in the workspace, including those with an unknown name or direction. */
   readonly locations: readonly ServiceLocation[];
   readonly serviceIds: readonly ServiceIds[];
-  readonly assignments?: readonly Assignment[];
+  readonly assignments: readonly Assignment[];
+  /** Each pair of mismatched topics in both orders, except for the pairs that the team accepts. */
+  readonly mismatches: readonly (readonly [string, string])[];
   /** Undefined if no cluster is running. */
   readonly cluster: FlowCluster | undefined;
 }
@@ -24,7 +26,7 @@ export interface ServiceIds {
   readonly clientIds: readonly string[];
   /** Transactional IDs and their prefixes. */
   readonly transactionalIds: readonly string[];
-  readonly inferences?: readonly InferredId[];
+  readonly inferences: readonly InferredId[];
 }
 
 export interface FlowCluster {

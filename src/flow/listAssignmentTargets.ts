@@ -5,7 +5,7 @@ import { toEdgeId } from './flowIds.ts';
 import type { FlowPublisher } from './flowInput.ts';
 import { isSharedId } from './matchPublishers.ts';
 
-/** A retry group follows its main group. A default client ID is assigned for each topic. */
+/** A retry group follows its main group. An ID that several services can share is assigned for each topic. */
 export function listAssignmentTargets(
   node: ServiceNode,
   { readings, edges }: FlowGraph,
@@ -15,7 +15,12 @@ export function listAssignmentTargets(
   const seenEdges = new Set(edges.filter(({ isSeen }) => isSeen).map(({ id }) => id));
   const groups = node.groups
     .filter(({ id }) => !foldedGroups.has(id))
-    .map(({ id }): AssignmentTarget => ({ kind: 'group', id }));
+    .flatMap(({ id }): readonly AssignmentTarget[] => {
+      const all = readings.filter(({ groupId }) => groupId === id);
+      const own = all.filter(({ service }) => service === node.id);
+      if (own.length === 0 || own.length === all.length) return [{ kind: 'group', id }];
+      return own.map(({ topic }) => ({ kind: 'group', id, topic }));
+    });
   const clients = node.clients.flatMap(({ id }): readonly AssignmentTarget[] => {
     if (!isSharedId(id)) return [{ kind: 'client', id }];
     const topics = new Set(

@@ -19,11 +19,6 @@ export function matchGroups(
   /** The groups that no ID assigns, by the only service that reads their topics. */
   const candidates = new Map<CodeService, Subscription[][]>();
   for (const [group, own] of byGroup) {
-    const assigned = code.findAssigned({ kind: 'group', id: group.groupId });
-    if (assigned !== undefined) {
-      for (const subscription of own) owners.set(subscription, toOwner(assigned, 'assigned'));
-      continue;
-    }
     const declaring = findDeclaringServices(code, group);
     const clientIds = group.members.map(({ clientId }) => clientId).sort();
     const seenIds = [
@@ -35,10 +30,13 @@ export function matchGroups(
     const similar = mayInfer ? findSimilarName(code, group.groupId, [...new Set(users)]) : undefined;
     for (const subscription of own) {
       const declared = selectDeclaring(declaring, code.findUsers(subscription.topic ?? '', 'reads'), seenIds);
-      owners.set(subscription, declared ?? similar ?? toGroupOwner(group));
+      const assigned = code.findAssigned({ kind: 'group', id: group.groupId, topic: subscription.topic });
+      if (assigned !== undefined) owners.set(subscription, toOwner(assigned, 'assigned'));
+      else owners.set(subscription, declared ?? similar ?? toGroupOwner(group));
     }
-    const reader = mayInfer && similar === undefined ? findOnlyReader(code, own) : undefined;
-    if (reader !== undefined) addTo(candidates, reader, own);
+    const unmatched = own.filter((subscription) => owners.get(subscription)?.service === undefined);
+    const reader = mayInfer && unmatched.length > 0 ? findOnlyReader(code, unmatched) : undefined;
+    if (reader !== undefined) addTo(candidates, reader, unmatched);
   }
   inferFromTopics(candidates, owners);
   return owners;

@@ -46,7 +46,7 @@ function findReason(
     const prefixes = (ids?.[`${kind}Ids`] ?? []).filter((declared) => id.startsWith(declared));
     const longest = prefixes.sort().at(-1);
     if (longest !== undefined)
-      return ids?.inferences?.find((inferred) => inferred.kind === kind && inferred.id === longest)?.reason;
+      return ids?.inferences.find((inferred) => inferred.kind === kind && inferred.id === longest)?.reason;
   }
   return undefined;
 }

@@ -1,6 +1,9 @@
 /** The indexes of the command line and the MCP server. An idle index does not keep the process alive. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { englishLocalizer } from '../base/localizer.ts';
 import { LintThread } from '../host/lintThread.ts';
+import { assignmentsPath, describeAssignmentProblems } from '../workspace/model/assignment.ts';
 import { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
 
 const indexes = new Map<string, WorkspaceIndex>();
@@ -10,6 +13,14 @@ export function getFolderIndex(root: string): WorkspaceIndex {
   const index = indexes.get(root) ?? new WorkspaceIndex([root], openBackgroundScanner);
   indexes.set(root, index);
   return index;
+}
+
+/** Returns the problems of `.eddy/services.json`. A folder without that file is not scanned. */
+export async function checkAssignments(root: string): Promise<readonly string[]> {
+  if (!existsSync(join(root, assignmentsPath))) return [];
+  const model = await getFolderIndex(root).read();
+  if (model.problem !== undefined) return [`${assignmentsPath} was not checked. ${model.problem}`];
+  return describeAssignmentProblems(model, englishLocalizer);
 }
 
 /** The thread exists only in a build, and starts with the first request. */

@@ -47,6 +47,13 @@ export function usageFindings(
   ];
 }
 
+/** Returns true if the team has turned off the findings about a missing side of this topic. */
+export function acceptsOneSidedTopic(name: string, convention: NamingConvention): boolean {
+  return (
+    convention.severity === 'off' || convention.unusedTopics === false || isIgnored(name, convention, {})
+  );
+}
+
 function oneSidedFindings(
   name: string,
   path: string,

@@ -1,6 +1,6 @@
 /** Tests how Flow shows the limits of the analysis, and how the user corrects it. */
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
@@ -40,6 +40,12 @@ describe('unknowns and assignments in Flow', function () {
     await capture(page, 'flow-mismatched');
   });
 
+  it('accepts the pair if naming.json ignores one name', async () => {
+    mkdirSync(join(bed.folder, '.eddy'), { recursive: true });
+    writeFileSync(join(bed.folder, '.eddy/naming.json'), '{ "ignore": ["parcel.shipped"] }');
+    await page.getByRole('button', { name: 'Create: parcel-shipped' }).waitFor();
+  });
+
   it('shows the line of a listener with an unresolved topic', async () => {
     const listener = "await kafka.consumer({ groupId: 'any' }).subscribe({ topic: process.argv[2] });";
     writeFileSync(join(bed.folder, 'main.js'), source + listener);
@@ -70,5 +76,14 @@ describe('unknowns and assignments in Flow', function () {
     await pickItem(page, /ecommerce/);
     await page.getByText('The assignment was not saved.').waitFor();
     assert.equal(readFileSync(file(), 'utf8'), text);
+  });
+
+  it('opens Groups from the box of a group that is not matched', async () => {
+    const admin = kafka.admin();
+    await admin.connect();
+    const offsets = { groupId: 'night-job', topic: 'scans', partitions: [{ partition: 0, offset: '1' }] };
+    await admin.setOffsets(offsets).finally(() => admin.disconnect());
+    await page.locator('.flow-node', { hasText: 'night-job' }).click();
+    await page.getByRole('tab', { name: 'Groups', selected: true }).waitFor();
   });
 });

@@ -1,7 +1,7 @@
 /** Tests that the package, `eddy doctor` and `eddy run` report the findings of one cluster. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -82,11 +82,14 @@ describe('findings', () => {
     assert.match(stderr, /not ready within 0s.*\n.*"billing": stopped, lag 6\..*\n.*cause \(mixed-formats\)/);
   });
 
-  it('are hidden by the cluster file', async () => {
+  it('are hidden by the cluster file, unlike the facts of groups and invalid assignments', async () => {
     await writeFile(join(folder, 'cluster.json'), '{ "disabledRules": ["mixed-formats"] }');
+    await mkdir(join(folder, '.eddy'), { recursive: true });
+    await writeFile(join(folder, '.eddy/services.json'), '{ "group": {} }');
     const { code, stdout, stderr } = await runEddy('doctor', '--file', 'cluster.json');
     assert.deepEqual([code, stdout], [0, 'No findings.\n']);
     assert.match(stderr, /Group "billing": stopped, lag 6\. Its last member left at /);
+    assert.match(stderr, /services\.json:1: Unknown key "group"/);
   });
 
   it('explain the timeout of waitForGroup only for a group of the topic', async () => {

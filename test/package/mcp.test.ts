@@ -149,6 +149,24 @@ describe('eddy mcp', () => {
     assert.equal((await mcp.call('cluster', { action: 'status' })).state, 'stopped');
   });
 
+  it('reports an inferred service and an assignment to a missing service', async () => {
+    const mcp = await open(
+      await createWorkspace({
+        '.eddy/services.json': '{ "groups": { "mail": "old" } }',
+        'till/pom.xml': '<project/>',
+        'till/Main.java': '@SpringBootApplication class Main {}',
+        'bus/pom.xml': '<project/>',
+        'bus/Inbox.java':
+          'import org.springframework.kafka.annotation.KafkaListener;\nclass Inbox { @KafkaListener(topics = "paid") void on(String text) {} }',
+      }),
+    );
+    await mcp.call('cluster', { action: 'start' });
+    assert.match((await mcp.call('diagnose')).notes.join(), /assigns mail to the folder "old"/);
+    assert.deepEqual((await mcp.call('describe', { topic: 'paid' })).code, [
+      { act: 'reads', service: 'bus', isServiceInferred: true, at: 'bus/Inbox.java:2' },
+    ]);
+  });
+
   it('warns about a cluster file with a wrong name', async () => {
     const mcp = await open(await createWorkspace({ '.eddy/cluster.yaml': 'brokers: 1' }));
     assert.match((await mcp.call('cluster', { action: 'status' })).warnings[0], /cluster\.yaml is ignored/);

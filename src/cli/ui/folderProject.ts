@@ -60,7 +60,11 @@ export class FolderProject {
   toDashboardProject(l10n: Localizer): DashboardProject {
     return {
       folders: () => [this.#folder],
-      flowCode: createFlowCode(this.#index, () => void this.#refresh()),
+      flowCode: createFlowCode(
+        this.#index,
+        () => void this.#refresh(),
+        ({ file }) => this.settings.getConvention(file),
+      ),
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,
       findPayloads: (topic, listener) => this.#findPayloads(topic, listener),

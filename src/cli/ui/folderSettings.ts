@@ -2,10 +2,12 @@
  * The project's `.eddy/cluster.json` and `.eddy/naming.json`. While a file is invalid, its last valid content
  * stays in effect.
  */
+import { relative } from 'node:path';
 import { errorMessage } from '../../base/errors.ts';
 import { Poller } from '../../base/poller.ts';
 import { findNearestConfig } from '../../lint/namingConfig.ts';
-import type { TeamConfig } from '../../naming/teamConfig.ts';
+import { defaultConvention, type NamingConvention } from '../../naming/convention.ts';
+import { conventionFor, type TeamConfig } from '../../naming/teamConfig.ts';
 import type { ClusterFile } from '../../project/clusterFile.ts';
 import { readNearestFile } from '../resolveCluster.ts';
 
@@ -19,7 +21,7 @@ export class FolderSettings {
     () => pollIntervalMs,
   );
   #clusterFile: ClusterFile = {};
-  #naming: TeamConfig | undefined;
+  #naming: { readonly root: string; readonly config: TeamConfig } | undefined;
   #problems: readonly string[] = [];
 
   constructor(folder: string, warn: (message: string) => void) {
@@ -33,7 +35,13 @@ export class FolderSettings {
   }
 
   get naming(): TeamConfig | undefined {
-    return this.#naming;
+    return this.#naming?.config;
+  }
+
+  /** @param file an absolute path */
+  getConvention(file: string): NamingConvention {
+    if (this.#naming === undefined) return defaultConvention;
+    return conventionFor(this.#naming.config, relative(this.#naming.root, file).replaceAll('\\', '/'));
   }
 
   /** Reads the files immediately. Never rejects. */
@@ -52,7 +60,7 @@ export class FolderSettings {
     ]);
     const [clusterFile, naming] = results;
     if (clusterFile.status === 'fulfilled') this.#clusterFile = clusterFile.value;
-    if (naming.status === 'fulfilled') this.#naming = naming.value?.config;
+    if (naming.status === 'fulfilled') this.#naming = naming.value;
     const problems = results.flatMap((result) =>
       result.status === 'rejected' ? errorMessage(result.reason) : [],
     );

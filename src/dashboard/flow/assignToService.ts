@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { decodeText } from '../../base/decodeText.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { withAssignment } from '../../project/withAssignment.ts';
@@ -15,8 +15,6 @@ import {
 } from '../../workspace/model/assignment.ts';
 import { parseAssignmentFile } from '../../workspace/model/assignmentFile.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
-
-const maxListedProblems = 3;
 
 /** Prompts for one of the targets if there are several, and then for its service. */
 export async function assignToService(
@@ -48,22 +46,6 @@ export async function assignToService(
       l10n.t('The assignment was not saved. Fix this problem first: {0}', errorMessage(error)),
     );
   }
-}
-
-export function describeAssignmentProblems(
-  { assignmentProblems }: AssignmentModel,
-  l10n: HostDialogs['l10n'],
-): readonly string[] {
-  return assignmentProblems.slice(0, maxListedProblems).map((problem) => {
-    const file = `${basename(problem.root)}/${assignmentsPath}`;
-    if ('message' in problem) return `${file}:${problem.message}`;
-    return l10n.t(
-      '{0} assigns {1} to the folder "{2}", which has no service. Change or remove the entry.',
-      file,
-      problem.id,
-      problem.folder,
-    );
-  });
 }
 
 async function pickTarget(
@@ -102,9 +84,8 @@ function pickService(
 }
 
 function describeTarget({ l10n }: HostDialogs, { kind, id, topic }: AssignmentTarget): string {
-  if (kind === 'group') return l10n.t('Group {0}', id);
-  const client = l10n.t('Client {0}', id);
-  return topic === undefined ? client : `${client} → ${topic}`;
+  const label = kind === 'group' ? l10n.t('Group {0}', id) : l10n.t('Client {0}', id || '""');
+  return topic === undefined ? label : `${label} → ${topic}`;
 }
 
 /** Leaves an invalid file unchanged. */

@@ -1,53 +1,82 @@
 /** Supplies the Flow view with the services of the index. */
 
 import { isDeepStrictEqual } from 'node:util';
+import type { ServiceIds } from '../../flow/flowInput.ts';
 import { listInferences } from '../../flow/listInferences.ts';
+import type { NamingConvention } from '../../naming/convention.ts';
+import { acceptsOneSidedTopic } from '../../naming/usage.ts';
 import { getValue } from '../../workspace/model/fact.ts';
 import { locateService } from '../../workspace/model/locateService.ts';
-import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
+import { findMismatchedTopics } from '../../workspace/model/mismatchedTopics.ts';
+import type {
+  TopicReference,
+  WorkspaceModel,
+  WorkspaceService,
+} from '../../workspace/model/workspaceModel.ts';
 import type { WorkspaceIndex } from '../../workspace/workspaceIndex.ts';
 import type { ProjectFlowCode } from '../dashboardInputs.ts';
 import type { FlowCode } from './flowCode.ts';
 
 /** @param startScan starts a scan if the index needs one */
-export function createFlowCode(index: WorkspaceIndex, startScan: () => void): ProjectFlowCode {
+export function createFlowCode(
+  index: WorkspaceIndex,
+  startScan: () => void,
+  getConvention: (reference: TopicReference) => NamingConvention,
+): ProjectFlowCode {
   let model: WorkspaceModel | undefined;
-  let code: FlowCode = {
-    status: 'reading',
-    locations: [],
-    serviceIds: [],
-    services: [],
-    assignments: [],
-    assignmentProblems: [],
-  };
+  let counterparts: ReadonlyMap<string, TopicReference> = new Map();
+  let code: FlowCode | undefined;
   return {
     read() {
       startScan();
-      if (model === index.model) return code;
+      const { status } = index;
+      const hasChanged = model !== index.model;
       model = index.model;
-      const serviceIds = model.services.map(
-        ({ name, groupIds = [], clientIds = [], transactionalIds = [] }) => ({
-          service: name,
-          groupIds: groupIds.flatMap((id) => getValue(id) ?? []),
-          clientIds: clientIds.flatMap((id) => getValue(id) ?? []),
-          transactionalIds: transactionalIds.flatMap((id) => getValue(id) ?? []),
-          inferences: [...listInferences('group', groupIds), ...listInferences('client', clientIds)],
-        }),
-      );
-      const { services, assignments, assignmentProblems } = model;
+      const { references: locations, services, assignments, assignmentProblems } = model;
+      // A file that has not been scanned yet may contain the missing side.
+      if (hasChanged) counterparts = findMismatchedTopics(status === 'read' ? locations : []);
+      // The conventions can change without a change of the model.
+      const mismatches = listMismatches(counterparts, getConvention);
+      if (code !== undefined && !hasChanged && isDeepStrictEqual(mismatches, code.mismatches)) return code;
+      const serviceIds = services.map(toServiceIds);
       const current = {
-        status: index.status,
-        locations: model.references,
+        status,
+        locations,
         serviceIds,
+        mismatches,
         services,
         assignments,
         assignmentProblems,
       };
-      if (!isDeepStrictEqual(current, code)) code = current;
+      if (code === undefined || !isDeepStrictEqual(current, code)) code = current;
       return code;
     },
     onDidChange: index.onDidChange,
     getDeclaredTopics: () => index.model.declaredTopics,
     locate: async (service, selection) => locateService(service, selection, index.model),
+  };
+}
+
+function listMismatches(
+  counterparts: ReadonlyMap<string, TopicReference>,
+  getConvention: (reference: TopicReference) => NamingConvention,
+): FlowCode['mismatches'] {
+  const accepted = [...counterparts.values()].filter((use) =>
+    acceptsOneSidedTopic(use.name, getConvention(use)),
+  );
+  const acceptedNames = new Set(accepted.map(({ name }) => name));
+  return [...counterparts]
+    .map(([topic, { name }]) => [topic, name] as const)
+    .filter((pair) => !pair.some((name) => acceptedNames.has(name)));
+}
+
+function toServiceIds(service: WorkspaceService): ServiceIds {
+  const { name, groupIds = [], clientIds = [], transactionalIds = [] } = service;
+  return {
+    service: name,
+    groupIds: groupIds.flatMap((id) => getValue(id) ?? []),
+    clientIds: clientIds.flatMap((id) => getValue(id) ?? []),
+    transactionalIds: transactionalIds.flatMap((id) => getValue(id) ?? []),
+    inferences: [...listInferences('group', groupIds), ...listInferences('client', clientIds)],
   };
 }

@@ -6,7 +6,9 @@ import type { AssignmentModel } from '../../workspace/model/assignment.ts';
 import type { DeclaredTopic } from '../../workspace/model/declaredTopic.ts';
 import type { SourceLine } from '../../workspace/model/fact.ts';
 
-export interface FlowCode extends Pick<FlowInput, 'locations' | 'serviceIds'>, AssignmentModel {
+export interface FlowCode
+  extends Pick<FlowInput, 'locations' | 'serviceIds' | 'mismatches'>,
+    AssignmentModel {
   /** `reading` during the first scan. `unavailable` without a folder, or if it cannot be scanned. */
   readonly status: 'read' | 'reading' | 'unavailable';
 }

@@ -11,10 +11,9 @@ import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { buildFlowGraph } from '../../flow/buildFlowGraph.ts';
 import { listAssignmentTargets } from '../../flow/listAssignmentTargets.ts';
-import type { AssignmentTarget } from '../../workspace/model/assignment.ts';
+import { type AssignmentTarget, describeAssignmentProblems } from '../../workspace/model/assignment.ts';
 import type { DashboardUpdate, DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
-import { describeAssignmentProblems } from './assignToService.ts';
 import { createFlowTopics, type TopicCreationDependencies } from './createFlowTopics.ts';
 import type { FlowCodeSource } from './flowCode.ts';
 import type { FlowGraph, ServiceNode } from './flowProtocol.ts';
@@ -209,11 +208,11 @@ export class FlowSession implements ViewSession {
   }
 
   async #assign(nodeId: string, group: string | undefined): Promise<void> {
-    if (group !== undefined) return await this.#deps.assignToService([{ kind: 'group', id: group }]);
     const node = this.#findService(nodeId);
     if (node === undefined || this.#graph === undefined) return;
+    const targets = listAssignmentTargets(node, this.#graph, this.#publisherWatcher?.publishers ?? []);
     await this.#deps.assignToService(
-      listAssignmentTargets(node, this.#graph, this.#publisherWatcher?.publishers ?? []),
+      targets.filter(({ kind, id }) => group === undefined || (kind === 'group' && id === group)),
     );
   }
 

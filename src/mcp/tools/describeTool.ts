@@ -82,7 +82,13 @@ async function describeTopic(cluster: ClusterHandle, name: string, root: string)
   ]);
   const uses = references.filter((reference) => reference.name === name);
   const code =
-    problem ?? uses.map(({ act, service, path, line }) => ({ act, service, at: `${path}:${line + 1}` }));
+    problem ??
+    uses.map(({ act, service, isServiceInferred, path, line }) => ({
+      act,
+      service,
+      isServiceInferred,
+      at: `${path}:${line + 1}`,
+    }));
   const topic = topics.find((candidate) => candidate.name === name);
   if (topic === undefined && code.length === 0) throw notFound('topic', name);
   const sampling = describeSample(cluster, name, {

@@ -8,7 +8,7 @@ import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toPlainFinding } from '../../diagnosis/plainFinding.ts';
-import { getFolderIndex } from '../../lint/folderIndexes.ts';
+import { checkAssignments, getFolderIndex } from '../../lint/folderIndexes.ts';
 import { locateFinding } from '../../workspace/model/locateFinding.ts';
 import { emptyModel } from '../../workspace/model/workspaceModel.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
@@ -28,9 +28,11 @@ Keep the application running and publish messages first. A finding needs up to 3
   async run({ cluster: name, waitSeconds }, { clusters, root, signal }) {
     const cluster = await clusters.get(name);
     const endMs = performance.now() + waitSeconds * 1_000;
+    const problems = await checkAssignments(root);
     while (performance.now() < endMs && (await cluster.findings.read()).findings.length === 0)
       await sleep(pollIntervalMs, undefined, { signal });
-    return await readFindings(cluster, root);
+    const result = await readFindings(cluster, root);
+    return { ...result, notes: [...result.notes, ...problems] };
   },
 });
 
@@ -53,7 +55,7 @@ export async function readFindings(
     const { evidence, ...explained } = toPlainFinding(finding);
     const locations = locateFinding(finding.subject, code ?? emptyModel);
     const places = locations.map((reference) => `${reference.path}:${reference.line + 1}`);
-    findings.push({ ...explained, code: places, untrustedEvidence: evidence });
+    findings.push({ ...explained, code: [...new Set(places)], untrustedEvidence: evidence });
   }
   const groups = [
     ...describeGroupFacts(await cluster.findings.readProgress(), englishFormatter),

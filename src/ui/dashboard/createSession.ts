@@ -69,7 +69,11 @@ function createProject({
 }: DashboardDependencies): DashboardProject {
   return {
     ...createWorkspaceScope().project,
-    flowCode: createFlowCode(names.index, () => names.startScan()),
+    flowCode: createFlowCode(
+      names.index,
+      () => names.startScan(),
+      (reference) => names.getConvention(reference),
+    ),
     nameRules,
     templates,
     findPayloads: (topic, listener) => payloads.find(topic, listener),

@@ -8,6 +8,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import type { LintThread } from '../../host/lintThread.ts';
+import type { NamingConvention } from '../../naming/convention.ts';
 import { type NameEvaluation, NameLinter } from '../../naming/nameLinter.ts';
 import type { FolderScanResult, LocatedName, LocatedUse, TextScanResult } from '../../workspace/control.ts';
 import type { TopicReference } from '../../workspace/model/workspaceModel.ts';
@@ -110,6 +111,10 @@ export class WorkspaceNames implements vscode.Disposable {
       oneSided: this.#oneSidedTopics.get(name),
       path: file.path,
     });
+  }
+
+  getConvention(reference: TopicReference): NamingConvention {
+    return this.#conventions.get(toFileUri(reference));
   }
 
   /** Returns the publisher or listener that a `mismatched-topics` finding for this name refers to. */

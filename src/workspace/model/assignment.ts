@@ -1,11 +1,14 @@
 /** The user's choice of the service to which a group or client belongs. It overrides the analysis. */
 
+import type { Localizer } from '../../base/localizer.ts';
+
 export const assignmentsPath = '.eddy/services.json';
+const maxListedProblems = 3;
 
 export interface AssignmentTarget {
   readonly kind: 'group' | 'client';
   readonly id: string;
-  /** Limits a client to one topic, because unrelated programs share a default client ID. */
+  /** Limits the target to one topic, because several services can share an ID. */
   readonly topic?: string | undefined;
 }
 
@@ -64,4 +67,20 @@ export function findAssignment<Item extends AssignmentTarget>(
   { kind, id, topic }: AssignmentTarget,
 ): Item | undefined {
   return assignments.find((item) => item.kind === kind && item.id === id && (item.topic ?? topic) === topic);
+}
+
+export function describeAssignmentProblems(
+  { assignmentProblems }: AssignmentModel,
+  l10n: Localizer,
+): readonly string[] {
+  return assignmentProblems.slice(0, maxListedProblems).map((problem) => {
+    const file = `${problem.root.split(/[\\/]/).at(-1)}/${assignmentsPath}`;
+    if ('message' in problem) return `${file}:${problem.message}`;
+    return l10n.t(
+      '{0} assigns {1} to the folder "{2}", which has no service. Change or remove the entry.',
+      file,
+      problem.id,
+      problem.folder,
+    );
+  });
 }

@@ -14,20 +14,18 @@ const serviceFolder = described(
   string(() => 'the folder of a service'),
   'The folder of the service, relative to the folder that contains .eddy. That folder itself is ".".',
 );
+const serviceFolders = either(serviceFolder, mapOf(serviceFolder, '{ "orders": "apps/shop" }'));
 
 export const assignmentFileRule = annotated(
   objectOf(
     {
       $schema: string(() => 'the path or URL of a schema'),
       groups: described(
-        mapOf(serviceFolder, '{ "invoices": "apps/billing" }'),
-        'The service of each consumer group, by group ID.',
+        mapOf(serviceFolders, '{ "invoices": "apps/billing" }'),
+        'The service of each consumer group, by group ID. For an ID that several services share, the service by topic.',
       ),
       clients: described(
-        mapOf(
-          either(serviceFolder, mapOf(serviceFolder, '{ "orders": "apps/shop" }')),
-          '{ "web": "apps/shop" }',
-        ),
+        mapOf(serviceFolders, '{ "web": "apps/shop" }'),
         'The service of each publisher, by client ID. For an ID that several services share, the service by topic.',
       ),
     },
@@ -48,14 +46,12 @@ export function parseAssignmentFile(text: string): AssignmentFile {
     value.type === 'string' && value.value !== ''
       ? [{ ...target, folder: normalizeFolder(value.value) }]
       : [];
-  const groups = listMembers(node && getMember(node, 'groups')).flatMap(([id, value]) =>
-    toEntry({ kind: 'group', id }, value),
-  );
-  const clients = listMembers(node && getMember(node, 'clients')).flatMap(([id, value]) => [
-    ...toEntry({ kind: 'client', id }, value),
-    ...listMembers(value).flatMap(([topic, folder]) => toEntry({ kind: 'client', id, topic }, folder)),
-  ]);
-  return { entries: [...groups, ...clients], problems };
+  const listEntries = (kind: AssignmentTarget['kind']) =>
+    listMembers(node && getMember(node, `${kind}s`)).flatMap(([id, value]) => [
+      ...toEntry({ kind, id }, value),
+      ...listMembers(value).flatMap(([topic, folder]) => toEntry({ kind, id, topic }, folder)),
+    ]);
+  return { entries: [...listEntries('group'), ...listEntries('client')], problems };
 }
 
 function listMembers(node: JsonNode | undefined): readonly (readonly [string, JsonNode])[] {

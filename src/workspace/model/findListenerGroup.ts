@@ -12,7 +12,7 @@ export function findListenerGroup(
   { assignments, references }: WorkspaceModel,
 ): string | undefined {
   const unassigned = groupIds.filter(
-    (id) => findAssignment(assignments, { kind: 'group', id }) === undefined,
+    (id) => findAssignment(assignments, { kind: 'group', id, topic: use.name }) === undefined,
   );
   const isOwn = (groupId: string): boolean =>
     locateFinding({ role: 'consumer', groupId, topic: use.name }, { references, assignments }).some(

@@ -34,8 +34,8 @@ describe('FlowSession on an Eddy cluster', function () {
         use('billing', 'writes', 'invoices'),
       ],
       serviceIds: [
-        { service: 'shop', groupIds: [], clientIds: ['web'], transactionalIds: [] },
-        { service: 'billing', groupIds: ['payments'], clientIds: [], transactionalIds: [] },
+        { service: 'shop', groupIds: [], clientIds: ['web'], transactionalIds: [], inferences: [] },
+        { service: 'billing', groupIds: ['payments'], clientIds: [], transactionalIds: [], inferences: [] },
       ],
     });
     await flow.open();

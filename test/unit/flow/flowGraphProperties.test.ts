@@ -80,6 +80,7 @@ describe('the flow graph of any input', () => {
     fc.assert(
       fc.property(inputs, (input) => {
         const reversed = {
+          ...input,
           locations: input.locations.toReversed(),
           serviceIds: input.serviceIds.toReversed(),
           cluster: input.cluster && {

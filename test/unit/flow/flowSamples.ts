@@ -41,6 +41,8 @@ export function createInput(
         inferences,
       }),
     ),
+    assignments: [],
+    mismatches: [],
     cluster: cluster && {
       groups: [],
       publishers: [],

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { buildFlowGraph } from '../../../src/flow/buildFlowGraph.ts';
+import { listAssignmentTargets } from '../../../src/flow/listAssignmentTargets.ts';
 import { listInferences } from '../../../src/flow/listInferences.ts';
 import type { Assignment } from '../../../src/workspace/model/assignment.ts';
 import {
@@ -54,16 +55,19 @@ describe('buildFlowGraph: uncertain code', () => {
   });
 
   const misspelled = { shop: { writes: ['order-created'] }, mail: { reads: ['order.created'] } };
+  const mismatches = Object.entries({ 'order-created': 'order.created', 'order.created': 'order-created' });
+  const buildMisspelled = (cluster?: SampleCluster) =>
+    buildFlowGraph({ ...createInput(misspelled, cluster), mismatches });
 
   it('marks both topics of a mismatched pair', () => {
-    const graph = build(misspelled);
+    const graph = buildMisspelled();
     assert.equal(findTopic(graph, 'order-created')?.mismatchedWith, 'order.created');
     assert.equal(findTopic(graph, 'order.created')?.mismatchedWith, 'order-created');
   });
 
   it('marks no pair if the traffic shows a missing side', () => {
     const publishers = [createPublisher('bridge', 'order.created')];
-    const graph = build(misspelled, { topics: { 'order.created': 1 }, publishers });
+    const graph = buildMisspelled({ topics: { 'order.created': 1 }, publishers });
     assert.deepEqual(
       graph.nodes.filter(({ needsAttention }) => needsAttention),
       [],
@@ -106,6 +110,20 @@ describe('buildFlowGraph: assignments', () => {
       assert.deepEqual(findService(graph, 'billing')?.groups, []);
     });
   }
+
+  it('assigns a group that several services share for each topic', () => {
+    const target = { kind: 'group', id: 'invoices', topic: 'bills' } as const;
+    const graph = buildWith(
+      { ...target, service: 'mail' },
+      { groups: [createGroup('invoices', ['orders', 'bills'])] },
+    );
+    assert.deepEqual(listEdges(graph), [
+      'billing publishes bills (code)',
+      'billing reads orders',
+      'mail reads bills',
+    ]);
+    assert.deepEqual(listAssignmentTargets(findService(graph, 'mail') ?? assert.fail(), graph, []), [target]);
+  });
 
   it('moves a default client ID only for the assigned topic', () => {
     const publishers = [createPublisher('rdkafka', 'orders'), createPublisher('rdkafka', 'bills')];

@@ -132,7 +132,7 @@ function describeInferences({ groups, clients, inferredTopics = [] }: ServiceNod
 
 function describeInference(id: string, match: ServiceMatch | undefined): string | undefined {
   const reason = explainInference(match);
-  return reason && l10n.t('Inferred for {0}: {1}', id, reason);
+  return reason && l10n.t('Inferred for {0}: {1}', id || 'client.id=""', reason);
 }
 
 function describeFoldedTopic({ name, kind, messageCount }: FoldedTopic): string {

@@ -99,11 +99,11 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
 function findAction(node: FlowNode, { canCreateTopics }: PictureContext): NodeAction | undefined {
   if (node.type === 'service') {
     if (canOpenCode(node)) return { hint: l10n.t('Go to code'), run: () => openCode(node.id) };
-    if (node.origin !== 'code' && canAssign(node))
-      return { hint: l10n.t('Assign to Service…'), run: () => assignToService(node.id) };
     const group = node.groups[0]?.id;
-    if (group === undefined) return undefined;
-    return { hint: l10n.t('Show in Groups'), run: () => openGroup(group, undefined) };
+    if (group !== undefined)
+      return { hint: l10n.t('Show in Groups'), run: () => openGroup(group, undefined) };
+    if (node.origin === 'code' || !canAssign(node)) return undefined;
+    return { hint: l10n.t('Assign to Service…'), run: () => assignToService(node.id) };
   }
   if (node.state === 'exists')
     return { hint: l10n.t('Open in Messages'), run: () => openMessages(node.name) };

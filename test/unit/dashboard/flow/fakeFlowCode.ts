@@ -14,6 +14,7 @@ export class FakeFlowCode implements FlowCodeSource {
     status: 'read',
     locations: [],
     serviceIds: [],
+    mismatches: [],
     services: [],
     assignments: [],
     assignmentProblems: [],

@@ -34,6 +34,7 @@ describe('assignments in the model', () => {
   it('locates a finding only in the assigned service', () => {
     assert.deepEqual(locate({ groups: { billing: 'apps/mail' } }), ['mail']);
     assert.deepEqual(locate({ groups: { billing: 'apps/web' } }), []);
+    assert.deepEqual(locate({ groups: { billing: { orders: 'apps/mail' } } }), ['mail']);
     assert.deepEqual(locate({ clients: { billing: { orders: 'apps/mail' } } }, 'producer'), ['mail']);
   });
 
