@@ -48,6 +48,27 @@ const cases: readonly (readonly [title: string, groups: string, files: Files])[]
       'src/main/java/shop/Names.java': 'package shop; class Names { static final String TEAM = "a"; }',
     },
   ],
+  ...Object.entries({
+    java: 'package shop; class Names { static class Desk { static final String TEAM = "a"; }\nstatic class Till { static final String TEAM = "b"; } }',
+    kt: 'package shop\nobject Names {\nobject Desk {\nconst val TEAM = "a"\n}\nobject Till {\nconst val TEAM = "b"\n}\n}',
+  }).map(
+    ([extension, text]) =>
+      [
+        `a constant in a nested class of a .${extension} file`,
+        'b',
+        { ...listeners('groupId = Names.Till.TEAM'), [`src/main/java/shop/Names.${extension}`]: text },
+      ] as const,
+  ),
+  [
+    'nested classes that share a name',
+    '?',
+    {
+      ...listeners('groupId = Names.Groups.Till.TEAM'),
+      'src/main/java/shop/Names.java': `package shop; interface Names {
+      interface Topics { interface Till { String TEAM = "a"; } }
+      interface Groups { interface Till { String TEAM = "b"; } } }`,
+    },
+  ],
   [
     'factories that share a helper',
     'a b',

@@ -29,6 +29,7 @@ import { applyChanges } from './applyChanges.ts';
 import { evaluateLibraryCall, filterCall, readCollectionView } from './evaluateLibraryCall.ts';
 import {
   acceptsCall,
+  declaresClass,
   findFunctions,
   getArgument,
   isOwnMember,
@@ -150,12 +151,15 @@ export class ExactEvaluator {
     const declarations = scopes.getDeclarations(name).filter(({ isFunction }) => !isFunction);
     if (declarations.length > 0 && !externalSymbols?.isImported(name.name))
       return this.#readVariable(declarations, frame);
-    if (scopes.getMembers(name.name).length > 0) return { kind: 'object', owner: name.name, frame };
+    if (declaresClass(name.name, frame)) return { kind: 'object', owner: name.name, frame };
     return this.#import(name.name, undefined, frame);
   }
 
   #evaluateReceiver({ object, name }: MemberAccess, frame: Frame): ExactValue {
-    const isImported = object.kind === 'reference' && !frame.file.scopes.declares(object);
+    const isImported =
+      object.kind === 'reference' &&
+      !frame.file.scopes.declares(object) &&
+      !declaresClass(object.name, frame);
     return isImported ? this.#import(object.name, name, frame) : this.evaluate(object, frame);
   }
 
@@ -224,7 +228,7 @@ export class ExactEvaluator {
       .filter((member) => member.name === name && !member.isFunction);
     const fields = members.filter(({ parameter }) => parameter === undefined);
     if (members.length > 0) return this.#readVariable(fields.length > 0 ? fields : members, frame);
-    if (scopes.getMembers(name).length > 0) return { kind: 'object', owner: name, frame };
+    if (declaresClass(name, frame)) return { kind: 'object', owner: name, frame };
     if (name === 'name') return createText(frame.calls?.[0]?.call.entryName?.value);
     if (name !== 'values' && name !== 'entries') return undefined;
     return {

@@ -41,3 +41,12 @@ export function findFunctions({ owner, frame }: ExactObject, name: string): read
   if (owner !== undefined) return scopes.getMembers(owner, name).filter(({ isFunction }) => isFunction);
   return scopes.getFunctions({ kind: 'reference', name, offset: scopes.getTopLevelOffset(name) });
 }
+
+/** A class that only groups nested classes has no members. */
+export function declaresClass(name: string, { file: { scopes, externalSymbols } }: Frame): boolean {
+  if (scopes.getMembers(name).length > 0) return true;
+  // The search for headers also matches prose, such as "class name" in a comment.
+  return (
+    /^[A-Z]/.test(name) && !externalSymbols?.isImported(name) && scopes.getClassHeader(name) !== undefined
+  );
+}
