@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import type { TextEncoding } from '../../base/decodeText.ts';
+import { isTestPath } from '../../base/projectPaths.ts';
 import { isOwnConfiguration } from '../../scan/text/settingRoles.ts';
 import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
 import type { FolderAnalysis } from '../analysis/folderAnalysis.ts';
@@ -74,7 +75,8 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
   const settings = new FolderSettings(root, files, modules, folder.parsedSettings);
   const { getSettings } = settings;
   const configured = new ConfiguredTopics(analyses, modules, settings, binders);
-  const assigner = new ServiceAssigner({ modules, build, files, grammars, getSettings });
+  const listeners = unresolvedUses.filter(({ role, path }) => role === 'reads' && !isTestPath(path));
+  const assigner = new ServiceAssigner({ modules, build, files, listeners, grammars, getSettings });
   const declarations = analyses.flatMap((analysis) => analysis.declarations);
   for (const source of [...unresolvedUses, ...declarations]) await assigner.prepare(source);
   const topics = new FolderLinker({

@@ -23,6 +23,7 @@ interface AssignerInput {
   readonly modules: ModuleGraph;
   readonly build: BuildFiles;
   readonly files: readonly ModuleSource[];
+  readonly listeners: readonly SourceLine[];
   readonly grammars: Grammars;
   readonly getSettings: (serviceFolder: string) => ServiceSettings;
 }
@@ -41,6 +42,8 @@ export class ServiceAssigner {
   readonly #activations = new Map<string, JvmActivation>();
   readonly #assignments = new Map<string, readonly ServiceAssignment[]>();
   readonly #parsedFiles = new Set<ModuleSource>();
+  /** The keys of the library lines that belong to a dead-letter recoverer. */
+  readonly #recovererLines = new Set<string>();
 
   constructor(input: AssignerInput) {
     this.#input = input;
@@ -60,6 +63,16 @@ export class ServiceAssigner {
 
   /** Returns at least one service. If a file cannot be parsed, all possible services are inferred. */
   readonly assign: AssignServices = (source) => {
+    const assignments = this.#assignOrInfer(source);
+    if (!this.#recovererLines.has(toKey(source))) return assignments;
+    // An application may load a recoverer, but only a failing listener makes it publish.
+    const listeners = this.#input.listeners.flatMap(this.#assignOrInfer);
+    const consumers = new Set(listeners.map(({ serviceFolder }) => serviceFolder));
+    const running = assignments.filter(({ serviceFolder }) => consumers.has(serviceFolder));
+    return running.length > 0 ? running : assignments.map(({ serviceFolder }) => infer(serviceFolder));
+  };
+
+  readonly #assignOrInfer: AssignServices = (source) => {
     try {
       return this.#assign(source);
     } catch {
@@ -68,7 +81,7 @@ export class ServiceAssigner {
   };
 
   #assign(source: SourceLine): readonly ServiceAssignment[] {
-    const key = javaOrKotlin.test(source.path) ? `${source.path}:${source.line}` : source.path;
+    const key = toKey(source);
     const assignments = this.#assignments.get(key) ?? this.#decide(source);
     this.#assignments.set(key, assignments);
     return assignments;
@@ -87,6 +100,8 @@ export class ServiceAssigner {
     const member = this.#readMembers(file).findLast(
       ({ firstLine, lastLine }) => firstLine <= line && line <= lastLine,
     );
+    if (member?.createdTypes.has('DeadLetterPublishingRecoverer'))
+      this.#recovererLines.add(toKey({ path, line }));
     const running = others.flatMap((service) =>
       toAssignments(service, member?.name ? this.#getActivation(service).decide(member) : 'possible'),
     );
@@ -165,6 +180,10 @@ export class ServiceAssigner {
     );
     return file.record.members;
   }
+}
+
+function toKey({ path, line }: SourceLine): string {
+  return javaOrKotlin.test(path) ? `${path}:${line}` : path;
 }
 
 function infer(serviceFolder: string): ServiceAssignment {

@@ -59,8 +59,36 @@ const npm: Files = {
   'till/package.json': '{"dependencies":{"@shop/bus":"*"}}',
 };
 const goMain = (body: string) => `package main\r\nimport "shop/bus"\r\nfunc main() { ${body} }\r\n`;
+const recoverer: Files = {
+  ...shared,
+  'bus/Inbox.java': java(
+    'bus',
+    `import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
+    @Configuration class Errors {\n@Bean Object recover() {
+    return new DeadLetterPublishingRecoverer(template, (record, error) -> new TopicPartition("failed", -1)); }\n}`,
+  ),
+};
 
 const cases: readonly (readonly [title: string, files: Files, uses: readonly string[]])[] = [
+  [
+    'assigns a dead-letter recoverer only to applications with a listener',
+    { ...recoverer, 'till/Inbox.java': listener() },
+    [...till, 'till writes failed'],
+  ],
+  [
+    'keeps the recoverer of a listener with a topic pattern',
+    {
+      ...recoverer,
+      'till/Inbox.java': listener(),
+      'mail/Inbox.java': listener('', '.*').replace('topics', 'topicPattern'),
+    },
+    ['mail reads ', 'mail writes failed', ...till, 'till writes failed'],
+  ],
+  [
+    'infers the services of a recoverer if none has a listener',
+    recoverer,
+    ['mail? writes failed', 'till? writes failed'],
+  ],
   ['keeps the name of an unused library', gradle, ['bus? reads paid']],
   ...[
     'implementation project(":bus")',
