@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { isObject } from '../../base/isObject.ts';
 import { addTo } from '../../base/multimap.ts';
 import { isTestPath, nearestFiles } from '../../base/projectPaths.ts';
+import { addPythonLibraries } from './addPythonLibraries.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { readGoModules } from './goModules.ts';
 import { readJvmDependencies } from './jvmDependencies.ts';
@@ -35,7 +36,8 @@ export function readModules(
     ...readGoModules(build, files, usingPaths),
     ...readJvmModules(build, files),
   ];
-  return new ModuleGraph([...modules, ...readDockerPrograms(build, modules, usingPaths)]);
+  const programs = readDockerPrograms(build, modules, usingPaths);
+  return new ModuleGraph(addPythonLibraries(build, files, [...modules, ...programs]));
 }
 
 function readJvmModules(build: BuildFiles, files: readonly ModuleSource[]): readonly Module[] {

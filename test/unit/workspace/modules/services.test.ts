@@ -426,6 +426,22 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     ['. reads lost', 'mail reads paid', 'mail? reads sent', 'till reads paid'],
   ],
   [
+    'assigns shared Python code to the services that copy or install it',
+    {
+      'common/inbox.py': pythonReader('sent'),
+      'apps/till/requirements.txt': '',
+      'apps/till/Dockerfile': 'COPY --chown=app ./common/ /app/common',
+      'apps/till/main.py': 'from inbox import read',
+      'apps/mail/requirements.txt': '-e ../../common',
+      'apps/mail/main.py': 'from common.inbox import read',
+      'apps/desk/requirements.txt': '# -e ../../common',
+      'apps/desk/Dockerfile': 'COPY common common',
+      'apps/desk/common/inbox.py': 'def read(): pass',
+      'apps/desk/main.py': 'from common.inbox import read',
+    },
+    ['apps/mail? reads sent', 'apps/till? reads sent'],
+  ],
+  [
     'needs no main class in the only JVM module',
     { 'bus/pom.xml': pom('bus'), 'bus/Inbox.java': listener(), 'web/package.json': '{}' },
     ['bus reads paid'],
