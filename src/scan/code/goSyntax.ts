@@ -248,7 +248,16 @@ function declareStructField(node: SyntaxNode, collector: DeclarationCollector): 
       owner,
       type,
       value: readTagDefault(field(node, 'tag')),
+      overriddenBy: readTagVariable(field(node, 'tag')),
     });
+}
+
+/** Reads the environment variable of a field. If a struct of the file has a prefix, the full name is unknown. */
+function readTagVariable(tag: SyntaxNode | undefined): string | undefined {
+  const name = /\benv:"(\w+)[",]/.exec(tag?.text ?? '')?.[1];
+  if (name === undefined || tag === undefined || readTagDefault(tag) === undefined) return undefined;
+  const file = findAncestor(tag, new Set(['source_file']));
+  return /(?:env-?|\b)prefix:/i.test(file?.text ?? '') ? undefined : name;
 }
 
 /**

@@ -181,6 +181,30 @@ func Open(topic, team string) { kafka.NewReader(kafka.ReaderConfig{Topic: topic,
     },
   ],
   [
+    'the tags of a Go struct',
+    'a b ? ? a',
+    {
+      'go.mod': 'module shop',
+      '.env': 'SECOND=b',
+      'main.go': `package main
+import "github.com/segmentio/kafka-go"
+type options struct {
+  First string \`env:"FIRST" envDefault:"a"\`
+  Second string \`env:"SECOND,notEmpty" envDefault:"no"\`
+  Third string \`env:"THIRD" envDefault:"no"\`
+}
+func Run(passed options) {
+  parsed := options{}
+  env.Parse(&parsed)
+  changed := options{}
+  changed.Third = next()
+  ${['parsed.First', 'parsed.Second', 'changed.Third', 'passed.Third', 'passed.First']
+    .map((group) => `kafka.NewReader(kafka.ReaderConfig{Topic: "orders", GroupID: ${group}})`)
+    .join('\n')}
+}`,
+    },
+  ],
+  [
     'a wrapper that its own file also calls',
     'a b',
     {

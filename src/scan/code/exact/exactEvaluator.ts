@@ -32,6 +32,7 @@ import {
   declaresClass,
   findFunctions,
   getArgument,
+  isAssigned,
   isOwnMember,
   mayBeReplaced,
   toObject,
@@ -100,11 +101,16 @@ export class ExactEvaluator {
         return joinValues(expression.parts.map(evaluate));
       case 'sequence':
         return { kind: 'list', items: expression.items.map((item) => () => evaluate(item)) };
-      case 'mapping':
+      case 'mapping': {
+        const { type, entries } = expression;
+        // A configuration library fills an empty Go struct from its tags.
+        const struct = type !== undefined && entries.length === 0 ? this.#findClass(type, frame) : undefined;
+        if (struct !== undefined) return struct;
         return {
           kind: 'map',
-          entries: expression.entries.map(({ key, value }) => [() => createText(key), () => evaluate(value)]),
+          entries: entries.map(({ key, value }) => [() => createText(key), () => evaluate(value)]),
         };
+      }
       case 'choice':
         return this.#evaluateChoice(expression, frame);
       case 'reference':
@@ -143,6 +149,7 @@ export class ExactEvaluator {
       const key = getSettingKey(name)?.replaceAll(':', '.');
       const object = this.#evaluateReceiver(name, frame);
       if (object === undefined && key !== undefined) return { kind: 'setting', key, isLookup: true };
+      if (object?.kind === 'object' && isAssigned(name, frame)) return undefined;
       return name.name === anyElement
         ? this.selectElement(object, name.offset)
         : this.readMember(object, name.name);
@@ -274,7 +281,9 @@ export class ExactEvaluator {
     }
     const value = this.#readAssigned(assignments, first, frame);
     if (first.overriddenBy !== undefined && (value === undefined || toText(value) !== undefined))
-      return { kind: 'setting', key: first.overriddenBy, fallback: () => value };
+      return scopes.getCalls(`${name}=`).length > 0
+        ? undefined
+        : { kind: 'setting', key: first.overriddenBy, fallback: () => value };
     if (mayBeReplaced(first, frame) && value?.kind === 'text' && !value.text.includes('${')) return undefined;
     return (
       applyChanges(value, first, scopes, (expression) => this.evaluate(expression, frame)) ??

@@ -1,6 +1,6 @@
 /** Queries about the fields and methods of the objects that `ExactEvaluator` reads. */
 import { selfReference } from '../callPatterns.ts';
-import type { Call, Declaration, Expression, MemberAccess } from '../program.ts';
+import { type Call, type Declaration, type Expression, type MemberAccess, simpleName } from '../program.ts';
 import { findArgument } from '../symbolTable.ts';
 import type { ExactObject, ExactValue, Frame } from './exactValue.ts';
 
@@ -10,6 +10,12 @@ export function mayBeReplaced({ name, owner }: Declaration, { instanceOf, calls 
   const creator = calls?.find((entered) => entered.name === owner)?.caller.file.scopes;
   const setters = [`${name}=`, `set${name.charAt(0).toUpperCase()}${name.slice(1)}`];
   return creator === undefined || setters.some((setter) => creator.getCalls(setter).length > 0);
+}
+
+/** Returns true if the file assigns this member of a variable. */
+export function isAssigned({ object, name }: MemberAccess, { file: { scopes } }: Frame): boolean {
+  const calls = scopes.getDeclarations(object).flatMap((variable) => scopes.getCallsOn(variable));
+  return calls.some(({ callee }) => simpleName(callee) === `${name}=`);
 }
 
 export function isOwnMember({ object }: MemberAccess): boolean {
