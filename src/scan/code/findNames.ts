@@ -16,6 +16,7 @@ import { findIds, type ProgramIds } from './ids/findIds.ts';
 import type { ImportContext } from './imports.ts';
 import { findOutboxProperties } from './outboxes.ts';
 import {
+  anyElement,
   type Expression,
   type Instance,
   type ParameterValue,
@@ -211,7 +212,15 @@ function findSinks({ value, use }: TopicSite, file: OpenFile): readonly Sink[] {
   const purpose = { role: use?.role, tentative: use?.tentative, isAdministrative: use?.isAdministrative };
   return file.values.resolveElements(value).flatMap((element): readonly Sink[] => {
     if (element.kind !== 'instance' && element.kind !== 'parameter') return [];
-    if (element.access.length > 0 && (purpose.role === undefined || !isAboutMessages(element))) return [];
+    // A helper may create each topic of a list that it receives.
+    // JVM tools pass such lists through many classes.
+    const isListItem =
+      element.kind === 'parameter' && element.access.every(({ name }) => name === anyElement);
+    const isTraced =
+      purpose.role === undefined
+        ? isListItem && file.importContext.family !== 'jvm'
+        : isAboutMessages(element);
+    if (element.access.length > 0 && !isTraced) return [];
     if (element.kind === 'parameter') return [createWrapperSink(file, element, purpose) ?? []].flat();
     // A request or DTO may be created by another service. The code that sets its topic therefore does not
     // inherit this file's role (reads or writes).

@@ -224,7 +224,8 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector): v
       type.endsWith('parameter_declaration'),
     ))
       for (const nameNode of fields(parameterNode, 'name')) {
-        const parameter = isParameterList ? { functionName, index } : undefined;
+        const isVariadic = parameterNode.type === 'variadic_parameter_declaration';
+        const parameter = isParameterList ? { functionName, index, isVariadic } : undefined;
         collector.declare({
           name: nameNode.text,
           ...toScopeRange(node),
@@ -248,7 +249,7 @@ function declareStructField(node: SyntaxNode, collector: DeclarationCollector): 
       owner,
       type,
       value: readTagDefault(field(node, 'tag')),
-      overriddenBy: readTagVariable(field(node, 'tag')),
+      overriddenBy: type.includes('[') ? undefined : readTagVariable(field(node, 'tag')),
     });
 }
 

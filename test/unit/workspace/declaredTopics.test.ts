@@ -260,6 +260,26 @@ func run(admin *kadm.Client) { admin.CreateTopics(ctx, 3, 1, nil, "cat", "dog") 
     'cat 3 1',
     'dog 3 1',
   ],
+  'a variadic Go helper in another package': [
+    {
+      'go.mod': 'module shop',
+      'bus/bus.go': `package bus
+import "github.com/segmentio/kafka-go"
+func Prepare(size int, names ...string) {
+  for _, name := range names { conn.CreateTopics(kafka.TopicConfig{Topic: name, NumPartitions: size, ReplicationFactor: 1}) }
+}`,
+      'main.go': `package main
+import "shop/bus"
+func main() {
+  bus.Prepare(2, "ant", "bee")
+  bus.Prepare(3, []string{"cat", "dog"}...)
+}`,
+    },
+    'ant 2 1',
+    'bee 2 1',
+    'cat 3 1',
+    'dog 3 1',
+  ],
   'C#, Rust and Ruby': [
     {
       'Setup.cs':

@@ -325,7 +325,11 @@ export class ExactEvaluator {
       callers.filter((caller) => acceptsCall(declaration, caller)),
     );
     const argument = call && getArgument(declaration, call);
-    if (argument !== undefined) return this.evaluate(argument, entered?.caller ?? frame);
+    if (argument !== undefined) {
+      const passed = this.evaluate(argument, entered?.caller ?? frame);
+      // A list can replace the variable arguments: `create(names...)`.
+      return parameter?.isVariadic && passed?.kind === 'list' ? { ...passed, flattenedBy: call } : passed;
+    }
     const fallback = this.evaluate(value, frame);
     // An unknown caller may replace a default value, but not an injected setting.
     return call !== undefined || toText(fallback)?.includes('${') ? fallback : undefined;
