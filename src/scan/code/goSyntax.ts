@@ -253,7 +253,7 @@ function declareStructField(node: SyntaxNode, collector: DeclarationCollector): 
     });
 }
 
-/** Reads the environment variable of a field. If a struct of the file has a prefix, the full name is unknown. */
+/** Reads the environment variable of a field. A prefix in the file makes the full name unknown. */
 function readTagVariable(tag: SyntaxNode | undefined): string | undefined {
   const name = /\benv:"(\w+)[",]/.exec(tag?.text ?? '')?.[1];
   if (name === undefined || tag === undefined || readTagDefault(tag) === undefined) return undefined;
