@@ -69,6 +69,14 @@ export interface DeclaredTypeId {
   readonly isIgnored: boolean;
 }
 
+/** The field or header whose value selects a message type. */
+export interface Discriminator {
+  readonly kind: 'field' | 'header';
+  /** The dotted path of the field, or the name of the header. */
+  readonly name: string;
+  readonly value: string | number | boolean;
+}
+
 export interface DeclaredPayload {
   readonly role: 'reads' | 'writes';
   /** The listener, or the call that publishes. */
@@ -89,6 +97,9 @@ export interface DeclaredPayload {
   readonly key: DeclaredPart | undefined;
   readonly headers: readonly DeclaredHeader[];
   readonly typeId: DeclaredTypeId | undefined;
+  readonly discriminator?: Discriminator | undefined;
+  /** True if the listener certainly throws for a type that has no handler. */
+  readonly failsOnOtherTypes?: boolean | undefined;
 }
 
 export interface TopicPayloads {
@@ -114,6 +125,9 @@ export interface ConfiguredSerializers {
 export interface PayloadGap {
   readonly field: string;
   readonly typeName: string;
-  /** `external`: the type is not declared in the workspace. `limit`: the type is too deep or too large. */
-  readonly reason: 'external' | 'limit';
+  /**
+   * `external`: the type is not declared in the workspace. `limit`: the type is too deep or too large.
+   * `untyped`: the type accepts any content, as `Object` does.
+   */
+  readonly reason: 'external' | 'limit' | 'untyped';
 }

@@ -25,7 +25,7 @@ export function findPayloads(topicSite: TopicSite, workspace: SourceWorkspace): 
 }
 
 function toDeclaredPayload(
-  { site, typeName, value, key, headers = [], typeId }: PayloadSite,
+  { value, key, headers = [], typeId, ...unchanged }: PayloadSite,
   role: DeclaredPayload['role'],
   workspace: SourceWorkspace,
 ): DeclaredPayload {
@@ -39,8 +39,7 @@ function toDeclaredPayload(
   const schema = writer.write(value);
   return {
     role,
-    site,
-    typeName,
+    ...unchanged,
     declaration,
     value: value.kind === 'reference' && declaration === undefined ? undefined : schema,
     gaps: writer.gaps,

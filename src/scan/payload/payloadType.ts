@@ -1,7 +1,12 @@
 /**
  * The types that each language's reader returns. They describe JSON on the wire, so all names are wire names.
  */
-import type { CodeLocation, DeclaredPayload, DeclaredTypeId } from '../../messages/shape/declaredPayload.ts';
+import type {
+  CodeLocation,
+  DeclaredPayload,
+  DeclaredTypeId,
+  Discriminator,
+} from '../../messages/shape/declaredPayload.ts';
 import type { SyntaxNode } from '../code/syntaxNode.ts';
 
 export type PayloadType =
@@ -81,6 +86,9 @@ export interface PayloadSite {
   readonly key?: PartType | undefined;
   readonly headers?: readonly (PartType & { readonly name: string })[] | undefined;
   readonly typeId?: DeclaredTypeId | undefined;
+  readonly discriminator?: Discriminator | undefined;
+  /** True if the listener certainly throws for a type that has no handler. */
+  readonly failsOnOtherTypes?: boolean | undefined;
 }
 
 /** A place at which the linter has found a topic. It can be in a configuration file, as with a binding. */
