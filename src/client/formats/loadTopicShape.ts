@@ -3,9 +3,10 @@
  */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import type { StoredRecord } from '../../messages/message.ts';
+import type { ReceivedRecord, StoredRecord } from '../../messages/message.ts';
 import { pickExampleRecord, toFreshExample } from '../../messages/shape/freshExample.ts';
-import { summarizeShape, type TopicShape } from '../../messages/shape/topicShape.ts';
+import { summarizeShape, type TopicShape, type TypeShape } from '../../messages/shape/topicShape.ts';
+import { groupByTrafficType } from '../../messages/shape/trafficTypes.ts';
 import type { PublishedRange } from '../../protocol/publishedRange.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toEditableText } from './editableText.ts';
@@ -42,18 +43,7 @@ export async function loadTopicShape(
       readTimeoutMs: timeoutMs / 2,
       listSkipped: async () => (includesOwn ? [] : await service.listOwnRanges(topic)),
     });
-    const records = await decoder.decode(sample);
-    const record = pickExampleRecord(records);
-    if (record === undefined) return undefined;
-    const inspected = {
-      key: await decoder.inspect(record, 'key'),
-      value: await decoder.inspect(record, 'value'),
-    };
-    const randomHex = (length: number): string => randomBytes(length).toString('hex').slice(length);
-    return summarizeShape(
-      records,
-      toFreshExample(toEditableText(record, inspected), record, records, randomHex),
-    );
+    return await summarizeTopic(await decoder.decode(sample), decoder);
   };
   return await new Promise((resolve) => {
     const timer = setTimeout(resolve, timeoutMs, undefined);
@@ -61,6 +51,34 @@ export async function loadTopicShape(
       .then(resolve, () => resolve(undefined))
       .finally(() => clearTimeout(timer));
   });
+}
+
+async function summarizeTopic(
+  records: readonly ReceivedRecord[],
+  decoder: RecordDecoder,
+): Promise<TopicShape | undefined> {
+  const summarize = async (record: ReceivedRecord, peers: readonly ReceivedRecord[]): Promise<TopicShape> => {
+    const text = toEditableText(record, {
+      key: await decoder.inspect(record, 'key'),
+      value: await decoder.inspect(record, 'value'),
+    });
+    return summarizeShape(peers, toFreshExample(text, record, records, randomHex));
+  };
+  const picked = pickExampleRecord(records);
+  if (picked === undefined) return undefined;
+  const types: TypeShape[] = [];
+  for (const { records: peers, ...type } of groupByTrafficType(records)) {
+    const record = peers.includes(picked) ? picked : pickExampleRecord(peers);
+    if (record !== undefined) types.push({ ...type, record, shape: await summarize(record, peers) });
+  }
+  types.sort((left, right) => Number(right.record === picked) - Number(left.record === picked));
+  const own = types.find(({ record }) => record === picked)?.shape;
+  if (own === undefined) return { ...(await summarize(picked, records)), types };
+  return { ...own, ...summarizeShape(records, own.example), types };
+}
+
+function randomHex(length: number): string {
+  return randomBytes(length).toString('hex').slice(length);
 }
 
 /**

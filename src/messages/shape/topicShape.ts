@@ -29,6 +29,32 @@ export interface TopicShape {
   readonly requiredHeaders: readonly string[];
   /** The types of the value's fields, by paths such as `items[].price`. */
   readonly fieldTypes: ReadonlyMap<string, JsonType>;
+  /** The fields and headers of the example that have new values. `key` is the message's key. */
+  readonly renewedIds?: readonly string[];
+  /** True if a consumer failed on the message that the example copies, and there was no other. */
+  readonly copiesFailed?: boolean;
+  /** The shape of each type, with the example's type first. Only the shape of a whole topic has it. */
+  readonly types?: readonly TypeShape[];
+}
+
+/** The part of a message that contains its type. */
+export interface TypeMarker {
+  readonly kind: 'header' | 'schema' | 'field';
+  /** The header's name or the field's dotted path. Empty for a schema. */
+  readonly name: string;
+}
+
+export interface TrafficType {
+  /** The short name, such as `OrderCreated`. It is unique in its topic. */
+  readonly name: string;
+  /** `value` is the full name, such as `com.shop.OrderCreated`. */
+  readonly discriminator: TypeMarker & { readonly value: string };
+}
+
+export interface TypeShape extends TrafficType {
+  readonly shape: TopicShape;
+  /** The message that the example copies. */
+  readonly record: ReceivedRecord;
 }
 
 export interface JsonField {
