@@ -119,9 +119,9 @@ export function findNames(
   const findings = new FindingsCollector(language.expand);
   const sinks = new SinkCollector();
   const untracedUses: TopicCallSite[] = [];
-  for (const site of sites
-    .filter(({ use }) => use?.id === undefined)
-    .map((site) => withNameHint(site, values))) {
+  for (const topicSite of sites.filter(({ use }) => use?.id === undefined)) {
+    // Finding all hints first could use up the budget before any name is collected.
+    const site = withNameHint(topicSite, values);
     const { value, separator, use } = site;
     const texts = values.resolveStrings(value);
     for (const text of texts)
