@@ -26,6 +26,7 @@ export interface Listener {
   readonly mapper?: JsonMapper | undefined;
   /** The requested topic, if the method also receives other topics. */
   readonly sharedTopic?: string | undefined;
+  readonly failsOnOtherTypes?: boolean;
 }
 
 export function describeListener(listener: Listener, config: ServiceConfig): readonly PayloadSite[] {

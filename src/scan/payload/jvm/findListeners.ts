@@ -1,10 +1,17 @@
 /** Finds the listener whose annotation or subscription is on a line of code. */
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
-import { type Annotation, getWord, hasAnnotation, listValues, readAnnotation } from './annotations.ts';
+import {
+  type Annotation,
+  findAnnotation,
+  getWord,
+  hasAnnotation,
+  listValues,
+  readAnnotation,
+} from './annotations.ts';
 import { type ClientProperties, readListenerProperties, readOwnProperties } from './clientProperties.ts';
 import type { Listener } from './describeListener.ts';
 import { findVariable, getCode, listCalls, listLocals, readCall } from './expressions.ts';
-import { type JvmClass, type JvmMethod, listClasses, listMethods } from './jvmClass.ts';
+import { isAbstract, type JvmClass, type JvmMethod, listClasses, listMethods } from './jvmClass.ts';
 import { isMetadataParameter } from './readParts.ts';
 import type { ServiceConfig } from './serviceConfig.ts';
 
@@ -23,8 +30,15 @@ export function findListeners(site: CodeSite, config: ServiceConfig): readonly L
         .flatMap(expandRepeated)
         .find(({ name, node }) => name === 'KafkaListener' && site.isOnLine(node));
       if (annotation === undefined) continue;
-      const methods = 'owner' in target ? [target] : listHandlers(owner, config);
-      return methods.map((method) => readAnnotatedListener(method, annotation, site.topic, config));
+      const read = (method: JvmMethod) => readAnnotatedListener(method, annotation, site.topic, config);
+      if ('owner' in target) return [read(target)];
+      const handlers = listHandlers(owner, config).map(read);
+      // A filter can discard other types, and a library's superclass can have further handlers.
+      const failsOnOtherTypes =
+        !annotation.attributes.has('filter') &&
+        (owner.superclass === undefined || config.index.resolve(owner.superclass) !== undefined) &&
+        handlers.every((handler) => acceptsOneClass(handler, config));
+      return handlers.map((handler) => ({ ...handler, failsOnOtherTypes }));
     }
   }
   return listMethods(site.file).flatMap((method) =>
@@ -51,6 +65,17 @@ function listHandlers(declared: JvmClass, { index }: ServiceConfig): readonly Jv
     .listAncestors({ declared, arguments: [] })
     .flatMap((ancestor) => ancestor.declared.methods)
     .filter((method) => hasAnnotation(method, 'KafkaHandler'));
+}
+
+/** Returns false if a message of another class can reach the handler, or can be discarded before it. */
+function acceptsOneClass({ method, type, properties }: Listener, { index }: ServiceConfig): boolean {
+  if (getWord(findAnnotation(method, 'KafkaHandler'), 'isDefault') === 'true') return false;
+  if (properties.values.get('spring.json.use.type.headers') === 'false') return false;
+  const setupCalls = properties.methods.flatMap(({ body }) => listCalls(body));
+  if (setupCalls.some(({ name }) => name === 'setRecordFilterStrategy')) return false;
+  const declared = type && index.resolve(type);
+  if (declared === undefined || isAbstract(declared) || declared.modifiers.includes('open')) return false;
+  return index.findFiles(declared.name, new RegExp(`extends\\s+${declared.name}\\b`)).length === 0;
 }
 
 function readAnnotatedListener(

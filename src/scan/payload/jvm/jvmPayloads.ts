@@ -30,5 +30,10 @@ function findSites(topicSite: TopicSite, workspace: SourceWorkspace): readonly P
     if (channels.length > 0) return channels;
   }
   if (role === 'writes') return describePublisher(site, config);
-  return findListeners(site, config).flatMap((listener) => describeListener(listener, config));
+  return findListeners(site, config).flatMap((listener) =>
+    describeListener(listener, config).map((found) => ({
+      ...found,
+      failsOnOtherTypes: listener.failsOnOtherTypes,
+    })),
+  );
 }
