@@ -209,12 +209,16 @@ export class FolderScan {
     const projects = [...build.projects];
     const analysis = await this.#analyse(listing, options);
     const origins = readNameOrigins(this.#folder, build, paths);
-    const { facts, settings, fileLinker } = await this.#link(listing, analysis, origins.connectorRules);
+    const { facts, modules, settings, fileLinker } = await this.#link(
+      listing,
+      analysis,
+      origins.connectorRules,
+    );
     // Linking adds to the records, so they are saved afterwards.
     if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
     this.#lastScan = { analysis, fileLinker };
-    this.#scannedFiles = { files, projects, uses: facts.uses, settings };
+    this.#scannedFiles = { files, projects, modules, uses: facts.uses, settings };
     return {
       ...facts,
       projects,

@@ -65,6 +65,7 @@ function selectId(
 
 function isValidKey(id: string, { schema }: DeclaredPart): boolean {
   if (schema.type === 'integer' || schema.type === 'number') return !id.startsWith('"');
+  if (schema.format === 'decimal') return removeQuotes(id).startsWith('{{number.int');
   if (schema.format === 'uuid') return id === '"{{string.uuid}}"';
   return Object.keys(schema).length === 0 || (schema.type === 'string' && schema.format === undefined);
 }

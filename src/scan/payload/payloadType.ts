@@ -62,6 +62,8 @@ export interface Field {
   readonly type: PayloadType;
   /** True if the listener fails without the field. Any other field can also be null. */
   readonly isRequired: boolean;
+  /** The JVM class and its lowercased property, such as `Order.userid`. It links the field to its uses. */
+  readonly member?: string | undefined;
   /** Further names that the listener accepts. */
   readonly aliases?: readonly string[] | undefined;
   /**
@@ -112,6 +114,8 @@ export interface SiteSettings {
 export interface SourceWorkspace {
   /** The folders with a build file. The root is `.`. */
   readonly projects: readonly string[];
+  /** Returns the modules that run with a file: its only application, if it has one, and the libraries. */
+  listClasspath(path: string): readonly string[];
   getSettings(site: CodeLocation): SiteSettings;
   /** Returns the matching paths, those nearest to `near` first. */
   findFiles(near: string, pathPattern: RegExp): readonly string[];

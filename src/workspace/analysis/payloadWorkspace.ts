@@ -5,6 +5,7 @@ import { SyntaxNode } from '../../scan/code/syntaxNode.ts';
 import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
 import { findPayloads } from '../../scan/payload/findPayloads.ts';
 import type { SourceWorkspace, TopicSite } from '../../scan/payload/payloadType.ts';
+import { ModuleGraph } from '../modules/moduleGraph.ts';
 import type { ServiceSettings } from '../settings/serviceSettings.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import { toSiteSettings } from './siteSettings.ts';
@@ -18,6 +19,7 @@ const maxParsedLength = 256 * 1024;
 export interface ScannedFiles {
   readonly files: readonly SourceFile[];
   readonly projects: readonly string[];
+  readonly modules?: ModuleGraph;
   readonly settings?: { listCandidates(path: string): readonly ServiceSettings[] };
 }
 
@@ -51,15 +53,22 @@ class PayloadWorkspace implements SourceWorkspace {
   readonly getSettings: SourceWorkspace['getSettings'];
   isExhausted = false;
   readonly #files: ReadonlyMap<string, SourceFile>;
+  readonly #modules: ModuleGraph;
   readonly #grammars: Grammars;
   readonly #texts = new Map<string, string>();
   readonly #trees = new Map<string, { readonly root: SyntaxNode; readonly lines: LineIndex }>();
 
-  constructor({ files, projects, settings }: ScannedFiles, grammars: Grammars) {
+  constructor({ files, projects, modules, settings }: ScannedFiles, grammars: Grammars) {
     this.projects = projects;
     this.getSettings = (site) => toSiteSettings(site, settings?.listCandidates(site.path) ?? []);
     this.#files = new Map(files.map((file) => [file.path, file]));
+    this.#modules = modules ?? new ModuleGraph();
     this.#grammars = grammars;
+  }
+
+  listClasspath(path: string): readonly string[] {
+    const owner = this.#modules.findOwner(path);
+    return [owner, ...this.#modules.listLibraries(owner)];
   }
 
   findFiles(near: string, pathPattern: RegExp): readonly string[] {

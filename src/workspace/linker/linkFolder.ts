@@ -14,6 +14,7 @@ import type { SourceFile } from '../analysis/sourceFile.ts';
 import type { DeclaredTopic } from '../model/declaredTopic.ts';
 import type { Service } from '../model/service.ts';
 import type { BuildFiles } from '../modules/buildFiles.ts';
+import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import { readModules } from '../modules/readModules.ts';
 import type { ParsedSettings } from '../settings/settingsFiles.ts';
 import { ConfiguredTopics } from './configuredTopics.ts';
@@ -45,6 +46,7 @@ export interface LinkedFacts {
 }
 
 export interface LinkedFolder {
+  readonly modules: ModuleGraph;
   readonly facts: LinkedFacts;
   readonly settings: FolderSettings;
   readonly fileLinker: FileLinker;
@@ -113,7 +115,7 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     })),
     declaredTopics: linkDeclaredTopics(analyses, uses, assigner.assign, getSettings),
   };
-  return { facts, settings, fileLinker };
+  return { facts, modules, settings, fileLinker };
 }
 
 function linkFileNames(

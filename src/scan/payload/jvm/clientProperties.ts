@@ -75,8 +75,8 @@ export function readListenerProperties(
 
 /** Spring Boot sets such a bean on its own container factory. */
 function listConverterBeans(config: ServiceConfig): readonly JvmMethod[] {
-  return config
-    .findClasses('Bean', /JsonMessageConverter/)
+  const pattern = /JsonMessageConverter/;
+  return [...config.findClasses('Bean', pattern), ...config.findClasspathClasses('Bean', pattern)]
     .flatMap(({ methods }) => methods)
     .filter(({ returnType }) => /(?:Record|Json)MessageConverter$/.test(returnType?.name ?? ''));
 }
@@ -86,7 +86,9 @@ function listConverterBeans(config: ServiceConfig): readonly JvmMethod[] {
  */
 export function readTemplateProperties(config: ServiceConfig): ClientProperties {
   const beans = listBeanMethods(config, ['ProducerFactory']);
-  const factories = beans.filter(({ returnType }) => returnType?.name.endsWith('ProducerFactory'));
+  const all = beans.filter(({ returnType }) => returnType?.name.endsWith('ProducerFactory'));
+  const own = all.filter(({ owner }) => config.contains(owner.file.path));
+  const factories = own.length > 0 ? own : all;
   if (factories.length > 1) return { values: new Map(), methods: [] };
   return readSpringClient('producer', factories, beans, config);
 }
@@ -110,18 +112,22 @@ export function getSerializerClass(
   return values.get(`spring.deserializer.${side}.delegate.class`);
 }
 
-/**
- * Looks in other modules only if this one has no such bean, and only at the classes that a library shares.
- */
+/** Returns the methods of the configuration classes. Those of this module precede those of its libraries. */
 function listBeanMethods(config: ServiceConfig, typeNames: readonly string[]): readonly JvmMethod[] {
-  const own = typeNames.flatMap((name) => config.findClasses(name, /@Bean/));
+  let classes = [
+    ...typeNames.flatMap((name) => config.findClasses(name, /@Bean/)),
+    ...typeNames.flatMap((name) => config.findClasspathClasses(name, /@Bean/)),
+  ];
+  const hasSettings = [...config.settings.getBelow(['spring.kafka']).keys()].some((key) =>
+    key.endsWith('serializer'),
+  );
+  // A build script can add a library in a way that the scan cannot read. Its name is then the only evidence.
   const isShared = (path: string): boolean =>
     !isTestPath(path) && /(?:common|shared|core|lib)[^/]*\/(?:.*\/)?src\//.test(path);
-  const listShared = () => typeNames.flatMap((name) => config.index.findFiles(name, /@Bean/, isShared));
-  const hasOwnSettings =
-    own.length > 0 ||
-    [...config.settings.getBelow(['spring.kafka']).keys()].some((key) => key.endsWith('serializer'));
-  const classes = hasOwnSettings ? own : listShared().flatMap(listClasses);
+  if (classes.length === 0 && !hasSettings)
+    classes = typeNames
+      .flatMap((name) => config.index.findFiles(name, /@Bean/, isShared))
+      .flatMap(listClasses);
   return [...new Set(classes)].flatMap(({ methods }) => methods);
 }
 

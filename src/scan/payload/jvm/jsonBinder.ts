@@ -19,6 +19,10 @@ export interface JsonMapper {
   readonly naming?: NamingStrategy | undefined;
   /** True for Gson, which binds fields and ignores Jackson's annotations. */
   readonly isGson?: boolean | undefined;
+  /** True for Jackson 3, which derives other property names from accessors than Jackson 2. */
+  readonly isJackson3?: boolean | undefined;
+  /** The feature `READ_ENUMS_USING_TO_STRING`, if it is configured. Only Jackson 3 enables it by default. */
+  readonly readsEnumsByToString?: boolean | undefined;
   /** True if the mapper fails on every value of a `java.time` type. */
   readonly rejectsJavaTime?: boolean | undefined;
 }
@@ -79,7 +83,9 @@ export class JsonBinder {
   #convertClass(bound: BoundClass): PayloadType {
     const { declared } = bound;
     const bind = (type: JvmType | undefined) => type && bindType(type, declared, bound.arguments);
-    if (declared.kind === 'enum') return { kind: 'enum', values: readEnumValues(declared, this.#index) };
+    const usesToString = this.#mapper.readsEnumsByToString ?? this.#mapper.isJackson3;
+    if (declared.kind === 'enum')
+      return { kind: 'enum', values: readEnumValues(declared, this.#index, usesToString) };
     const parentName = declared.superclass === undefined ? '' : getSimpleName(declared.superclass);
     if (declared.kind === 'alias' || listPattern.test(parentName) || mapPattern.test(parentName))
       return this.convert(bind(declared.superclass));
@@ -119,7 +125,7 @@ export class JsonBinder {
       isOpen ||= [...declared.methods, ...declared.fields].some((item) =>
         hasAnnotation(item, 'JsonAnySetter'),
       );
-      for (const unbound of listProperties(declared, this.#mapper.isGson === true)) {
+      for (const unbound of listProperties(declared, this.#mapper.isGson === true, this.#mapper.isJackson3)) {
         const property = {
           ...unbound,
           type: unbound.type && bindType(unbound.type, declared, typeArguments),
@@ -156,6 +162,7 @@ export class JsonBinder {
         property.isRequired ||
         getWord(named, 'required') === 'true' ||
         hasAnnotation(property, 'NotNull', 'NotBlank', 'NotEmpty', 'NonNull'),
+      member: `${owner.name}.${property.name.toLowerCase()}`,
       aliases: aliases.flatMap((alias) => evaluate(alias) ?? []),
       constraints: readConstraints(property, type, evaluate),
     };

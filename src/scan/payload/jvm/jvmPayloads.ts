@@ -1,6 +1,7 @@
 /** Finds the type of a listener's or a publisher's message in Java and Kotlin. */
 import { LineIndex } from '../../../base/lineIndex.ts';
 import type { PayloadLanguage, PayloadSite, SourceWorkspace, TopicSite } from '../payloadType.ts';
+import { applyParsedTexts } from './applyParsedTexts.ts';
 import { ClassIndex } from './classIndex.ts';
 import { describeBinding, describeChannel } from './describeBinding.ts';
 import { describeListener } from './describeListener.ts';
@@ -31,7 +32,7 @@ function findSites(topicSite: TopicSite, workspace: SourceWorkspace): readonly P
   }
   if (role === 'writes') return describePublisher(site, config);
   return findListeners(site, config).flatMap((listener) =>
-    describeListener(listener, config).map((found) => ({
+    applyParsedTexts(describeListener(listener, config), listener, index).map((found) => ({
       ...found,
       failsOnOtherTypes: listener.failsOnOtherTypes,
     })),

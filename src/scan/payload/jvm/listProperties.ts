@@ -21,7 +21,11 @@ const lombokConstructors = ['AllArgsConstructor', 'RequiredArgsConstructor', 'Bu
 const kotlinPrimitives = /^(?:Int|Long|Short|Byte|Double|Float|Boolean|Char)$/;
 
 /** @param bindsFields true for a library such as Gson, which ignores accessors and visibility */
-export function listProperties(owner: JvmClass, bindsFields: boolean): readonly JsonProperty[] {
+export function listProperties(
+  owner: JvmClass,
+  bindsFields: boolean,
+  isJackson3 = false,
+): readonly JsonProperty[] {
   const fields = owner.fields.filter(
     ({ modifiers }) => !modifiers.some((word) => /^(?:static|const|computed)$/.test(word)),
   );
@@ -31,17 +35,18 @@ export function listProperties(owner: JvmClass, bindsFields: boolean): readonly 
       .filter(({ modifiers }) => !modifiers.includes('transient'))
       .map((field) => ({ ...field, isRequired: false }));
   const creatorParameters = findCreator(owner)?.parameters ?? [];
+  const toName = isJackson3 ? toJackson3Name : toJackson2Name;
   const setters = owner.methods.filter(isSetter);
   const isUnmatched = (name: string): boolean => !fields.some((field) => isSameProperty(field, name));
   return [
-    ...fields.flatMap((field) => toBeanProperty(field, owner, creatorParameters) ?? []),
+    ...fields.flatMap((field) => toBeanProperty(field, owner, creatorParameters, toName) ?? []),
     ...creatorParameters
       .filter(({ name }) => isUnmatched(name))
       .map((item) => ({ ...item, isRequired: false })),
     ...setters
       .filter(({ name }) => isUnmatched(name.slice(3)))
       .map(({ name, annotations, parameters }) => ({
-        name: decapitalize(name.slice(3)),
+        name: toName(name.slice(3), ''),
         annotations,
         type: parameters[0]?.type,
         isRequired: false,
@@ -79,6 +84,7 @@ function toBeanProperty(
   field: JvmVariable,
   owner: JvmClass,
   creatorParameters: readonly JvmVariable[],
+  toName: (accessorStem: string, fieldName: string) => string,
 ): JsonProperty | undefined {
   const accessors = owner.methods.filter(
     (method) =>
@@ -102,13 +108,13 @@ function toBeanProperty(
   if (isVisible || (isConstructorOnly && parameter !== undefined)) return property;
   const accessor = accessors.find(isSetter) ?? accessors[0];
   if (accessor !== undefined)
-    return { ...property, name: decapitalize(accessor.name.replace(/^(?:[gs]et|is)/, '')) };
+    return { ...property, name: toName(accessor.name.replace(/^(?:[gs]et|is)/, ''), field.name) };
   if (![owner, field].some((target) => hasAnnotation(target, ...lombokAccessors)))
     return parameter !== undefined || hasAnnotation(owner, ...lombokConstructors) ? property : undefined;
   if (isConstructorOnly) return property;
   // Lombok names the setter of `boolean isPaid` `setPaid`.
   const stem = field.type?.name === 'boolean' ? field.name.replace(/^is(?=[A-Z])/, '') : field.name;
-  return { ...property, name: decapitalize(stem.charAt(0).toUpperCase() + stem.slice(1)) };
+  return { ...property, name: toName(stem.charAt(0).toUpperCase() + stem.slice(1), field.name) };
 }
 
 function isSameProperty({ name }: JvmVariable, accessorStem: string): boolean {
@@ -117,7 +123,13 @@ function isSameProperty({ name }: JvmVariable, accessorStem: string): boolean {
   );
 }
 
+/** Jackson 3 keeps two leading capitals, and prefers the spelling of a field such as `eTag`. */
+function toJackson3Name(stem: string, fieldName: string): string {
+  if (/^.?[A-Z]/.test(fieldName) && fieldName.toLowerCase() === stem.toLowerCase()) return fieldName;
+  return stem.replace(/^[A-Z](?![A-Z])/, (capital) => capital.toLowerCase());
+}
+
 /** Jackson 2 lowercases all leading capitals: `getURLPath` is `urlpath`. */
-function decapitalize(stem: string): string {
+function toJackson2Name(stem: string): string {
   return stem.replace(/^[A-Z]+/, (capitals) => capitals.toLowerCase());
 }

@@ -1,26 +1,73 @@
-/** Reads the JSON values of an enum's constants. */
+/** Reads the values that represent an enum's constants. */
 import { findAnnotation, getWord, hasAnnotation, listValues } from './annotations.ts';
 import type { ClassIndex } from './classIndex.ts';
 import { evaluateText } from './evaluateText.ts';
-import { getCode } from './expressions.ts';
-import type { JvmClass } from './jvmClass.ts';
+import { getCode, listCalls } from './expressions.ts';
+import { type JvmClass, type JvmMethod, type JvmVariable, listMethods } from './jvmClass.ts';
 
-export function readEnumValues(declared: JvmClass, index: ClassIndex): readonly (string | number)[] {
-  const { constants, methods, constructors } = declared;
+/** Returns the JSON values. `@JsonValue` overrides a constant's annotation, which overrides `toString()`. */
+export function readEnumValues(
+  declared: JvmClass,
+  index: ClassIndex,
+  usesToString = false,
+): readonly (string | number)[] {
+  const { constants, methods, fields } = declared;
   if (getWord(findAnnotation(declared, 'JsonFormat'), 'shape')?.startsWith('NUMBER'))
     return constants.map((_, ordinal) => ordinal);
-  const fields = declared.fields.filter(({ modifiers }) => !modifiers.includes('static'));
-  const getter = getCode(methods.find((method) => hasAnnotation(method, 'JsonValue'))?.body);
-  const valueField = fields.find(
-    (field) => hasAnnotation(field, 'JsonValue') || getter.split(/\W+/).includes(field.name),
-  );
+  const getter = methods.find((method) => hasAnnotation(method, 'JsonValue'));
+  const valueField =
+    fields.find((field) => hasAnnotation(field, 'JsonValue')) ?? findUsedField(declared, getter);
+  if (valueField !== undefined) return readConstants(declared, index, getter, valueField);
+  // With a creator, Jackson does not compare the text itself.
+  const hasCreator = listMethods(declared).some((method) => hasAnnotation(method, 'JsonCreator'));
+  let printer = getter;
+  if (usesToString && !hasCreator) printer ??= methods.find(({ name }) => name === 'toString');
+  const printed = readConstants(declared, index, printer, findUsedField(declared, printer));
+  return constants.map((constant, ordinal) => {
+    const named = findAnnotation(constant, 'JsonProperty', 'SerializedName', 'SerialName');
+    return evaluateText(listValues(named, 'value')[0], declared, index) ?? String(printed[ordinal]);
+  });
+}
+
+/** Returns the texts that `valueOf` or a method such as `fromCode` accepts, or none if they are unknown. */
+export function readEnumInputs(declared: JvmClass, methodName: string, index: ClassIndex): readonly string[] {
+  const names = declared.constants.map(({ name }) => name);
+  const factory = listMethods(declared).find(({ name }) => name === methodName);
+  const called = [methodName, ...listCalls(factory?.body).map(({ name }) => name)];
+  if (called.some((name) => /^(?:valueOf|enumValueOf|name)$/.test(name))) return names;
+  const field = findUsedField(declared, factory);
+  if (field !== undefined) return readConstants(declared, index, undefined, field).map(String);
+  return listIdentifiers(factory).includes('name') ? names : [];
+}
+
+/** Returns each constant's argument for a field, or else its name. */
+function readConstants(
+  declared: JvmClass,
+  index: ClassIndex,
+  getter: JvmMethod | undefined,
+  field: JvmVariable | undefined,
+): readonly (string | number)[] {
   // Lombok generates a constructor in the order of the fields.
-  const position = (constructors[0]?.parameters ?? fields).findIndex(({ name }) => name === valueField?.name);
-  return constants.map((constant) => {
+  const parameters = declared.constructors[0]?.parameters ?? listInstanceFields(declared);
+  const position = parameters.findIndex(({ name }) => name === field?.name);
+  const isLowerCase = /lowercase\(/i.test(getCode(getter?.body));
+  return declared.constants.map((constant) => {
     const argument = constant.arguments[position];
     if (argument !== undefined && /^-?\d+$/.test(argument.text)) return Number(argument.text);
-    const named = findAnnotation(constant, 'JsonProperty', 'SerializedName', 'SerialName');
-    const value = evaluateText(argument ?? listValues(named, 'value')[0], declared, index) ?? constant.name;
-    return /lowercase\(/i.test(getter) ? value.toLowerCase() : value;
+    const value = evaluateText(argument, declared, index) ?? constant.name;
+    return isLowerCase ? value.toLowerCase() : value;
   });
+}
+
+function findUsedField(declared: JvmClass, method: JvmMethod | undefined): JvmVariable | undefined {
+  const stems = listIdentifiers(method).map((name) => name.replace(/^get/, '').toLowerCase());
+  return listInstanceFields(declared).find(({ name }) => stems.includes(name.toLowerCase()));
+}
+
+function listIdentifiers(method: JvmMethod | undefined): readonly string[] {
+  return method?.body?.descendants(['identifier']).map(({ text }) => text) ?? [];
+}
+
+function listInstanceFields({ fields }: JvmClass): readonly JvmVariable[] {
+  return fields.filter(({ modifiers }) => !modifiers.includes('static'));
 }

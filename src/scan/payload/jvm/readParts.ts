@@ -7,7 +7,7 @@ import type { ClassIndex } from './classIndex.ts';
 import { evaluateText } from './evaluateText.ts';
 import { getCode, listCalls } from './expressions.ts';
 import { JsonBinder } from './jsonBinder.ts';
-import type { JvmMethod, JvmVariable } from './jvmClass.ts';
+import type { JvmClass, JvmMethod, JvmVariable } from './jvmClass.ts';
 import { getSimpleName, type JvmType } from './jvmType.ts';
 
 const keyHeaderPattern = /\bRECEIVED_(?:MESSAGE_)?KEY$|^"kafka_received(?:Message)?Key"$/;
@@ -78,6 +78,18 @@ export function readHeaders(
   });
   const headers = [...declared, ...lookedUp];
   return headers.filter((header) => headers.find(({ name }) => name === header.name) === header);
+}
+
+/** Returns `key` or `header NAME` for a parameter with `@Header`. */
+export function findParameterPart(
+  parameter: JvmVariable,
+  owner: JvmClass,
+  index: ClassIndex,
+): string | undefined {
+  if (!hasAnnotation(parameter, 'Header')) return undefined;
+  const nameNode = getHeaderName(parameter);
+  if (keyHeaderPattern.test(nameNode?.text ?? '')) return 'key';
+  return `header ${evaluateText(nameNode, owner, index) ?? parameter.name}`;
 }
 
 function getHeaderName(parameter: JvmVariable) {

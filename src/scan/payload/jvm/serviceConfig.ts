@@ -37,6 +37,14 @@ export class ServiceConfig {
     return this.index.findFiles(identifier, textPattern, (path) => this.contains(path)).flatMap(listClasses);
   }
 
+  /** Like `findClasses`, but for the other modules that run with this one. */
+  findClasspathClasses(identifier: string, textPattern: RegExp): readonly JvmClass[] {
+    const modules = this.index.workspace.listClasspath(this.#origin);
+    const isOnClasspath = (path: string): boolean =>
+      !isTestPath(path) && !this.contains(path) && modules.includes(this.#findModule(path) || '.');
+    return this.index.findFiles(identifier, textPattern, isOnClasspath).flatMap(listClasses);
+  }
+
   #findModule(path: string): string {
     const folders = this.index.workspace.projects.filter((folder) => path.startsWith(`${folder}/`));
     return folders.reduce((longest, folder) => (folder.length > longest.length ? folder : longest), '');

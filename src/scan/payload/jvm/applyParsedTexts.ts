@@ -1,0 +1,97 @@
+/** Narrows the strings of a message to the texts that its listener can parse. */
+import type { Field, PartType, PayloadSite, PayloadType } from '../payloadType.ts';
+import type { ClassIndex } from './classIndex.ts';
+import { getSerializerClass } from './clientProperties.ts';
+import type { Listener } from './describeListener.ts';
+import { ParsedTextFinder, type TracedValue } from './parsedTextFinder.ts';
+import { findParameterPart, readHeaders, readKey } from './readParts.ts';
+import { unwrapMessage } from './unwrapMessage.ts';
+
+type ParsedTexts = ReadonlyMap<string | undefined, PayloadType>;
+
+export function applyParsedTexts(
+  sites: readonly PayloadSite[],
+  listener: Listener,
+  index: ClassIndex,
+): readonly PayloadSite[] {
+  const texts = findParsedTexts(listener, index);
+  if (texts.size === 0) return sites;
+  const narrowPart = <Part extends PartType>(part: Part, name: string): Part => ({
+    ...part,
+    type: narrow(part.type, texts.get(name), texts),
+  });
+  const described = sites.length > 0 ? sites : describeText(texts.get('value'), listener, index);
+  return described.map((site) => ({
+    ...site,
+    value: narrow(site.value, undefined, texts),
+    key: site.key && narrowPart(site.key, 'key'),
+    headers: site.headers?.map((header) => narrowPart(header, `header ${header.name}`)),
+  }));
+}
+
+function findParsedTexts({ method, variables, type }: Listener, index: ClassIndex): ParsedTexts {
+  const inputs = new Map<string, TracedValue>();
+  for (const parameter of method.parameters)
+    inputs.set(parameter.name, { part: findParameterPart(parameter, method.owner, index) });
+  for (const name of variables) inputs.set(name, { part: 'value', type });
+  const finder = new ParsedTextFinder(index);
+  finder.search(method, inputs);
+  return finder.texts;
+}
+
+/** Describes a message whose whole value is one parsed text. */
+function describeText(
+  text: PayloadType | undefined,
+  listener: Listener,
+  index: ClassIndex,
+): readonly PayloadSite[] {
+  const { method, properties } = listener;
+  const { key, value } = unwrapMessage(listener.type, index, listener.isBatch);
+  // In a listener of several topics, the parser can belong to another topic.
+  if (text === undefined || listener.sharedTopic !== undefined) return [];
+  if (value?.name !== 'String' && value?.name !== 'ByteArray') return [];
+  return [
+    {
+      site: index.locate(method.owner, method.node),
+      typeName: 'String',
+      value: text,
+      key: readKey(method.parameters, key, getSerializerClass(properties, 'key', 'deserializer'), index),
+      headers: readHeaders(method, index),
+    },
+  ];
+}
+
+/** @param text the replacement for this type, if it is a plain string or a list of them */
+function narrow(type: PayloadType, text: PayloadType | undefined, texts: ParsedTexts): PayloadType {
+  const narrowInner = (inner: PayloadType): PayloadType => narrow(inner, undefined, texts);
+  switch (type.kind) {
+    case 'string':
+      return type.format === undefined ? (text ?? type) : type;
+    case 'list':
+      return { ...type, item: narrow(type.item, text, texts) };
+    case 'union':
+      return { ...type, options: type.options.map(narrowInner) };
+    case 'object':
+      return {
+        ...type,
+        parents: type.parents?.map(narrowInner),
+        fields: type.fields.map((field) => narrowField(field, texts)),
+      };
+    case 'reference':
+      return {
+        ...type,
+        resolve: () => {
+          const resolved = type.resolve();
+          return resolved && { ...resolved, type: narrowInner(resolved.type) };
+        },
+      };
+    default:
+      return type;
+  }
+}
+
+function narrowField(field: Field, texts: ParsedTexts): Field {
+  // A validation pattern is more exact than the parser.
+  if (field.constraints?.pattern !== undefined) return field;
+  return { ...field, type: narrow(field.type, texts.get(field.member), texts) };
+}

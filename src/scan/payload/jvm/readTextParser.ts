@@ -1,0 +1,48 @@
+/** Recognizes the calls that parse a text as a number, a UUID, a time or an enum. */
+import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { PayloadType } from '../payloadType.ts';
+import { findScalarType, javaTimePattern } from './builtinTypes.ts';
+import type { ClassIndex } from './classIndex.ts';
+import { evaluateText } from './evaluateText.ts';
+import { findVariable, type JvmCall, listCalls } from './expressions.ts';
+import type { JvmMethod } from './jvmClass.ts';
+import { getSimpleName } from './jvmType.ts';
+import { readEnumInputs } from './readEnumValues.ts';
+
+const numberText: PayloadType = { kind: 'string', format: 'decimal' };
+const numberParserPattern =
+  /^(?:(?:parse|to)(?:Long|Int|Short|Double|Float|BigDecimal|BigInteger)(?:OrNull)?|Big(?:Decimal|Integer))$/;
+
+/** Returns the text that a call accepts as its first argument, or as its receiver if it has no argument. */
+export function readTextParser(call: JvmCall, method: JvmMethod, index: ClassIndex): PayloadType | undefined {
+  const { name, receiver } = call;
+  if (numberParserPattern.test(name)) return numberText;
+  const className = (name === 'enumValueOf' ? call.typeArgument : receiver?.text) ?? '';
+  const simpleName = getSimpleName({ name: className });
+  if (!/^[A-Z]\w*$/.test(simpleName)) return undefined;
+  if (name === 'valueOf' && /^(?:Long|Integer|Short|Double|Float)$/.test(simpleName)) return numberText;
+  if (/^(?:UUID\.fromString|Uuid\.parse)$/.test(`${simpleName}.${name}`)) return findScalarType(simpleName);
+  if (name === 'parse' && javaTimePattern.test(simpleName))
+    return readTimeText(simpleName, call.arguments[1], method, index);
+  const declared = index.resolve({ name: className, scope: method.owner });
+  if (declared?.kind !== 'enum') return undefined;
+  const values = readEnumInputs(declared, name, index);
+  if (values.length === 0) return undefined;
+  // Other texts get no warning, because the listener may change their case or catch the exception.
+  return { kind: 'union', options: [{ kind: 'enum', values }, { kind: 'string' }] };
+}
+
+function readTimeText(
+  className: string,
+  formatter: SyntaxNode | undefined,
+  method: JvmMethod,
+  index: ClassIndex,
+): PayloadType | undefined {
+  const source = findVariable(formatter, method)?.initializer ?? formatter;
+  if (source === undefined || /\bISO_(?!WEEK|ORDINAL)/.test(source.text)) return findScalarType(className);
+  const factory = listCalls(source).find(({ name }) => name === 'ofPattern');
+  const pattern = evaluateText(factory?.arguments[0], method.owner, index);
+  if (pattern !== undefined) return { kind: 'formattedTime', pattern };
+  // An unresolved reference becomes a note on the sample.
+  return { kind: 'reference', name: 'DateTimeFormatter', resolve: () => undefined };
+}
