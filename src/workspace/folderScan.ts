@@ -19,6 +19,7 @@ import {
   mayNameTopics,
   type TextSkipReason,
 } from './analysis/findNamesInFile.ts';
+import { findSavedMessages } from './analysis/findSavedMessages.ts';
 import { defaultLimits, FolderAnalysis, type ScanLimits } from './analysis/folderAnalysis.ts';
 import { toParsedFile } from './analysis/folderPrograms.ts';
 import type { FolderSettings } from './analysis/folderSettings.ts';
@@ -189,7 +190,7 @@ export class FolderScan {
       return await readPayloads(site, scanned, this.#grammars);
     });
     const serializers = findTopicSerializers(topic, scanned.uses, found.payloads, scanned.settings);
-    return serializers === undefined ? found : { ...found, serializers };
+    return { ...found, serializers, saved: findSavedMessages(topic, scanned.files) };
   }
 
   async checkTypeId(query: TypeIdQuery, options: ScanOptions = {}): Promise<TypeIdRejection | undefined> {

@@ -2,6 +2,7 @@
  * The message that a listener or a publisher declares in its code, as JSON data that is the same for all
  * languages.
  */
+import type { ProducerText } from '../../kafkaFile/producerText.ts';
 
 export interface CodeLocation {
   /** The path relative to the workspace folder, with forward slashes. */
@@ -110,6 +111,15 @@ export interface TopicPayloads {
   /** The number of those places that were not examined because of a limit. */
   readonly unreadCount: number;
   readonly serializers?: ConfiguredSerializers | undefined;
+  readonly saved?: readonly SavedMessage[] | undefined;
+}
+
+/** A PRODUCER block in the workspace. */
+export interface SavedMessage {
+  /** The text after the word PRODUCER. It can be empty. */
+  readonly label: string;
+  readonly site: CodeLocation;
+  readonly text: ProducerText;
 }
 
 /** The formats and headers that follow from the serializers in the services' settings. */

@@ -10,9 +10,10 @@ import {
 import { renderRecord } from '../../kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { MessageToSend } from '../message.ts';
+import type { CodeType } from './codeTypes.ts';
 import type { ShapeText } from './compareShape.ts';
-import type { CodeLocation, DeclaredPayload, PayloadSchema, TopicPayloads } from './declaredPayload.ts';
-import { acceptsTypeId, groupByListener, typeIdHeader } from './listeners.ts';
+import type { CodeLocation, DeclaredPayload, TopicPayloads } from './declaredPayload.ts';
+import { acceptsTypeId, rankSources, selectReceivers, typeIdHeader } from './listeners.ts';
 import { createKey, createPartText, removeQuotes } from './sampleKey.ts';
 import { describeSample } from './sampleNotes.ts';
 import { createSampleValue, printSampleValue } from './sampleValue.ts';
@@ -34,23 +35,21 @@ interface SampleOptions {
   readonly now: number;
   /** The use of the topic that the sample is for, such as the listener under a lens. */
   readonly preferred?: CodeLocation | undefined;
+  /** Without it, the value can come from any payload of the topic. */
+  readonly type?: CodeType | undefined;
 }
 
 /** The value comes from one type. The key and the headers satisfy all listeners, if that is possible. */
 export function createPayloadSample(
   topic: string,
   found: TopicPayloads,
-  { now, preferred }: SampleOptions,
+  { now, preferred, type }: SampleOptions,
 ): PayloadSample {
   const { payloads } = found;
-  const source = selectSource(payloads, preferred);
-  // Each listener handles the message with one of its types.
-  const receivers = groupByListener(payloads).flatMap(
-    (types) =>
-      types.find((type) => type === source) ??
-      types.find((type) => type.typeName === source?.typeName) ??
-      types[0] ??
-      [],
+  const own = type?.payloads ?? payloads;
+  const [source] = rankSources(own, preferred);
+  const receivers = selectReceivers(payloads, own).flatMap(
+    (handlers) => handlers.find((handler) => handler === source) ?? handlers[0] ?? [],
   );
   const involved = [...new Set([source ?? [], receivers].flat())];
   const keys = [...involved, ...payloads.filter(({ role }) => role === 'writes')].flatMap(({ key }) =>
@@ -73,7 +72,7 @@ export function createPayloadSample(
       headers: [...headers.values()],
     },
     source,
-    ...describeSample(found, source, receivers, typeId),
+    ...describeSample(found, source, receivers, typeId, type),
   };
 }
 
@@ -89,41 +88,6 @@ export function renderSample(
   if (rendered !== undefined && 'value' in rendered) return rendered.value;
   const { template = '', values = [] } = rendered?.problem ?? {};
   throw new Error(`The sample cannot be created: ${englishLocalizer.t(template, ...values)}`);
-}
-
-/**
- * Prefers a type with fields to a text or a map, then the preferred listener, then listeners to publishers.
- * Among listeners, the type with the most fields wins, because the others often read a part of it.
- */
-function selectSource(
-  payloads: readonly DeclaredPayload[],
-  preferred: CodeLocation | undefined,
-): DeclaredPayload | undefined {
-  const distance = ({ site, use = site }: DeclaredPayload): number =>
-    Math.min(
-      Number.MAX_SAFE_INTEGER,
-      ...[site, use].flatMap(({ path, line }) =>
-        path === preferred?.path ? Math.abs(line - preferred.line) : [],
-      ),
-    );
-  const known = payloads.filter(
-    ({ value }) => value !== undefined && (value.type ?? value.anyOf ?? value.enum),
-  );
-  const withFields = known.filter(({ value }) => countFields(value) > 0);
-  // A listener that takes a text often parses it, so a text is not used if another type is unknown.
-  const hasUnknownType = payloads.some(({ value }) => value === undefined);
-  return (withFields.length > 0 || hasUnknownType ? withFields : known).toSorted(
-    (a, b) =>
-      distance(a) - distance(b) ||
-      Number(a.role === 'writes') - Number(b.role === 'writes') ||
-      countFields(b.value) - countFields(a.value),
-  )[0];
-}
-
-function countFields(schema: PayloadSchema | undefined): number {
-  if (schema === undefined) return 0;
-  const { properties = {}, items, anyOf = [] } = schema;
-  return Math.max(Object.keys(properties).length, countFields(items), ...anyOf.map(countFields));
 }
 
 /** Returns the value that the first listener and the most others resolve, if any of them needs the header. */

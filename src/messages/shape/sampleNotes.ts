@@ -1,7 +1,10 @@
 /** Names the source of a sample, and lists what the sample cannot satisfy. */
+
+import type { CodeType } from './codeTypes.ts';
 import type { ShapeText } from './compareShape.ts';
 import type { DeclaredPayload, PayloadGap, TopicPayloads } from './declaredPayload.ts';
-import { acceptsTypeId, getFileName } from './listeners.ts';
+import { findEmptyParts } from './findEmptyParts.ts';
+import { acceptsTypeId, getFileName, groupByListener } from './listeners.ts';
 
 const maxNotesPerKind = 5;
 
@@ -11,17 +14,48 @@ export function describeSample(
   source: DeclaredPayload | undefined,
   receivers: readonly DeclaredPayload[],
   typeId: string | undefined,
+  type: CodeType | undefined,
 ): { readonly label: ShapeText; readonly notes: readonly ShapeText[] } {
   const notes = [
-    source?.gaps.map(describeGap) ?? [],
+    type ? describeMissingHandlers(type, found.payloads) : [],
     receivers.flatMap((receiver) => describeOtherType(receiver, source)),
     receivers.flatMap((receiver) => describeOtherTypeId(receiver, typeId)),
   ].flatMap((ofKind) => ofKind.slice(0, maxNotesPerKind));
+  if (source !== undefined) notes.unshift(...describeUnknownParts(source));
   if (found.unreadCount > 0) {
     const template = 'The topic has too many uses in the code. Uses that were not examined: {0}.';
     notes.push({ template, values: [String(found.unreadCount)] });
   }
-  return { label: describeSource(found, source), notes };
+  return { label: describeSource({ ...found, payloads: type?.payloads ?? found.payloads }, source), notes };
+}
+
+/** Names the listeners that throw when they receive the type. */
+export function describeMissingHandlers(
+  type: CodeType,
+  payloads: readonly DeclaredPayload[],
+): readonly ShapeText[] {
+  return groupByListener(payloads)
+    .filter((handlers) =>
+      handlers.every((handler) => handler.failsOnOtherTypes && !type.payloads.includes(handler)),
+    )
+    .flatMap((handlers) => handlers.slice(0, 1))
+    .map((handler) => ({
+      template: '{0} has no handler for {1} on this topic.',
+      values: [getFileName(handler), type.name],
+    }));
+}
+
+/** Every unknown part is named. Those beyond the limit share one note. */
+function describeUnknownParts({ value = {}, gaps, typeName }: DeclaredPayload): readonly ShapeText[] {
+  const untyped = findEmptyParts(value)
+    .filter((field) => !gaps.some((gap) => gap.field === field))
+    .map((field): PayloadGap => ({ field, typeName, reason: 'untyped' }));
+  const all = [...gaps, ...untyped];
+  const notes = all.slice(0, maxNotesPerKind).map(describeGap);
+  const others = all.slice(maxNotesPerKind).map((gap) => gap.field || gap.typeName);
+  if (others.length > 0)
+    notes.push({ template: 'These fields are also incomplete: {0}.', values: [others.join(', ')] });
+  return notes;
 }
 
 function describeSource(
@@ -44,6 +78,16 @@ function describeSource(
 }
 
 function describeGap({ field, typeName, reason }: PayloadGap): ShapeText {
+  if (reason === 'untyped' && field === '')
+    return {
+      template: 'The value is a placeholder, because no fields were found in {0}.',
+      values: [typeName],
+    };
+  if (reason === 'untyped')
+    return {
+      template: 'The field {0} is a placeholder, because its content was not found in the code.',
+      values: [field],
+    };
   if (field === '')
     return {
       template: 'The fields of {0} are missing, because its declaration was not found.',

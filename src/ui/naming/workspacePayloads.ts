@@ -29,11 +29,20 @@ export class WorkspacePayloads {
       folders.map(async (folder) => {
         const preferred = listener && toFolderLocation(folder, listener);
         const found = await this.#index.findPayloads(folder.uri.fsPath, topic, { preferred });
-        return { ...found, payloads: found.payloads.map((payload) => addPrefix(payload, getPrefix(folder))) };
+        const prefix = getPrefix(folder);
+        return {
+          ...found,
+          payloads: found.payloads.map((payload) => addPrefix(payload, prefix)),
+          saved: found.saved?.map(({ site, ...rest }) => ({
+            ...rest,
+            site: { ...site, path: prefix + site.path },
+          })),
+        };
       }),
     );
     return {
       payloads: results.flatMap(({ payloads }) => payloads),
+      saved: results.flatMap(({ saved = [] }) => saved),
       serializers: results.toSorted((a, b) => b.useCount - a.useCount)[0]?.serializers,
       useCount: results.reduce((sum, { useCount }) => sum + useCount, 0),
       unreadCount: results.reduce((sum, { unreadCount }) => sum + unreadCount, 0),

@@ -2,10 +2,15 @@
 
 import { isTestPath } from '../../base/projectPaths.ts';
 import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
+import { groupByListener, isSameType } from '../../messages/shape/listeners.ts';
 import type { TopicSite } from '../../scan/payload/payloadType.ts';
 import type { LocatedUse } from './locatedName.ts';
 
-const maxUses = { reads: 12, writes: 4 } as const;
+const maxUses = { reads: 12, writes: 12 } as const;
+/** The limit on the other topics of one listener whose publishers are examined. */
+const maxOtherTopics = 8;
+
+type PayloadReader = (site: TopicSite) => Promise<readonly DeclaredPayload[]>;
 
 /**
  * Returns the payloads of the listeners, and then those of the publishers. Tests often send invalid messages
@@ -15,7 +20,7 @@ export async function collectPayloads(
   topic: string,
   uses: readonly LocatedUse[],
   preferred: CodeLocation | undefined,
-  read: (site: TopicSite) => Promise<readonly DeclaredPayload[]>,
+  read: PayloadReader,
 ): Promise<TopicPayloads> {
   const sites = new Map<string, TopicSite>();
   for (const { name, role, path, line } of uses)
@@ -35,12 +40,64 @@ export async function collectPayloads(
       unreadCount += Math.max(0, withRole.length - maxUses[role]);
       for (const site of withRole.slice(0, maxUses[role])) {
         for (const payload of await read(site)) {
-          const key = JSON.stringify([role, payload.site, payload.typeName]);
+          const key = JSON.stringify([role, payload.site, payload.typeName, payload.discriminator]);
           if (!payloads.has(key))
             payloads.set(key, { ...payload, use: { path: site.path, line: site.line } });
         }
       }
     }
   }
-  return { payloads: [...payloads.values()], useCount: sites.size, unreadCount };
+  const all = [...payloads.values()];
+  // A publisher that was not examined could send any type.
+  const foreign = unreadCount > 0 ? [] : await findForeignHandlers(topic, all, uses, read);
+  return { payloads: all.filter((payload) => !foreign.includes(payload)), useCount: sites.size, unreadCount };
+}
+
+/**
+ * A listener of several topics has the handlers for all of them. Returns the handlers whose types are
+ * published only to its other topics. A handler without a known publisher can belong to any topic.
+ */
+async function findForeignHandlers(
+  topic: string,
+  payloads: readonly DeclaredPayload[],
+  uses: readonly LocatedUse[],
+  read: PayloadReader,
+): Promise<readonly DeclaredPayload[]> {
+  const isPublished = (handler: DeclaredPayload, others: readonly DeclaredPayload[]): boolean =>
+    others.some((other) => other.role === 'writes' && isSameType(handler, other));
+  const foreign: DeclaredPayload[] = [];
+  for (const handlers of groupByListener(payloads)) {
+    const unpublished = handlers.filter((handler) => !isPublished(handler, payloads));
+    if (handlers.length === 1 || unpublished.length === 0) continue;
+    const elsewhere: DeclaredPayload[] = [];
+    for (const other of await findOtherTopics(topic, unpublished, uses, read)) {
+      const publishers = uses.filter(
+        ({ name, role, path }) => name === other && role === 'writes' && !isTestPath(path),
+      );
+      for (const { path, line } of publishers.slice(0, maxUses.writes))
+        elsewhere.push(...(await read({ topic: other, role: 'writes', path, line })));
+    }
+    const found = unpublished.filter((handler) => isPublished(handler, elsewhere));
+    // A retry topic has no types of its own.
+    if (found.length < handlers.length) foreign.push(...found);
+  }
+  return foreign;
+}
+
+/** Returns the other topics that lead to one of the handlers. They all belong to one listener. */
+async function findOtherTopics(
+  topic: string,
+  handlers: readonly DeclaredPayload[],
+  uses: readonly LocatedUse[],
+  read: PayloadReader,
+): Promise<ReadonlySet<string>> {
+  const isHandler = ({ site }: DeclaredPayload): boolean =>
+    handlers.some((handler) => handler.site.path === site.path && handler.site.line === site.line);
+  const candidates = uses.filter(
+    ({ name, role, path }) => name !== topic && role === 'reads' && path === handlers[0]?.use?.path,
+  );
+  const topics = new Set<string>();
+  for (const { name, path, line } of candidates.slice(0, maxOtherTopics))
+    if ((await read({ topic: name, role: 'reads', path, line })).some(isHandler)) topics.add(name);
+  return topics;
 }

@@ -1,0 +1,71 @@
+/** Selects one of a topic's message types, and creates its sample. All front ends use this function. */
+import type { ShapeText } from './compareShape.ts';
+import { createKnownSample } from './createKnownSample.ts';
+import type { CodeLocation, DeclaredPayload, SavedMessage, TopicPayloads } from './declaredPayload.ts';
+import { getFileName, listGeneralListeners, measureDistance } from './listeners.ts';
+import { listMessageTypes, type MessageType } from './messageTypes.ts';
+import type { PayloadSample } from './payloadSample.ts';
+import { describeMissingHandlers } from './sampleNotes.ts';
+import type { TopicShape } from './topicShape.ts';
+
+type TypeSample = {
+  readonly types: readonly MessageType[];
+  /** Undefined if the topic has no known type. */
+  readonly type: MessageType | undefined;
+} & (
+  | { readonly origin: 'user'; readonly saved: SavedMessage; readonly label: ShapeText }
+  | { readonly origin: 'traffic'; readonly shape: TopicShape; readonly notes: readonly ShapeText[] }
+  | { readonly origin: 'code'; readonly sample: PayloadSample }
+);
+
+interface TypeChoice {
+  /** Milliseconds since the epoch. */
+  readonly now: number;
+  /** A name that no type has is ignored. */
+  readonly typeName?: string | undefined;
+  /** The listener or handler that should receive the message. */
+  readonly preferred?: CodeLocation | undefined;
+}
+
+/** @param found undefined if the code has not been read */
+export function createTypeSample(
+  topic: string,
+  found: TopicPayloads | undefined,
+  shape: TopicShape | undefined,
+  { now, typeName, preferred }: TypeChoice,
+): TypeSample {
+  const payloads = found?.payloads ?? [];
+  const types = listMessageTypes(found, shape);
+  const type =
+    types.find(({ name }) => name === typeName) ?? findHandledType(types, payloads, preferred) ?? types[0];
+  if (type?.saved !== undefined) {
+    const label = { template: 'Suggested from {0}', values: [getFileName(type.saved)] };
+    return { types, type, origin: 'user', saved: type.saved, label };
+  }
+  if (type?.shape !== undefined)
+    return {
+      types,
+      type,
+      origin: 'traffic',
+      shape: type.shape,
+      notes: describeMissingHandlers(type, payloads),
+    };
+  return { types, type, origin: 'code', sample: createKnownSample(topic, found, { now, preferred, type }) };
+}
+
+/** Returns the first type that the code nearest to `preferred` handles or publishes. */
+function findHandledType(
+  types: readonly MessageType[],
+  payloads: readonly DeclaredPayload[],
+  preferred: CodeLocation | undefined,
+): MessageType | undefined {
+  const distances = payloads.map((payload) => measureDistance(payload, preferred));
+  const minDistance = Math.min(...distances);
+  if (minDistance === Number.MAX_SAFE_INTEGER) return undefined;
+  const nearest = payloads.filter((_, index) => distances[index] === minDistance);
+  const receivesAll = listGeneralListeners(payloads).some((listener) => nearest.includes(listener));
+  return types.find(
+    (type) =>
+      (receivesAll && type.origin !== 'code') || type.payloads.some((payload) => nearest.includes(payload)),
+  );
+}

@@ -1,0 +1,101 @@
+/** Merges a topic's message types from the workspace's PRODUCER blocks, the recent messages and the code. */
+import type { ProducerText } from '../../kafkaFile/producerText.ts';
+import { parseTemplate } from '../../kafkaFile/template.ts';
+import {
+  type CodeType,
+  findFittingType,
+  findNamedType,
+  listCodeTypes,
+  type MessageContent,
+} from './codeTypes.ts';
+import type { DeclaredPayload, SavedMessage, TopicPayloads } from './declaredPayload.ts';
+import { getFileName, listGeneralListeners, typeIdHeader } from './listeners.ts';
+import type { TopicShape } from './topicShape.ts';
+import { groupByTrafficType } from './trafficTypes.ts';
+
+export interface MessageType {
+  /** Unique in the topic. */
+  readonly name: string;
+  /** The source of the sample. */
+  readonly origin: 'user' | 'traffic' | 'code';
+  /** The handlers and publishers of this type in the code. */
+  readonly payloads: readonly DeclaredPayload[];
+  /** Set if the origin is `user`. */
+  readonly saved?: SavedMessage;
+  /** Set if the origin is `traffic`. */
+  readonly shape?: TopicShape;
+}
+
+/**
+ * Lists the saved messages, then the types in the traffic, then those in the code. A type replaces the later
+ * ones with its name. Types that no listener handles are last, so that the first type is a good default.
+ */
+export function listMessageTypes(
+  found: Pick<TopicPayloads, 'payloads' | 'saved'> | undefined,
+  shape: TopicShape | undefined,
+): readonly MessageType[] {
+  const { payloads = [], saved = [] } = found ?? {};
+  const codeTypes = listCodeTypes(payloads);
+  const general = listGeneralListeners(payloads);
+  const recognise = (message: MessageContent): CodeType | undefined => {
+    const [only, ...others] = codeTypes;
+    if (others.length === 0 && only?.payloads.some((payload) => general.includes(payload))) return only;
+    const named = findNamedType(message, codeTypes);
+    if (message.headers?.some(({ key }) => key === typeIdHeader)) return named;
+    return named ?? findFittingType(message, codeTypes);
+  };
+  const types = new Map<string, MessageType>();
+  for (const message of saved) {
+    const content = toContent(message.text);
+    const code = recognise(content);
+    const base =
+      message.label || (code?.name ?? groupByTrafficType([content])[0]?.name ?? getFileName(message));
+    let name = base;
+    for (let count = 2; types.has(name); count++) name = `${base} ${count}`;
+    types.set(name, { name, origin: 'user', payloads: code?.payloads ?? [], saved: message });
+  }
+  const traffic = listTrafficTypes(shape, recognise);
+  const unseen = codeTypes.filter((code) => !traffic.some((type) => type.payloads === code.payloads));
+  for (const type of [...traffic, ...unseen.map((code) => ({ ...code, origin: 'code' as const }))])
+    if (!types.has(type.name)) types.set(type.name, type);
+  const isWanted = (type: MessageType): boolean =>
+    type.origin === 'user' || general.length > 0 || type.payloads.some(({ role }) => role === 'reads');
+  return [...types.values()].sort((a, b) => Number(isWanted(b)) - Number(isWanted(a)));
+}
+
+function listTrafficTypes(
+  topicShape: TopicShape | undefined,
+  recognise: (message: MessageContent) => CodeType | undefined,
+): readonly MessageType[] {
+  if (topicShape === undefined) return [];
+  const found = (topicShape.types ?? []).map(({ name, shape, record }) => ({
+    name,
+    shape,
+    code: recognise(record),
+  }));
+  if (found.length === 0)
+    found.push({ name: 'recent', shape: topicShape, code: recognise(toContent(topicShape.example)) });
+  return found.map(({ name, shape, code }) => {
+    // The name from the code is preferred, so that a type has the same name with and without a cluster.
+    const isOnlyMatch = code !== undefined && found.filter((other) => other.code === code).length === 1;
+    return { name: isOnlyMatch ? code.name : name, origin: 'traffic', payloads: code?.payloads ?? [], shape };
+  });
+}
+
+function toContent({ value, headers }: ProducerText): MessageContent {
+  return {
+    value: replaceTemplates(value),
+    headers: headers.map((header) => ({ key: header.key, value: replaceTemplates(header.value) })),
+  };
+}
+
+/** A digit is valid JSON both inside and outside a string. */
+function replaceTemplates(text: string): Uint8Array {
+  let result = '';
+  let offset = 0;
+  for (const { start, end } of parseTemplate(text).calls) {
+    result += `${text.slice(offset, start)}1`;
+    offset = end;
+  }
+  return Buffer.from(result + text.slice(offset));
+}
