@@ -3,7 +3,7 @@
  *
  *    'identifier this': identifier,
  *    field_access: member('object', 'field'),
- *    ternary_expression: choice('consequence', 'alternative'),
+ *    ternary_expression: conditional('consequence', 'alternative'),
  *
  * A construct that only one language has is read by a function in that language's file.
  */
@@ -325,6 +325,11 @@ export function switchCase(
     );
 }
 
+/** Like `choice`, for the branches of a condition. */
+export function conditional(...branches: readonly ChildSelector[]): ExpressionReader {
+  return (node, read) => createConditional(branches.map((selector) => read(childAt(node, selector))));
+}
+
 // Expression factories
 
 export function createReference(symbolName: string, offset: number): Reference {
@@ -347,6 +352,10 @@ export function createCall(
   form: Call['form'] = 'call',
 ): Call {
   return { kind: 'call', form, callee, arguments: args, offset };
+}
+
+export function createConditional(options: readonly Expression[]): Expression {
+  return { kind: 'choice', options, isConditional: true };
 }
 
 export function createChoice(options: readonly Expression[]): Expression {

@@ -24,7 +24,7 @@ export function findNameHint(topic: Expression, values: ValueResolver): NameHint
 }
 
 /** Follows variables and functions that have only one value. The result begins with the expression. */
-function traceOrigins(expression: Expression, values: ValueResolver): readonly Expression[] {
+export function traceOrigins(expression: Expression, values: ValueResolver): readonly Expression[] {
   const origins = [expression];
   for (const origin of origins) {
     const sources = listSources(origin, values);

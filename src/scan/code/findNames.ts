@@ -132,7 +132,9 @@ export function findNames(
     const siteSinks =
       file === undefined ? [] : findSinks(site, file).filter((sink) => !hasRule(sink, language));
     sinks.add(siteSinks, use.supplies);
-    if (texts.length + siteSinks.length === 0 && use.supplies === undefined) untracedUses.push(use);
+    if (texts.length > 0) findings.addBranches(site, siteSinks.map(sinkId), values);
+    const isUntraced = texts.length + siteSinks.length === 0 && use.record !== 'sent';
+    if (isUntraced && use.supplies === undefined) untracedUses.push(use);
     findings.addUnknownUse(use, siteSinks.map(sinkId), value, values);
   }
   for (const text of findSiblingConstants(program, (start) => findings.hasNameAt(start)))

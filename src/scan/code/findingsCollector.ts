@@ -3,7 +3,8 @@
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import { destinationKey } from '../text/streamBindings.ts';
 import { findChainRoot } from './externalSymbols.ts';
-import type { Expression, LiteralOrigin, StringLiteral } from './program.ts';
+import { findNameHint, traceOrigins } from './findNameHint.ts';
+import { type Expression, type LiteralOrigin, type StringLiteral, simpleName } from './program.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
 import { unknownPrefix } from './sections.ts';
 import { readTemplate } from './springPlaceholder.ts';
@@ -20,7 +21,7 @@ export interface TopicUse extends TopicCallSite {
   readonly template?: string | undefined;
   /** The key of the setting that overrides `name`. */
   readonly defaultOf?: string | undefined;
-  /** True for one of several listed topics. It is unknown even if the others are known. */
+  /** True for one of several listed or alternative topics. It is unknown even if the others are known. */
   readonly isListItem?: true;
   /**
    * If the name is unknown, the IDs of the parameters and properties through which other code may supply it.
@@ -122,11 +123,30 @@ export class FindingsCollector {
     for (const item of value.items) {
       const [first, ...others] = values.resolve(item);
       if (first === undefined) this.#addUse(use, { name: '', isListItem: true });
-      if (first?.kind !== 'text' || others.length > 0) continue;
-      const template = readTemplate(first);
-      const [setting] = this.#expand(first).topicProperties ?? [];
-      if (template !== undefined) this.#addUse(use, { name: '', setting, template, isListItem: true });
+      if (first?.kind === 'text' && others.length === 0) this.#addPlaceholderItem(use, first);
     }
+  }
+
+  /** Records the branches of `isUrgent ? ALERTS : findTopic()` that may stay unknown. */
+  addBranches({ value, use }: TopicSite, suppliedBy: readonly string[], values: ValueResolver): void {
+    if (use?.role === undefined || use.certainty !== undefined) return;
+    const branches = new Set(listBranches(value, values));
+    for (const branch of branches) {
+      const [first, ...others] = values.resolveStrings(branch);
+      if (first === undefined) {
+        const nameHint = findNameHint(branch, values);
+        this.#addUse({ ...use, nameHint }, { name: '', isListItem: true, suppliedBy });
+        continue;
+      }
+      if (others.length === 0) this.#addPlaceholderItem(use, first);
+      for (const nested of listBranches(branch, values)) branches.add(nested);
+    }
+  }
+
+  #addPlaceholderItem(use: TopicCallSite, text: StringLiteral): void {
+    const template = readTemplate(text);
+    const [setting] = this.#expand(text).topicProperties ?? [];
+    if (template !== undefined) this.#addUse(use, { name: '', setting, template, isListItem: true });
   }
 
   hasNameAt(start: number): boolean {
@@ -181,6 +201,17 @@ export class FindingsCollector {
       },
     );
   }
+}
+
+/** Omits the branches that have no topic, such as `null`, `throw` or an empty list. */
+function listBranches(topic: Expression, values: ValueResolver): readonly Expression[] {
+  const origin = traceOrigins(topic, values).at(-1);
+  if (origin?.kind !== 'choice' || !origin.isConditional) return [];
+  return origin.options
+    .filter(
+      (option) => option.kind !== 'unknown' && !/^(?:null|undefined|None)$/.test(simpleName(option) ?? ''),
+    )
+    .filter((option) => option.kind !== 'sequence' || option.items.length > 0);
 }
 
 /** A binding counts too, because the linker may find that its binder is Kafka. */

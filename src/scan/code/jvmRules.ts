@@ -5,6 +5,7 @@
 
 import { containerRules } from './containerRules.ts';
 import { jvmAnnotationRules, kafkaCdi } from './jvmAnnotationRules.ts';
+import { unknownValue } from './program.ts';
 import type { LibraryRule } from './rules.ts';
 import {
   afterTopicOption,
@@ -33,7 +34,7 @@ const consumer = /consumer$|^consumer|receiver|streamprocessor$/i;
 const builder = /builder|topology|^streams?$|^sb$/i;
 
 const clients: readonly LibraryRule[] = [
-  { form: 'new', name: /^ProducerRecord$/, topicAt: ['0', 'topic'] },
+  { form: 'new', name: /^ProducerRecord$/, topicAt: ['0', 'topic'], record: 'created' },
   { form: 'new', name: /^(?:ConsumerRecord|MockConsumerRecord)$/, topicAt: ['0', 'topic'] },
   {
     form: 'new',
@@ -60,7 +61,17 @@ const clients: readonly LibraryRule[] = [
   { form: 'new', name: /^ConfigResource$/, first: /\bTOPIC$/, topicAt: ['1'] },
 ];
 
+const sendWithoutTopic = {
+  form: 'call',
+  on: /^(?:Replying|Routing)?Kafka(?:Template|Operations)$/i,
+  topicAt: [],
+  extract: () => [unknownValue],
+  library: spring,
+} as const;
+
 const springRules: readonly LibraryRule[] = [
+  { ...sendWithoutTopic, name: /^send(?:AndReceive)?$/, arguments: [1, 1], record: 'sent' },
+  { ...sendWithoutTopic, name: /^sendDefault$/, record: 'sentToDefault' },
   {
     form: 'annotation',
     name: /^(?:SpringBootTest|TestPropertySource)$/,
@@ -200,6 +211,7 @@ const headers: readonly LibraryRule[] = [
     form: 'call',
     name: /^setHeader$|^setHeaderIfAbsent$/,
     first: /\bTOPIC$|^kafka_topic$/,
+    record: 'created',
     topicAt: ['1'],
     library: spring,
     role: 'writes',

@@ -16,6 +16,7 @@ import {
   construction,
   createCall,
   createChoice,
+  createConditional,
   createElementAccess,
   createMember,
   createReference,
@@ -86,7 +87,7 @@ export const kotlinSyntax = createSyntax({
       return createCall(createReference('Pair', node.startIndex), pairArguments, node.startIndex, 'new');
     },
     binary_expression: binary({ '+': concatOperator, '?:': eitherOperator, '==': equalsOperator }),
-    if_expression: (node, read) => createChoice(namedChildren(node).slice(1).map(read)),
+    if_expression: (node, read) => createConditional(namedChildren(node).slice(1).map(read)),
     when_expression: arms(undefined, 'when_entry'),
     try_expression: (node, read) => createChoice(namedChildren(node).map(read)),
   },

@@ -123,6 +123,8 @@ export interface Choice {
   readonly options: readonly Expression[];
   /** True if the options are a default value and the placeholder that overrides it, in that order. */
   readonly isDefaulted?: true;
+  /** True if the options are the branches of `a ? b : c`, or of an `if` expression. */
+  readonly isConditional?: true;
 }
 
 /** Represents the arguments that callers in any file pass to a parameter. */

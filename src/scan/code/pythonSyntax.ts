@@ -9,6 +9,7 @@ import {
   choice,
   concatenation,
   concatOperator,
+  conditional,
   createCall,
   createChoice,
   createElementAccess,
@@ -62,7 +63,7 @@ export const pythonSyntax = createSyntax({
       items: [read(field(node, 'body'))],
     }),
     dictionary: mapping({ pair: entry('key', 'value'), dictionary_splat: spread }),
-    conditional_expression: choice(0, 2),
+    conditional_expression: conditional(0, 2),
     boolean_operator: binary({ or: eitherOperator, and: rightOperator }),
     comparison_operator: (node, read) =>
       /^[^"']*[^=!<>]==/.test(node.text)

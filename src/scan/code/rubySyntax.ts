@@ -6,9 +6,9 @@ import {
   argumentList,
   arms,
   binary,
-  choice,
   concatenation,
   concatOperator,
+  conditional,
   createCall,
   createChoice,
   createMember,
@@ -65,7 +65,7 @@ export const rubySyntax = createSyntax({
     'block_argument lambda block do_block when': inner('body'),
     // The last expression is the value.
     'then else begin parenthesized_statements body_statement block_body': inner(-1),
-    'conditional if unless elsif': choice('consequence', 'alternative'),
+    'conditional if unless elsif': conditional('consequence', 'alternative'),
     case: arms(undefined, 'when else'),
     binary: binary({
       '+': concatOperator,

@@ -50,6 +50,8 @@ export interface TopicCallSite extends UsePurpose {
   readonly isChannel?: true | undefined;
   /** True if the call only sets the topic for records that name none. */
   readonly isDefaultTopic?: true | undefined;
+  /** Set if one call gives a record its topic, and another call sends the record. */
+  readonly record?: 'created' | 'sent' | 'sentToDefault' | undefined;
   readonly nameHint?: NameHint | undefined;
   /**
    * Unset for a normal use. A `nameOnly` use is never shown on the topic map. A `fallback` use is shown only
@@ -137,6 +139,7 @@ export interface LibraryRule {
   readonly tentative?: TentativeReason;
   readonly isChannel?: true;
   readonly isDefaultTopic?: true;
+  readonly record?: TopicCallSite['record'];
 }
 
 /** The library rules of a language, and the settings for matching them. */
@@ -222,6 +225,7 @@ export function findTopicSites(
             role: getRole(rule, candidate, declarations),
             isChannel: rule.isChannel,
             isDefaultTopic: rule.isDefaultTopic,
+            record: rule.record,
             tentative: rule.tentative,
             isAdministrative: isAdministrative(candidate),
           }

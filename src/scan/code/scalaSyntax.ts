@@ -10,6 +10,7 @@ import {
   binary,
   choice,
   concatOperator,
+  conditional,
   construction,
   createCall,
   createElementAccess,
@@ -56,7 +57,7 @@ export const scalaSyntax = createSyntax({
     'block indented_block': inner(-1),
     'lambda_expression colon_argument': choice(-1),
     tuple_expression: list,
-    if_expression: choice('consequence', 'alternative'),
+    if_expression: conditional('consequence', 'alternative'),
     match_expression: arms('body', 'case_clause'),
     'case_clause try_expression': inner('body'),
     infix_expression: firstOf(

@@ -32,7 +32,7 @@ export function expandPlaceholders({ value, start, end }: StringLiteral): Recogn
   topicProperties.push(key.trim());
   if (fallback !== undefined) {
     let offset = start + match[0].length - 1 - (fallback.length - 1);
-    for (const piece of value.includes('split') ? fallback.slice(1).split(',') : [fallback.slice(1)]) {
+    for (const piece of fallback.slice(1).split(',')) {
       const nameStart = offset + piece.length - piece.trimStart().length;
       if (piece.trim() !== '')
         names.push({ name: piece.trim(), start: nameStart, end: nameStart + piece.trim().length });

@@ -2,8 +2,8 @@
 import {
   binary,
   call,
-  choice,
   concatOperator,
+  conditional,
   construction,
   createEntriesReader,
   createSyntax,
@@ -49,7 +49,7 @@ export const typescriptSyntax = createSyntax({
       entries: readEntries(node, read),
       offset: node.startIndex,
     }),
-    ternary_expression: choice('consequence', 'alternative'),
+    ternary_expression: conditional('consequence', 'alternative'),
     binary_expression: binary({
       '+': concatOperator,
       '?? ||': eitherOperator,

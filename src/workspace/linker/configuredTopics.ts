@@ -60,6 +60,10 @@ export class ConfiguredTopics {
     return tentative === 'binding' && this.#binders.hasOnlyKafkaConnector(path);
   }
 
+  hasDefaultTopic(service: string): boolean {
+    return Boolean(getValue(this.#settings.getSettings(service).get('spring.kafka.template.default-topic')));
+  }
+
   #resolveBinding(name: string, service: string): readonly string[] | undefined {
     const destination = this.#settings.getSettings(service).get(destinationKey(name));
     // A name such as `ship-out-0` is meant to get its destination from a setting.

@@ -16,6 +16,7 @@ import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import type { ConfiguredTopics } from './configuredTopics.ts';
 import { findSuppliedSinks } from './findSuppliedSinks.ts';
+import { RecordTopics } from './recordTopics.ts';
 import type { AssignServices, ServiceAssignment } from './serviceAssigner.ts';
 import { SinkDirections } from './sinkDirections.ts';
 import { TopicSettings } from './topicSettings.ts';
@@ -40,6 +41,7 @@ export class FolderLinker {
   readonly #settings: TopicSettings;
   readonly #configured: ConfiguredTopics;
   readonly #unused: UnusedSettings;
+  readonly #records: RecordTopics;
   readonly #directions: SinkDirections;
   /** The names that are certainly Kafka topics. */
   readonly #topics = new Set<string>();
@@ -98,6 +100,7 @@ export class FolderLinker {
     for (const { path, tentative } of allUses)
       if (tentative === undefined) this.#kafkaServices.add(this.#settings.getService(path));
     const uses = allUses.filter(({ path }) => !isTestPath(path)).flatMap((use) => this.#expand(use));
+    this.#records = new RecordTopics(uses, configured, unused);
     this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
     for (const use of uses) {
       for (const setting of this.#findSettings(use)) this.#usedSettings.add(locationKey(setting));
@@ -144,6 +147,7 @@ export class FolderLinker {
         (use) => this.#sharedModuleRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use],
       )
       .flatMap((use) => this.#expand(use))
+      .filter((use) => !this.#records.isReportedElsewhere(use, uses))
       .map((use) => (this.#unused.has(use, use.serviceFolder) ? { ...use, role: undefined } : use))
       .map((use) => ({ use, topics: this.#resolveTopics(use) }));
     const linesWithTopic = new Set(

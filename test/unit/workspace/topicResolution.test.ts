@@ -226,6 +226,41 @@ spring.cloud.stream.bindings.air-out.destination=flown`,
     assert.deepEqual(await listArrows(sender('kafka.sendDefault("")')), ['writes rowed', 'writes sailed']);
   });
 
+  for (const [code, ...topics] of [
+    ['kafka.send(store.next())', '?'],
+    ['kafka.sendDefault("")', '?'],
+    ['var letter = new ProducerRecord<>("sailed", "");\nkafka.send(letter)', 'sailed'],
+    [
+      'kafka.send(MessageBuilder.withPayload("")\n.setHeader(KafkaHeaders.TOPIC, "sailed").build())',
+      'sailed',
+    ],
+    ['kafka.send(isWet ? "sailed" : store.next(), "")', '?', 'sailed'],
+    ['String way = isWet ? "sailed" : isFar ? "flown" : other;\nkafka.send(way, "")', '?', 'flown', 'sailed'],
+    ['String way = isWet ? "sailed" : null;\nkafka.send(way, "")', 'sailed'],
+  ])
+    it(`finds ${topics.join(' and ')} in ${code?.replace('\n', ' ')}`, async () => {
+      const arrows = await listArrows({ 'Sender.java': publisher(`void go(String other) { ${code}; }`) });
+      assert.deepEqual(
+        arrows,
+        topics.map((topic) => `writes ${topic}`),
+      );
+    });
+
+  it('finds no unknown topic if another file supplies the record or the branch', async () => {
+    const arrows = await listArrows({
+      'Sender.java': publisher(`void post(ProducerRecord letter) { kafka.send(letter); }
+      void route(String way) { kafka.send(way == null ? "rowed" : way, ""); }`),
+      'Desk.java': `${spring}class Desk { Sender sender;
+      void go() { sender.post(new ProducerRecord<>("sailed", ""));\nsender.route("flown"); } }`,
+    });
+    assert.deepEqual(arrows, ['writes flown', 'writes rowed', 'writes sailed']);
+  });
+
+  it('finds each topic in the default of a placeholder once', async () => {
+    const arrows = await listArrows({ 'Desk.java': listener(`topics = "\${trips:flown,sailed}"`) });
+    assert.deepEqual(arrows, ['reads flown', 'reads sailed']);
+  });
+
   it('does not replace an unknown setting with a value that it overrides', async () => {
     const arrows = await listArrows({
       [settingsPath]: 'spring.profiles.active=live\r\ntrip.topic=sailed\r\n',
