@@ -12,6 +12,7 @@ export function explainInference(match: ServiceMatch | undefined): string | unde
     'application-name': l10n.t('The framework derives the ID from the name of the application.'),
     'inactive-profile': l10n.t('The service sets the ID only in a profile that may not be active.'),
     'placeholder-default': l10n.t('This is the default in the code. External configuration may override it.'),
+    'assignable-field': l10n.t('This is the configured ID. The code may overwrite it.'),
     'only-value-in-service': l10n.t('This is the only ID that the service configures.'),
   };
   return match && reasons[match];

@@ -6,15 +6,16 @@ import type { ValueResolver } from './valueResolver.ts';
 
 /** The possible texts of a value. A setting is a placeholder, with its default in code: `${key:default}`. */
 export type CodeValue =
-  | { readonly kind: 'texts'; readonly texts: readonly string[] }
+  | { readonly kind: 'texts'; readonly texts: readonly string[]; readonly isAssignable?: true }
   | { readonly kind: 'unknown' };
 
 /** The result is unknown if any alternative is. */
 export function readCodeValue(expression: Expression, values: ValueResolver): CodeValue {
   const evaluator = new ExactEvaluator(values);
-  return toCodeValue(
+  const value = toCodeValue(
     evaluator.enumerate(() => toText(evaluator.evaluate(expression, { file: values }))) ?? [undefined],
   );
+  return value.kind === 'texts' && evaluator.hasReadTag ? { ...value, isAssignable: true } : value;
 }
 
 export function toCodeValue(texts: readonly (string | undefined)[]): CodeValue {

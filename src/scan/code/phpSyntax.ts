@@ -16,6 +16,7 @@ import {
   concatOperator,
   construction,
   createChoice,
+  createConditional,
   createMember,
   createReference,
   createSyntax,
@@ -65,7 +66,9 @@ export const phpSyntax = createSyntax({
     array_creation_expression: readArray,
     // The short form `topic ?: "orders"` has no `body` node, so the condition is the first alternative.
     conditional_expression: (node, read) =>
-      createChoice([field(node, 'body') ?? field(node, 'condition'), field(node, 'alternative')].map(read)),
+      createConditional(
+        [field(node, 'body') ?? field(node, 'condition'), field(node, 'alternative')].map(read),
+      ),
     match_expression: arms('body', 'match_conditional_expression match_default_expression'),
     'match_conditional_expression match_default_expression': inner('return_expression'),
     binary_expression: binary({ '.': concatOperator, '?? ||': eitherOperator, '== ===': equalsOperator }),

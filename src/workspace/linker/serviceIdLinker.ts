@@ -218,6 +218,8 @@ export class ServiceIdLinker {
     if (value === undefined) return undefined;
     const { settings } = this.#sources;
     const id = linkCodeValue(value, settings, { path, line });
+    if (id.kind === 'known' && value.kind === 'texts' && value.isAssignable)
+      return infer(id, 'assignable-field');
     if (id.kind !== 'unknown' || settings.isComplete) return id;
     return infer(linkCodeValue(value, settings.withoutUnreadable(), { path, line }), 'placeholder-default');
   }

@@ -37,6 +37,8 @@ export type InferenceReason =
   | 'inactive-profile'
   /** The default of a placeholder, which a source that Eddy cannot read may override. */
   | 'placeholder-default'
+  /** The configured value of a field, which code in another file may overwrite. */
+  | 'assignable-field'
   /** The service configures one value, but Eddy could not follow it to this use. */
   | 'only-value-in-service';
 

@@ -38,7 +38,9 @@ function listIncludedPaths(build: BuildFiles, folder: string): readonly string[]
   const copies = read('Dockerfile').match(/^(?:COPY|ADD) (?!.*--from).*/gim) ?? [];
   return [
     ...copies.flatMap((line) => line.match(/[^\s",[\]]+/g)?.slice(1, -1) ?? []),
-    ...['requirements.txt', 'pyproject.toml'].flatMap((name) => read(name).match(/\.\.\/[\w./-]+/g) ?? []),
+    ...(read('requirements.txt').match(/\.\.\/[\w./-]+/g) ?? []),
+    // The settings of tools also contain paths, which are not dependencies.
+    ...(read('pyproject.toml').match(/(?<=\bpath ?= ?["']|(?:@ ?|file:)\S{0,40})\.\.\/[\w./-]+/g) ?? []),
   ];
 }
 

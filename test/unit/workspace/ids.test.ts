@@ -60,6 +60,14 @@ const cases: readonly (readonly [title: string, groups: string, files: Files])[]
       ] as const,
   ),
   [
+    'a constant whose class a comment mentions',
+    'a',
+    {
+      ...listeners('/* See class Names */ groupId = Names.TEAM'),
+      'src/main/java/shop/Names.java': 'package shop; class Names { static final String TEAM = "a"; }',
+    },
+  ],
+  [
     'nested classes that share a name',
     '?',
     {
@@ -182,7 +190,7 @@ func Open(topic, team string) { kafka.NewReader(kafka.ReaderConfig{Topic: topic,
   ],
   [
     'the tags of a Go struct',
-    'a b ? ? a',
+    '~a ~b ? ? ~a',
     {
       'go.mod': 'module shop',
       '.env': 'SECOND=b',

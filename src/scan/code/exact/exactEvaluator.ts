@@ -30,6 +30,7 @@ import { evaluateLibraryCall, filterCall, readCollectionView } from './evaluateL
 import {
   acceptsCall,
   declaresClass,
+  declaresOwner,
   findFunctions,
   getArgument,
   isAssigned,
@@ -54,6 +55,8 @@ const maxSteps = 50_000;
 export class ExactEvaluator {
   /** True if the current run has used a filtered list, so its element may be excluded. */
   isFiltered = false;
+  /** True if any run has read the tag of a Go field, which another file may assign. */
+  hasReadTag = false;
   readonly #root: ValueResolver;
   readonly #budget = new WorkBudget(maxSteps);
   readonly #openedPaths = new Set<string>();
@@ -166,7 +169,7 @@ export class ExactEvaluator {
     const isImported =
       object.kind === 'reference' &&
       !frame.file.scopes.declares(object) &&
-      !declaresClass(object.name, frame);
+      !declaresOwner(object.name, name, frame);
     return isImported ? this.#import(object.name, name, frame) : this.evaluate(object, frame);
   }
 
@@ -280,6 +283,7 @@ export class ExactEvaluator {
       };
     }
     const value = this.#readAssigned(assignments, first, frame);
+    if (first.overriddenBy && frame.file.externalSymbols?.path.endsWith('.go')) this.hasReadTag = true;
     if (first.overriddenBy !== undefined && (value === undefined || toText(value) !== undefined))
       return scopes.getCalls(`${name}=`).length > 0
         ? undefined

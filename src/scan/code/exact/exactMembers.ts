@@ -56,3 +56,9 @@ export function declaresClass(name: string, { file: { scopes, externalSymbols } 
     /^[A-Z]/.test(name) && !externalSymbols?.isImported(name) && scopes.getClassHeader(name) !== undefined
   );
 }
+
+/** Checks the owner in `Owner.member`. A header alone is no evidence, because it may be in a comment. */
+export function declaresOwner(owner: string, member: string, frame: Frame): boolean {
+  if (frame.file.scopes.getMembers(owner).length > 0) return true;
+  return declaresClass(owner, frame) && declaresClass(member, frame);
+}

@@ -442,6 +442,18 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     ['apps/mail? reads sent', 'apps/till? reads sent'],
   ],
   [
+    'distinguishes a Python dependency from a path in the settings of a tool',
+    {
+      'common/outbox.py': pythonReader('paid'),
+      'mail/pyproject.toml': '',
+      'mail/inbox.py': pythonReader('sent'),
+      'till/pyproject.toml':
+        '[tool.uv.sources]\ncommon = { path = "../common" }\n[tool.ruff]\nexclude = ["../mail"]',
+      'till/main.py': 'from outbox import read',
+    },
+    ['mail reads sent', 'till reads paid'],
+  ],
+  [
     'needs no main class in the only JVM module',
     { 'bus/pom.xml': pom('bus'), 'bus/Inbox.java': listener(), 'web/package.json': '{}' },
     ['bus reads paid'],
