@@ -120,7 +120,6 @@ export function findNames(
   const sinks = new SinkCollector();
   const untracedUses: TopicCallSite[] = [];
   for (const topicSite of sites.filter(({ use }) => use?.id === undefined)) {
-    // Finding all hints first could use up the budget before any name is collected.
     const site = withNameHint(topicSite, values);
     const { value, separator, use } = site;
     const texts = values.resolveStrings(value);
@@ -176,6 +175,7 @@ function findContradictedSinks(
   return [...new Set(contradicted.map(sinkId))];
 }
 
+/** Call this site by site. Finding all hints first could use up the budget before any name is collected. */
 function withNameHint(site: TopicSite, values: ValueResolver): TopicSite {
   const { use, value } = site;
   if (use?.role === undefined || use.isChannel || use.certainty !== undefined) return site;
