@@ -2,8 +2,10 @@
  * Dead letters are messages that an application failed to process and moved to a separate topic. This module
  * finds their original topic and builds the message to send back.
  */
-import { decodeUtf8 } from './bytes.ts';
-import type { MessageToSend, RecordHeader } from './message.ts';
+import { asBuffer, decodeUtf8 } from './bytes.ts';
+import { headerText } from './decoded.ts';
+import { decodeHeaders } from './formats/headers.ts';
+import type { MessageToSend, ReceivedRecord, RecordHeader } from './message.ts';
 
 interface DeadLetter {
   /** The topic that the message is in now. */
@@ -47,6 +49,19 @@ export function findOriginalTopic({
   );
   const name = first?.value ? decodeUtf8(first.value) : undefined;
   return name === topic ? undefined : name;
+}
+
+/** Compares the position in the dead letter's headers. Without these headers, it compares the values. */
+export function isDeadLetterOf(letter: DeadLetter, record: ReceivedRecord): boolean {
+  if ((findOriginalTopic(letter) ?? record.topic) !== record.topic) return false;
+  const { headers, value } = letter;
+  const decoded = { headers: decodeHeaders(headers) };
+  const [partition, offset] = ['partition', 'offset'].map((suffix) => {
+    const index = headers.findIndex(({ key }) => errorHeaders.test(key) && key.endsWith(suffix));
+    return headerText({ headers, decoded }, index);
+  });
+  if (partition && offset) return Number(partition) === record.partition && Number(offset) === record.offset;
+  return value !== null && record.value !== null && asBuffer(value).equals(record.value);
 }
 
 /** Returns true for a header that describes a failure or counts its retries. */

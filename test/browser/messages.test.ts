@@ -99,6 +99,30 @@ describe('the Messages view', function () {
     assert.equal(Number((await client.offsets(['pages']))[0]?.high), 2);
   });
 
+  it('shows the type as a column only while the topic has several', async () => {
+    const publish = (type: string) => {
+      const headers = [{ key: '__TypeId__', value: Buffer.from(`com.kiln.${type}`) }];
+      const value = Buffer.from('{"potId":7,"glaze":"ash"}');
+      return client.produce([{ topic: 'pots', key: Buffer.from('pot-7'), value, headers }]);
+    };
+    const header = page.getByRole('columnheader', { name: /^Type/ });
+    await client.createTopic({ name: 'pots', partitions: 1, replicationFactor: 3 });
+    await publish('PotGlazedEvent');
+    await selectTopic(page, 'pots');
+    await messageRows(page).filter({ hasText: 'pot-7' }).waitFor();
+    assert.equal(await header.count(), 0);
+    await publish('PotReservationFailedEvent');
+    await header.waitFor();
+    for (const name of ['PotGlazedEvent', 'PotReservationFailedEvent'])
+      await page.getByRole('gridcell', { name, exact: true }).waitFor();
+    await capture(page, 'types');
+    await page.setViewportSize({ width: 520, height: 800 });
+    await capture(page, 'types-narrow');
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await selectTopic(page, 'pages');
+    await header.waitFor({ state: 'detached' });
+  });
+
   it('exports the messages as a download', async () => {
     await selectTopic(page, 'payment-orders');
     await page.getByText('24 of 24 messages shown').waitFor();

@@ -30,6 +30,7 @@ const customColumnSize = 9;
 const characterSize = 0.61;
 /** Enough for the column's title and the placeholder for a missing key. */
 const minKeyCharacters = 6;
+const maxTypeCharacters = 36;
 const maxShortValueCharacters = 12;
 
 /**
@@ -43,6 +44,7 @@ function getDefaultSizes(showsDate: boolean): Readonly<Record<FixedColumn, numbe
     partition: 2,
     offset: 5,
     key: getKeySize(),
+    type: Math.max(minKeyCharacters, Math.min(longestCells.value.type, maxTypeCharacters)) * characterSize,
     size: 5,
   };
 }
@@ -75,13 +77,16 @@ export function buildColumnStyles(
   };
   const fixedWidths = Object.entries(getDefaultSizes(showsDate))
     .filter(([name]) => name !== 'topic' || hasTopicList.value)
+    .filter(([name]) => name !== 'type' || records.value?.hasTypes)
     .map(([name, size]) => [`--c-${name}`, width(name as FixedColumn, size)] as const);
   const customWidths = customColumns.map((path) => width(`=${path}`, customColumnSize));
   const sum = [...fixedWidths.map(([, cssWidth]) => cssWidth), ...customWidths].join(' + ');
+  // In a narrow table, the type leaves room for the value.
+  const typeWidths = records.value?.hasTypes ? ['min(var(--c-type), 30%)'] : [];
   return {
     '--c-topic': '',
     ...Object.fromEntries(fixedWidths),
-    '--c-added': customWidths.join(' '),
+    '--c-added': [...typeWidths, ...customWidths].join(' '),
     // With custom columns, the table gets a minimum width and scrolls horizontally.
     '--c-least':
       customColumns.length === 0
@@ -142,7 +147,7 @@ export function renderTableHeader(order: MessagesOrder, columns: readonly string
     : sortableCell('offset', l10n.t('Offset'), 'num', l10n.t('Sort by offset'));
   const time = isUtc.value ? `${l10n.t('Time')} UTC` : l10n.t('Time');
   return html`<div class="tr head" role="row" aria-rowindex="1">
-    ${sortableCell('time', time, '', l10n.t('Sort by time'))}${hasTopicList.value ? cell(l10n.t('Topic'), '', 'topic') : nothing}${cell(l10n.t('P'), 'num position', 'partition', l10n.t('Partition'))}${offsetCell}${cell(l10n.t('Key'), '', 'key')}${columns.map(customCell)}<span role="columnheader">${l10n.t('Value')} ${addButton}</span>${cell(l10n.t('H'), 'num', undefined, l10n.t('Headers'))}${cell(l10n.t('Size'), 'num', 'size')}
+    ${sortableCell('time', time, '', l10n.t('Sort by time'))}${hasTopicList.value ? cell(l10n.t('Topic'), '', 'topic') : nothing}${cell(l10n.t('P'), 'num position', 'partition', l10n.t('Partition'))}${offsetCell}${cell(l10n.t('Key'), '', 'key')}${records.value?.hasTypes ? cell(l10n.t('Type'), '', 'type') : nothing}${columns.map(customCell)}<span role="columnheader">${l10n.t('Value')} ${addButton}</span>${cell(l10n.t('H'), 'num', undefined, l10n.t('Headers'))}${cell(l10n.t('Size'), 'num', 'size')}
   </div>`;
 }
 

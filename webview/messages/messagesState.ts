@@ -25,7 +25,7 @@ export type ValueFormat = 'raw' | 'pretty' | 'hex';
  */
 export type PauseReason = 'pause' | 'scroll' | null;
 
-export type FixedColumn = 'time' | 'topic' | 'partition' | 'offset' | 'key' | 'size';
+export type FixedColumn = 'time' | 'topic' | 'partition' | 'offset' | 'key' | 'type' | 'size';
 /** The name of a custom column is `=` followed by its expression. */
 export type ColumnName = FixedColumn | `=${string}`;
 
@@ -53,7 +53,7 @@ export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
 /**
  * The longest key and value among the topic's rows so far. They only grow, so that the columns stay still.
  */
-export const longestCells = signal({ topic: '', key: 0, value: 0 });
+export const longestCells = signal({ topic: '', key: 0, type: 0, value: 0 });
 export const detail = signal<RecordDetail | null>(null);
 export const histogram = signal<Histogram | null>(null);
 export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
@@ -117,10 +117,11 @@ export function rowAt(index: number): RecordRow | undefined {
 
 function measureCells(items: readonly RecordRow[]): void {
   const { topic } = query.value;
-  const previous = longestCells.value.topic === topic ? longestCells.value : { key: 0, value: 0 };
+  const previous = longestCells.value.topic === topic ? longestCells.value : { key: 0, type: 0, value: 0 };
   longestCells.value = {
     topic,
     key: Math.max(previous.key, ...items.map(({ key }) => key?.length ?? 0)),
+    type: Math.max(previous.type, ...items.map(({ typeName }) => typeName?.length ?? 0)),
     value: Math.max(previous.value, ...items.map(({ value }) => value.length)),
   };
 }

@@ -45,7 +45,7 @@ export function renderRecordTable(input: RecordTableInput): TemplateResult {
     role="grid"
     aria-label=${l10n.t('Messages')}
     aria-rowcount=${total + 1}
-    aria-colcount=${(state.hasTopicList.value ? 8 : 7) + records.columns.length}
+    aria-colcount=${(state.hasTopicList.value ? 8 : 7) + Number(records.hasTypes) + records.columns.length}
     aria-readonly="true"
     aria-activedescendant=${selected >= first && selected < last ? `record-${selected}` : nothing}
     tabindex="0"
@@ -126,7 +126,7 @@ function renderRow(
 function renderCells(
   row: RecordRow,
   showsDate: boolean,
-  { numbers: numberFormatter }: RecordTableInput,
+  { numbers: numberFormatter, records }: RecordTableInput,
 ): TemplateResult {
   const bytes = formatSize(row.size, numberFormatter);
   const describeDecoding = (side: RecordSide): string | typeof nothing => {
@@ -137,7 +137,7 @@ function renderCells(
     >${state.hasTopicList.value ? html`<span role="gridcell" class="mono cut" title=${row.topic}>${row.topic}</span>` : nothing}<span role="gridcell" class="num position">${row.partition}</span
     ><span role="gridcell" class="num mono position">${row.offset}</span
     ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${describeDecoding('key')}>${renderUndecodedIcon(row.undecoded?.key)}${row.key ?? l10n.t('none')}</span
-    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${row.sentBack ? html`<span class="tag">${l10n.t('sent back')}</span> ` : nothing}${renderUncommittedTag(row.uncommitted)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row)}</span
+    >${records.hasTypes ? html`<span role="gridcell" class="mono cut" title=${row.typeName ?? nothing}>${row.typeName}</span>` : nothing}${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${row.sentBack ? html`<span class="tag">${l10n.t('sent back')}</span> ` : nothing}${renderUncommittedTag(row.uncommitted)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
 }

@@ -75,6 +75,7 @@ const columns: readonly string[] = [
   'partition',
   'offset',
   'key',
+  'type',
   'size',
 ] satisfies ColumnName[];
 

@@ -10,6 +10,7 @@ import { groupByTrafficType } from '../../messages/shape/trafficTypes.ts';
 import type { PublishedRange } from '../../protocol/publishedRange.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toEditableText } from './editableText.ts';
+import { failureTimeoutMs, loadFailureCheck } from './loadFailureCheck.ts';
 import type { RecordDecoder } from './recordDecoder.ts';
 
 type SampleSource = Pick<ClusterService, 'offsets' | 'read'>;
@@ -32,7 +33,7 @@ const timeoutMs = 3_000;
  * @param decoder a decoder that detects formats
  */
 export async function loadTopicShape(
-  service: SampleSource & Pick<ClusterService, 'listOwnRanges'>,
+  service: SampleSource & Pick<ClusterService, 'listOwnRanges' | 'eddy'>,
   topic: string,
   decoder: RecordDecoder,
   { includesOwn = false } = {},
@@ -43,7 +44,13 @@ export async function loadTopicShape(
       readTimeoutMs: timeoutMs / 2,
       listSkipped: async () => (includesOwn ? [] : await service.listOwnRanges(topic)),
     });
-    return await summarizeTopic(await decoder.decode(sample), decoder);
+    if (sample.length === 0) return undefined;
+    const sampleOther = (name: string) => sampleTopic(service, name, { readTimeoutMs: failureTimeoutMs });
+    const [records, hasFailed] = await Promise.all([
+      decoder.decode(sample),
+      loadFailureCheck({ service, sample: sampleOther }, topic),
+    ]);
+    return await summarizeTopic(records, new Set(records.filter(hasFailed)), decoder);
   };
   return await new Promise((resolve) => {
     const timer = setTimeout(resolve, timeoutMs, undefined);
@@ -55,21 +62,31 @@ export async function loadTopicShape(
 
 async function summarizeTopic(
   records: readonly ReceivedRecord[],
+  failed: ReadonlySet<ReceivedRecord>,
   decoder: RecordDecoder,
 ): Promise<TopicShape | undefined> {
-  const summarize = async (record: ReceivedRecord, peers: readonly ReceivedRecord[]): Promise<TopicShape> => {
+  const summarize = async (
+    record: ReceivedRecord,
+    peers: readonly ReceivedRecord[],
+    typeName?: string,
+  ): Promise<TopicShape> => {
     const text = toEditableText(record, {
       key: await decoder.inspect(record, 'key'),
       value: await decoder.inspect(record, 'value'),
     });
-    return summarizeShape(peers, toFreshExample(text, record, records, randomHex));
+    const { example, renewedIds } = toFreshExample(text, record, { records, peers, typeName }, randomHex);
+    return { ...summarizeShape(peers, example), renewedIds, copiesFailed: failed.has(record) };
   };
-  const picked = pickExampleRecord(records);
+  const pick = (candidates: readonly ReceivedRecord[]): ReceivedRecord | undefined =>
+    pickExampleRecord(candidates.filter((record) => record.value !== null && !failed.has(record))) ??
+    pickExampleRecord(candidates);
+  const picked = pick(records);
   if (picked === undefined) return undefined;
   const types: TypeShape[] = [];
   for (const { records: peers, ...type } of groupByTrafficType(records)) {
-    const record = peers.includes(picked) ? picked : pickExampleRecord(peers);
-    if (record !== undefined) types.push({ ...type, record, shape: await summarize(record, peers) });
+    const record = peers.includes(picked) ? picked : pick(peers);
+    if (record !== undefined)
+      types.push({ ...type, record, shape: await summarize(record, peers, type.name) });
   }
   types.sort((left, right) => Number(right.record === picked) - Number(left.record === picked));
   const own = types.find(({ record }) => record === picked)?.shape;

@@ -81,6 +81,8 @@ export interface MessagesState {
   /** The number of matching records that arrived while the list was paused. */
   readonly newer: number;
   readonly selected: SelectedRecord | null;
+  /** True if a topic has several message types, so that the table has a column for them. */
+  readonly hasTypes: boolean;
   /** The expressions of the custom columns. */
   readonly columns: readonly string[];
   /** The validation error of the requested filter. While it is set, the previous filter stays active. */
@@ -161,6 +163,8 @@ export interface RecordRow extends RecordPosition {
   readonly undecoded?: { readonly [side in RecordSide]: string | undefined };
   /** The formats that the key and the value were decoded with. */
   readonly formats?: { readonly [side in RecordSide]: FormatLabel | undefined };
+  /** The short name of the message's type, if its topic has several. */
+  readonly typeName?: string | undefined;
   /** The values of the custom columns. A missing value is null. */
   readonly cells: readonly (string | null)[];
   /** True if the record was sent back to its original topic since the dashboard was opened. */

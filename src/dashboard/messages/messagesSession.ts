@@ -26,6 +26,7 @@ import { RecordStore, type StoreBounds } from './recordStore.ts';
 import { toRecordDetail, toRecordRow } from './recordViews.ts';
 import { MessageTrace, type TraceDependencies } from './trace/messageTrace.ts';
 import type { TraceField } from './trace/traceFields.ts';
+import { TypeColumn } from './typeColumn.ts';
 
 export interface MessagesDependencies
   extends RecordActionsDependencies,
@@ -53,6 +54,7 @@ export class MessagesSession implements ViewSession {
   #order: MessagesOrder = 'time';
   readonly #filter = new ActiveFilter();
   readonly #columns: RecordColumns;
+  #typeColumn = new TypeColumn();
   /** A record of the trace while one is open, and otherwise a record of the list. */
   #selected: StoredRecord | undefined;
   /** The record of the list from which the trace started. It is selected again when the trace closes. */
@@ -196,6 +198,7 @@ export class MessagesSession implements ViewSession {
     if (JSON.stringify(query) === JSON.stringify(previous) && reader?.isActive) return;
     if (query.topic !== previous.topic) {
       this.#histogram.reset();
+      this.#typeColumn = new TypeColumn();
       this.#frame.clearActionError();
     }
     this.#columns.topic = query.topic;
@@ -316,6 +319,7 @@ export class MessagesSession implements ViewSession {
   #postAll(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
+    this.#typeColumn.update(this.#visibleStore.list.all);
     this.#frame.postIfChanged({ type: 'records', records: this.#buildState() });
     this.#postRows();
   }
@@ -324,11 +328,10 @@ export class MessagesSession implements ViewSession {
     const { list } = this.#visibleStore;
     const { first, count } = this.#window;
     const isSent = this.#deadLetters.createSentCheck();
-    const items = list
-      .rows(first, count)
-      .map((record) =>
-        toRecordRow(record, this.#visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
-      );
+    const items = list.rows(first, count).map((record) => ({
+      ...toRecordRow(record, this.#visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
+      typeName: this.#typeColumn.getName(record),
+    }));
     this.#hasNewRows = items.some(({ isNew }) => isNew);
     this.#frame.postIfChanged({ type: 'recordRows', rows: { first, total: list.shown.length, items } });
   }
@@ -349,6 +352,7 @@ export class MessagesSession implements ViewSession {
       selected: this.#selected,
       filter: this.#filter,
       columns: this.#columns.paths,
+      hasTypes: this.#typeColumn.isShownFor(this.#source.topics.names),
       schemaProblem: this.#decoder.problem,
     });
   }

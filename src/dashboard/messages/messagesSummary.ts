@@ -11,11 +11,12 @@ interface SummaryInput {
   readonly selected: StoredRecord | undefined;
   readonly filter: ActiveFilter;
   readonly columns: readonly string[];
+  readonly hasTypes: boolean;
   readonly schemaProblem: string | null;
 }
 
 export function summarizeMessages(input: SummaryInput): MessagesState {
-  const { source, selected, filter, columns, schemaProblem } = input;
+  const { source, selected, filter, columns, hasTypes, schemaProblem } = input;
   const { query, reader, isWaiting, visibleStore: store } = source;
   const { names, missing, omitted } = source.topics;
   const { list } = store;
@@ -45,6 +46,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
             uncommitted: getUncommittedStatus(selected),
           },
     columns,
+    hasTypes,
     filterError: filter.error,
     filtering: filter.isFiltering,
     unevaluated: filter.summarizeUnevaluated(list.all),

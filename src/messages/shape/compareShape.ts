@@ -1,5 +1,5 @@
 /**
- * Compares a new message with the recent messages of its topic. A difference often makes the topic's
+ * Compares a new message with the recent messages of its type. A difference often makes the topic's
  * consumers fail, so each one is reported, with a fix where one is known.
  */
 import { decodeWithFormat } from '../../kafkaFile/formats.ts';
@@ -11,6 +11,7 @@ import { decodeToJson, isPlainFormat } from '../formats/decodeToJson.ts';
 import { parseReadFormat } from '../formats/readFormats.ts';
 import { splitWindowedKey } from '../formats/windowedKey.ts';
 import type { MessageToSend } from '../message.ts';
+import { selectTypeShape } from './selectTypeShape.ts';
 import {
   isJsonText,
   type JsonField,
@@ -60,7 +61,8 @@ const encodingTemplates = {
   },
 } as const;
 
-export function compareShape(message: MessageToSend, shape: TopicShape): readonly ShapeWarning[] {
+export function compareShape(message: MessageToSend, topic: TopicShape): readonly ShapeWarning[] {
+  const shape = selectTypeShape(message, topic, minSampleSize);
   if (shape.sampleSize < minSampleSize) return [];
   const keyWarnings =
     message.key === undefined ? checkMissingKey(shape) : checkEncoding(message, 'key', shape);

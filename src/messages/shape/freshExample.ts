@@ -21,6 +21,19 @@ export type RandomHex = (length: number) => string;
 const messageIdWords =
   /^(?:x|ce|kafka)?(?:|uu|gu|event|message|msg|request|correlation|trace|transaction|idempotency)$/;
 
+/** The type name of an event or a command, such as `OrderShipped`, `order.paid` or `ShipOrderCommand`. */
+const actionNames = /(?:ed|[Pp]aid|[Ss]ent|[Ss]old|Command)(?![a-z])|(?:ED|PAID|SENT|SOLD)(?![A-Z])/;
+/** The actions that introduce a new ID. */
+const creationWords = /creat|(?<!re)(?:place|new)|regist|submit|open|start|initiat|request|receiv/i;
+
+interface ExampleSample {
+  /** The decoded sample, which a new counter value must exceed. */
+  readonly records: readonly ReceivedRecord[];
+  /** The records that have the example's type. */
+  readonly peers: readonly ReceivedRecord[];
+  readonly typeName: string | undefined;
+}
+
 /**
  * Picks the first message with the newest key, among those with the most common encodings. Later messages
  * with the same key are often the results of processing it.
@@ -46,23 +59,21 @@ export function pickExampleRecord<Received extends ReceivedRecord>(
   return largest.findLast(hasNewestKey) ?? newest;
 }
 
-/**
- * @param text the editable text of `record`
- * @param records the decoded sample, which a new counter value must exceed
- */
+/** @param text the editable text of `record` */
 export function toFreshExample(
   text: ProducerText,
   record: ReceivedRecord,
-  records: readonly ReceivedRecord[],
+  sample: ExampleSample,
   randomHex: RandomHex,
-): ProducerText {
+): { readonly example: ProducerText; readonly renewedIds: readonly string[] } {
+  const { records } = sample;
   const isEditable = (format: string | undefined): boolean =>
     format !== 'string(base64)' && format !== 'empty';
   const json = record.decoded?.value?.json ?? (record.value && decodeUtf8(record.value)) ?? '';
   const root = isEditable(text.valueFormat) && /^\s*[[{]/.test(json) ? parseJson(json).node : undefined;
   const pretty = root && printJson(root, 'lines');
   const fields = listJsonFields(pretty === undefined ? undefined : parseJson(pretty).node);
-  const ownIds = findOwnIds(fields, record.topic);
+  const ownIds = findOwnIds(fields, record.topic).filter((field) => !refersToExisting(field, sample));
   // An ID that appears in the key, the value and a header gets the same new value in all of them.
   const replacements = new Map<string, string>();
   const renew = (id: string | undefined, others: readonly (string | undefined)[]): void => {
@@ -79,6 +90,8 @@ export function toFreshExample(
   }
   const isReference = fields.some((field) => /id$/i.test(field.name) && scalarText(field) === key);
   if (!isReference && new Set(keys).size === keys.length) renew(key, keys);
+  const isRenewed = (id = ''): boolean => (replacements.get(id) ?? id) !== id;
+  const renewedIds = ownIds.filter((field) => isRenewed(scalarText(field))).map(({ path }) => path);
   const headers = text.headers.flatMap((header, index): readonly HeaderText[] => {
     // The encoder puts the schema ID in front of the payload.
     if (isErrorHeader(header.key) || (isSchemaHeader(header.key) && isEditable(text.valueFormat))) return [];
@@ -96,10 +109,12 @@ export function toFreshExample(
           ) ?? undefined,
       ),
     );
+    if (isRenewed(id)) renewedIds.push(header.key);
     return [{ ...header, value: escapeTemplate(replacements.get(id) ?? id) }];
   });
   const newKey = key === undefined || !isEditable(text.keyFormat) ? undefined : replacements.get(key);
-  return {
+  if (newKey !== undefined && newKey !== key) renewedIds.unshift('key');
+  const example: ProducerText = {
     ...text,
     key:
       newKey === undefined
@@ -108,6 +123,26 @@ export function toFreshExample(
     value: pretty === undefined ? text.value : escapeTemplate(replaceFields(pretty, ownIds, replacements)),
     headers,
   };
+  return { example, renewedIds: [...new Set(renewedIds)] };
+}
+
+/** Returns true if the ID identifies something that existed before the message, such as a product. */
+function refersToExisting(
+  { name, path }: JsonField,
+  { records, peers, typeName = '' }: ExampleSample,
+): boolean {
+  const isPlainId = getIdWord(name) === '';
+  // A repeated event ID is a duplicate, which a consumer may drop.
+  if (isMessageId(name) && !isPlainId) return false;
+  // With a single type, a repeated `id` marks later states of an entity. The example is the first one.
+  if (isPlainId && peers.length === records.length) return false;
+  const ids = peers
+    .flatMap(listValueFields)
+    .filter((field) => field.path === path)
+    .flatMap((field) => scalarText(field) ?? []);
+  if (new Set(ids).size < ids.length) return true;
+  // A few messages may have no repetition yet, but `ProductReserved` still needs an existing product.
+  return !isPlainId && actionNames.test(typeName) && !creationWords.test(typeName);
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Recognises the types of a topic's messages by a type header, the schema, or a field such as `eventType`. */
+/** Recognises a message's type by a header, the schema, or a field such as `eventType`. */
 import { addTo } from '../../base/multimap.ts';
 import { type DecodedSides, headerText } from '../decoded.ts';
 import type { MessageToSend } from '../message.ts';

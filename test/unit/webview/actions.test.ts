@@ -610,6 +610,7 @@ function messagesState(): MessagesState {
     filtering: false,
     unevaluated: null,
     filterWarnings: [],
+    hasTypes: false,
     schemaProblem: null,
     columns: [],
     span: { from: 1, until: 1 },

@@ -34,10 +34,15 @@ function tryLoad(
   overrides: Partial<Source> = {},
 ): Promise<TopicShape | undefined> {
   const topic = records[0]?.topic ?? 'orders';
+  const listRecords = (name: string) => records.filter((stored) => stored.topic === name);
   const source: Source = {
-    offsets: async () => [{ topic, partition: 0, low: 0, high: records.length }],
-    read: async (_options, { onRecords }) => ({
-      done: Promise.resolve(onRecords(records)),
+    eddy: async () => undefined,
+    offsets: async (names) =>
+      names
+        .filter((name) => listRecords(name).length > 0)
+        .map((name) => ({ topic: name, partition: 0, low: 0, high: listRecords(name).length })),
+    read: async ({ ranges }, { onRecords }) => ({
+      done: Promise.resolve(onRecords(ranges.flatMap((range) => listRecords(range.topic)))),
       pause() {},
       resume() {},
       async close() {},
@@ -178,5 +183,103 @@ describe('the shape warnings', () => {
     const mixed = [...orders, record(4, { key: 'k', value: { price: '1' }, headers: { traceparent: 'x' } })];
     assert.deepEqual(compareShape(message, await load(mixed)), []);
     assert.deepEqual(compareShape(message, await load(orders.slice(0, 1))), []);
+  });
+});
+
+describe('a topic with several types', () => {
+  const event = (offset: number, type: string, value: object, more = {}): StoredRecord =>
+    record(offset, { topic: 'pots', key: null, value, headers: { __TypeId__: `kiln.${type}`, ...more } });
+  const events = [
+    event(0, 'PotCreated', { potId: 1, size: 3 }, { clay: 'red' }),
+    event(1, 'PotCreated', { potId: 2, size: 4 }, { clay: 'red' }),
+    event(2, 'PotGlazed', { potId: 1, size: 'S', glaze: 'ash' }),
+    event(3, 'PotGlazed', { potId: 2, size: 'M', glaze: 'tin' }),
+  ];
+  const readExample = (shape: TopicShape | undefined) => JSON.parse(shape?.example.value ?? '');
+  const withProgress = (progress: object): Partial<Source> => {
+    const partitions = [{ topic: 'pots', partition: 0, redeliveries: [], ...progress }];
+    return { eddy: async () => ({ request: async () => ({ groups: [{ partitions }] }) }) as never };
+  };
+
+  it('names the types by the marker that varies, and distinguishes equal short names', async () => {
+    const names = ['pot.fired', 'a.Sold', 'b.Sold', 'kiln.Events$Broken'];
+    const { types } = await load(names.map((eventType, offset) => event(offset, 'Envelope', { eventType })));
+    assert.deepEqual(
+      types?.map(({ name }) => name),
+      ['Broken', 'b.Sold', 'a.Sold', 'pot.fired'],
+    );
+  });
+
+  it('compares a message with its own type', async () => {
+    const shape = await load(events);
+    assert.deepEqual(
+      shape.types?.map((type) => warningsOf(type.shape.example, shape)),
+      [[], []],
+    );
+    const message = { ...event(4, 'PotCreated', { size: 'S' }), key: undefined };
+    assert.deepEqual(compareShape(message, shape).map(localize), [
+      'The field size has the type string, but it has the type number in the other messages.',
+      'The header clay is missing, but the last 2 messages have it.',
+    ]);
+  });
+
+  it('does not expect the fields and headers of other types in a new type', async () => {
+    const message = { ...event(4, 'PotSold', { size: 'S' }), key: undefined };
+    assert.deepEqual(compareShape(message, await load(events.slice(0, 2))), []);
+  });
+
+  it('offers the type header that fits the fields', async () => {
+    const shape = await load(events);
+    const typed = { ...shape.example, headers: [], value: '{"potId":1,"size":3}' };
+    assert.equal(warningsOf(typed, shape)[0]?.fix?.apply(typed).headers[0]?.value, 'kiln.PotCreated');
+  });
+
+  it('renews and lists the ID of a new entity, but keeps it in later events', async () => {
+    const { types } = await load(events);
+    assert.deepEqual(
+      types?.map(({ shape }) => [readExample(shape).potId, shape.renewedIds]),
+      [
+        [2, []],
+        [3, ['potId']],
+      ],
+    );
+  });
+
+  it('keeps an ID whose field repeats', async () => {
+    const shape = await load(
+      [7, 7, 8].map((potId, offset) => event(offset, 'Pot', { potId, eventId: offset })),
+    );
+    assert.deepEqual([readExample(shape), shape.renewedIds], [{ potId: 8, eventId: 3 }, ['eventId']]);
+  });
+
+  it('does not copy a message that was retried or blocks a group', async () => {
+    for (const progress of [
+      { status: 'caught-up', redeliveries: [{ offset: 3 }] },
+      { status: 'not-committing', next: 3 },
+      { status: 'stopped', next: 3, position: 4 },
+    ])
+      assert.equal(readExample(await tryLoad(events, withProgress(progress))).glaze, 'ash', progress.status);
+    const unread = withProgress({ status: 'stopped', next: 3, position: 3 });
+    assert.equal(readExample(await tryLoad(events, unread)).glaze, 'tin');
+  });
+
+  it('does not copy a message that has a dead letter', async () => {
+    const origin = { 'dead-letter-partition': '0', 'dead-letter-offset': '3' };
+    for (const letter of [
+      record(0, { topic: 'dead-letter-topic-pots', value: 'encoded again', headers: origin }),
+      record(0, { topic: 'pots.DLT', value: { potId: 2, size: 'M', glaze: 'tin' } }),
+    ])
+      assert.equal(readExample(await load([...events, letter])).glaze, 'ash', letter.topic);
+  });
+
+  it('marks a type that has only failed messages, and suggests another type', async () => {
+    const shape = await tryLoad(events.slice(0, 3), withProgress({ redeliveries: [{ offset: 2 }] }));
+    assert.deepEqual(
+      shape?.types?.map((type) => [type.name, type.shape.copiesFailed]),
+      [
+        ['PotCreated', false],
+        ['PotGlazed', true],
+      ],
+    );
   });
 });

@@ -1,0 +1,37 @@
+/** Selects the recent messages with which a new message is compared. */
+import type { MessageToSend } from '../message.ts';
+import { listValueFields, type TopicShape, type TypeShape } from './topicShape.ts';
+import { readTypeValue } from './trafficTypes.ts';
+
+/** Returns the shape of the message's type. If that is unknown, returns what all types have in common. */
+export function selectTypeShape(
+  message: MessageToSend,
+  topic: TopicShape,
+  minSampleSize: number,
+): TopicShape {
+  const { types = [] } = topic;
+  const [first] = types;
+  if (first === undefined) return topic;
+  const value = readTypeValue(message, first.discriminator);
+  // The fixes come from the example, so it must be of the type that the user probably means.
+  if (value === undefined)
+    return { ...topic, example: (findSimilarType(message, types) ?? first).shape.example };
+  const own = types.find(({ discriminator }) => discriminator.value === value)?.shape;
+  if (own !== undefined && own.sampleSize >= minSampleSize) return own;
+  // All types of a topic pass through the same deserializers, so the encodings still apply.
+  return {
+    ...topic,
+    example: (own ?? topic).example,
+    fieldTypes: new Map(),
+    requiredHeaders: types.length > 1 ? topic.requiredHeaders : [],
+  };
+}
+
+/** Returns the type with the fewest missing and additional fields. */
+function findSimilarType(message: MessageToSend, types: readonly TypeShape[]): TypeShape | undefined {
+  const paths = [...new Set(listValueFields(message).map(({ path }) => path))];
+  if (paths.length === 0) return undefined;
+  const countDifferences = ({ shape: { fieldTypes } }: TypeShape): number =>
+    paths.length + fieldTypes.size - 2 * paths.filter((path) => fieldTypes.has(path)).length;
+  return types.toSorted((left, right) => countDifferences(left) - countDifferences(right))[0];
+}
