@@ -9,7 +9,8 @@ import { emptyText, literalKey, type ProducerText, planProducerText } from '../k
 import { renderRecord } from '../kafkaFile/render.ts';
 import { decodeUtf8, isReadableText } from '../messages/bytes.ts';
 import type { MessageToSend } from '../messages/message.ts';
-import { compareShape, type ShapeWarning } from '../messages/shape/compareShape.ts';
+import { compareShape, minSampleSize, type ShapeWarning } from '../messages/shape/compareShape.ts';
+import { selectTypeShape } from '../messages/shape/selectTypeShape.ts';
 import type { TopicShape } from '../messages/shape/topicShape.ts';
 import type { RecordSide } from '../schema/wire.ts';
 
@@ -46,7 +47,8 @@ export async function fixMessages(
   const fixed: MessageToSend[] = [];
   for (const message of messages) {
     // With the example's key, all messages would go to one partition, and compaction would retain only one.
-    if (message.key === undefined && shape.requiresKey && messages.length > 1) return undefined;
+    const lacksKey = message.key === undefined && selectTypeShape(message, shape, minSampleSize).requiresKey;
+    if (lacksKey && messages.length > 1) return undefined;
     const result = fixMessage(message, shape, encoders);
     if (result === undefined) return undefined;
     if (fixed.push(result) % batchSize === 0) await pause();

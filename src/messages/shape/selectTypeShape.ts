@@ -1,4 +1,5 @@
 /** Selects the recent messages with which a new message is compared. */
+import { readFrame } from '../../schema/wire.ts';
 import type { MessageToSend } from '../message.ts';
 import { listValueFields, type TopicShape, type TypeShape } from './topicShape.ts';
 import { readTypeValue } from './trafficTypes.ts';
@@ -12,7 +13,7 @@ export function selectTypeShape(
   const { types = [] } = topic;
   const [first] = types;
   if (first === undefined) return topic;
-  const value = readTypeValue(message, first.discriminator);
+  const value = readTypeValue(message, first.discriminator) ?? findSchemaName(message, types);
   // The fixes come from the example, so it must be of the type that the user probably means.
   if (value === undefined)
     return { ...topic, example: (findSimilarType(message, types) ?? first).shape.example };
@@ -25,6 +26,18 @@ export function selectTypeShape(
     fieldTypes: new Map(),
     requiredHeaders: types.length > 1 ? topic.requiredHeaders : [],
   };
+}
+
+/** A new message is not decoded, so its schema ID is compared. Protobuf types can share an ID. */
+function findSchemaName(message: MessageToSend, types: readonly TypeShape[]): string | undefined {
+  const readId = ({ value, headers = [] }: Pick<MessageToSend, 'value' | 'headers'>): string | undefined =>
+    value === null ? undefined : JSON.stringify(readFrame('value', value, headers)?.schema);
+  const id = readId(message);
+  if (id === undefined) return undefined;
+  const matches = types.filter(
+    ({ discriminator, record }) => discriminator.kind === 'schema' && readId(record) === id,
+  );
+  return matches.length === 1 ? matches[0]?.discriminator.value : undefined;
 }
 
 /** Returns the type with the fewest missing and additional fields. */

@@ -9,6 +9,7 @@ import { renderRecord } from '../../../../src/kafkaFile/render.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { compareShape, type ShapeWarning } from '../../../../src/messages/shape/compareShape.ts';
 import type { TopicShape } from '../../../../src/messages/shape/topicShape.ts';
+import { fixMessages } from '../../../../src/run/fixMessages.ts';
 import { avroOrder, bytes, FakeRegistry } from '../../client/schemas/orders.ts';
 import { record } from '../../dashboard/messages/recordFixtures.ts';
 
@@ -226,6 +227,24 @@ describe('a topic with several types', () => {
   it('does not expect the fields and headers of other types in a new type', async () => {
     const message = { ...event(4, 'PotSold', { size: 'S' }), key: undefined };
     assert.deepEqual(compareShape(message, await load(events.slice(0, 2))), []);
+  });
+
+  it('recognises the type of an encoded message by its schema ID', async () => {
+    const value = bytes(`00 00000001 ${avroOrder}`);
+    const encoded = [0, 1].map((offset) => record(offset, { key: 'k', value }));
+    const shape = await load([...encoded, record(2, { key: null, value: 'ping' })]);
+    assert.deepEqual(
+      compareShape({ value }, shape).map(({ field }) => field),
+      ['key'],
+    );
+  });
+
+  it('does not fix several messages with one key, if only their type has keys', async () => {
+    const shape = await load(
+      events.map((stored) => (stored.offset < 2 ? stored : { ...stored, key: Buffer.from('k') })),
+    );
+    const keyless = events.slice(2).map((stored) => ({ ...stored, key: undefined }));
+    assert.equal(await fixMessages(keyless, shape, () => assert.fail('no schema')), undefined);
   });
 
   it('offers the type header that fits the fields', async () => {
