@@ -70,7 +70,7 @@ export function activate(context: vscode.ExtensionContext): void {
     trackContextKeys(clusters, services.remotes, activities),
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     registerClusterFileDiagnostics(),
-    new ListenerLenses(services.names, clusters),
+    new ListenerLenses(services.names, clusters, services.payloads),
     startOnOpen(explorer, () => local.start()),
   );
   context.subscriptions.push(...registerCommands(services, registerFeatures(context, services)));

@@ -11,10 +11,16 @@ import type { EddyProcess } from './eddyProcess.ts';
 import { TestBed } from './testBed.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
+const returnFiles = {
+  'returns.kafka': 'PRODUCER piano\ntopic: returns\n{"weight": 300}\n',
+  'ReturnListener.java': parcelFiles['ParcelListener.java']
+    .replace(parcelTopic, 'returns')
+    .replace('ParcelListener', 'ReturnListener'),
+};
 
 describe('the Publish view', function () {
   this.bail(true);
-  const bed = new TestBed({ files: parcelFiles });
+  const bed = new TestBed({ files: { ...parcelFiles, ...returnFiles } });
   const clean = cleanUp();
   let eddy: EddyProcess;
   let page: Page;
@@ -23,7 +29,12 @@ describe('the Publish view', function () {
   const field = (name: string): Locator => page.getByRole('textbox', { name, exact: true });
 
   before('start the cluster', async () => {
-    ({ eddy, page, client, brokers } = await bed.startCluster('--topic', `${parcelTopic}:1`));
+    ({ eddy, page, client, brokers } = await bed.startCluster(
+      '--topic',
+      `${parcelTopic}:1`,
+      '--topic',
+      'returns:1',
+    ));
   });
 
   it('creates a topic in the wizard', async () => {
@@ -105,6 +116,24 @@ describe('the Publish view', function () {
       await form.getByText(warning).waitFor();
     await button(page, 'Publish').click();
     await page.getByRole('listitem').getByText('Parcel has no field colour').waitFor();
+  });
+
+  it('offers a saved message first, and keeps the input of each type', async () => {
+    const waitForValue = (text: string) =>
+      eventually(text, async () => (await field('Value').inputValue()).includes(text) || undefined);
+    await button(page, 'Reset to suggestion').click();
+    assert.equal(await page.getByRole('combobox', { name: 'Message type' }).count(), 0);
+    await selectTopic(page, 'returns');
+    await page.getByText('Suggested from returns.kafka').waitFor();
+    await waitForValue('{"weight": 300}');
+    await field('Value').fill('{"weight": 301}');
+    await selectOption(page, 'Message type', 'Parcel · from code');
+    await waitForValue('"size": "SMALL"');
+    await page.getByText('The field address is incomplete').waitFor();
+    await page.reload();
+    await selectOption(page, 'Message type', 'piano · saved (edited)');
+    await waitForValue('{"weight": 301}');
+    await assertAccessible(page, 'Publish with types');
   });
 
   it('reports within 3 s that publishing fails without a majority', async () => {

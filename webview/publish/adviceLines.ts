@@ -1,22 +1,44 @@
-/** Renders the source of the form's suggestion, its notes, and the warnings about the message. */
+/** Renders the type picker, the suggestion's source and notes, and the warnings about the message. */
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
 import type { DraftWarning } from '../../src/dashboard/dashboardProtocol.ts';
-import { button } from '../controls.ts';
+import { button, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { hostCan } from '../state.ts';
 import {
   acceptSuggestion,
   differsFromSuggestion,
+  getSelectedType,
   getSuggestion,
   getWarnings,
   hasEarlierEdits,
   isAwaitingSuggestion,
   isFixCurrent,
   openSuggestionSource,
+  selectType,
 } from './adviceState.ts';
 import { changeDraft } from './publishActions.ts';
+import { hasStoredEdits } from './typeEdits.ts';
+
+export function renderTypePicker(topic: string): TemplateResult | typeof nothing {
+  const types = getSuggestion()?.types ?? [];
+  if (types.length < 2) return nothing;
+  const options = types.map(({ name, label }) => ({
+    value: name,
+    label: hasStoredEdits({ topic, name }) ? l10n.t('{0} (edited)', label) : label,
+  }));
+  const picker = dropdown({
+    label: l10n.t('Message type'),
+    value: getSelectedType() ?? '',
+    options,
+    onChoose: selectType,
+  });
+  // The dropdown tracks its selection by position, so another list needs a new element.
+  return html`<span class="label type-picker">${l10n.t('Type')}</span>
+    <div class="type-picker">${keyed(JSON.stringify(types), picker)}</div>`;
+}
 
 export function renderSuggestionSource(): TemplateResult | typeof nothing {
   const suggestion = getSuggestion();

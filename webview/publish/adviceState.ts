@@ -1,5 +1,5 @@
 /** The suggestion for the form's topic, the warnings about its message, and the requests that update them. */
-import { batch, computed, effect, signal } from '@preact/signals-core';
+import { batch, computed, effect, signal, untracked } from '@preact/signals-core';
 import type {
   DashboardUpdate,
   Draft,
@@ -13,6 +13,7 @@ import * as frame from '../state.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, mergeSuggestion } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
+import { formType, pickedType, switchType } from './typeEdits.ts';
 
 const checkDebounceMs = 250;
 
@@ -40,15 +41,29 @@ const clusterKey = computed(() => `${frame.clusters.value.selected} ${frame.clus
 export function suggestForListener(topic: string, location: ListenerLocation): void {
   batch(() => {
     response.value = undefined;
+    pickedType.value = null;
     state.lastListener.value = { topic, location };
     applySuggestion();
     state.suggestedTopic.value = '';
   });
 }
 
-/** Returns true between the click on a lens and the arrival of its suggestion. */
+export function selectType(name: string): void {
+  if (name === getSelectedType()) return;
+  batch(() => {
+    pickedType.value = { topic: state.draft.value.topic, name };
+    state.suggestedTopic.value = '';
+  });
+}
+
+export function getSelectedType(): string | undefined {
+  return isAwaitingSuggestion() ? getPickedName() : getSuggestion()?.typeName;
+}
+
+/** Returns true between the selection of a lens or a type and the arrival of its suggestion. */
 export function isAwaitingSuggestion(): boolean {
-  return state.listener.value !== undefined && state.suggestedTopic.value !== state.draft.value.topic;
+  const isRequested = state.listener.value !== undefined || getPickedName() !== undefined;
+  return isRequested && state.suggestedTopic.value !== state.draft.value.topic;
 }
 
 export function openSuggestionSource(): void {
@@ -92,10 +107,12 @@ export function handleAdviceMessage(message: DashboardUpdate): void {
   if (message.type === 'draftWarnings' && message.id === lastCheck.id)
     checked.value = { draft: lastCheck.draft, warnings: message.warnings };
   if (message.type !== 'suggestion' || message.topic !== state.draft.value.topic) return;
+  const { types = [], typeName = '' } = message.suggestion;
   response.value = message;
+  const isOtherType = switchType(types.length > 1 ? { topic: message.topic, name: typeName } : null);
   // A later suggestion for the same topic replaces all fields or none, so that the IDs in the key and the
   // value stay equal.
-  const isRenewable = state.editedFields.value.size === 0;
+  const isRenewable = state.editedFields.value.size === 0 || isOtherType;
   if (message.topic !== state.suggestedTopic.value || isRenewable) applySuggestion();
 }
 
@@ -107,9 +124,11 @@ export function suggestWhileShown(): void {
     return lastResult;
   });
   effect(() => {
-    void [clusterKey.value, published.value];
+    void [clusterKey.value, published.value, pickedType.value];
     const [topic, listener] = [shownTopic.value, state.listener.value];
-    if (topic !== '') post({ type: 'suggest', topic, ...(listener && { listener }) });
+    const typeName = untracked(getRequestedType);
+    if (topic !== '')
+      post({ type: 'suggest', topic, ...(listener && { listener }), ...(typeName && { typeName }) });
   });
 }
 
@@ -124,6 +143,17 @@ export function warnWhileTyping(): void {
     }, checkDebounceMs);
     return () => clearTimeout(timer);
   });
+}
+
+function getPickedName(): string | undefined {
+  return pickedType.value?.topic === state.draft.value.topic ? pickedType.value.name : undefined;
+}
+
+/** An edited message keeps its type, even if new traffic changes the topic's first choice. */
+function getRequestedType(): string | undefined {
+  const isEdited = state.editedFields.value.size > 0 && formType.value?.topic === state.draft.value.topic;
+  if (isEdited && !isAwaitingSuggestion()) return formType.value?.name;
+  return getPickedName();
 }
 
 function getSuggestedFields(): MessageFields {

@@ -20,6 +20,7 @@ import * as state from './publishState.ts';
 import { parseDraft, parseListener } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
+import { restoreTypeEdits, saveTypeEdits } from './typeEdits.ts';
 
 const inspectDebounceMs = 120;
 /** The content of the value field before a large value replaced it. */
@@ -54,6 +55,7 @@ export const publishModel: ViewModel = {
       suggestedTopic: state.suggestedTopic.value,
       existingTopic: state.existingTopic.value,
       lastListener: state.lastListener.value,
+      types: saveTypeEdits(),
     };
   }),
   debouncesSave: true,
@@ -62,6 +64,7 @@ export const publishModel: ViewModel = {
     const { keptNames, onlyThisTopic, editedFields, suggestedTopic, existingTopic, lastListener } =
       asFields(saved);
     state.lastListener.value = parseListener(lastListener);
+    restoreTypeEdits(asFields(saved).types);
     // Older versions did not track edits.
     const edited = Array.isArray(editedFields)
       ? editedFields

@@ -19,7 +19,12 @@ import { button, textField } from '../controls.ts';
 import { describeReadOnly } from '../describeReadOnly.ts';
 import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
-import { renderSuggestionNotes, renderSuggestionSource, renderWarnings } from './adviceLines.ts';
+import {
+  renderSuggestionNotes,
+  renderSuggestionSource,
+  renderTypePicker,
+  renderWarnings,
+} from './adviceLines.ts';
 import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
@@ -96,6 +101,7 @@ function renderTopicField({ cluster, draft, draftInfo, keptNames }: FormInput): 
       onInput: (topic) => changeDraft({ topic: topic.trim() }),
       onChoose: (topic) => changeDraft({ topic: topic.trim() }),
     })}</div>
+    ${renderTypePicker(draft.topic)}
     <div class="hint topic">${currentInfo === undefined ? nothing : renderTopicStatus(currentInfo)}${renderSuggestionSource()}</div>
     ${renderSuggestionNotes()}
     ${showsProblem ? renderProblem(draft.topic, nameProblem) : nothing}

@@ -2,7 +2,9 @@
  * Suggests a message for the topic of the Publish form, and warns if the form's message differs from the
  * topic's recent messages or from the types in the code.
  */
+import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import type { Disposable } from '../../base/disposable.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../client/schemas/encoder.ts';
@@ -13,17 +15,24 @@ import { renderRecord } from '../../kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { checkMessage } from '../../messages/shape/checkMessage.ts';
 import type { ShapeWarning } from '../../messages/shape/compareShape.ts';
-import { createKnownSample } from '../../messages/shape/createKnownSample.ts';
+import { createTypeSample } from '../../messages/shape/createTypeSample.ts';
 import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
 import type { TopicShape } from '../../messages/shape/topicShape.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
+import type { FlowCodeSource } from '../flow/flowCode.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft } from './publishRequests.ts';
-import { type SourcedSuggestion, suggestFromMessages, suggestWithoutMessages } from './suggestDraft.ts';
+import {
+  describeType,
+  type SourcedSuggestion,
+  suggestFromMessages,
+  suggestFromSaved,
+  suggestWithoutMessages,
+} from './suggestDraft.ts';
 
 export interface AdvisorDependencies {
   readonly formSchemas: FormSchemas;
@@ -44,26 +53,45 @@ export interface PlannedDraft {
   readonly functions: TemplateFunctions | undefined;
 }
 
+type Dependencies = AdvisorDependencies & { readonly flowCode: Pick<FlowCodeSource, 'onDidChange'> };
 type Frame = Pick<DashboardFrame, 'connection' | 'post' | 'now'>;
+
+interface SuggestionRequest {
+  readonly topic: string;
+  readonly listener: CodeLocation | undefined;
+  readonly typeName: string | undefined;
+}
+
+/** After this time, recent messages fill the form until the code has been read. */
+const maxCodeWaitMs = 500;
 
 export class DraftAdvisor {
   readonly #frame: Frame;
-  readonly #deps: AdvisorDependencies;
+  readonly #deps: Dependencies;
   readonly #encoderCache = new RecentEncoders();
   #sample: { connection: SessionConnection; topic: string; shape: TopicShape | undefined } | undefined;
   /** The types in the code do not depend on the connection. `loaded` resolves when `payloads` is set. */
   #declared: { topic: string; payloads: readonly DeclaredPayload[]; loaded: Promise<unknown> } | undefined;
-  #suggested: { topic: string; origin: SourcedSuggestion['origin'] } | undefined;
+  #suggested:
+    | (SuggestionRequest & {
+        origin: SourcedSuggestion['origin'];
+        saved: TopicPayloads['saved'];
+        count: number;
+      })
+    | undefined;
   /** Identifies the latest `suggest` call. Results of earlier calls are discarded. */
   #suggestCount = 0;
+  #codeSubscription: Disposable | undefined;
+  /** Reading the blocks can start a scan, whose change event must not start the next read. */
+  #isReadingSaved = false;
 
-  constructor(frame: Frame, dependencies: AdvisorDependencies) {
+  constructor(frame: Frame, dependencies: Dependencies) {
     this.#frame = frame;
     this.#deps = dependencies;
   }
 
   /** Reads the topic and the code again, and posts a suggestion. It also works without a cluster. */
-  async suggest(topic: string, listener?: CodeLocation): Promise<void> {
+  async suggest(topic: string, listener?: CodeLocation, typeName?: string): Promise<void> {
     const { connection } = this.#frame;
     const count = ++this.#suggestCount;
     const isLatest = (): boolean => count === this.#suggestCount;
@@ -72,15 +100,37 @@ export class DraftAdvisor {
     const shape = connection && (await this.#loadShape(connection, topic));
     if (!isLatest()) return;
     this.#sample = connection && { connection, topic, shape };
-    const { origin, ...suggestion } = await this.#createSuggestion(topic, shape, found, listener);
-    if (!isLatest()) return;
-    if (connection !== this.#frame.connection) return await this.suggest(topic, listener);
-    this.#suggested = { topic, origin };
-    this.#frame.post({
-      type: 'suggestion',
-      topic,
-      suggestion: { ...suggestion, canOpen: origin !== undefined },
-    });
+    const request = { topic, listener, typeName };
+    const post = async (code: TopicPayloads | undefined): Promise<void> => {
+      const { origin, ...suggestion } = await this.#createSuggestion(request, shape, code);
+      if (!isLatest()) return;
+      if (connection !== this.#frame.connection) return await this.suggest(topic, listener, typeName);
+      this.#suggested = { ...request, origin, saved: code?.saved, count };
+      this.#frame.post({
+        type: 'suggestion',
+        topic,
+        suggestion: { ...suggestion, canOpen: origin !== undefined },
+      });
+    };
+    const needsCode = shape === undefined || listener !== undefined || typeName !== undefined;
+    if (!needsCode && this.#suggested?.topic !== topic && (await isSlow(found))) await post(undefined);
+    await post(await found);
+  }
+
+  /** While it is enabled, a change of the topic's PRODUCER blocks causes a new suggestion. */
+  watchSaved(isEnabled: boolean): void {
+    this.#codeSubscription?.dispose();
+    if (isEnabled) this.#codeSubscription = this.#deps.flowCode.onDidChange(() => void this.#refreshSaved());
+  }
+
+  async #refreshSaved(): Promise<void> {
+    if (this.#suggested === undefined || this.#isReadingSaved) return;
+    const { topic, listener, typeName, saved = [], count } = this.#suggested;
+    this.#isReadingSaved = true;
+    const found = await this.#deps.findPayloads(topic, listener);
+    this.#isReadingSaved = false;
+    if (found === undefined || count !== this.#suggestCount) return;
+    if (!isDeepStrictEqual(found.saved ?? [], saved)) await this.suggest(topic, listener, typeName);
   }
 
   /** Shows the messages, the schema or the class from which the last suggestion came. */
@@ -141,12 +191,23 @@ export class DraftAdvisor {
   }
 
   async #createSuggestion(
-    topic: string,
-    shape: TopicShape | undefined,
-    found: Promise<TopicPayloads | undefined>,
-    preferred: CodeLocation | undefined,
+    { topic, listener, typeName }: SuggestionRequest,
+    topicShape: TopicShape | undefined,
+    found: TopicPayloads | undefined,
   ): Promise<SourcedSuggestion> {
     const { l10n } = this.#deps.formSchemas;
+    const selected = createTypeSample(topic, found, topicShape, {
+      now: this.#frame.now(),
+      preferred: listener,
+      typeName,
+    });
+    const choices = {
+      types: selected.types.map((type) => ({ name: type.name, label: describeType(type, l10n) })),
+      typeName: selected.type?.name,
+    };
+    if (selected.origin === 'user')
+      return { ...suggestFromSaved(selected.saved, selected.label, l10n), ...choices };
+    const shape = selected.origin === 'traffic' ? selected.shape : topicShape;
     const loadDefault = async (side: RecordSide) => {
       if (shape !== undefined && !shape.example[`${side}Schema`]) return undefined;
       const origin = parseSchemaOrigin('');
@@ -154,10 +215,13 @@ export class DraftAdvisor {
       return loaded.failure ? undefined : loaded.encoder;
     };
     const [key, value] = await Promise.all([loadDefault('key'), loadDefault('value')]);
-    if (shape !== undefined) return suggestFromMessages(shape, { key, value }, l10n);
-    const serializers = (await found)?.serializers;
-    const sample = createKnownSample(topic, await found, { now: this.#frame.now(), preferred });
-    return suggestWithoutMessages({ key, value }, sample, serializers, l10n);
+    if (selected.origin === 'code')
+      return {
+        ...suggestWithoutMessages({ key, value }, selected.sample, found?.serializers, l10n),
+        ...choices,
+      };
+    const notes = selected.notes.map(({ template, values }) => l10n.t(template, ...values));
+    return { ...suggestFromMessages(selected.shape, { key, value }, l10n), notes, ...choices };
   }
 
   async #plan(draft: Draft): Promise<PlannedDraft | undefined> {
@@ -185,6 +249,10 @@ export class DraftAdvisor {
         : null,
     };
   }
+}
+
+function isSlow(found: Promise<unknown>): Promise<boolean> {
+  return Promise.race([found.then(() => false), setTimeout(maxCodeWaitMs, true, { ref: false })]);
 }
 
 export function hasTemplates({ key, value, headers }: Draft): boolean {

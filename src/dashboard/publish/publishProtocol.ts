@@ -59,6 +59,10 @@ export interface DraftSuggestion {
   readonly notes: readonly string[];
   /** Omitted fields get the form's initial content. */
   readonly fields: Partial<MessageFields>;
+  /** The topic's message types, with localized labels. */
+  readonly types?: readonly { readonly name: string; readonly label: string }[];
+  /** The name of the type that `fields` has. */
+  readonly typeName?: string | undefined;
 }
 
 /**

@@ -91,7 +91,11 @@ export const publishRequest = z.discriminatedUnion('type', [
   request('checkSchema', { field }),
   request('schemaAction', { action: schemaAction, field }),
   // The host responds with `suggestion`.
-  request('suggest', { topic: resourceName, listener: z.optional(listenerLocation) }),
+  request('suggest', {
+    topic: resourceName,
+    listener: z.optional(listenerLocation),
+    typeName: z.optional(text(4096)),
+  }),
   request('openSuggestionSource', {}),
   // The host responds with `draftWarnings`.
   request('checkDraft', { id: integer(0, Number.MAX_SAFE_INTEGER), draft }),

@@ -16,6 +16,7 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../dashboardProtocol.ts';
+import type { FlowCodeSource } from '../flow/flowCode.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { type AdvisorDependencies, DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
 import { DraftSchemas } from './draftSchemas.ts';
@@ -24,10 +25,10 @@ import { withIsrShortage } from './isrShortage.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
 import { mergePublishResults, publish } from './publishing.ts';
 import type { DraftInfo } from './publishProtocol.ts';
-import type { PublishRequest } from './publishRequests.ts';
-import { publishRequest } from './publishRequests.ts';
+import { type PublishRequest, publishRequest } from './publishRequests.ts';
 
 export interface PublishDependencies extends AdvisorDependencies {
+  readonly flowCode: FlowCodeSource;
   readonly rules: TopicNameRules;
   /** Returns the configured partition and replica counts for a new topic. */
   topicDefaults(): TopicDefaults;
@@ -98,6 +99,7 @@ export class PublishSession implements ViewSession {
   }
 
   setActiveView(view: DashboardViewId | null): void {
+    this.#advisor.watchSaved(view === 'publish');
     if (view === 'publish') void this.#schemas.recheck();
   }
 
@@ -110,6 +112,7 @@ export class PublishSession implements ViewSession {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    this.#advisor.watchSaved(false);
     this.reconnect();
   }
 
@@ -126,7 +129,7 @@ export class PublishSession implements ViewSession {
       case 'schemaAction':
         return await this.#schemas.runAction(request.action, request.field);
       case 'suggest':
-        return await this.#advisor.suggest(request.topic, request.listener);
+        return await this.#advisor.suggest(request.topic, request.listener, request.typeName);
       case 'openSuggestionSource':
         return await this.#advisor.openSource();
       case 'checkDraft':

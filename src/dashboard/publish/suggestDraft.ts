@@ -1,5 +1,5 @@
 /**
- * Suggests the content of the Publish form for a topic. The topic's recent messages are the best evidence.
+ * Suggests the content of the Publish form for a topic. Saved and recent messages are the best evidence.
  * Without them, the value comes from the topic's schema, or else from the types in the code. The serializers
  * in the workspace only add formats and headers.
  */
@@ -8,8 +8,14 @@ import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
 import type { TopicEncoder } from '../../client/schemas/encoder.ts';
 import { schemaExampleText } from '../../kafkaFile/schemaExample.ts';
-import type { CodeLocation, ConfiguredSerializers } from '../../messages/shape/declaredPayload.ts';
+import type { ShapeText } from '../../messages/shape/compareShape.ts';
+import type {
+  CodeLocation,
+  ConfiguredSerializers,
+  SavedMessage,
+} from '../../messages/shape/declaredPayload.ts';
 import { typeIdHeader } from '../../messages/shape/listeners.ts';
+import type { MessageType } from '../../messages/shape/messageTypes.ts';
 import type { PayloadSample } from '../../messages/shape/payloadSample.ts';
 import type { TopicShape } from '../../messages/shape/topicShape.ts';
 import { formatNameByKind } from '../../schema/origin.ts';
@@ -30,6 +36,25 @@ export interface SourcedSuggestion extends Omit<DraftSuggestion, 'canOpen'> {
 
 /** The form cannot edit a longer text. */
 const maxTextLength = 64 * 1024;
+
+export function describeType({ name, origin }: MessageType, l10n: Localizer): string {
+  if (origin === 'user') return l10n.t('{0} · saved', name);
+  return origin === 'traffic' ? l10n.t('{0} · from messages', name) : l10n.t('{0} · from code', name);
+}
+
+export function suggestFromSaved(
+  { text, site }: SavedMessage,
+  label: ShapeText,
+  l10n: Localizer,
+): SourcedSuggestion {
+  const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers } = text;
+  return {
+    source: l10n.t(label.template, ...label.values),
+    origin: { code: site },
+    notes: [],
+    fields: { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers },
+  };
+}
 
 export function suggestFromMessages(
   { example, sampleSize }: TopicShape,

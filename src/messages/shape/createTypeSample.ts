@@ -48,9 +48,17 @@ export function createTypeSample(
       type,
       origin: 'traffic',
       shape: type.shape,
-      notes: describeMissingHandlers(type, payloads),
+      notes: [...describeMissingHandlers(type, payloads), ...describeCopy(type.shape)],
     };
   return { types, type, origin: 'code', sample: createKnownSample(topic, found, { now, preferred, type }) };
+}
+
+function describeCopy({ renewedIds = [], copiesFailed }: TopicShape): readonly ShapeText[] {
+  const notes: ShapeText[] = [];
+  if (copiesFailed) notes.push({ template: 'A consumer may have failed on the copied message.', values: [] });
+  if (renewedIds.length > 0)
+    notes.push({ template: 'These IDs have new values: {0}.', values: [renewedIds.join(', ')] });
+  return notes;
 }
 
 /** Returns the first type that the code nearest to `preferred` handles or publishes. */

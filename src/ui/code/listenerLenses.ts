@@ -1,6 +1,6 @@
 /**
  * The Publish test message lens above each listener. It needs no cluster, and the listener's type is read
- * only after a click.
+ * only after a click, unless it has handlers.
  */
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
@@ -9,7 +9,8 @@ import type { LocatedUse } from '../../workspace/control.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
-import { toCodeLocation } from '../naming/workspacePayloads.ts';
+import { toCodeLocation, type WorkspacePayloads } from '../naming/workspacePayloads.ts';
+import { createHandlerLenses, mayHaveHandlers } from './createHandlerLenses.ts';
 
 const section = 'eddy.code';
 const maxListeners = 200;
@@ -20,6 +21,7 @@ const maxNameDistance = 3;
 export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #names: WorkspaceNames;
   readonly #clusters: ClusterAccess;
+  readonly #payloads: WorkspacePayloads;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
   /** The serialized listeners of the visible editors, used to skip refreshes that would change nothing. */
@@ -27,13 +29,16 @@ export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposabl
 
   readonly onDidChangeCodeLenses = this.#changed.event;
 
-  constructor(names: WorkspaceNames, clusters: ClusterAccess) {
+  constructor(names: WorkspaceNames, clusters: ClusterAccess, payloads: WorkspacePayloads) {
     this.#names = names;
     this.#clusters = clusters;
+    this.#payloads = payloads;
     const update = () => this.#update();
     this.#disposables.addAll(
       this.#changed,
       names.onDidChange(update),
+      names.index.onDidChange(() => this.#updateHandlers()),
+      vscode.workspace.onDidSaveTextDocument(() => this.#updateHandlers()),
       clusters.onDidChange(update),
       vscode.window.onDidChangeVisibleTextEditors(update),
       vscode.workspace.onDidChangeConfiguration((event) => {
@@ -43,7 +48,12 @@ export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposabl
     );
   }
 
-  provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
+  async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
+    const handlerLenses = await createHandlerLenses(document, this.#listenersIn(document), this.#payloads);
+    return [...this.#createListenerLenses(document), ...handlerLenses];
+  }
+
+  #createListenerLenses(document: vscode.TextDocument): vscode.CodeLens[] {
     const topicsByLine = new Map<number, Set<string>>();
     for (const { name, line } of this.#listenersIn(document))
       topicsByLine.set(line, (topicsByLine.get(line) ?? new Set<string>()).add(name));
@@ -83,6 +93,12 @@ export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposabl
         ({ name, line, mention }) =>
           !mention && topics.has(name) && line >= useLine && line <= useLine + maxNameDistance,
       )?.line;
+  }
+
+  /** A handler's topic depends on the publishers in other files. */
+  #updateHandlers(): void {
+    if (vscode.window.visibleTextEditors.some(({ document }) => mayHaveHandlers(document)))
+      this.#changed.fire();
   }
 
   #update(): void {

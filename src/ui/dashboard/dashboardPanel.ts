@@ -26,6 +26,8 @@ import { createVsCodeHost } from './vsCodeHost.ts';
 interface OpenDashboardOptions {
   readonly view?: DashboardViewId;
   readonly topic?: string;
+  /** The candidates for `topic`. */
+  readonly topics?: readonly string[] | undefined;
   readonly group?: string;
   readonly start?: MessagesStart;
   readonly listener?: ListenerLocation;
@@ -57,7 +59,8 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
     loadPage(panel, context.extensionUri, workspaceState.get(pageStateKey));
   };
   const show = async (argument: unknown): Promise<void> => {
-    const options = readOptions(argument);
+    const options = await selectTopic(readOptions(argument));
+    if (options === undefined) return;
     let view = getRequestedView(options);
     // A panel that is already open stays on its view.
     if (view === undefined && openPanel === undefined && (await hasFlow(dependencies))) view = 'flow';
@@ -187,17 +190,29 @@ function loadPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, savedSta
   });
 }
 
+/** Prompts for the topic if there are several candidates. Returns undefined if the user cancels. */
+async function selectTopic({
+  topics,
+  ...options
+}: OpenDashboardOptions): Promise<OpenDashboardOptions | undefined> {
+  if (topics === undefined) return options;
+  const placeHolder = vscode.l10n.t('Select the topic for this message type');
+  const topic = topics.length === 1 ? topics[0] : await vscode.window.showQuickPick(topics, { placeHolder });
+  return topic === undefined ? undefined : { ...options, topic };
+}
+
 /** Returns the valid fields of the command's argument. Any extension can call the command. */
 function readOptions(value: unknown): OpenDashboardOptions {
   if (typeof value !== 'object' || value === null) {
     return {};
   }
-  const { view, topic, group, partition, offset, time, listener } = value as Readonly<
+  const { view, topic, topics, group, partition, offset, time, listener } = value as Readonly<
     Record<string, unknown>
   >;
   const parsedView = dashboardViewId.safeParse(view).data;
   const parsedListener = listenerLocation.safeParse(listener).data;
   return {
+    topics: Array.isArray(topics) ? topics.map(String) : undefined,
     ...(parsedView && { view: parsedView }),
     ...(parsedListener && { listener: parsedListener }),
     ...(typeof topic === 'string' ? { topic } : {}),

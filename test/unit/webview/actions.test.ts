@@ -187,6 +187,7 @@ describe('dashboard actions', () => {
       suggestedTopic: '',
       existingTopic: topicName,
       lastListener: null,
+      types: { form: null, picked: null, edits: [] },
     });
     publishing.publishModel.restore(page.savedState.publish);
     assert.deepEqual([draft.value, keptNames.value], [typed, new Set(['orderCreated'])]);

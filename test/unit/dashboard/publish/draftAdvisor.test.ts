@@ -37,6 +37,7 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
     loadTemplates: async () => countingFunctions(),
     findPayloads: async () => ({ ...found, serializers: configured }),
     openCode: async (location) => void opened.push(location),
+    flowCode: { onDidChange: () => ({ dispose: () => undefined }) },
     isExampleTopic: () => false,
   });
   const suggest = async (topic: string) => {
@@ -68,6 +69,7 @@ describe('DraftAdvisor', () => {
     const suggestion = await suggest('payments');
     const draft = { ...initialDraft, topic: 'payments', ...suggestion?.fields };
     assert.equal(suggestion?.source, 'Suggested from the last 3 messages');
+    assert.match(suggestion?.notes.join() ?? '', /key, id/);
     assert.deepEqual([draft.key, draft.keyFormat, draft.headers], ['4', 'long', [typeHeader]]);
     assert.deepEqual(JSON.parse(draft.value), { id: 4, price: 200 });
     assert.deepEqual(await check(draft), []);
@@ -112,6 +114,8 @@ describe('DraftAdvisor', () => {
 
   it('does not name the serializers as the source of an unknown value', async () => {
     assert.deepEqual(await setup(serializers).suggest('logs'), {
+      types: [],
+      typeName: undefined,
       source: 'The fields are unknown, because no listener or publisher was found',
       canOpen: false,
       notes: ['Formats and headers are from application.yml.'],

@@ -1,0 +1,89 @@
+/** Stores the user's input for each message type, so that selecting another type loses nothing. */
+import { signal } from '@preact/signals-core';
+import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import { asFields, stringOr } from '../saved.ts';
+import { isLarge } from './largeValue.ts';
+import { type TrackedField, trackedFields } from './mergeSuggestion.ts';
+import * as state from './publishState.ts';
+import { parseDraft } from './savedDraft.ts';
+
+interface TopicType {
+  readonly topic: string;
+  readonly name: string;
+}
+
+interface TypeEdits extends TopicType {
+  readonly draft: Draft;
+  readonly edited: readonly TrackedField[];
+}
+
+/** Limits the size of the saved state. Older input stays in memory until the page closes. */
+const maxSavedTypes = 10;
+
+/** The type of the form's content. null if the topic has no choice of types. */
+export const formType = signal<TopicType | null>(null);
+/** The type that the user selected in the picker. */
+export const pickedType = signal<TopicType | null>(null);
+/** The input for the types that the form does not show, oldest first. */
+const storedEdits = signal<readonly TypeEdits[]>([]);
+
+export function hasStoredEdits(type: TopicType): boolean {
+  return storedEdits.value.some((edits) => isSameType(edits, type));
+}
+
+/** Exchanges the input for that of another type. Returns false if the type is unchanged. */
+export function switchType(next: TopicType | null): boolean {
+  const previous = formType.value;
+  if (isSameType(previous, next)) return false;
+  formType.value = next;
+  // Input follows the user to a topic that they enter, but not to the type of another lens.
+  const isOtherTopic = previous?.topic !== state.draft.value.topic;
+  const leavesInput = isOtherTopic ? state.listener.value !== undefined : next !== null;
+  if (previous !== null && leavesInput) storeEdits(previous);
+  if (next !== null && state.editedFields.value.size === 0) loadEdits(next);
+  return true;
+}
+
+export function saveTypeEdits(): unknown {
+  const edits = storedEdits.value.filter(({ draft }) => !isLarge(draft.value)).slice(-maxSavedTypes);
+  return { form: formType.value, picked: pickedType.value, edits };
+}
+
+export function restoreTypeEdits(saved: unknown): void {
+  const { form, picked, edits } = asFields(saved);
+  formType.value = form ? parseType(form) : null;
+  pickedType.value = picked ? parseType(picked) : null;
+  if (!Array.isArray(edits)) return;
+  storedEdits.value = edits.map(asFields).map(({ draft, edited, ...type }) => ({
+    ...parseType(type),
+    draft: parseDraft(draft, state.initialDraft),
+    edited: trackedFields.filter((field) => Array.isArray(edited) && edited.includes(field)),
+  }));
+}
+
+function storeEdits(type: TopicType): void {
+  const edited = [...state.editedFields.value];
+  if (edited.length === 0) return;
+  const others = storedEdits.value.filter((edits) => !isSameType(edits, type));
+  storedEdits.value = [...others, { ...type, draft: state.draft.value, edited }];
+  state.editedFields.value = new Set();
+}
+
+function loadEdits(type: TopicType): void {
+  const found = storedEdits.value.find((edits) => isSameType(edits, type));
+  if (found === undefined) return;
+  storedEdits.value = storedEdits.value.filter((edits) => edits !== found);
+  const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers } = found.draft;
+  const fields = { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers };
+  state.draft.value = { ...state.draft.value, ...fields };
+  state.editedFields.value = new Set(found.edited);
+}
+
+function isSameType(left: TopicType | null, right: TopicType | null): boolean {
+  return left?.topic === right?.topic && left?.name === right?.name;
+}
+
+function parseType(saved: unknown): TopicType {
+  const { topic, name } = asFields(saved);
+  return { topic: stringOr(topic, ''), name: stringOr(name, '') };
+}
