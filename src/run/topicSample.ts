@@ -1,9 +1,10 @@
 /**
  * Creates a message for a topic as a line of `publish`, for the command line and for agents. The order of
- * sources is: recent messages, the topic's schema, the listener's type, the publisher's type.
+ * sources is: PRODUCER blocks, recent messages, the topic's schema, the listener's type, the publisher's type.
  */
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
+import { UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import type { PayloadEncoders } from '../client/produce/payloadEncoders.ts';
 import { loadTopicEncoders } from '../client/produce/topicEncoders.ts';
@@ -14,8 +15,9 @@ import { schemaExampleText } from '../kafkaFile/schemaExample.ts';
 import { decodeUtf8 } from '../messages/bytes.ts';
 import { base64Json, bytesToJson, toJsonString } from '../messages/jsonLine.ts';
 import type { ShapeText } from '../messages/shape/compareShape.ts';
+import { createTypeSample } from '../messages/shape/createTypeSample.ts';
 import type { CodeLocation, TopicPayloads } from '../messages/shape/declaredPayload.ts';
-import { createPayloadSample, renderSample } from '../messages/shape/payloadSample.ts';
+import { type PayloadSample, renderSample } from '../messages/shape/payloadSample.ts';
 import type { TopicShape } from '../messages/shape/topicShape.ts';
 import { parseJson, printJson } from '../schema/exactJson.ts';
 import { formatNameByKind } from '../schema/origin.ts';
@@ -26,27 +28,41 @@ export interface TopicSample {
   /** A line of JSON, without a line ending. A side that has a schema is not encoded yet. */
   readonly line: string;
   readonly source: string;
-  /** The type's declaration, if the source is code. */
+  /** The type's declaration or the PRODUCER block. */
   readonly location?: CodeLocation | undefined;
   readonly notes: readonly string[];
   /** The fields before their templates were replaced. They name the formats and schemas. */
   readonly text: ProducerText;
+  readonly typeName: string | undefined;
+  /** The names of all message types of the topic. */
+  readonly typeNames: readonly string[];
 }
 
 interface SampleSources {
   readonly shape?: TopicShape | undefined;
   readonly schemas: EncoderContext;
-  /** It is called only if there is no shape. */
-  findPayloads(): Promise<TopicPayloads>;
+  /** Undefined if the code could not be read. */
+  readonly found: TopicPayloads | undefined;
 }
 
-type Draft = Omit<TopicSample, 'line'>;
+type Draft = Omit<TopicSample, 'line' | 'typeName' | 'typeNames'>;
 
 const sides = ['key', 'value'] as const;
 
-export async function createTopicSample(topic: string, sources: SampleSources): Promise<TopicSample> {
+/** @throws {UsageError} if the topic has no type with the name */
+export async function createTopicSample(
+  topic: string,
+  { found, shape, schemas }: SampleSources,
+  typeName?: string,
+): Promise<TopicSample> {
+  const selected = createTypeSample(topic, found, shape, { now: Date.now(), typeName });
+  const typeNames = selected.types.map(({ name }) => name);
+  if (typeName !== undefined && !typeNames.includes(typeName)) {
+    const advice = typeNames.length > 0 ? `Use one of: ${typeNames.join(', ')}` : 'No types were found';
+    throw new UsageError(`${topic} has no message type ${typeName}. ${advice}`);
+  }
   const [draft, functions] = await Promise.all([
-    sources.shape ? draftFromMessages(sources.shape) : draftFromDeclarations(topic, sources),
+    createDraft(topic, selected, schemas),
     new TemplateFunctionLoader().load(),
   ]);
   let { text } = draft;
@@ -57,12 +73,30 @@ export async function createTopicSample(topic: string, sources: SampleSources): 
   if (key !== undefined) members.unshift(`"key":${toJson(key, draft.text, 'key')}`);
   const pairs = headers.map((header) => `[${toJsonString(header.key)},${bytesToJson(header.value)}]`);
   if (pairs.length > 0) members.push(`"headers":[${pairs.join(',')}]`);
-  return { ...draft, line: `{${members.join(',')}}` };
+  return { ...draft, typeName: selected.type?.name, typeNames, line: `{${members.join(',')}}` };
 }
 
 export function usesSchema(text: ProducerText, side: RecordSide): boolean {
   const format = readFormat(text[`${side}Format`], false);
   return 'value' in format && format.value.name === 'schema';
+}
+
+async function createDraft(
+  topic: string,
+  selected: ReturnType<typeof createTypeSample>,
+  schemas: EncoderContext,
+): Promise<Draft> {
+  if (selected.origin === 'code') return await draftFromDeclarations(topic, selected.sample, schemas);
+  if (selected.origin === 'user') {
+    const { text, site } = selected.saved;
+    return { text, source: toEnglish(selected.label), location: site, notes: [] };
+  }
+  const draft = draftFromMessages(selected.shape);
+  return { ...draft, notes: [...selected.notes.map(toEnglish), ...draft.notes] };
+}
+
+function toEnglish({ template, values }: ShapeText): string {
+  return englishLocalizer.t(template, ...values);
 }
 
 function draftFromMessages({ example, sampleSize }: TopicShape): Draft {
@@ -71,12 +105,12 @@ function draftFromMessages({ example, sampleSize }: TopicShape): Draft {
 }
 
 /** The code supplies the key and the headers even if a schema supplies the value. */
-async function draftFromDeclarations(topic: string, sources: SampleSources): Promise<Draft> {
-  const [found, loaded] = await Promise.all([
-    sources.findPayloads(),
-    loadTopicEncoders(topic, sources.schemas),
-  ]);
-  const { fields, source, label, notes } = createPayloadSample(topic, found, { now: Date.now() });
+async function draftFromDeclarations(
+  topic: string,
+  { fields, source, label, notes }: PayloadSample,
+  schemas: EncoderContext,
+): Promise<Draft> {
+  const loaded = await loadTopicEncoders(topic, schemas);
   const encoders: PayloadEncoders = 'encoders' in loaded ? loaded.encoders : new Map();
   let text: ProducerText = { ...emptyText, tombstone: false, ...fields };
   for (const [side, { schema }] of encoders) {
@@ -94,7 +128,6 @@ async function draftFromDeclarations(topic: string, sources: SampleSources): Pro
       source: `Suggested from ${schema.registered?.subject ?? basename(schema.file ?? '')}`,
       notes: [],
     };
-  const toEnglish = ({ template, values }: ShapeText): string => englishLocalizer.t(template, ...values);
   const problems = 'failure' in loaded ? [`The topic's schema was not used. ${loaded.failure.message}`] : [];
   return {
     text,

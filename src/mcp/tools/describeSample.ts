@@ -1,10 +1,12 @@
 /** The sample message in the description of a topic, in the form that the `publish` tool accepts. */
+import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { getFolderIndex } from '../../lint/folderIndexes.ts';
 import { hasUnsafeInteger } from '../../messages/messagePreview.ts';
 import { RawJson } from '../../messages/rawJson.ts';
+import type { TopicPayloads } from '../../messages/shape/declaredPayload.ts';
 import { createTopicSample, usesSchema } from '../../run/topicSample.ts';
 import { readTimeoutMs } from '../../workspace/workspaceIndex.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
@@ -15,6 +17,7 @@ const maxSampleLength = 6_000;
 
 interface SampleContext {
   readonly root: string;
+  readonly typeName: string | undefined;
   readonly exists: boolean;
   /** The reason why the preceding scan of the code failed. The sample reuses that scan. */
   readonly scanProblem: string | undefined;
@@ -23,23 +26,37 @@ interface SampleContext {
 export async function describeSample(
   cluster: ClusterHandle,
   topic: string,
-  { root, exists, scanProblem }: SampleContext,
+  { root, exists, scanProblem, typeName }: SampleContext,
 ) {
   const { createDecoder } = await loadDecoders(cluster, root);
   const choices = await findNearestChoices(root, root);
-  const { line, source, location, notes, text } = await createTopicSample(topic, {
-    shape: exists ? await loadTopicShape(cluster.service, topic, createDecoder(topic)) : undefined,
-    schemas: { registry: cluster.registry, choices, folder: root, root, l10n },
-    findPayloads: async () => {
-      if (scanProblem !== undefined) throw new Error(scanProblem);
-      return await getFolderIndex(root).findPayloads(root, topic, {
-        signal: AbortSignal.timeout(readTimeoutMs),
-      });
-    },
-  });
+  const shape = exists ? await loadTopicShape(cluster.service, topic, createDecoder(topic)) : undefined;
+  const notes: string[] = [];
+  let found: TopicPayloads | undefined;
+  try {
+    if (scanProblem !== undefined) throw new Error(scanProblem);
+    found = await getFolderIndex(root).findPayloads(root, topic, {
+      signal: AbortSignal.timeout(readTimeoutMs),
+    });
+  } catch (error) {
+    // Recent messages are enough for a sample.
+    if (shape === undefined) throw error;
+    notes.push(`The types in the code are missing. ${errorMessage(error)}`);
+  }
+  const schemas = { registry: cluster.registry, choices, folder: root, root, l10n };
+  const sample = await createTopicSample(topic, { found, shape, schemas }, typeName);
+  const { line, source, location, text, typeNames } = sample;
+  notes.push(...sample.notes);
+  // Names can come from the content of messages.
+  const types = typeNames.length > 1 ? { untrustedType: sample.typeName, untrustedTypes: typeNames } : {};
   const at = location && `${location.path}:${location.line + 1}`;
   if (line.length > maxSampleLength)
-    return { source, at, notes: [`The sample is omitted, because it has ${line.length} characters.`] };
+    return {
+      source,
+      at,
+      ...types,
+      notes: [`The sample is omitted, because it has ${line.length} characters.`],
+    };
   const message = JSON.parse(line);
   const publishArguments: Record<string, string | undefined> = {};
   for (const side of ['key', 'value'] as const) {
@@ -52,6 +69,7 @@ export async function describeSample(
   return {
     source,
     at,
+    ...types,
     notes: notes.length > 0 ? notes : undefined,
     untrustedMessage: message,
     ...publishArguments,

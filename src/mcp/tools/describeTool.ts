@@ -29,16 +29,18 @@ export const describeTool = defineTool({
     topic: nameArgument
       .optional()
       .describe('Partitions, configs, publishers, groups, schemas, code, and a sample to publish'),
+    type: nameArgument.optional().describe("With topic: the sample's message type"),
     group: nameArgument.optional().describe('Members, offsets, lag and status'),
     subject: nameArgument.optional().describe('Versions and the latest schema'),
     checkName: nameArgument.optional().describe("Checks a new topic name against the project's convention"),
   }),
   annotations: { readOnlyHint: true },
-  async run({ cluster: clusterName, ...args }, { clusters, root }) {
+  async run({ cluster: clusterName, type, ...args }, { clusters, root }) {
     if (Object.keys(args).length > 1)
       throw new Error('Pass only one of topic, group, subject and checkName.');
+    if (type !== undefined && args.topic === undefined) throw new Error('Pass type together with topic.');
     const cluster = await clusters.get(clusterName);
-    if (args.topic !== undefined) return await describeTopic(cluster, args.topic, root);
+    if (args.topic !== undefined) return await describeTopic(cluster, args.topic, root, type);
     if (args.group !== undefined) return await describeGroup(cluster, args.group);
     if (args.checkName !== undefined) return await checkName(cluster, args.checkName, root);
     if (args.subject === undefined) return await describeCluster(cluster);
@@ -74,7 +76,12 @@ async function describeCluster(cluster: ClusterHandle) {
   return { topics: summaries, groups, clients, subjects };
 }
 
-async function describeTopic(cluster: ClusterHandle, name: string, root: string) {
+async function describeTopic(
+  cluster: ClusterHandle,
+  name: string,
+  root: string,
+  typeName: string | undefined,
+) {
   const { service } = cluster;
   const [{ topics }, { references, problem }] = await Promise.all([
     service.metadata(),
@@ -95,6 +102,7 @@ async function describeTopic(cluster: ClusterHandle, name: string, root: string)
     root,
     exists: topic !== undefined,
     scanProblem: problem,
+    typeName,
   }).catch(describeFailure);
   if (topic === undefined) return { exists: false, code, sample: await sampling };
   const choices = await findNearestChoices(root, root);

@@ -2,9 +2,12 @@
 import type { MessageToSend } from '../message.ts';
 import { checkPayload } from './checkPayload.ts';
 import { unknownFieldTemplate } from './checkValue.ts';
+import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import { compareShape, type ShapeWarning } from './compareShape.ts';
 import type { DeclaredPayload } from './declaredPayload.ts';
+import { listMessageTypes } from './messageTypes.ts';
 import { listValueFields, type TopicShape } from './topicShape.ts';
+import { readTypeValue } from './trafficTypes.ts';
 
 /** A mistake that both sources reveal is reported once, with the name of the class. */
 export function checkMessage(
@@ -12,11 +15,15 @@ export function checkMessage(
   shape: TopicShape | undefined,
   payloads: readonly DeclaredPayload[],
 ): readonly ShapeWarning[] {
-  if (shape === undefined) return checkPayload(message, payloads);
+  if (shape === undefined || isAbsentFromTraffic(message, shape, payloads))
+    return checkPayload(message, payloads);
   // A field that the application sends is no mistake, even if the listeners ignore it.
+  const sent =
+    shape.types?.find(({ discriminator }) => readTypeValue(message, discriminator) === discriminator.value)
+      ?.shape ?? shape;
   const sentPaths = new Set([
-    ...shape.fieldTypes.keys(),
-    ...listValueFields({ value: Buffer.from(shape.example.value) }).map(({ path }) => path),
+    ...sent.fieldTypes.keys(),
+    ...listValueFields({ value: Buffer.from(sent.example.value) }).map(({ path }) => path),
   ]);
   const declared = checkPayload(message, payloads).filter(
     ({ template, values: [path = ''] }) => template !== unknownFieldTemplate || !sentPaths.has(path),
@@ -27,4 +34,16 @@ export function checkMessage(
       return other.field === field && (field === 'key' || values.includes(subject));
     });
   return [...declared, ...compareShape(message, shape).filter((warning) => !isRepeated(warning))];
+}
+
+/** Returns true if the code declares the message's type, and all recent messages have other types. */
+function isAbsentFromTraffic(
+  message: MessageToSend,
+  shape: TopicShape,
+  payloads: readonly DeclaredPayload[],
+): boolean {
+  const own = findMessageType(message, listCodeTypes(payloads));
+  return listMessageTypes({ payloads }, shape).some(
+    ({ name, origin }) => origin === 'code' && name === own?.name,
+  );
 }

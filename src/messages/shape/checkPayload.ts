@@ -4,16 +4,20 @@ import type { HeaderText } from '../../kafkaFile/producerText.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
 import type { MessageToSend } from '../message.ts';
 import { checkValue, unknownFieldTemplate } from './checkValue.ts';
+import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import type { ShapeFix, ShapeWarning } from './compareShape.ts';
 import type { DeclaredPart, DeclaredPayload } from './declaredPayload.ts';
-import { acceptsTypeId, getFileName, groupByListener, typeIdHeader } from './listeners.ts';
+import { acceptsTypeId, getFileName, selectReceivers, typeIdHeader } from './listeners.ts';
 import { createPartText } from './sampleKey.ts';
 
 const maxWarnings = 8;
 /** The time in a fix for a header or key whose format has no template. */
 const exampleTime = Date.UTC(2025, 0, 31, 12);
 
-/** The types of the publishers are used only if no listener has a type with known content. */
+/**
+ * Compares the message with its own type, or else with each listener's closest type. A publisher's type is
+ * used only if no listener declares the fields.
+ */
 export function checkPayload(
   message: MessageToSend,
   payloads: readonly DeclaredPayload[],
@@ -22,13 +26,15 @@ export function checkPayload(
   if (value === null) return [];
   const checkOwnValue = (payload: DeclaredPayload): readonly ShapeWarning[] =>
     isReadableText(value) ? checkValue(value, payload) : [];
-  const results = groupByListener(payloads).map((types) =>
+  const own = findMessageType(message, listCodeTypes(payloads))?.payloads ?? payloads;
+  const results = selectReceivers(payloads, own).map((types) =>
     selectClosest(types, (payload) => [...checkParts(message, payload), ...checkOwnValue(payload)]),
   );
   const hasFields = ({ value: schema }: DeclaredPayload): boolean =>
     (schema?.properties ?? schema?.items ?? schema?.anyOf) !== undefined;
-  const publishers = payloads.filter((payload) => payload.role === 'writes' && hasFields(payload));
-  if (publishers.length > 0 && !results.some(({ payload }) => hasFields(payload)))
+  const publishers = own.filter((payload) => payload.role === 'writes' && hasFields(payload));
+  const isOnlyPublished = own.every(({ role }) => role === 'writes');
+  if (publishers.length > 0 && (isOnlyPublished || !results.some(({ payload }) => hasFields(payload))))
     results.push(selectClosest(publishers, checkOwnValue));
   // A listener often reads only a part of the message. A field is a mistake only if no listener knows it.
   const isKnownElsewhere = ({ template, values: [path] }: ShapeWarning): boolean =>

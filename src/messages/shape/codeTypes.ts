@@ -40,8 +40,16 @@ export function listCodeTypes(payloads: readonly DeclaredPayload[]): readonly Co
   });
 }
 
+/** Returns undefined if the message has none of the types. */
+export function findMessageType(message: MessageContent, types: readonly CodeType[]): CodeType | undefined {
+  const named = findNamedType(message, types);
+  // Classes can have the same fields, so a header that names another class is decisive.
+  if (message.headers?.some(({ key }) => key === typeIdHeader)) return named;
+  return named ?? findFittingType(message, types);
+}
+
 /** Returns the type that the message's discriminator or type header names. */
-export function findNamedType(message: MessageContent, types: readonly CodeType[]): CodeType | undefined {
+function findNamedType(message: MessageContent, types: readonly CodeType[]): CodeType | undefined {
   const selected = types.find(({ payloads }) =>
     payloads.some(({ discriminator }) => discriminator && hasDiscriminator(message, discriminator)),
   );
@@ -58,7 +66,7 @@ export function findNamedType(message: MessageContent, types: readonly CodeType[
 }
 
 /** Returns the first type without a discriminator whose fields the message has. */
-export function findFittingType({ value }: MessageContent, types: readonly CodeType[]): CodeType | undefined {
+function findFittingType({ value }: MessageContent, types: readonly CodeType[]): CodeType | undefined {
   if (value === null) return undefined;
   return types
     .filter(lacksDiscriminator)

@@ -1,15 +1,9 @@
 /** Merges a topic's message types from the workspace's PRODUCER blocks, the recent messages and the code. */
 import type { ProducerText } from '../../kafkaFile/producerText.ts';
 import { parseTemplate } from '../../kafkaFile/template.ts';
-import {
-  type CodeType,
-  findFittingType,
-  findNamedType,
-  listCodeTypes,
-  type MessageContent,
-} from './codeTypes.ts';
+import { type CodeType, findMessageType, listCodeTypes, type MessageContent } from './codeTypes.ts';
 import type { DeclaredPayload, SavedMessage, TopicPayloads } from './declaredPayload.ts';
-import { getFileName, listGeneralListeners, typeIdHeader } from './listeners.ts';
+import { getFileName, listGeneralListeners } from './listeners.ts';
 import type { TopicShape } from './topicShape.ts';
 import { groupByTrafficType } from './trafficTypes.ts';
 
@@ -40,9 +34,7 @@ export function listMessageTypes(
   const recognise = (message: MessageContent): CodeType | undefined => {
     const [only, ...others] = codeTypes;
     if (others.length === 0 && only?.payloads.some((payload) => general.includes(payload))) return only;
-    const named = findNamedType(message, codeTypes);
-    if (message.headers?.some(({ key }) => key === typeIdHeader)) return named;
-    return named ?? findFittingType(message, codeTypes);
+    return findMessageType(message, codeTypes);
   };
   const types = new Map<string, MessageType>();
   for (const message of saved) {

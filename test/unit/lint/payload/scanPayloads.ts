@@ -2,10 +2,14 @@
 
 import type { DeclaredPayload } from '../../../../src/messages/shape/declaredPayload.ts';
 import { FolderScan } from '../../../../src/workspace/folderScan.ts';
+import { assertSamplesHaveNoWarnings } from '../../messages/shape/payloadFixtures.ts';
 import { installedGrammars } from '../installedGrammars.ts';
 import { TestFolder } from '../testFolder.ts';
 
-/** @param files the text of each file, by its relative path */
+/**
+ * Also asserts that no sample of the project gets a warning, so that every fixture tests this rule.
+ * @param files the text of each file, by its relative path
+ */
 export async function scanPayloads(
   files: Readonly<Record<string, string>>,
   topic = 'orders',
@@ -20,6 +24,7 @@ export async function scanPayloads(
       if (name === topic && role !== undefined)
         payloads.push(...(await scan.findPayloads({ topic, role, path, line })));
     }
+    assertSamplesHaveNoWarnings(topic, await scan.findTopicPayloads(topic));
     return payloads;
   } finally {
     folder.remove();

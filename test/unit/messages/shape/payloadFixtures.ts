@@ -1,6 +1,13 @@
 /** Builds declared payloads, and renders their samples. */
+import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
-import type { DeclaredPayload, PayloadSchema } from '../../../../src/messages/shape/declaredPayload.ts';
+import { checkMessage } from '../../../../src/messages/shape/checkMessage.ts';
+import type {
+  DeclaredPayload,
+  PayloadSchema,
+  TopicPayloads,
+} from '../../../../src/messages/shape/declaredPayload.ts';
+import { listMessageTypes } from '../../../../src/messages/shape/messageTypes.ts';
 import { createPayloadSample, renderSample } from '../../../../src/messages/shape/payloadSample.ts';
 import { createTemplateFunctions } from '../../../../src/run/templateFunctions.ts';
 
@@ -41,4 +48,12 @@ export function sample(payloads: readonly DeclaredPayload[], seed = 1, preferred
   const message = renderSample(created.fields, seed, now, functions);
   const key = message.key && Buffer.from(message.key).toString();
   return { ...created, message, key, value: JSON.parse(Buffer.from(message.value ?? []).toString()) };
+}
+
+export function assertSamplesHaveNoWarnings(topic: string, found: TopicPayloads): void {
+  for (const type of listMessageTypes(found, undefined)) {
+    const { fields } = createPayloadSample(topic, found, { now, type });
+    const warnings = checkMessage(renderSample(fields, 1, now, functions), undefined, found.payloads);
+    assert.equal(warnings.length, 0, `The sample of ${type.name}: ${JSON.stringify([fields, warnings])}`);
+  }
 }
