@@ -10,10 +10,15 @@ const folder = new TestFolder();
 const files = {
   'Billing.java': `import org.springframework.kafka.annotation.KafkaListener;
 class Billing {
-  @KafkaListener(topics = {"orders", "invoices", "carts"})
+  @KafkaListener(topics = {"orders", "invoices", "carts", "gifts"})
   void bill(@Payload Order order, @Header(KafkaHeaders.RECEIVED_KEY) String key) {}
 }`,
   'Order.java': 'record Order(String orderId, int quantity, org.joda.money.Money total) {}',
+  'gifts.kafka': [
+    'PRODUCER invalid\ntopic: gifts\n-- @allow-mismatch\n{}',
+    'PRODUCER variable\ntopic: gifts\n{"orderId":"{{id}}"}',
+    'PRODUCER wrapped\ntopic: gifts\n{"quantity":3}',
+  ].join('\n###\n'),
   'invoice.avsc': JSON.stringify({ type: 'record', name: 'Invoice', fields: [{ name: 'id', type: 'long' }] }),
   '.eddy/schemas.json': JSON.stringify({ topics: [{ topic: 'invoices', value: { file: 'invoice.avsc' } }] }),
   '.eddy/cluster.json': JSON.stringify({ brokers: 1, topics: { orders: {}, carts: {} } }),
@@ -61,6 +66,16 @@ describe('the sample of a topic', function () {
     assert.equal((await eddy(['sample'])).code, 2);
   });
 
+  it('has the selected type, or else that of the first usable PRODUCER block', async () => {
+    assert.equal((await eddy(['sample', 'gifts', '--list'])).stdout, 'wrapped\nOrder\n');
+    assert.equal((await eddy(['sample', 'gifts'])).stdout, '{"value":{"quantity":3}}\n');
+    const { code, stderr } = await eddy(['sample', 'gifts', '--type', 'Toy']);
+    assert.equal(code, 2);
+    assert.match(stderr, /Use one of: wrapped, Order/);
+    const { sample } = await mcp.call('describe', { topic: 'gifts', type: 'Order' });
+    assert.deepEqual([sample.at, sample.untrustedTypes], ['Order.java:1', ['wrapped', 'Order']]);
+  });
+
   it('prefers the schema to the listener', async () => {
     const { stdout, stderr } = await eddy(['sample', 'invoices']);
     assert.deepEqual(Object.keys(JSON.parse(stdout).value), ['id']);
@@ -70,7 +85,7 @@ describe('the sample of a topic', function () {
     await mcp.call('publish', { topic: 'invoices', messages: [sample.untrustedMessage] });
   });
 
-  it("prefers the application's messages in describe", async () => {
+  it("prefers the application's messages in describe and with --from-cluster", async () => {
     const producer = new Kafka({
       clientId: 'shop',
       brokers: [broker],
@@ -79,6 +94,8 @@ describe('the sample of a topic', function () {
     await producer.connect();
     await producer.send({ topic: 'carts', messages: [{ value: '{"cartId":7}' }] });
     await producer.disconnect();
+    const { stderr } = await eddy(['sample', 'carts', '--from-cluster', '--bootstrap-servers', broker]);
+    assert.match(stderr, /Suggested from the last message/);
     const { source, untrustedMessage } = (await mcp.call('describe', { topic: 'carts' })).sample;
     assert.deepEqual(
       [source, untrustedMessage],

@@ -1,5 +1,5 @@
 /** The help of the `sample` command. */
-import type { CommandHelp } from './commandHelp.ts';
+import { type CommandHelp, connectionOptions } from './commandHelp.ts';
 
 export const sampleHelp: CommandHelp = {
   summary: "print a test message that fits a topic's listeners",
@@ -12,6 +12,8 @@ The message has the key and the headers that the listeners require. Its source g
   --type NAME               use this message type; default: the first one
   --from-cluster            also use the topic's recent messages; without it, no cluster is needed
   --workspace DIR           read the code and the schemas of this folder; default: the current folder
+${connectionOptions}
+  --schema-registry URL     the registry with the schemas of the topic
 
 If the type is unknown, the value is {}.`,
   examples: ['orders', 'orders --list', 'orders | eddy publish orders'],

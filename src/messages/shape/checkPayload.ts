@@ -74,7 +74,7 @@ function checkParts({ key, headers = [] }: MessageToSend, payload: DeclaredPaylo
     warnings.push({ field: 'key', template, values: [listener], fix: createKeyFix(payload.key) });
   }
   const findHeader = (name: string) => headers.findLast((header) => header.key === name)?.value ?? undefined;
-  const reportMissing = (name: string, fix: ShapeFix | undefined): void => {
+  const reportMissing = (name: string, fix: ShapeFix): void => {
     const template = 'The header {0} is missing, but {1} requires it.';
     warnings.push({ field: 'headers', template, values: [name, listener], fix });
   };
@@ -88,15 +88,13 @@ function checkParts({ key, headers = [] }: MessageToSend, payload: DeclaredPaylo
   }
   const typeId = findHeader(typeIdHeader);
   const [needed] = payload.typeId?.values ?? [];
+  // A warning could offer no fix. The sample has a note instead.
+  if (needed === undefined) return warnings;
   if (typeId === undefined && payload.typeId?.isRequired) {
-    const fix =
-      needed === undefined
-        ? undefined
-        : createHeaderFix({ key: typeIdHeader, value: escapeTemplate(needed) });
-    reportMissing(typeIdHeader, fix);
+    reportMissing(typeIdHeader, createHeaderFix({ key: typeIdHeader, value: escapeTemplate(needed) }));
   } else if (typeId !== undefined && !acceptsTypeId(payload, decodeUtf8(typeId))) {
     const template = '{0} needs a different __TypeId__: {1}.';
-    warnings.push({ field: 'headers', template, values: [payload.site.path, needed ?? ''] });
+    warnings.push({ field: 'headers', template, values: [payload.site.path, needed] });
   }
   return warnings;
 }

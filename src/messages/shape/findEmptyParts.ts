@@ -11,6 +11,8 @@ export function findEmptyParts(schema: PayloadSchema, path = ''): readonly strin
     return option === undefined ? [] : findEmptyParts(option, path);
   }
   if (type === undefined) return [path];
+  // A listener that takes a plain text usually parses it somewhere.
+  if (path === '' && type === 'string' && Object.keys(schema).length === 1) return [path];
   if (type === 'array') return findEmptyParts(items, `${path}[]`);
   if (type !== 'object') return [];
   if (Object.keys(properties).length > 0)

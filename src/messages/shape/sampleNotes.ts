@@ -18,6 +18,7 @@ export function describeSample(
 ): { readonly label: ShapeText; readonly notes: readonly ShapeText[] } {
   const notes = [
     type ? describeMissingHandlers(type, found.payloads) : [],
+    receivers.flatMap(describeUnknownKeyAndHeaders),
     receivers.flatMap((receiver) => describeOtherType(receiver, source)),
     receivers.flatMap((receiver) => describeOtherTypeId(receiver, typeId)),
   ].flatMap((ofKind) => ofKind.slice(0, maxNotesPerKind));
@@ -55,6 +56,21 @@ function describeUnknownParts({ value = {}, gaps, typeName }: DeclaredPayload): 
   const others = all.slice(maxNotesPerKind).map((gap) => gap.field || gap.typeName);
   if (others.length > 0)
     notes.push({ template: 'These fields are also incomplete: {0}.', values: [others.join(', ')] });
+  return notes;
+}
+
+function describeUnknownKeyAndHeaders({ key, headers, site }: DeclaredPayload): readonly ShapeText[] {
+  const notes = headers
+    .filter(({ isRequired, schema }) => isRequired && schema['x-unknown'])
+    .map(({ name }) => ({
+      template: 'The header {0} is a placeholder, because its type is unknown.',
+      values: [name],
+    }));
+  if (key?.isRequired && key.schema['x-unknown'])
+    notes.push({
+      template: 'The key is a placeholder, because its type in {0} is unknown.',
+      values: [site.path],
+    });
   return notes;
 }
 

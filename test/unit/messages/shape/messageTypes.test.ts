@@ -1,0 +1,98 @@
+/** Tests the merge of a topic's message types, and the sample, notes and warnings of each. */
+import assert from 'node:assert/strict';
+import { emptyText } from '../../../../src/kafkaFile/producerText.ts';
+import { checkMessage } from '../../../../src/messages/shape/checkMessage.ts';
+import { createTypeSample } from '../../../../src/messages/shape/createTypeSample.ts';
+import type { DeclaredPayload } from '../../../../src/messages/shape/declaredPayload.ts';
+import { listMessageTypes } from '../../../../src/messages/shape/messageTypes.ts';
+import { summarizeShape } from '../../../../src/messages/shape/topicShape.ts';
+import { collectPayloads } from '../../../../src/workspace/analysis/topicPayloads.ts';
+import { assertSamplesHaveNoWarnings, integer, listener, object, sample, text } from './payloadFixtures.ts';
+
+function handler(kind: string, line: number, id = integer): DeclaredPayload {
+  return listener('Desk.java', object('Loan', { kind: { enum: [kind] }, id }), {
+    site: { path: 'Desk.java', line },
+    use: { path: 'Desk.java', line: 1 },
+    discriminator: { kind: 'field', name: 'kind', value: kind },
+    failsOnOtherTypes: true,
+  });
+}
+
+function publisher(kind: string): DeclaredPayload {
+  const site = { path: 'Shelf.java', line: 1 };
+  return { ...handler(kind, 1), role: 'writes', site, use: site };
+}
+
+const handlers = [handler('opened', 10), handler('renewed', 20, text), handler('closed', 30)];
+const found = { payloads: [...handlers, publisher('lost')], useCount: 2, unreadCount: 0 };
+const traffic = (kind: string) => summarizeShape([], { ...emptyText, value: `{"kind":"${kind}"}` });
+
+describe('the message types of a topic', () => {
+  it('come from blocks, traffic and code, in this order', () => {
+    const block = { ...emptyText, value: '{"id":{{number.int}},"kind":"closed"}' };
+    const saved = [{ label: '', site: { path: 'loans.kafka', line: 0 }, text: block }];
+    assert.deepEqual(
+      listMessageTypes({ ...found, saved }, traffic('renewed')).map(
+        ({ name, origin }) => `${name} ${origin}`,
+      ),
+      ['closed user', 'renewed traffic', 'opened code', 'lost code'],
+    );
+  });
+
+  it('follow the selected handler instead of the traffic', () => {
+    const preferred = { path: 'Desk.java', line: 29 };
+    assert.equal(
+      createTypeSample('loans', found, traffic('opened'), { now: 0, preferred }).type?.name,
+      'closed',
+    );
+  });
+
+  it('have a type without a handler last, with a note', () => {
+    const selected = createTypeSample('loans', found, traffic('lost'), { now: 0, typeName: 'lost' });
+    assert.equal(selected.types.at(-1), selected.type);
+    assert.deepEqual(selected.origin === 'traffic' && selected.notes[0]?.values, ['Desk.java', 'lost']);
+  });
+
+  it('compare a message only with its own type', () => {
+    const message = { value: Buffer.from('{"kind":"renewed","id":7}') };
+    assert.deepEqual(
+      checkMessage(message, traffic('opened'), found.payloads).map(({ values }) => values),
+      [['id', 'number', 'Loan', 'string']],
+    );
+    assertSamplesHaveNoWarnings('loans', found);
+  });
+
+  it("omit a handler whose type is published only to the listener's other topic", async () => {
+    const uses = ['opened', 'closed'].flatMap((name) =>
+      (['reads', 'writes'] as const).map((role) => ({
+        name,
+        role,
+        path: 'Desk.java',
+        line: 1,
+        serviceFolder: '.',
+      })),
+    );
+    const collected = await collectPayloads('closed', uses, undefined, async ({ topic, role }) =>
+      role === 'reads' ? handlers : [publisher(topic)],
+    );
+    assert.deepEqual(
+      listMessageTypes(collected, undefined).map(({ name }) => name),
+      ['closed', 'renewed'],
+    );
+  });
+
+  it('have a note for each placeholder in their samples', () => {
+    const listNoted = (payload: DeclaredPayload) => sample([payload]).notes.map(({ values }) => values[0]);
+    const map = { type: 'object', additionalProperties: {} };
+    const value = object('Loan', {
+      id: text,
+      data: {},
+      rows: { type: 'array', items: {} },
+      map,
+      book: object('Book', {}),
+    });
+    assert.deepEqual(listNoted(listener('Desk.java', value)), ['data', 'rows[]', 'map', 'book']);
+    const headers = [{ name: 'branch', isRequired: true, schema: { 'x-unknown': true } }];
+    assert.deepEqual(listNoted(listener('Desk.java', map, { typeName: 'Map', headers })), ['Map', 'branch']);
+  });
+});
