@@ -1,6 +1,6 @@
 /**
  * Creates a message for a topic as a line of `publish`, for the command line and for agents. The order of
- * sources is: PRODUCER blocks, recent messages, the topic's schema, the listener's type, the publisher's type.
+ * sources is: PRODUCER blocks, recent messages, the topic's schema, the types in the code.
  */
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
@@ -91,17 +91,13 @@ async function createDraft(
     const { text, site } = selected.saved;
     return { text, source: toEnglish(selected.label), location: site, notes: [] };
   }
-  const draft = draftFromMessages(selected.shape);
-  return { ...draft, notes: [...selected.notes.map(toEnglish), ...draft.notes] };
+  const { example, sampleSize } = selected.shape;
+  const source = `Suggested from the last ${sampleSize === 1 ? 'message' : `${sampleSize} messages`}`;
+  return { text: example, source, notes: selected.notes.map(toEnglish) };
 }
 
 function toEnglish({ template, values }: ShapeText): string {
   return englishLocalizer.t(template, ...values);
-}
-
-function draftFromMessages({ example, sampleSize }: TopicShape): Draft {
-  const source = `Suggested from the last ${sampleSize === 1 ? 'message' : `${sampleSize} messages`}`;
-  return { text: example, source, notes: [] };
 }
 
 /** The code supplies the key and the headers even if a schema supplies the value. */

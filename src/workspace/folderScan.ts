@@ -19,7 +19,7 @@ import {
   mayNameTopics,
   type TextSkipReason,
 } from './analysis/findNamesInFile.ts';
-import { findSavedMessages } from './analysis/findSavedMessages.ts';
+import { findSavedMessages } from '../messages/shape/findSavedMessages.ts';
 import { defaultLimits, FolderAnalysis, type ScanLimits } from './analysis/folderAnalysis.ts';
 import { toParsedFile } from './analysis/folderPrograms.ts';
 import type { FolderSettings } from './analysis/folderSettings.ts';

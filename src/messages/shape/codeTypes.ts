@@ -1,4 +1,4 @@
-/** Groups the payloads of a topic's listeners and publishers by message type, and recognises a message's type. */
+/** Groups a topic's declared payloads by message type, and recognises the type of a message. */
 import { printJson } from '../../schema/exactJson.ts';
 import type { MessageToSend, ReceivedRecord } from '../message.ts';
 import { checkValue } from './checkValue.ts';

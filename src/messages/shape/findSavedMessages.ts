@@ -5,16 +5,20 @@ import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, planProducerText, toProducerText } from '../../kafkaFile/producerText.ts';
 import { findPragma, findProperty, type ProducerBlock } from '../../kafkaFile/syntax.ts';
 import { parseTemplate } from '../../kafkaFile/template.ts';
-import type { SavedMessage } from '../../messages/shape/declaredPayload.ts';
+import type { SavedMessage } from './declaredPayload.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
-import type { SourceFile } from './sourceFile.ts';
+
+interface ReadableFile {
+  readonly path: string;
+  readText(): string;
+}
 
 const maxFiles = 200;
 const maxMessages = 20;
 /** The Publish form cannot edit a longer text. */
 const maxBlockLength = 64 * 1024;
 
-export function findSavedMessages(topic: string, files: readonly SourceFile[]): readonly SavedMessage[] {
+export function findSavedMessages(topic: string, files: readonly ReadableFile[]): readonly SavedMessage[] {
   const messages: SavedMessage[] = [];
   for (const file of files.filter(({ path }) => path.endsWith('.kafka')).slice(0, maxFiles)) {
     const content = file.readText();
