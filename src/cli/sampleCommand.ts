@@ -79,10 +79,9 @@ async function printSample(
       : `${source} (${join(values.workspace, location.path)}:${location.line + 1})`,
   );
   for (const note of notes) printError(`note: ${note}`);
-  if (values.type === undefined && typeNames.length > 1) {
-    const others = typeNames.filter((name) => name !== typeName).join(', ');
-    printError(`The type is ${typeName}. To select another one, add --type with one of: ${others}`);
-  }
+  const others = typeNames.filter((name) => name !== typeName);
+  if (values.type === undefined && others.length > 0)
+    printError(`To select another message type, add --type with one of: ${others.join(', ')}`);
   for (const side of ['key', 'value'] as const) {
     if (!usesSchema(text, side) || findTopicFormat(schemas.choices, topic, side) !== undefined) continue;
     const file = findTopicChoice(schemas.choices, topic, side)?.file;

@@ -55,11 +55,16 @@ export async function createTopicSample(
   { found, shape, schemas }: SampleSources,
   typeName?: string,
 ): Promise<TopicSample> {
-  const selected = createTypeSample(topic, found, shape, { now: Date.now(), typeName });
+  let selected = createTypeSample(topic, found, shape, { now: Date.now(), typeName });
   const typeNames = selected.types.map(({ name }) => name);
   if (typeName !== undefined && !typeNames.includes(typeName)) {
     const advice = typeNames.length > 0 ? `Use one of: ${typeNames.join(', ')}` : 'No types were found';
     throw new UsageError(`${topic} has no message type ${typeName}. ${advice}`);
+  }
+  // Scripts encode the default sample with the topic's schema, which a block without a schema may not fit.
+  if (typeName === undefined && selected.origin === 'user' && (await hasValueSchema(topic, schemas))) {
+    const saved = found?.saved?.filter(({ text }) => usesSchema(text, 'value'));
+    selected = createTypeSample(topic, found && { ...found, saved }, shape, { now: Date.now() });
   }
   const [draft, functions] = await Promise.all([
     createDraft(topic, selected, schemas),
@@ -79,6 +84,11 @@ export async function createTopicSample(
 export function usesSchema(text: ProducerText, side: RecordSide): boolean {
   const format = readFormat(text[`${side}Format`], false);
   return 'value' in format && format.value.name === 'schema';
+}
+
+async function hasValueSchema(topic: string, schemas: EncoderContext): Promise<boolean> {
+  const loaded = await loadTopicEncoders(topic, schemas);
+  return 'encoders' in loaded && loaded.encoders.get('value')?.schema !== undefined;
 }
 
 async function createDraft(

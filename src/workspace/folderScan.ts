@@ -6,6 +6,7 @@
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../messages/shape/declaredPayload.ts';
+import { findSavedMessages } from '../messages/shape/findSavedMessages.ts';
 import type { LanguageFamily } from '../scan/code/outline.ts';
 import { createWordSet } from '../scan/code/wordSet.ts';
 import type { TopicSite } from '../scan/payload/payloadType.ts';
@@ -19,7 +20,6 @@ import {
   mayNameTopics,
   type TextSkipReason,
 } from './analysis/findNamesInFile.ts';
-import { findSavedMessages } from '../messages/shape/findSavedMessages.ts';
 import { defaultLimits, FolderAnalysis, type ScanLimits } from './analysis/folderAnalysis.ts';
 import { toParsedFile } from './analysis/folderPrograms.ts';
 import type { FolderSettings } from './analysis/folderSettings.ts';

@@ -5,8 +5,8 @@ import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, planProducerText, toProducerText } from '../../kafkaFile/producerText.ts';
 import { findPragma, findProperty, type ProducerBlock } from '../../kafkaFile/syntax.ts';
 import { parseTemplate } from '../../kafkaFile/template.ts';
-import type { SavedMessage } from './declaredPayload.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
+import type { SavedMessage } from './declaredPayload.ts';
 
 interface ReadableFile {
   readonly path: string;
