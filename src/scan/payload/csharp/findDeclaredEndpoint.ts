@@ -25,8 +25,15 @@ export function findDeclaredEndpoint(
       guards: [],
       expectations: [],
     };
-    const use = { topics: [], isAtSite: true, conversions: [conversion], requiredHeaders: new Set<string>() };
-    return describeUse(use, language, sources);
+    const use = {
+      topics: [],
+      isAtSite: true,
+      conversions: [conversion],
+      branches: [],
+      parsedTexts: [],
+      requiredHeaders: new Set<string>(),
+    };
+    return describeUse(use, site.topic, language, sources);
   };
   for (const node of findSiteNodes(site, language, sources)) {
     const call = language.read(node);

@@ -1,6 +1,7 @@
 /** Reads `if`, `switch` and `match` statements in TypeScript and Python as one list of branches. */
 import { findChild, textAt } from '../../code/nodes.ts';
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { handlesMessage, type TypeBranch } from './branchTypes.ts';
 import { isConjunction, listChildren, readAlternatives, readItems, unwrap } from './expressions.ts';
 
 /** A test whether the subject equals one of the values. */
@@ -29,6 +30,14 @@ export function endsWithExit(body: readonly SyntaxNode[]): boolean {
   const last = body.at(-1);
   if (last?.type === 'block' || last?.type === 'statement_block') return endsWithExit(listChildren(last));
   return /^(?:return|continue|throw|raise)_statement$/.test(last?.type ?? '');
+}
+
+/** Returns undefined if the branch does not show that the listener handles the compared values. */
+export function classifyBranch({ condition, comparison, body }: Branch): TypeBranch['style'] | undefined {
+  if (condition === comparison?.subject) return 'case';
+  const skipsMessage = endsWithExit(body) && !handlesMessage(body);
+  if (comparison?.isNegated) return skipsMessage ? 'guard' : undefined;
+  return skipsMessage ? undefined : 'if';
 }
 
 /** Returns the `x` of `!x`, `not x`, `x is None` and `x == null`. */

@@ -1,8 +1,10 @@
 /** Collects what a handler does with a message, and derives the payloads that it accepts. */
 import type { CodeLocation } from '../../../messages/shape/declaredPayload.ts';
-import type { Field, PartType, PayloadSite, PayloadType } from '../payloadType.ts';
+import type { Field, PartType, PayloadSite, PayloadType, StringFormat } from '../payloadType.ts';
+import { listBranchTypes, preferValues, splitSharedType, type TypeBranch } from './branchTypes.ts';
 import type { Constant } from './expressions.ts';
-import { isMetadata, type MessagePart } from './messageParts.ts';
+import { isMetadata, type MessagePart, toSlot } from './messageParts.ts';
+import { applyParsedTexts, type ParsedText } from './parsedTexts.ts';
 import type { Sources } from './sources.ts';
 import {
   anyType,
@@ -20,6 +22,7 @@ import {
 export interface Discriminator {
   readonly part: MessagePart;
   readonly values: readonly Constant[];
+  readonly site: CodeLocation;
 }
 
 export interface BranchContext {
@@ -43,6 +46,8 @@ const recordField = /^(?:value|key|headers|topic|partition|offset|timestamp|size
 export class HandlerFindings {
   readonly #sources: Sources;
   readonly #uses: TypedUse[] = [];
+  readonly #branches: TypeBranch[] = [];
+  readonly #parsedTexts: (ParsedText & Pick<BranchContext, 'discriminators'>)[] = [];
   readonly #readFields = new Set<string>();
   /** The key, under an undefined name, and the headers. */
   readonly #metadata = new Map<string | undefined, PartType>();
@@ -78,6 +83,20 @@ export class HandlerFindings {
     if (kind === 'value' && name !== undefined) this.#readFields.add(name);
   }
 
+  addBranch(part: MessagePart, branch: Omit<TypeBranch, 'kind' | 'path'>): void {
+    const slot = toSlot(part);
+    if (slot !== undefined) this.#branches.push({ ...slot, ...branch });
+  }
+
+  addParsedText(
+    part: MessagePart,
+    format: StringFormat | undefined,
+    { discriminators }: BranchContext,
+  ): void {
+    const slot = toSlot(part);
+    if (slot && format) this.#parsedTexts.push({ ...slot, format, discriminators });
+  }
+
   /** The first use decides, because a check for a missing key or header precedes its other uses. */
   addMetadata(part: MessagePart | undefined, isRequired: boolean, type = stringType): void {
     if (part !== undefined && isMetadata(part) && !this.#metadata.has(part.path[0]))
@@ -86,7 +105,20 @@ export class HandlerFindings {
 
   /** Returns one site for each combination of discriminators that leads to a type. */
   toSites(site: CodeLocation): readonly PayloadSite[] {
-    const getKey = ({ discriminators }: TypedUse) => JSON.stringify(discriminators);
+    return this.#listTypes(site).map((payload) => {
+      const value = payload.discriminator?.value;
+      // Another branch can parse the same text in another way.
+      const texts = this.#parsedTexts.filter(
+        ({ discriminators: [outermost] }) =>
+          !outermost || value === undefined || outermost.values.includes(value),
+      );
+      return applyParsedTexts(payload, texts, this.#sources);
+    });
+  }
+
+  #listTypes(site: CodeLocation): readonly PayloadSite[] {
+    const getKey = ({ discriminators }: TypedUse) =>
+      JSON.stringify(discriminators.map(({ part, values }) => [part, values]));
     const common = this.#uses.filter(({ discriminators }) => discriminators.length === 0);
     const specific = this.#uses.filter((use) => !common.includes(use));
     const groups = [...new Set(specific.map(getKey))].map((key) =>
@@ -95,8 +127,32 @@ export class HandlerFindings {
     const root = chooseUse(common.filter(({ path }) => path.length === 0));
     // A type that fully describes the value needs no help from the branches.
     const relevant = groups.filter((uses) => !root || uses.some((use) => this.#refines(root.type, use)));
-    if (relevant.length === 0) return this.#toSite(site, common, []);
-    return relevant.flatMap((uses) => this.#toSite(site, uses, common));
+    if (relevant.length === 0)
+      return this.#toSite(site, common, []).flatMap((payload) => this.#splitShared(payload));
+    return relevant.flatMap((uses) =>
+      this.#toSite(site, uses, common).flatMap((payload) =>
+        this.#splitOwn(payload, uses[0]?.discriminators.at(-1)),
+      ),
+    );
+  }
+
+  #splitShared(payload: PayloadSite): readonly PayloadSite[] {
+    let accepted = payload;
+    for (const guard of this.#branches) {
+      const values = guard.values.flat();
+      if (guard.style === 'guard' && values.length > 0)
+        accepted = preferValues(accepted, guard, values, this.#sources);
+    }
+    return splitSharedType(accepted, this.#branches, this.#sources);
+  }
+
+  /** Splits the payload of a branch that has its own class. */
+  #splitOwn(payload: PayloadSite, discriminator: Discriminator | undefined): readonly PayloadSite[] {
+    const slot = discriminator && toSlot(discriminator.part);
+    if (!discriminator || !slot) return [payload];
+    const values = discriminator.values.map((value) => [value]);
+    const types = listBranchTypes(payload, { ...slot, values, site: discriminator.site }, this.#sources);
+    return types.length > 0 ? types : [payload];
   }
 
   #refines(root: PayloadType, { path: [name], evidence }: TypedUse): boolean {

@@ -4,7 +4,8 @@
  */
 import { findAncestor, textAt } from '../../code/nodes.ts';
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
-import { type Branch, endsWithExit, readAbsenceTest, readBranches } from './branches.ts';
+import { type Branch, classifyBranch, endsWithExit, readAbsenceTest, readBranches } from './branches.ts';
+import { handlesMessage } from './branchTypes.ts';
 import { type Dialect, getInitializer } from './dialect.ts';
 import {
   type CallParts,
@@ -34,6 +35,7 @@ import {
   selectMember,
   valuePart,
 } from './messageParts.ts';
+import { findParsedFormat } from './parsedTexts.ts';
 import { getRoot } from './sources.ts';
 import { expand, withoutNull } from './typeAlgebra.ts';
 
@@ -103,7 +105,7 @@ export class MessageFlow {
   #visitBranches(branches: readonly Branch[], outer: FlowScope): boolean {
     let scope = outer;
     for (const branch of branches) {
-      const { condition, comparison, body } = branch;
+      const { condition, body } = branch;
       if (condition && this.#mentionsTopic(condition, scope)) {
         const isTaken = this.#isTakenForTopic(branch, scope);
         if (isTaken === undefined) return !branches.some((other) => endsWithExit(other.body));
@@ -112,14 +114,30 @@ export class MessageFlow {
       }
       if (condition === undefined) return this.#visitAll(body, scope);
       this.#visitCondition(condition, endsWithExit(body), scope);
-      const part = comparison?.isNegated === false ? this.#evaluate(comparison.subject, scope) : undefined;
-      const values = comparison?.values.flatMap((value) => this.#dialect.readConstant(value) ?? []) ?? [];
-      if (part && (isMetadata(part) || part.path.length === 1) && values.length > 0)
-        this.#visitAll(body, { ...scope, discriminators: [...scope.discriminators, { part, values }] });
-      else this.#visitAll(body, { ...scope, isUncertain: true });
+      this.#visitAll(body, this.#enterBranch(branch, branches, scope));
       scope = { ...scope, isUncertain: true };
     }
     return true;
+  }
+
+  /** Records the values that select a branch, and returns the scope of its body. */
+  #enterBranch(branch: Branch, siblings: readonly Branch[], scope: FlowScope): FlowScope {
+    const { comparison } = branch;
+    const uncertain = { ...scope, isUncertain: true };
+    const part = this.#evaluate(comparison?.subject, scope);
+    if (comparison === undefined || part === undefined) return uncertain;
+    const spellings = comparison.values.map((value) => [this.#dialect.readConstant(value) ?? []].flat());
+    const site = this.#dialect.sources.locate(comparison.values[0] ?? comparison.subject);
+    const style = classifyBranch(branch);
+    if (style !== undefined) this.findings.addBranch(part, { values: spellings, site, style });
+    // In TypeScript, `else if` is an `if` inside the default branch.
+    const fallback = siblings.find(({ condition, body }) => !condition && body[0]?.type !== 'if_statement');
+    if (handlesMessage(fallback?.body ?? []))
+      this.findings.addBranch(part, { values: [], site, style: 'default' });
+    const values = spellings.flat();
+    const canSelectType = isMetadata(part) || part.path.length === 1;
+    if (comparison.isNegated || !canSelectType || values.length === 0) return uncertain;
+    return { ...scope, discriminators: [...scope.discriminators, { part, values, site }] };
   }
 
   #mentionsTopic(condition: SyntaxNode, scope: FlowScope): boolean {
@@ -229,6 +247,7 @@ export class MessageFlow {
       return part;
     }
     const parts = args.map(({ value }) => this.#evaluate(value, scope));
+    if (parts[0]) this.findings.addParsedText(parts[0], findParsedFormat(callee.text), scope);
     const converted = parts[0] && callFunction(callee.text, parts[0]);
     if (converted !== undefined) return converted;
     const hasParts = parts.some((part) => part !== undefined);

@@ -1,4 +1,6 @@
 /** Names the parts of a consumed message, and how the Kafka clients lead from one part to another. */
+import type { MessageSlot } from './messageSlot.ts';
+
 export interface MessagePart {
   /** `record` also represents a batch or a context that contains records. A `stream` yields values. */
   readonly kind: 'consumer' | 'stream' | 'record' | 'topic' | 'key' | 'headers' | 'value';
@@ -57,4 +59,10 @@ export function callFunction(callee: string, part: MessagePart): MessagePart | u
 /** Returns true for the key and for a single header. */
 export function isMetadata({ kind, path }: MessagePart): boolean {
   return kind === 'key' || (kind === 'headers' && path.length === 1);
+}
+
+export function toSlot({ kind, path }: MessagePart): MessageSlot | undefined {
+  if (kind === 'key') return { kind, path };
+  if (kind === 'headers' && path.length === 1) return { kind: 'header', path };
+  return kind === 'value' && path.length > 0 ? { kind: 'field', path } : undefined;
 }

@@ -12,7 +12,15 @@ import { readGoString } from './readGoConstruct.ts';
 
 const objectId = /^(?:primitive|bson)\.ObjectI[Dd]$/;
 const knownTypes: readonly (readonly [RegExp, PayloadType])[] = [
-  [/^(?:string|json\.Number|null\.String|pgtype\.Text)$/, stringType],
+  [/^(?:string|null\.String|pgtype\.Text)$/, stringType],
+  // An integer comes first, because both `Int64` and `Float64` accept it.
+  [
+    /^json\.Number$/,
+    {
+      kind: 'union',
+      options: [{ kind: 'integer' }, { kind: 'number' }, { kind: 'string', format: 'decimal' }],
+    },
+  ],
   [objectId, stringType],
   [/^(?:u?int(?:8|16|32|64)?|byte|rune|time\.Duration|big\.Int|null\.Int)$/, { kind: 'integer' }],
   [/^(?:float(?:32|64)|null\.Float)$/, { kind: 'number' }],

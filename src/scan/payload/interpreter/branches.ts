@@ -3,6 +3,7 @@
  * headers that select a branch.
  */
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { handlesMessage, type TypeBranch } from '../dynamic/branchTypes.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Construct } from './language.ts';
 import { chooseValue, createScope, type Guard, type Scope, type Value } from './value.ts';
@@ -24,6 +25,12 @@ export function runIf(
   }
   const [whenEqual, whenDifferent] = test.isNegated ? [otherwise, body] : [body, otherwise];
   const isEqual = decide(test);
+  const skipsMessage = (node: SyntaxNode | undefined) =>
+    endsWithExit(node, interpreter) && !handlesMessage([node]);
+  if (test.isNegated && skipsMessage(body)) addBranch(test, condition, 'guard', interpreter);
+  else if (whenEqual && !skipsMessage(whenEqual)) addBranch(test, condition, 'if', interpreter);
+  if (whenDifferent?.type !== 'if_statement' && handlesMessage([whenDifferent]))
+    addBranch({ ...test, values: [] }, condition, 'default', interpreter);
   if (isEqual !== false) runBranch([whenEqual], test, scope, interpreter);
   if (isEqual !== true) runBranch([whenDifferent], undefined, scope, interpreter);
   if (isEqual !== undefined) return endsWithExit(isEqual ? whenEqual : whenDifferent, interpreter);
@@ -47,10 +54,23 @@ export function runSwitch(
     const test = readTest(labels[0], scope, interpreter);
     return { body, guard: test?.isNegated === false ? test : { subject, values: [] } };
   });
+  for (const [index, { guard, body }] of branches.entries()) {
+    if (guard.values.length > 0) addBranch(guard, cases[index]?.labels[0], 'case', interpreter);
+    else if (handlesMessage(body)) addBranch(guard, body[0], 'default', interpreter);
+  }
   const selected = branches.find(({ guard }) => decide(guard) === true);
   expect({ subject, values: branches.flatMap(({ guard }) => guard.values) }, interpreter);
   const possible = selected ? [selected] : branches.filter(({ guard }) => decide(guard) !== false);
   return chooseValue(possible.map(({ body, guard }) => runBranch(body, guard, scope, interpreter)));
+}
+
+function addBranch(
+  guard: Guard,
+  node: SyntaxNode | undefined,
+  style: TypeBranch['style'],
+  { log }: Interpreter,
+): void {
+  if (node !== undefined) log.findUse(guard.subject)?.branches.push({ ...guard, node, style });
 }
 
 function runBranch(body: Nodes, guard: Guard | undefined, scope: Scope, interpreter: Interpreter): Value {

@@ -1,9 +1,12 @@
 /** Turns the conversions of a subscription or a publication into one payload site per kind of message. */
+import { listBranchTypes, preferValues, splitSharedType } from '../dynamic/branchTypes.ts';
+import { type MessageSlot, simplifyName } from '../dynamic/messageSlot.ts';
+import { applyParsedTexts } from '../dynamic/parsedTexts.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import { createUnion, derive, describeType, expand, flatten, isStructured } from '../dynamic/typeAlgebra.ts';
 import type { Field, PayloadSite, PayloadType } from '../payloadType.ts';
 import type { Language } from './language.ts';
-import type { Conversion, Guard, TopicUse } from './value.ts';
+import type { Conversion, Guard, TopicUse, Value } from './value.ts';
 
 /** A field that also has its name in the code, by which conditions refer to it. */
 export interface CodeField extends Field {
@@ -12,7 +15,12 @@ export interface CodeField extends Field {
 
 type Change = (type: PayloadType) => PayloadType;
 
-export function describeUse(use: TopicUse, language: Language, sources: Sources): readonly PayloadSite[] {
+export function describeUse(
+  use: TopicUse,
+  topic: string,
+  language: Language,
+  sources: Sources,
+): readonly PayloadSite[] {
   // A conversion that only selects or contains another one is no kind of message.
   const envelopes = use.conversions.flatMap(({ outer, guards }) => [
     outer?.conversion,
@@ -23,10 +31,66 @@ export function describeUse(use: TopicUse, language: Language, sources: Sources)
     const value = envelopes.includes(conversion) ? undefined : reader.readMessage(conversion);
     if (value === undefined || !isStructured(value, sources)) return [];
     const site = sources.locate(conversion.node);
-    return [
-      { site, typeName: describeType(value), value, key: use.key, headers: listHeaders(use, conversion) },
-    ];
+    const payload = {
+      site,
+      typeName: describeType(value),
+      value,
+      key: use.key,
+      headers: listHeaders(use, conversion),
+    };
+    const texts = use.parsedTexts
+      .filter(({ subject }) => belongsTo(subject, conversion))
+      .flatMap(({ subject, format }) => toSlots(subject).map((slot) => ({ ...slot, format })));
+    return splitByBranch(preferTopic(payload, topic, sources), use, conversion, sources).map((type) =>
+      applyParsedTexts(type, texts, sources),
+    );
   });
+}
+
+function splitByBranch(
+  payload: PayloadSite,
+  use: TopicUse,
+  conversion: Conversion,
+  sources: Sources,
+): readonly PayloadSite[] {
+  const toBranches = ({ subject, values }: Guard) =>
+    toSlots(subject).map((slot) => ({ ...slot, values: values.map(({ constants = [] }) => constants) }));
+  // The innermost condition around a conversion selects its class.
+  for (const branch of conversion.guards.flatMap(toBranches).toReversed()) {
+    const types = listBranchTypes(payload, { ...branch, site: payload.site }, sources);
+    if (types.length > 0) return types;
+  }
+  // The branches on a header select other conversions, if there are any.
+  const branches = use.branches
+    .filter(({ subject }) => subject.decoded?.conversion === conversion || use.conversions.length === 1)
+    .flatMap(({ node, style, ...guard }) =>
+      toBranches(guard).map((branch) => ({ ...branch, style, site: sources.locate(node) })),
+    );
+  return splitSharedType(payload, branches, sources);
+}
+
+/** An enumeration that contains the topic's name lists the events, and each event has its own topic. */
+function preferTopic(payload: PayloadSite, topic: string, sources: Sources): PayloadSite {
+  const field = flatten(payload.value, sources).fields.find(({ type }) => {
+    const declared = expand(type, sources);
+    return declared.kind === 'enum' && declared.values.includes(topic);
+  });
+  if (field === undefined) return payload;
+  return preferValues(payload, { kind: 'field', path: [field.name] }, [topic], sources);
+}
+
+/** Returns false for a field that is neither in the conversion's class nor in its envelopes. */
+function belongsTo(subject: Value, conversion: Conversion): boolean {
+  if (subject.decoded === undefined || subject.decoded.conversion === conversion) return true;
+  return conversion.outer !== undefined && belongsTo(subject, conversion.outer.conversion);
+}
+
+/** Returns the place of a value in the message, if it has one. */
+function toSlots({ part, decoded, name }: Value): readonly MessageSlot[] {
+  if (part?.kind === 'key' || part?.kind === 'header') return [{ kind: part.kind, path: [name] }];
+  const path: string[] = [];
+  for (let field = decoded; field !== undefined; field = field.conversion.outer) path.unshift(...field.path);
+  return path.length > 0 ? [{ kind: 'field', path }] : [];
 }
 
 function listHeaders({ requiredHeaders }: TopicUse, { guards }: Conversion) {
@@ -103,10 +167,9 @@ class ConversionReader {
   /** Puts the expected values first. Other values stay valid, unless they select another kind of message. */
   #restrict(type: PayloadType, { values }: Guard, isStrict: boolean): PayloadType {
     const declared = expand(type, this.#sources);
-    const simplify = (constant: unknown) => String(constant).toLowerCase().replace(/[_-]/g, '');
     const accepted = values.flatMap(({ constants = [] }) => {
       if (declared.kind !== 'enum' || constants.length === 1) return constants.slice(0, 1);
-      return declared.values.filter((value) => constants.map(simplify).includes(simplify(value)));
+      return declared.values.filter((value) => constants.map(simplifyName).includes(simplifyName(value)));
     });
     if (accepted.length === 0) return type;
     const expected: PayloadType = { kind: 'enum', values: accepted };

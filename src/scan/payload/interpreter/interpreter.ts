@@ -39,6 +39,8 @@ export class Interpreter {
   readonly #visited = new Set<SyntaxNode>();
   readonly #globals = new Map<SyntaxNode, Value>();
   readonly #goroutines: (() => void)[] = [];
+  /** The objects whose constructor receives the topic. A host can call their methods. */
+  readonly #siteObjects: Value[] = [];
   #hasSentRecord = false;
   #sideDepth = 0;
   #sideCalls = 0;
@@ -58,7 +60,7 @@ export class Interpreter {
     const method = type && this.language.listMethods(type).find((member) => member.function === node);
     const closure = { node, scope: createScope({ self, bindings: method?.bindings ?? new Map() }) };
     const result = this.#visited.has(node) ? undefined : this.invoke(createValue({ closure }), []);
-    for (const object of [self, result]) {
+    for (const object of [self, result, ...this.#siteObjects]) {
       if (object?.type === undefined || !this.log.isRelevant(object)) continue;
       for (const other of this.language.listMethods(object.type))
         if (other.function && !this.#visited.has(other.function)) this.invoke(this.#load(other, object), []);
@@ -286,6 +288,7 @@ export class Interpreter {
     if (object.type && this.language.findConstructor?.(object.type))
       this.#construct(object, object.type, values);
     else for (const [index, value] of values.entries()) object.fields.set(`#${index}`, value);
+    if (values.length > 0 && this.#route.siteNodes.has(node)) this.#siteObjects.push(object);
     for (const entry of entries) {
       const [value = createValue()] = this.#evaluateArguments([entry.value], node, scope);
       const key = this.evaluate(entry.key, scope).constants?.[0];
@@ -320,6 +323,7 @@ export class Interpreter {
     };
     const hasBody = found.value.closure && this.language.readSignature(found.value.closure.node).body;
     if (hasBody) return this.#follow(found.value, call);
+    this.log.addParsedText(callee?.text ?? '', args, call.args);
     const implementation = this.#findImplementation(call);
     if (implementation?.closure) return this.#follow(implementation, call);
     return this.language.callLibrary(call, this) ?? this.invoke(found.value, call.args, call.typeArgs);

@@ -1,5 +1,6 @@
 /** Records the subscriptions, publications and JSON conversions that the interpreter reaches. */
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findParsedFormat } from '../dynamic/parsedTexts.ts';
 import type { TopicSite } from '../payloadType.ts';
 import {
   type Conversion,
@@ -42,10 +43,8 @@ export class MessageLog {
   /** Records that the input is read into the target, if the input comes from a message. */
   decode(node: SyntaxNode, input: Value | undefined, target: Value, serializer: string): Value {
     const outer = input?.decoded;
-    const use = outer
-      ? this.uses.find(({ conversions }) => conversions.includes(outer.conversion))
-      : input?.part?.kind === 'value' && input.part.use;
-    if (!use) return target;
+    const use = input && this.findUse(input);
+    if (!use || (!outer && input?.part?.kind !== 'value')) return target;
     const guards = [...this.guards];
     const conversion = { node, type: target.type, serializer, outer, guards, expectations: [] };
     use.conversions.push(conversion);
@@ -54,11 +53,28 @@ export class MessageLog {
     return target;
   }
 
+  /** Returns the subscription from whose message a value comes. */
+  findUse({ decoded, part }: Value): TopicUse | undefined {
+    if (decoded === undefined) return part?.use;
+    return this.uses.find(({ conversions }) => conversions.includes(decoded.conversion));
+  }
+
+  /** Records the format of a text if the callee is a known parser. */
+  addParsedText(callee: string, nodes: readonly SyntaxNode[], args: readonly Value[]): void {
+    const hasLayout = callee === 'time.Parse';
+    const subject = args[hasLayout ? 1 : 0];
+    const use = subject && this.findUse(subject);
+    if (!subject || !use) return;
+    const format = findParsedFormat(hasLayout ? `${callee} ${nodes[0]?.text}` : callee);
+    if (format !== undefined) use.parsedTexts.push({ subject, format });
+  }
+
   /** Returns a member of a consumed record, under the names that the Kafka clients use. */
   selectMember({ part }: Value, name: string): Value | undefined {
     if (part?.kind !== 'record') return undefined;
     if (name === 'Topic') return createValue({ part, constants: [this.#site.topic] });
     if (/^(?:Value|Payload)$/.test(name)) return createValue({ part: { ...part, kind: 'value' } });
+    if (name === 'Key') return createValue({ part: { ...part, kind: 'key' } });
     if (name === 'Headers') return createValue({ part: { ...part, kind: 'headers' } });
     return createValue(/^(?:Message|TopicPartition|Records)$/.test(name) ? { part } : {});
   }
@@ -74,7 +90,14 @@ export class MessageLog {
   #addUse(values: readonly Value[], role: TopicSite['role']): TopicUse {
     const topics = values.flatMap((value) => (value.items.length > 0 ? value.items : [value]));
     const isAtSite = this.isInsideSite || [...values, ...topics].some((topic) => topic.isAtSite);
-    const use = { topics, isAtSite, conversions: [], requiredHeaders: new Set<string>() };
+    const use = {
+      topics,
+      isAtSite,
+      conversions: [],
+      branches: [],
+      parsedTexts: [],
+      requiredHeaders: new Set<string>(),
+    };
     if (role === this.#site.role) this.uses.push(use);
     return use;
   }

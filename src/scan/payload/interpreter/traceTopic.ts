@@ -34,7 +34,9 @@ export function traceTopic(site: TopicSite, language: Language, sources: Sources
       new Interpreter(language, sources, log, route).run(entryPoint);
       return log.uses;
     });
-    const sites = selectUses(uses, site.topic).flatMap((use) => describeUse(use, language, sources));
+    const sites = selectUses(uses, site.topic).flatMap((use) =>
+      describeUse(use, site.topic, language, sources),
+    );
     if (sites.length > 0) return [...new Map(sites.map((found) => [getIdentity(found), found])).values()];
     entryPoints = entryPoints.flatMap((entryPoint) => listCallers(entryPoint, language, sources));
     entryPoints = entryPoints.filter(({ node, self }) => self !== undefined || !route.functions.has(node));
@@ -45,8 +47,8 @@ export function traceTopic(site: TopicSite, language: Language, sources: Sources
   return [];
 }
 
-function getIdentity({ site, typeName }: PayloadSite): string {
-  return `${site.path}:${site.line} ${typeName}`;
+function getIdentity({ site, typeName, discriminator }: PayloadSite): string {
+  return `${site.path}:${site.line} ${typeName} ${discriminator?.value}`;
 }
 
 /** Returns the calls whose arguments start on the line, or else the innermost call around the line. */

@@ -1,7 +1,8 @@
 /** The abstract values of the interpreter. They record only the facts that link a topic to a type. */
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { TypeBranch } from '../dynamic/branchTypes.ts';
 import type { Constant } from '../dynamic/expressions.ts';
-import type { PartType } from '../payloadType.ts';
+import type { PartType, StringFormat } from '../payloadType.ts';
 
 /** A type as the code writes it, with the arguments of the type parameters that are in scope. */
 export interface TypeUse {
@@ -26,6 +27,8 @@ export interface TopicUse {
   readonly isAtSite: boolean;
   readonly conversions: Conversion[];
   readonly requiredHeaders: Set<string>;
+  readonly branches: (Guard & { readonly node: SyntaxNode; readonly style: TypeBranch['style'] })[];
+  readonly parsedTexts: { readonly subject: Value; readonly format: StringFormat }[];
   key?: PartType | undefined;
 }
 
@@ -56,7 +59,7 @@ export interface Guard {
 
 export interface MessagePart {
   /** `record` also represents a batch or a channel of records. */
-  readonly kind: 'consumer' | 'record' | 'value' | 'headers' | 'header';
+  readonly kind: 'consumer' | 'record' | 'key' | 'value' | 'headers' | 'header';
   readonly use: TopicUse;
 }
 

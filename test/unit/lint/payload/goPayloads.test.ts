@@ -258,8 +258,8 @@ case "order": var o Order; json.Unmarshal(e.Data, &o)
 case "refund": ${decodeRefund}
 }`;
       assert.deepEqual(await read(envelope + consume(body)), [
-        "Envelope (Order) {Type?: 'order', Data?: {ID?: string}}",
-        "Refund {Sum?: integer, Type?: 'refund'}",
+        "Envelope (Order) {Type: 'order', Data?: {ID?: string}}",
+        "Refund {Sum?: integer, Type: 'refund'}",
       ]);
     });
   });

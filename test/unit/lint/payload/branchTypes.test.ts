@@ -1,0 +1,102 @@
+/** Tests the message types and the values that follow from branches and parsers, outside the JVM. */
+import assert from 'node:assert/strict';
+import { describePayloads } from './describePayloads.ts';
+import { scanPayloads } from './scanPayloads.ts';
+
+type Files = Record<string, string>;
+
+const typescript = (body: string, type = '{ type: string; id: string }'): Files => ({
+  'app.ts': `import { Kafka } from 'kafkajs'; type Order = ${type};
+    const consumer = new Kafka({}).consumer({}); consumer.subscribe({ topic: 'orders' });
+    consumer.run({ eachMessage({ message }) { const o: Order = JSON.parse(message.value);
+    ${body} } });`,
+});
+const python = (body: string): Files => ({
+  'app.py': `from kafka import KafkaConsumer\nfrom pydantic import BaseModel
+class Order(BaseModel):\n  type: str\n  id: str
+for m in KafkaConsumer("orders"):\n  o = Order.model_validate_json(m.value)\n  ${body}\n`,
+});
+const go = (body: string, types = 'type Order struct { Type string; Id string }'): Files => ({
+  'go.mod': 'module shop',
+  'main.go': `package main\nimport "github.com/segmentio/kafka-go"\n${types}
+    func run() { r := kafka.NewReader(kafka.ReaderConfig{Topic: "orders"})
+    m, _ := r.ReadMessage(ctx); var o Order\n${body}\n}\n`,
+});
+const decode = 'json.Unmarshal(m.Value, &o)\n';
+const csharp = (body: string): Files => ({
+  'Program.cs': 'services.AddSingleton(new Worker("orders"));',
+  'Worker.cs': `using Confluent.Kafka; record Order(string Type, string Id);
+    class Worker { string _source; IConsumer<string, string> _consumer;
+    public Worker(string source) { _source = source; }
+    void Run() { _consumer.Subscribe(_source);
+    var m = _consumer.Consume().Message; var o = JsonSerializer.Deserialize<Order>(m.Value); ${body} } }`,
+});
+
+async function listTypes(files: Files): Promise<string> {
+  const names = (await scanPayloads(files)).map(({ discriminator }) => discriminator?.value ?? 'other');
+  return [...new Set(names)].join(' ');
+}
+
+async function describeTypes(files: Files): Promise<string> {
+  return [...new Set(await describePayloads(files))].join('; ').replace(/ x-aliases=\w+(?:,\w+)*/g, '');
+}
+
+describe('types of branches', () => {
+  const cases: readonly (readonly [string, Files, string])[] = [
+    ['a guard in TypeScript', typescript("if (o.type !== 'a') return;"), 'a'],
+    ['a guard in Python', python('if o.type not in ("a", "b"): continue'), 'a b'],
+    ['a guard in Go', go(`${decode}if o.Type != "a" { return }`), 'a'],
+    ['a guard on a header', typescript("if (message.headers.eventType !== 'a') return;"), 'a'],
+    ['a chain in TypeScript', typescript("if (o.type === 'a') f(); else if (o.type === 'b') g();"), 'a b'],
+    ['a chain in Go', go(`${decode}if o.Type == "a" { f() } else if o.Type == "b" { g() }`), 'a b'],
+    ['a switch in Go', go(`${decode}switch o.Type {\ncase "a", "b": f()\ndefault: log.Print()\n}`), 'a b'],
+    ['a switch in C#', csharp('switch (o.Type) { case "a": F(); break; case "b": G(); break; }'), 'a b'],
+    ['a default handler', python('if o.type in ("a", "b"): f()\n  else: save(o)'), 'a b other'],
+    ['a special case', typescript("if (o.type === 'a') f(); save(o);"), 'a other'],
+    ['a skipped type', typescript("if (o.type === 'ping') { console.log(o); return; }"), 'other'],
+    ['a test of an ordinary field', python('if o.id == "a": f()'), 'other'],
+  ];
+  for (const [title, files, expected] of cases)
+    it(`reads ${title}`, async () => assert.equal(await listTypes(files), expected));
+
+  it('narrows a union, and locates each branch', async () => {
+    const files = typescript(
+      "switch (o.type) {\ncase 'b': return f();\ncase 'a': return g(); }",
+      "A | B; interface A { type: 'a'; x: string }; interface B { type: 'b'; y: string }",
+    );
+    assert.equal(await describeTypes(files), "B {type: 'b', y: string}; A {type: 'a', x: string}");
+    assert.deepEqual(
+      (await scanPayloads(files)).map(({ site }) => site.line),
+      [4, 5],
+    );
+  });
+
+  it('prefers the value that passes a guard on an ordinary field', async () => {
+    assert.match(await describeTypes(python('if o.id != "a": continue')), /id: 'a' \| string/);
+  });
+
+  it('selects the branch of a topic that Go converts to its own type', async () => {
+    const files = go(
+      `switch Name(m.Topic) {\ncase Refunds: var r Refund; json.Unmarshal(m.Value, &r)\ncase Orders: ${decode}}`,
+      `type Name string\nconst (\nRefunds Name = "refunds"\nOrders Name = "orders"\n)
+      type Refund struct { Sum int }\ntype Order struct { Name Name }`,
+    );
+    assert.equal(await describeTypes(files), "Order {Name?: 'orders'|'refunds'}");
+  });
+});
+
+describe('parsed texts', () => {
+  const cases: readonly (readonly [string, Files, RegExp])[] = [
+    ['TypeScript', typescript('new Date(o.id); parseFloat(message.key);'), /id: date-time.*key\??: decimal/],
+    ['Python', python('uuid.UUID(m.key.decode()); float(o.id)'), /id: decimal.*key\??: uuid/],
+    [
+      'Go',
+      go(`${decode}time.Parse(time.RFC3339, o.Id); uuid.Parse(string(m.Key))`),
+      /date-time.*key\??: uuid/,
+    ],
+    ['C#', csharp('Guid.Parse(o.Id); decimal.Parse(m.Key);'), /Id\??: uuid.*key\??: decimal/],
+    ['json.Number', go(decode, 'type Order struct { Sum json.Number }'), /Sum\?: integer \| number/],
+  ];
+  for (const [title, files, expected] of cases)
+    it(`finds the format for ${title}`, async () => assert.match(await describeTypes(files), expected));
+});
