@@ -115,7 +115,8 @@ export async function runLintCommand(
     if (format === 'mermaid' || format === 'asyncapi')
       for (const text of formatMismatchLines(report)) writeNote(text);
     if (format !== 'text' || printsProposal) for (const text of formatSkippedLines(report)) writeNote(text);
-    for (const text of formatIncompleteLines(report)) writeNote(text);
+    for (const text of [...formatIncompleteLines(report), ...targets.flatMap(describeUnhandledTypes)])
+      writeNote(text);
     for (const text of await describeUnusedEntries(targets)) writeNote(text);
     for (const { path, detail } of report.unreadableTargets)
       writeError(`eddy: cannot read ${path}, so it was not checked: ${detail ?? ''}\n`);
@@ -134,6 +135,19 @@ export async function runLintCommand(
     writeError(`eddy: internal error: ${describeError(error)}\n`);
     return 3;
   }
+}
+
+/** These are notes instead of findings, so that they cannot fail a build. */
+function describeUnhandledTypes(target: LintTarget): readonly string[] {
+  const { types = [], problem } = target.result.unhandled ?? {};
+  const notes = types.map(
+    ({ topic, typeName, listener, publisher }) =>
+      `${displayPath(target, listener)}:${listener.line + 1}: this listener fails on ${typeName}, which ` +
+      `${displayPath(target, publisher)}:${publisher.line + 1} publishes to ${topic}. ` +
+      'Add a @KafkaHandler for it.',
+  );
+  if (problem !== undefined) notes.push(`the check of @KafkaHandler methods is incomplete: ${problem}`);
+  return notes;
 }
 
 /** Writes the baselines, and returns the targets with their new configuration. */

@@ -20,6 +20,7 @@ import {
   mayNameTopics,
   type TextSkipReason,
 } from './analysis/findNamesInFile.ts';
+import { findUnhandledTypes, type UnhandledTypes } from './analysis/findUnhandledTypes.ts';
 import { defaultLimits, FolderAnalysis, type ScanLimits } from './analysis/folderAnalysis.ts';
 import { toParsedFile } from './analysis/folderPrograms.ts';
 import type { FolderSettings } from './analysis/folderSettings.ts';
@@ -75,6 +76,7 @@ export interface FolderScanResult extends LinkedFacts {
   /** The absolute path of the nearest folder with a build file, at or above the scanned one. */
   readonly enclosingProject?: string | undefined;
   readonly origins: NameOrigins;
+  readonly unhandled?: UnhandledTypes;
   readonly assignmentFile?: AssignmentFile;
   /** The number of files of a supported type. */
   readonly fileCount: number;
@@ -133,6 +135,8 @@ export class FolderScan {
   #lastScan: TextContext | undefined;
   #scannedFiles: ScannedUses | undefined;
   #latestScanPromise: Promise<unknown> | undefined;
+  /** The checks run in order, so that an old result never arrives after a newer one. */
+  #latestCheckPromise: Promise<unknown> | undefined;
 
   constructor(folder: string, grammars: Grammars, options: FolderScanOptions = {}) {
     this.#folder = folder;
@@ -165,7 +169,18 @@ export class FolderScan {
    * Rejects with the signal's reason if the scan is aborted. The next scan reuses the analyses that were
    * finished.
    */
-  scan(options: ScanOptions = {}): Promise<FolderScanResult> {
+  async scan(options: ScanOptions = {}): Promise<FolderScanResult> {
+    const result = await this.#enqueueScan(options);
+    // The check runs outside the queue, so that a request for a sample does not wait for it.
+    const scanned = this.#scannedFiles as ScannedUses;
+    const check = Promise.allSettled([this.#latestCheckPromise]).then(() =>
+      findUnhandledTypes(scanned, this.#grammars, options.signal),
+    );
+    this.#latestCheckPromise = check;
+    return { ...result, unhandled: await check };
+  }
+
+  #enqueueScan(options: ScanOptions): Promise<FolderScanResult> {
     // Scans share the file records, so they run one after the other.
     const result = Promise.allSettled([this.#latestScanPromise]).then(() => this.#scan(options));
     this.#latestScanPromise = result;
@@ -200,7 +215,7 @@ export class FolderScan {
   /** Waits for a running scan, because it may follow a change of the listener. */
   async #getScannedFiles(options: ScanOptions): Promise<ScannedUses> {
     await Promise.allSettled([this.#latestScanPromise]);
-    if (this.#scannedFiles === undefined) await this.scan(options);
+    if (this.#scannedFiles === undefined) await this.#enqueueScan(options);
     return this.#scannedFiles as ScannedUses;
   }
 

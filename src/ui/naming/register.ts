@@ -8,6 +8,7 @@ import { NamingDiagnostics } from './diagnostics.ts';
 import { IncompleteStatus } from './incompleteStatus.ts';
 import { NamingQuickFixes } from './quickFixes.ts';
 import { renameEverywhere } from './renameEverywhere.ts';
+import { reportUnhandledTypes } from './reportUnhandledTypes.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import type { NameSources } from './topicOccurrences.ts';
 import { UncheckedStatus } from './uncheckedStatus.ts';
@@ -18,6 +19,7 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
   const audits = new TopicAudits(sources.conventions);
   context.subscriptions.push(
     new NamingDiagnostics(sources),
+    reportUnhandledTypes(sources.names.index),
     new UncheckedStatus(sources.names),
     incompleteStatus,
     audits,

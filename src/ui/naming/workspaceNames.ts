@@ -184,6 +184,8 @@ export class WorkspaceNames implements vscode.Disposable {
       this.#log.warn(`The search for topic names in ${root} failed: ${failure.reason}`);
     else if (folder !== undefined) {
       this.#logSkipped(root, lastScan?.skipped ?? []);
+      const problem = lastScan?.unhandled?.problem;
+      if (problem) this.#log.warn(`The check of @KafkaHandler methods is incomplete: ${problem}`);
       this.#conventions.setOrigins(this.index.origins);
       await this.#checkFolder(folder);
     }
