@@ -8,10 +8,10 @@ export interface ParsedText extends MessageSlot {
   readonly format: StringFormat;
 }
 
-/** The layout of Go's `time.Parse` follows the name of the function. */
+/** A sample of `decimal` is a whole number. The layout of Go's `time.Parse` follows the function's name. */
 const parsers: readonly (readonly [RegExp, StringFormat])[] = [
-  [/^(?:(?:Number\.)?parseInt|BigInt|int|strconv\.(?:Atoi|ParseInt|ParseUint))$/, 'integer'],
-  [/^(?:(?:int|long|Int32|Int64)\.(?:Try)?Parse|Convert\.ToInt(?:32|64))$/, 'integer'],
+  [/^(?:(?:Number\.)?parseInt|BigInt|int|strconv\.(?:Atoi|ParseInt|ParseUint))$/, 'decimal'],
+  [/^(?:(?:int|long|Int32|Int64)\.(?:Try)?Parse|Convert\.ToInt(?:32|64))$/, 'decimal'],
   [/^(?:(?:Number\.)?parseFloat|Number|float|(?:decimal\.)?Decimal|strconv\.ParseFloat)$/, 'decimal'],
   [/^(?:decimal|double|float)\.(?:(?:Try)?Parse|NewFromString)$/, 'decimal'],
   [/^(?:UUID|uuid\.(?:UUID|Parse|ParseBytes|MustParse|FromString)|Guid\.(?:Try)?Parse)$/, 'uuid'],
