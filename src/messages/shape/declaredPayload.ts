@@ -20,6 +20,8 @@ export interface PayloadSchema {
   readonly required?: readonly string[];
   readonly additionalProperties?: boolean | PayloadSchema;
   readonly items?: PayloadSchema;
+  /** The type of the JSON that a string contains. */
+  readonly contentSchema?: PayloadSchema;
   readonly anyOf?: readonly PayloadSchema[];
   readonly enum?: readonly (string | number | boolean)[];
   readonly format?: string;

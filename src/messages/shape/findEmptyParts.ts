@@ -5,6 +5,7 @@ import type { PayloadSchema } from './declaredPayload.ts';
 export function findEmptyParts(schema: PayloadSchema, path = ''): readonly string[] {
   const { type, anyOf, items = {}, properties = {}, required = [], additionalProperties } = schema;
   if (schema['x-unknown']) return [];
+  if (schema.contentSchema !== undefined) return findEmptyParts(schema.contentSchema, path);
   if (schema.enum !== undefined) return schema.enum.length === 0 ? [path] : [];
   if (anyOf !== undefined) {
     const option = anyOf.find((candidate) => candidate.type !== 'null' && !candidate['x-unknown']);

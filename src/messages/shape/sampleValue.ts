@@ -4,6 +4,7 @@
  */
 import { findFieldTemplates, toSnakeCase } from '../../kafkaFile/fieldTemplates.ts';
 import { escapeTemplate } from '../../kafkaFile/literal.ts';
+import { parseTemplate } from '../../kafkaFile/template.ts';
 import { createPatternExample } from '../../schema/jsonSchema/patternExample.ts';
 import type { PayloadSchema } from './declaredPayload.ts';
 import { createSampleTime } from './sampleTime.ts';
@@ -120,7 +121,21 @@ function createList(schema: PayloadSchema, name: string, now: number): SampleVal
   return Array.from({ length: Math.max(1, length) }, () => item);
 }
 
+/** Quotes JSON as a string. The templates in it are not escaped, because they are replaced first. */
+function quoteJson(json: string): string {
+  const escapeText = (text: string): string => JSON.stringify(text).slice(1, -1);
+  let result = '';
+  let offset = 0;
+  for (const { start, end } of parseTemplate(json).calls) {
+    result += escapeText(json.slice(offset, start)) + json.slice(start, end);
+    offset = end;
+  }
+  return `"${result}${escapeText(json.slice(offset))}"`;
+}
+
 function createString(schema: PayloadSchema, name: string, now: number): string {
+  if (schema.contentSchema !== undefined)
+    return quoteJson(printSampleValue(createSampleValue(schema.contentSchema, name, now) ?? new Map()));
   const { format, pattern, maxLength = maxStringLength } = schema;
   const minLength = Math.min(schema.minLength ?? 0, maxStringLength);
   const time = createSampleTime(schema, name, now);

@@ -25,7 +25,7 @@ export function findPayloads(topicSite: TopicSite, workspace: SourceWorkspace): 
 }
 
 function toDeclaredPayload(
-  { value, key, headers = [], typeId, ...unchanged }: PayloadSite,
+  { value, key, headers = [], gaps = [], typeId, ...unchanged }: PayloadSite,
   role: DeclaredPayload['role'],
   workspace: SourceWorkspace,
 ): DeclaredPayload {
@@ -42,7 +42,7 @@ function toDeclaredPayload(
     ...unchanged,
     declaration,
     value: value.kind === 'reference' && declaration === undefined ? undefined : schema,
-    gaps: writer.gaps,
+    gaps: [...writer.gaps, ...gaps],
     key: key && toPart(key),
     headers: headers.map((header) => ({ name: header.name, ...toPart(header) })),
     typeId,

@@ -16,6 +16,8 @@ export type PayloadType =
   | { readonly kind: 'formattedTime'; readonly pattern: string }
   /** An enum, a literal, or the discriminator of a subtype. */
   | { readonly kind: 'enum'; readonly values: readonly (string | number | boolean)[] }
+  /** A string that contains JSON. */
+  | { readonly kind: 'jsonText'; readonly content: PayloadType }
   | { readonly kind: 'list'; readonly item: PayloadType }
   | { readonly kind: 'map'; readonly key?: PayloadType | undefined; readonly value: PayloadType }
   /** The sample uses the first option that is not null. */
@@ -88,6 +90,8 @@ export interface PayloadSite {
   readonly key?: PartType | undefined;
   readonly headers?: readonly (PartType & { readonly name: string })[] | undefined;
   readonly typeId?: DeclaredTypeId | undefined;
+  /** The unknown parts that the type itself does not show. */
+  readonly gaps?: DeclaredPayload['gaps'];
   readonly discriminator?: Discriminator | undefined;
   /** True if the listener certainly throws for a type that has no handler. */
   readonly failsOnOtherTypes?: boolean | undefined;

@@ -32,6 +32,8 @@ export class SchemaWriter {
         return type.format === undefined ? { type: 'string' } : { type: 'string', format: type.format };
       case 'formattedTime':
         return { type: 'string', 'x-time-pattern': type.pattern };
+      case 'jsonText':
+        return { type: 'string', contentSchema: this.write(type.content, place) };
       case 'enum':
         return { enum: type.values };
       case 'list':

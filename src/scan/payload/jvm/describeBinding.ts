@@ -11,11 +11,11 @@ import { describeMessage } from './describeMessage.ts';
 import { evaluateText } from './evaluateText.ts';
 import { readPayloadParameter } from './findListeners.ts';
 import { findApplicationMapper } from './findMapper.ts';
-import { getLambdaParameter } from './findParseCalls.ts';
 import { usesSpringJson } from './findTypeId.ts';
 import type { JvmClass, JvmMethod } from './jvmClass.ts';
 import type { JvmType } from './jvmType.ts';
 import { readKey } from './readParts.ts';
+import { getLambdaParameter } from './resolveCall.ts';
 import type { ServiceConfig } from './serviceConfig.ts';
 import { unwrapMessage } from './unwrapMessage.ts';
 

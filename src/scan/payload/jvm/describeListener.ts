@@ -1,17 +1,18 @@
 /** Describes the messages of a method that receives them, either as objects or as text that it parses. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
 import type { PayloadSite } from '../payloadType.ts';
+import { mapPattern } from './builtinTypes.ts';
 import { type ClientProperties, getSerializerClass } from './clientProperties.ts';
 import { describeMessage } from './describeMessage.ts';
-import { evaluateText } from './evaluateText.ts';
 import { findCallMapper, findClientMapper, readOwnMapper } from './findMapper.ts';
-import { findParseCalls, type ParseCall } from './findParseCalls.ts';
-import { getTypeSettings, usesSpringJson } from './findTypeId.ts';
+import { findListenerTypeId, getTypeSettings, usesSpringJson } from './findTypeId.ts';
 import type { JsonMapper } from './jsonBinder.ts';
 import type { JvmMethod } from './jvmClass.ts';
 import { formatType, type JvmType, toType } from './jvmType.ts';
 import { readHeaders, readKey } from './readParts.ts';
 import type { ServiceConfig } from './serviceConfig.ts';
+import { applyVariant } from './trace/applyVariant.ts';
+import { listVariants, type Variant } from './trace/listVariants.ts';
+import type { MessagePart } from './trace/traceValue.ts';
 import { isUntyped, unwrapMessage } from './unwrapMessage.ts';
 
 export interface Listener {
@@ -29,6 +30,11 @@ export interface Listener {
   readonly failsOnOtherTypes?: boolean;
 }
 
+interface MessageClass extends Pick<MessagePart, 'parser'> {
+  readonly type: JvmType;
+}
+
+/** Returns one site for each class and branch. */
 export function describeListener(listener: Listener, config: ServiceConfig): readonly PayloadSite[] {
   const { index } = config;
   const { method, properties } = listener;
@@ -40,23 +46,49 @@ export function describeListener(listener: Listener, config: ServiceConfig): rea
     key: readKey(method.parameters, key, getSerializerClass(properties, 'key', 'deserializer'), index),
     headers: readHeaders(method, index),
   };
-  const describe = (type: JvmType) =>
-    describeMessage(type, listener.mapper ?? findDeserializerMapper(properties, config), source, index);
-  if (value !== undefined && !isUntyped(value)) return describe(value);
-
-  const parseCalls = selectForTopic(findParseCalls(method, listener.variables, index), listener, config);
-  const sites = parseCalls.flatMap(({ type, call, method: parser }) => {
-    if (call === undefined) return describe(type);
+  const describe = ({ type, parser }: MessageClass): readonly PayloadSite[] => {
+    if (parser === undefined)
+      return describeMessage(
+        type,
+        listener.mapper ?? findDeserializerMapper(properties, config),
+        source,
+        index,
+      );
     // The listener receives text or a map, so a header that names the class would give it the wrong type.
-    const parsed = describeMessage(type, findCallMapper(call, parser, config), source, index);
+    const parsed = describeMessage(type, findCallMapper(...parser, config), source, index);
     return parsed.map((site) => ({ ...site, typeId: undefined }));
-  });
-  if (sites.length > 0 || !usesSpringJson(properties, 'deserializer') || value?.name === 'String')
-    return sites;
+  };
+  const describeVariant = (variant: Variant): readonly PayloadSite[] => {
+    const classes = listClasses(variant, value);
+    const parsers = new Set(classes.flatMap(({ parser }) => (parser ? [parser] : [])));
+    // An unreadable condition selects among the classes, so each of them can belong to another topic.
+    if (listener.sharedTopic !== undefined && parsers.size > 1) return [];
+    if (classes.length > 0) return classes.flatMap(describe);
+    if (variant.uses.every(({ path }) => path.length === 0)) return [];
+    const tree = variant.uses.find(({ path }) => path.length === 0)?.type ?? value;
+    const needsTypeId =
+      mapPattern.test(value?.name ?? '') && getTypeSettings(properties).defaultTypes.length === 0;
+    const typeId = needsTypeId ? findListenerTypeId('java.util.HashMap', properties) : undefined;
+    return [
+      {
+        site: source.site,
+        key: source.key,
+        headers: source.headers,
+        typeId,
+        typeName: tree?.name ?? 'JSON',
+        value: { kind: 'any' },
+      },
+    ];
+  };
+  const sites = listVariants(listener, config).flatMap((variant) =>
+    describeVariant(variant).flatMap((site) => applyVariant(site, variant, config)),
+  );
+  if (sites.length > 0) return removeDuplicates(sites);
+  if (value !== undefined && !isUntyped(value)) return describe({ type: value });
+  if (!usesSpringJson(properties, 'deserializer') || value?.name === 'String') return [];
   const defaultClass = index.findClass(getTypeSettings(properties).defaultTypes[0] ?? '');
-  return defaultClass === undefined || listener.sharedTopic !== undefined
-    ? []
-    : describe(toType(defaultClass));
+  if (defaultClass === undefined || listener.sharedTopic !== undefined) return [];
+  return describe({ type: toType(defaultClass) });
 }
 
 function findDeserializerMapper(properties: ClientProperties, config: ServiceConfig): JsonMapper {
@@ -64,42 +96,23 @@ function findDeserializerMapper(properties: ClientProperties, config: ServiceCon
   return custom === undefined ? findClientMapper(properties, config) : readOwnMapper(custom);
 }
 
-/** Returns one call per type. In a listener of several topics, a call in a branch must name the topic. */
-function selectForTopic(
-  calls: readonly ParseCall[],
-  { method, sharedTopic }: Listener,
-  config: ServiceConfig,
-): readonly ParseCall[] {
-  const servesTopic = ({ origin, method: parser }: ParseCall): boolean => {
-    const conditions = listConditions(origin);
-    if (conditions.length === 0) return parser === method || calls.length === 1;
-    return conditions
-      .filter(({ text }) => !text.includes('!'))
-      .flatMap((condition) =>
-        condition.descendants(['string_literal', 'identifier', 'field_access', 'navigation_expression']),
-      )
-      .some(
-        (node) =>
-          config.settings.expand(evaluateText(node, method.owner, config.index) ?? '') === sharedTopic,
-      );
-  };
-  const selected = calls.filter(
-    (call) => !isUntyped(call.type) && (sharedTopic === undefined || servesTopic(call)),
+/** Returns the classes to which a variant converts the whole message, followed by the declared class. */
+function listClasses({ uses }: Variant, declared: JvmType | undefined): readonly MessageClass[] {
+  const classes = new Map<string, MessageClass>();
+  const wholeUses = uses.filter(({ path }) => path.length === 0);
+  // A class that is parsed inside the branch replaces one that was parsed only to select the branch.
+  const inBranch = wholeUses.filter(
+    ({ type, tests }) => type && !isUntyped(type) && tests.some(({ isNegated }) => !isNegated),
   );
-  const names = selected.map(({ type }) => formatType(type));
-  return selected.filter(({ type }, position) => names.indexOf(formatType(type)) === position);
+  for (const { type, parser } of inBranch.length > 0
+    ? inBranch
+    : [...wholeUses, { type: declared, parser: undefined }])
+    if (type !== undefined && !isUntyped(type) && !classes.has(formatType(type)))
+      classes.set(formatType(type), { type, parser });
+  return [...classes.values()];
 }
 
-/** Returns the conditions and case labels that select the branch with a node. An `else` gives its keyword. */
-function listConditions(inner: SyntaxNode): readonly SyntaxNode[] {
-  const conditions: SyntaxNode[] = [];
-  for (let node = inner; node.parent !== undefined; node = node.parent) {
-    const { type, named } = node.parent;
-    if (node.previous?.type === 'else') conditions.push(node.previous);
-    else if (/^if_(?:statement|expression)$/.test(type)) conditions.push(...named.slice(0, 1));
-    else if (type === 'when_entry') conditions.push(...node.parent.children.slice(0, -1));
-    else if (type.startsWith('switch_'))
-      conditions.push(...named.filter((child) => child.type === 'switch_label'));
-  }
-  return conditions;
+function removeDuplicates(sites: readonly PayloadSite[]): readonly PayloadSite[] {
+  const keys = sites.map(({ typeName, discriminator }) => JSON.stringify([typeName, discriminator]));
+  return sites.filter((_, position) => keys.indexOf(keys[position] ?? '') === position);
 }

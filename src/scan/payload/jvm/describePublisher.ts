@@ -8,10 +8,10 @@ import { evaluateText } from './evaluateText.ts';
 import { findVariable, type JvmCall, listCalls, readCall, unwrapExpression } from './expressions.ts';
 import type { CodeSite } from './findListeners.ts';
 import { findCallMapper, findClientMapper } from './findMapper.ts';
-import { findCallee } from './findParseCalls.ts';
-import { type JvmMethod, listMethods } from './jvmClass.ts';
+import { isAbstract, type JvmMethod, listMethods } from './jvmClass.ts';
 import { type JvmType, parseType } from './jvmType.ts';
 import { readKey } from './readParts.ts';
+import { findCallee } from './resolveCall.ts';
 import type { ServiceConfig } from './serviceConfig.ts';
 import { isUntyped, unwrapMessage } from './unwrapMessage.ts';
 
@@ -33,6 +33,8 @@ export function describePublisher(site: CodeSite, config: ServiceConfig): readon
   const method = listMethods(site.file).findLast(({ node }) => site.isOnLine(node));
   if (method === undefined) return [];
   const calls = listCalls(method.body).filter(({ node }) => site.isOnLine(node));
+  const passed = describeCallers(calls, method, config);
+  if (passed.length > 0) return passed;
   const sites = describeCalls(calls, method, config);
   if (sites.length > 0) return sites;
   // The linter reports a wrapper's own call if the same file passes it the topic.
@@ -45,14 +47,52 @@ export function describePublisher(site: CodeSite, config: ServiceConfig): readon
   );
 }
 
-function describeCalls(
+/** If a method publishes a parameter of a general type, its callers show the concrete types. */
+function describeCallers(
   calls: readonly JvmCall[],
   method: JvmMethod,
   config: ServiceConfig,
 ): readonly PayloadSite[] {
   const { index } = config;
-  const [first, ...others] = calls.flatMap((call) => {
+  const send = calls.find((call) => {
     const sent = readSentValue(call, method, index, 0);
+    return sent?.parameterIndex !== undefined && isGeneral(sent.type, index);
+  });
+  if (send === undefined) return [];
+  const topicPosition = method.parameters.findIndex(({ name }) => name === send.arguments[0]?.text);
+  const isTopic = (node: SyntaxNode | undefined, { owner }: JvmMethod): boolean =>
+    config.settings.expand(evaluateText(node, owner, index) ?? '') === config.topic;
+  // A computed topic can depend on the type.
+  if (topicPosition < 0 && !isTopic(send.arguments[0], method)) return [];
+  const ownerNames = [method.owner, ...method.owner.interfaces].map(({ name }) =>
+    name.replaceAll(/\W/g, '.'),
+  );
+  const callers = config
+    .findClasses(method.name, new RegExp(ownerNames.join('|')))
+    .flatMap(({ methods }) => methods);
+  return callers.flatMap((caller) =>
+    listCalls(caller.body)
+      .filter((call) => call.name === method.name && findCallee(call, caller, index) === method)
+      .filter((call) => topicPosition < 0 || isTopic(call.arguments[topicPosition], caller))
+      .flatMap((call) => describeCalls([call], caller, config, method)),
+  );
+}
+
+function isGeneral(type: JvmType | undefined, index: ClassIndex): boolean {
+  if (type === undefined || isUntyped(type)) return true;
+  const declared = index.resolve(type);
+  return declared !== undefined && isAbstract(declared);
+}
+
+function describeCalls(
+  calls: readonly JvmCall[],
+  method: JvmMethod,
+  config: ServiceConfig,
+  knownWrapper?: JvmMethod,
+): readonly PayloadSite[] {
+  const { index } = config;
+  const [first, ...others] = calls.flatMap((call) => {
+    const sent = readSentValue(call, method, index, 0, knownWrapper);
     return sent?.type === undefined ? [] : { ...sent, type: sent.type, node: call.node };
   });
   // With two calls on the line, it is unknown which one has the topic.
@@ -72,9 +112,10 @@ function readSentValue(
   method: JvmMethod,
   index: ClassIndex,
   depth: number,
+  knownWrapper?: JvmMethod,
 ): SentValue | undefined {
-  const wrapper =
-    call.arguments.length > 1 && depth < maxWrapperDepth ? findCallee(call, method, index) : undefined;
+  let wrapper = knownWrapper;
+  if (call.arguments.length > 1 && depth < maxWrapperDepth) wrapper ??= findCallee(call, method, index);
   if (wrapper !== undefined) {
     const calls = listCalls(wrapper.body);
     const sends = calls.filter((inner) => findValueArgument(inner) !== undefined);
@@ -119,9 +160,10 @@ function inferType(
     const isLoopVariable = /for_statement$/.test(variable.initializer?.parent?.type ?? '');
     const parameterIndex = method.parameters.indexOf(variable);
     if (parameterIndex >= 0) return { type, parameterIndex };
-    return (type !== undefined && !isUntyped(type)) || isLoopVariable
-      ? { type }
-      : infer(variable.initializer);
+    if (isLoopVariable || !isGeneral(type, index)) return { type };
+    const created = infer(variable.initializer);
+    if (created.type === undefined && type !== undefined && !isUntyped(type)) return { type };
+    return created;
   }
   const call = readCall(node);
   if (call === undefined) return { type: undefined };

@@ -12,10 +12,10 @@ import {
   readClassLiteral,
   unwrapExpression,
 } from './expressions.ts';
-import { findCallee, getLambdaParameter } from './findParseCalls.ts';
 import type { JvmMethod, JvmVariable } from './jvmClass.ts';
 import { bindType, type JvmType, parseType } from './jvmType.ts';
 import { readTextParser } from './readTextParser.ts';
+import { findCallee, getLambdaParameter } from './resolveCall.ts';
 import { unwrapMessage } from './unwrapMessage.ts';
 
 /** A value that is derived from the message. A list or a wrapper also represents its content. */

@@ -12,6 +12,7 @@ const profilePattern = /(?:application|bootstrap)-([^/]+)\.\w+$/;
 
 export class ServiceConfig {
   readonly index: ClassIndex;
+  readonly topic: string;
   /** The profile in the name of the file with the topic, such as `dev` in `application-dev.yml`. */
   readonly profile: string | undefined;
   readonly #origin: string;
@@ -21,6 +22,7 @@ export class ServiceConfig {
   constructor(index: ClassIndex, site: TopicSite) {
     const origin = site.path;
     this.index = index;
+    this.topic = site.topic;
     this.profile = profilePattern.exec(origin)?.[1];
     this.#origin = origin;
     this.#module = this.#findModule(origin);

@@ -61,14 +61,16 @@ describe('the payload of a Java or Kotlin listener', () => {
     assert.deepEqual(await scan(files), [order]);
   });
 
-  it('is the class that an inherited helper gets, unless the helper converts only a part', async () => {
+  it('is the class that an inherited helper gets, in the part that the helper converts', async () => {
     const withHelper = (source: string) =>
       java(
         listener('String text', 'extract(text, Order.class);').replace('Orders', 'Orders extends Base'),
         `class Base { <T> T extract(String json, Class<T> type) { return mapper.readValue(${source}, type); } }`,
       );
     assert.deepEqual(await scan(withHelper('json')), [order]);
-    assert.deepEqual(await scan(withHelper('mapper.readTree(json).get("payload").toString()')), []);
+    assert.deepEqual(await scan(withHelper('mapper.readTree(json).get("payload").toString()')), [
+      'JsonNode {payload: {id: integer}}',
+    ]);
   });
 
   it('is unknown if the listener parses something else, and never that of another listener', async () => {

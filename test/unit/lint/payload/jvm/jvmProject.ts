@@ -45,6 +45,7 @@ function formatSchema(schema: PayloadSchema | undefined): string {
   }
   if (typeof schema.additionalProperties === 'object')
     return `{*: ${formatSchema(schema.additionalProperties)}}`;
+  if (schema.contentSchema !== undefined) return `"${formatSchema(schema.contentSchema)}"`;
   if (schema.items !== undefined) return `[${formatSchema(schema.items)}]`;
   const options = schema.enum ?? schema.anyOf?.map(formatSchema);
   return options?.join('|') ?? schema['x-time-pattern'] ?? schema.format ?? schema.type ?? 'any';

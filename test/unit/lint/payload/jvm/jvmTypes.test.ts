@@ -6,13 +6,13 @@ import { java, kotlin, listener, scanShapes } from './jvmProject.ts';
 const kotlinListener = 'class Orders {\n@KafkaListener(topics = ["orders"])\nfun on(order: Order) {}\n}';
 
 async function readJava(...declarations: string[]): Promise<string | undefined> {
-  const [shape] = await scanShapes(java(listener('Order order'), ...declarations));
-  return shape?.replace(/^Order /, '');
+  const shapes = await scanShapes(java(listener('Order order'), ...declarations));
+  return shapes.join(', ').replace(/^Order /, '');
 }
 
 async function readKotlin(code: string): Promise<string | undefined> {
-  const [shape] = await scanShapes({ ...kotlin('Orders', kotlinListener), ...kotlin('Model', code) });
-  return shape?.replace(/^Order /, '');
+  const shapes = await scanShapes({ ...kotlin('Orders', kotlinListener), ...kotlin('Model', code) });
+  return shapes.join(', ').replace(/^Order /, '');
 }
 
 describe('the payload of a Java class', () => {
@@ -94,7 +94,7 @@ describe('the payload of a Java class', () => {
     );
   });
 
-  it('has one option per subtype of @JsonTypeInfo, each with its discriminator', async () => {
+  it('has one type per subtype of @JsonTypeInfo, each with its discriminator', async () => {
     const subtypes = [
       'record Placed(int total) implements Order {}',
       '@JsonTypeName("gone") record Lost() implements Order {}',
@@ -105,7 +105,7 @@ describe('the payload of a Java class', () => {
         @JsonSubTypes({@JsonSubTypes.Type(value = Placed.class, name = "placed"), @Type(Lost.class)}) interface Order {}`,
         ...subtypes,
       ),
-      '{kind!: placed, total: integer}|{kind!: gone}',
+      'Placed {kind!: placed, total: integer}, Lost {kind!: gone}',
     );
     assert.equal(
       await readJava(
@@ -197,7 +197,7 @@ describe('the payload of a Kotlin class', () => {
           data class Placed(val total: Int) : Order()
         }
         class Lost : Order()`),
-      '{type!: placed, total: integer}|{type!: Lost}',
+      'Placed {type!: placed, total: integer}, Lost {type!: Lost}',
     );
   });
 

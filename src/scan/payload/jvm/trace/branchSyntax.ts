@@ -1,0 +1,83 @@
+/** Reads the branches of `if`, `switch` and `when`, in one form for Java and Kotlin. */
+import { childAt, namedChildren } from '../../../code/nodes.ts';
+import type { SyntaxNode } from '../../../code/syntaxNode.ts';
+import { type JvmCall, listCalls } from '../expressions.ts';
+
+interface BranchSyntax {
+  readonly node: SyntaxNode;
+  /** The conditions or case labels. Empty for `else` and `default`. */
+  readonly labels: readonly SyntaxNode[];
+  readonly body: readonly SyntaxNode[];
+}
+
+export interface Choice {
+  readonly subject?: SyntaxNode | undefined;
+  readonly branches: readonly BranchSyntax[];
+}
+
+const bookkeepingPattern =
+  /^(?:trace|debug|info|warn(?:ing)?|error|log\w*|print\w*|format|ack(?:nowledge)?|increment|\w*Exception)$/;
+
+export function readChoice(node: SyntaxNode): Choice | undefined {
+  const { type, named } = node;
+  if (/^(?:if_statement|if_expression|ternary_expression)$/.test(type)) {
+    const first = { node, labels: named.slice(0, 1), body: named.slice(1, 2) };
+    const alternative = named[2];
+    if (alternative === undefined) return { branches: [first] };
+    const chained = alternative.type === type ? readChoice(alternative)?.branches : undefined;
+    return { branches: [first, ...(chained ?? [{ node: alternative, labels: [], body: [alternative] }])] };
+  }
+  if (type === 'switch_expression') return { subject: named[0], branches: readCases(named[1]) };
+  if (type !== 'when_expression') return undefined;
+  const branches = named
+    .filter((child) => child.type === 'when_entry')
+    .map((entry) => ({ node: entry, labels: entry.named.slice(0, -1), body: entry.named.slice(-1) }));
+  return { subject: named[0]?.type === 'when_subject' ? childAt(named[0], -1) : undefined, branches };
+}
+
+function readCases(block: SyntaxNode | undefined): readonly BranchSyntax[] {
+  const branches: BranchSyntax[] = [];
+  const labels: SyntaxNode[] = [];
+  for (const node of namedChildren(block)) {
+    labels.push(...node.named.filter(({ type }) => type === 'switch_label').flatMap(({ named }) => named));
+    const body = node.named.filter(({ type }) => type !== 'switch_label');
+    // A case without statements falls through to the next one.
+    if (body.length > 0) branches.push({ node, labels: labels.splice(0), body });
+  }
+  return branches;
+}
+
+/** Returns true for the start of a longer chain, such as `a.b` in `a.b()`. */
+function continuesChain(node: SyntaxNode): boolean {
+  return (
+    /^(?:navigation|index|call)_expression$/.test(node.parent?.type ?? '') && node.parent?.named[0] === node
+  );
+}
+
+/** The Kotlin grammar can apply the `!` of `!a.b()` to `a`, although it negates the whole chain. */
+export function isNegation(node: SyntaxNode): boolean {
+  if (continuesChain(node)) return false;
+  let start = node;
+  while (start.named[0] !== undefined && continuesChain(start.named[0])) start = start.named[0];
+  return start.type === 'unary_expression' && start.children[0]?.type === '!';
+}
+
+export function endsWithExit(statements: readonly SyntaxNode[]): boolean {
+  const last = statements.at(-1);
+  if (last?.type === 'block') return endsWithExit(last.named);
+  return /^(?:return|throw|continue)_/.test(last?.type ?? '') || last?.text === 'continue';
+}
+
+/** Returns true for a call that logs, counts, acknowledges or rejects a message. */
+export function isBookkeeping({ name }: JvmCall): boolean {
+  return bookkeepingPattern.test(name);
+}
+
+/** Returns false if the statements only skip or reject the message. */
+export function doesWork(statements: readonly SyntaxNode[]): boolean {
+  const calls = statements.flatMap(listCalls);
+  const skipped = new Set(
+    calls.filter(isBookkeeping).flatMap(({ node }) => listCalls(node).map((inner) => inner.node)),
+  );
+  return calls.some(({ node }) => !skipped.has(node));
+}
