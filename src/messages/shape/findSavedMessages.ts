@@ -1,5 +1,4 @@
 /** Finds the PRODUCER blocks of a folder that can serve as test messages for a topic. */
-import { posix } from 'node:path';
 import { LineIndex } from '../../base/lineIndex.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, planProducerText, toProducerText } from '../../kafkaFile/producerText.ts';
@@ -53,7 +52,7 @@ function isUsable(block: ProducerBlock, text: ProducerText): boolean {
 function resolveSchemaPaths(text: ProducerText, path: string): ProducerText {
   const resolve = (schema: string | undefined): string | undefined => {
     if (schema === undefined || parseSchemaOrigin(schema).type === 'subject') return schema;
-    return /^(?:[a-z]:)?[\\/]/i.test(schema) ? schema : posix.join(posix.dirname(path), schema);
+    return /^(?:[a-z]:)?[\\/]/i.test(schema) ? schema : path.slice(0, path.lastIndexOf('/') + 1) + schema;
   };
   return { ...text, keySchema: resolve(text.keySchema), valueSchema: resolve(text.valueSchema) };
 }
