@@ -7,7 +7,7 @@ import { checkValue, unknownFieldTemplate } from './checkValue.ts';
 import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import type { ShapeFix, ShapeWarning } from './compareShape.ts';
 import type { DeclaredPart, DeclaredPayload } from './declaredPayload.ts';
-import { acceptsTypeId, getFileName, selectReceivers, typeIdHeader } from './listeners.ts';
+import { acceptsTypeId, getFileName, groupByListener, selectReceivers, typeIdHeader } from './listeners.ts';
 import { createPartText } from './sampleKey.ts';
 
 const maxWarnings = 8;
@@ -28,7 +28,7 @@ export function checkPayload(
     isReadableText(value) ? checkValue(value, payload) : [];
   const own = findMessageType(message, listCodeTypes(payloads))?.payloads ?? payloads;
   const results = selectReceivers(payloads, own).map((types) =>
-    selectClosest(types, (payload) => [...checkParts(message, payload), ...checkOwnValue(payload)]),
+    selectClosest(types, (payload) => [...checkParts(message, payload, own), ...checkOwnValue(payload)]),
   );
   const hasFields = ({ value: schema }: DeclaredPayload): boolean =>
     (schema?.properties ?? schema?.items ?? schema?.anyOf) !== undefined;
@@ -66,7 +66,31 @@ function selectClosest(
     .reduce((best, next) => (next.warnings.length < best.warnings.length ? next : best));
 }
 
-function checkParts({ key, headers = [] }: MessageToSend, payload: DeclaredPayload): readonly ShapeWarning[] {
+/**
+ * Returns true if another listener needs the value and no value suits both. The user cannot fix that in the
+ * message, so the sample has a note instead of a warning.
+ */
+function isNeededElsewhere(
+  value: string,
+  payload: DeclaredPayload,
+  others: readonly DeclaredPayload[],
+): boolean {
+  return groupByListener(others)
+    .filter((handlers) => !handlers.includes(payload))
+    .flat()
+    .some(
+      ({ typeId }) =>
+        typeId?.isRequired &&
+        typeId.values.includes(value) &&
+        !typeId.values.some((other) => acceptsTypeId(payload, other)),
+    );
+}
+
+function checkParts(
+  { key, headers = [] }: MessageToSend,
+  payload: DeclaredPayload,
+  own: readonly DeclaredPayload[],
+): readonly ShapeWarning[] {
   const warnings: ShapeWarning[] = [];
   const listener = getFileName(payload);
   if (key === undefined && payload.key?.isRequired) {
@@ -93,6 +117,7 @@ function checkParts({ key, headers = [] }: MessageToSend, payload: DeclaredPaylo
   if (typeId === undefined && payload.typeId?.isRequired) {
     reportMissing(typeIdHeader, createHeaderFix({ key: typeIdHeader, value: escapeTemplate(needed) }));
   } else if (typeId !== undefined && !acceptsTypeId(payload, decodeUtf8(typeId))) {
+    if (isNeededElsewhere(decodeUtf8(typeId), payload, own)) return warnings;
     const template = '{0} needs a different __TypeId__: {1}.';
     warnings.push({ field: 'headers', template, values: [payload.site.path, needed] });
   }

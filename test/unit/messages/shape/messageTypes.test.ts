@@ -81,6 +81,16 @@ describe('the message types of a topic', () => {
     );
   });
 
+  it('have a note instead of a warning if no type header suits all listeners', () => {
+    const payloads = ['desk', 'shelf'].map((name) =>
+      listener(name, object('Loan', { id: text }), {
+        typeId: { values: [`${name}.Loan`], isRequired: true, isIgnored: false },
+      }),
+    );
+    assert.deepEqual(sample(payloads).notes[0]?.values, ['shelf', 'shelf.Loan']);
+    assertSamplesHaveNoWarnings('loans', { ...found, payloads });
+  });
+
   it('have a note for each placeholder in their samples', () => {
     const listNoted = (payload: DeclaredPayload) => sample([payload]).notes.map(({ values }) => values[0]);
     const map = { type: 'object', additionalProperties: {} };
