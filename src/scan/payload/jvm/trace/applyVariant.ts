@@ -20,10 +20,12 @@ export function applyVariant(
   config: ServiceConfig,
 ): readonly PayloadSite[] {
   let value = base.value;
-  // The listener can read its discriminator from a tree, and then parse a class that lacks this field.
-  const readsTree = variant.uses.some((use) => use.path.length === 0 && isUntypedPart(use));
-  for (const { subject } of variant.fixed)
-    if (readsTree && subject.kind === 'field') value = addField(value, subject.path[0] ?? '');
+  // The listener can read a field from a tree, and then parse a class that lacks this field.
+  for (const {
+    path: [name],
+    isLookup,
+  } of variant.uses)
+    if (isLookup && name !== undefined && name !== '[]') value = addField(value, name);
   // An outer part must have its type before its fields are looked up.
   const uses = variant.uses
     .filter(({ path }) => path.length > 0)
@@ -46,6 +48,8 @@ export function applyVariant(
 function listGaps({ typeName, value }: PayloadSite, { uses, fixed }: Variant): readonly PayloadGap[] {
   const fields = new Set(uses.filter(({ isUnresolved }) => isUnresolved).map(({ path }) => path.join('.')));
   for (const { subject } of fixed) fields.delete(subject.path.join('.'));
+  for (const use of uses)
+    if (use.parser !== undefined && !isUntypedPart(use)) fields.delete(use.path.join('.'));
   // A class declares all its fields.
   if (value.kind === 'reference') fields.delete('');
   return [...fields].map((field) => ({ field, typeName, reason: 'untyped' }));
@@ -57,7 +61,7 @@ function addField(type: PayloadType, name: string): PayloadType {
   if (resolved?.type.kind !== 'object') return type;
   const { fields } = resolved.type;
   if (fields.some((field) => ignoreNaming(field.name) === ignoreNaming(name))) return type;
-  const extended = { ...resolved.type, fields: [{ name, type: anyType, isRequired: true }, ...fields] };
+  const extended = { ...resolved.type, fields: [{ name, type: anyType, isRequired: false }, ...fields] };
   return { ...type, resolve: () => ({ ...resolved, type: extended }) };
 }
 

@@ -242,6 +242,12 @@ export class MessageTracer {
       if (name === 'startsWith' || name === 'endsWith') return toConstantOutcomes(receiver.name[name](text));
       if (name === 'contains') return toConstantOutcomes(receiver.name.includes(text));
     }
+    if (
+      receiver?.kind === 'field' &&
+      isTypeSubject(receiver) &&
+      /^(?:startsWith|endsWith|contains|matches)$/.test(name)
+    )
+      return this.recorder.recordUnresolved(receiver, frame);
     if (/^equals(?:IgnoreCase)?$/.test(name) || (name === 'contains' && receiver === undefined)) {
       if (receiver === undefined && values.length === 2) return this.#compare(call.arguments, values, frame);
       return this.#compare([call.receiver, call.arguments[0]], [receiver, values[0]], frame);
@@ -292,6 +298,8 @@ export class MessageTracer {
         ? textAt(argument.parent, 0)
         : (callee.parameters[position]?.name ?? ''),
     );
+    // Kotlin infers a reified type argument from the variable.
+    const declaredType = childAt(findChild(call.node.parent, 'variable_declaration'), 1);
     const inner: TraceFrame = {
       method: callee,
       depth: frame.depth + 1,
@@ -299,7 +307,7 @@ export class MessageTracer {
       texts: new Map(
         names.map((name, position) => [name, this.recorder.readText(call.arguments[position], frame)]),
       ),
-      typeArgument: parseType(call.typeArgument, frame.method.owner),
+      typeArgument: parseType(call.typeArgument ?? declaredType?.text, frame.method.owner),
       results: [],
       tests: frame.tests,
     };

@@ -51,6 +51,8 @@ export interface PartUse extends MessagePart {
   readonly tests: readonly ValueTest[];
   /** True if the part is a string that contains JSON. */
   readonly isJsonText?: boolean;
+  /** True if a top-level field is read by its name, from a tree or a map. */
+  readonly isLookup?: boolean;
   /** True if code that the trace cannot read decides which content is accepted. */
   readonly isUnresolved?: boolean;
 }

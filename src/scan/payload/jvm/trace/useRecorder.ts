@@ -42,11 +42,13 @@ export interface TraceFrame {
   tests: readonly ValueTest[] | undefined;
 }
 
-const textParserPattern = /^(?:readValue|readTree|fromJson|decodeFromString|parseString|JSONObject)$/;
+const textParserPattern = /^(?:read|fromJson|decode|deserial|parse|to(?:Object|Bean)|JSONObject)/;
 const treeParserPattern = /^(?:readTree|valueToTree|parseString|JSONObject)$/;
 const wrapperPattern =
   /^(?:String|valueOf|toString|ofNullable|of|just|requireNonNull|requireNotNull|checkNotNull)$/;
 const scalarParserPattern = /^(?:valueOf|from\w*|of|parse\w*|BigDecimal)$/;
+const handOverPattern = /^(?:[A-Z]|publish|save|payload$|from|of$|map[A-Z]|to[A-Z])/;
+const envelopeMembers = ['type', 'eventType', 'payload', 'data'];
 const dispatchPattern =
   /^(?:get(?:OrDefault)?$|support|canHandle|handle|process|dispatch|execute|accept|apply|on[A-Z])/;
 
@@ -106,7 +108,8 @@ export class UseRecorder {
       const keys = name === 'at' ? key.split('/').slice(1) : [key];
       const path = [...part.path, ...keys.map((step) => step.replace(/^\d+$/, '[]'))];
       const type = parseType(typeName, frame.method.owner) ?? part.type?.arguments[1];
-      const child = this.#record({ kind: 'field', path, type }, frame);
+      const child: MessagePart = { kind: 'field', path, type };
+      this.uses.push({ ...child, tests: frame.tests ?? [], isLookup: part.path.length === 0 });
       return /^(?:has|contains)/.test(name) ? unknownOutcomes : child;
     }
     if (typeName === undefined || part.path.length === 0) return same;
@@ -196,13 +199,18 @@ export class UseRecorder {
 
   /** A handler that is selected at run time can read further fields, and accepts only some types. */
   recordDispatch({ name }: JvmCall, values: readonly TraceResult[], frame: TraceFrame): undefined {
-    if (!dispatchPattern.test(name)) return;
-    for (const part of values.filter((value) => value?.kind === 'field'))
-      if (
-        isTypeSubject(part) ||
-        (isUntypedPart(part) && (part.path.length === 0 || part.type?.name !== 'String'))
-      )
-        this.recordUnresolved(part, frame);
+    const isDispatch = dispatchPattern.test(name);
+    for (const part of values.filter((value) => value?.kind === 'field')) {
+      const isTree = isUntypedPart(part) && (part.path.length === 0 || part.type?.name !== 'String');
+      // Constructors are not traced, and a stored message is parsed later.
+      const leavesTrace = isDispatch || (part.path.length === 0 && handOverPattern.test(name));
+      if ((isTree && leavesTrace) || (isDispatch && isTypeSubject(part))) this.recordUnresolved(part, frame);
+      if (!isDispatch || part.path.length > 0) continue;
+      for (const member of envelopeMembers) {
+        const property = findProperty(part, member, this.#config.index);
+        if (property?.type?.name === 'String') this.recordUnresolved(property, frame);
+      }
+    }
   }
 
   readText(node: SyntaxNode | undefined, { texts, method, variables }: TraceFrame): string | undefined {

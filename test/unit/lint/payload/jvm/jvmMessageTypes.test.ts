@@ -76,6 +76,15 @@ const cases: Record<string, readonly [files: Record<string, string>, shapes: rea
     ),
     ['Paid {cents: integer}'],
   ],
+  'a field of the tree that the class lacks': [
+    java(
+      listener(
+        'String text',
+        'save(mapper.readTree(text).get("id").asText()); mapper.readValue(text, Paid.class);',
+      ),
+    ),
+    ['Paid {id: string, cents: integer}'],
+  ],
   'the fields of a map': [
     java(
       listener(
@@ -99,6 +108,16 @@ describe('message types of Java and Kotlin listeners', () => {
       java(envelope('int'), listener('Box box', 'handlers.get(box.type()).handle(box);')),
     );
     assert.deepEqual(box?.gaps, [{ field: 'type', typeName: 'Box', reason: 'untyped' }]);
+  });
+
+  it('names the texts of an envelope that unknown handlers receive', async () => {
+    const [box] = await scanPayloads(
+      java(envelope('String'), listener('Box box', 'handlers.forEach(h -> h.handle(box));')),
+    );
+    assert.deepEqual(
+      box?.gaps.map(({ field }) => field),
+      ['type', 'data'],
+    );
   });
 
   it('requires the header that selects a branch', async () => {
