@@ -1,3 +1,4 @@
+/** Applies reads, casts and conversions to the parts of a message, and records them for a trace. */
 import type { SyntaxNode } from '../../../code/syntaxNode.ts';
 import { findScalarType, listPattern } from '../builtinTypes.ts';
 import { evaluateText } from '../evaluateText.ts';
@@ -143,7 +144,7 @@ export class UseRecorder {
     frame: TraceFrame,
   ): TraceResult {
     const { name } = call;
-    const classes = values.filter((value) => value?.kind === 'class');
+    const classes = [...values, receiver].filter((value) => value?.kind === 'class');
     if (name === 'constructParametricType' || name === 'constructCollectionType') {
       const [raw, ...typeArguments] = classes.flatMap(({ options }) => options[0]?.type ?? []);
       return raw && { kind: 'class', options: [{ type: { ...raw, arguments: typeArguments }, tests: [] }] };
@@ -161,6 +162,7 @@ export class UseRecorder {
     const isText = part.path.length > 0 && part.type?.name === 'String';
     // Other calls with a class, such as a query by ID, do not parse their argument.
     if (name === 'send' || (isText && !textParserPattern.test(name))) return undefined;
+    if (name === 'cast') return this.#record({ ...part, type: options[0]?.type }, frame);
     const isWhole = part.path.length === 0;
     if (isWhole && !isUntypedPart(part)) return undefined;
     const converted = options.map(({ type: written, tests }) => {

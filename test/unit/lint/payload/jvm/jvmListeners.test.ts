@@ -32,10 +32,7 @@ describe('the payload of a Java or Kotlin listener', () => {
       'for (var r : all) mapper.readValue(r.value(), new TypeReference<Order>() {});',
     ],
     ['List<String> all', 'all.forEach(text -> mapper.readerFor(Order.class).readValue(text));'],
-    [
-      'String text',
-      'var tree = mapper.readTree(text); mapper.treeToValue(tree, Order.class); mapper.treeToValue(tree.get("r"), Refund.class);',
-    ],
+    ['String text', 'var tree = mapper.readTree(text); mapper.treeToValue(tree, Order.class);'],
     ['ConsumerRecord<String, Object> record', 'Order order = (Order) record.value();'],
   ] as const)
     it(`is found in ${body}`, async () => {

@@ -85,6 +85,19 @@ const cases: Record<string, readonly [files: Record<string, string>, shapes: rea
     ),
     ['Paid {id: string, cents: integer}'],
   ],
+  'a subtree that is converted in addition to the whole message': [
+    java(
+      listener(
+        'JsonNode tree',
+        'mapper.treeToValue(tree, Paid.class); mapper.treeToValue(tree.get("via"), Sent.class);',
+      ),
+    ),
+    ['Paid {via: {carrier: string}, cents: integer}'],
+  ],
+  'a cast through a class object': [
+    java('interface Event {}', listener('Event event', 'save(Paid.class.cast(event));')),
+    ['Paid {cents: integer}'],
+  ],
   'the fields of a map': [
     java(
       listener(
