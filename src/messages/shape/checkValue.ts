@@ -19,7 +19,15 @@ const maxListedSymbols = 10;
 type OwnedField = JsonField & { readonly owner: string };
 
 /** The first value of a warning about a field is the field's path. */
-export function checkValue(
+export function checkValue(bytes: Uint8Array, payload: DeclaredPayload): readonly ShapeWarning[] {
+  const node = payload.isQuoted ? parseJsonBytes(bytes) : undefined;
+  if (node?.type === 'string') return checkContent(Buffer.from(node.value), payload);
+  if (node?.type === 'object' || node?.type === 'array')
+    return [describeWrongType({ path: '', name: '', node, owner: 'JsonDeserializer<String>' }, 'string')];
+  return checkContent(bytes, payload);
+}
+
+function checkContent(
   bytes: Uint8Array,
   { value: schema, typeName }: DeclaredPayload,
 ): readonly ShapeWarning[] {

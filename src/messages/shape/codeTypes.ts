@@ -4,7 +4,7 @@ import type { MessageToSend, ReceivedRecord } from '../message.ts';
 import { checkValue } from './checkValue.ts';
 import type { DeclaredPayload, Discriminator } from './declaredPayload.ts';
 import { isSameType, listGeneralListeners, rankSources, typeIdHeader } from './listeners.ts';
-import { listValueFields } from './topicShape.ts';
+import { listValueFields, parseJsonBytes } from './topicShape.ts';
 import { readTypeValue, shortenTypeName } from './trafficTypes.ts';
 
 export interface CodeType {
@@ -51,7 +51,10 @@ export function findMessageType(message: MessageContent, types: readonly CodeTyp
 /** Returns the type that the message's discriminator or type header names. */
 function findNamedType(message: MessageContent, types: readonly CodeType[]): CodeType | undefined {
   const selected = types.find(({ payloads }) =>
-    payloads.some(({ discriminator }) => discriminator && hasDiscriminator(message, discriminator)),
+    payloads.some(
+      ({ discriminator, isQuoted }) =>
+        discriminator && hasDiscriminator(isQuoted ? unquoteValue(message) : message, discriminator),
+    ),
   );
   const id =
     readTypeValue(message, { kind: 'header', name: typeIdHeader }) ?? message.decoded?.value?.schema?.name;
@@ -73,6 +76,11 @@ function findFittingType({ value }: MessageContent, types: readonly CodeType[]):
     .find(({ payloads }) =>
       payloads.some((payload) => payload.value && checkValue(value, payload).length === 0),
     );
+}
+
+function unquoteValue(message: MessageContent): MessageContent {
+  const node = message.value && parseJsonBytes(message.value);
+  return node?.type === 'string' ? { ...message, value: Buffer.from(node.value) } : message;
 }
 
 function lacksDiscriminator({ payloads }: CodeType): boolean {

@@ -92,6 +92,8 @@ export interface DeclaredPayload {
   readonly declaration: CodeLocation | undefined;
   /** Undefined if the type is outside the workspace. */
   readonly value: PayloadSchema | undefined;
+  /** True if the value's text must be sent inside a JSON string. */
+  readonly isQuoted?: boolean | undefined;
   /**
    * The fields whose content is unknown. `field` is a path such as `items[].price`, or empty for a parent
    * class.

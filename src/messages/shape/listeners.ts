@@ -42,6 +42,8 @@ export function isSameType(left: DeclaredPayload, right: DeclaredPayload): boole
     return left.discriminator.value === right.discriminator.value;
   // One class can be an envelope for several types, so its name does not identify one of them.
   if (left.discriminator || right.discriminator) return false;
+  // All quoted types have the type ID of a string.
+  if (left.isQuoted) return left.typeName === right.typeName;
   const sharesTypeId = left.typeId?.values.some((value) => right.typeId?.values.includes(value)) === true;
   return sharesTypeId || left.typeName === right.typeName;
 }

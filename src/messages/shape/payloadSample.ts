@@ -16,7 +16,7 @@ import type { CodeLocation, DeclaredPayload, TopicPayloads } from './declaredPay
 import { acceptsTypeId, rankSources, selectReceivers, typeIdHeader } from './listeners.ts';
 import { createKey, createPartText, removeQuotes } from './sampleKey.ts';
 import { describeSample } from './sampleNotes.ts';
-import { createSampleValue, printSampleValue } from './sampleValue.ts';
+import { createSampleValue, printSampleValue, quoteJson, type SampleValue } from './sampleValue.ts';
 
 type SampleFields = Pick<ProducerText, 'key' | 'keyFormat' | 'value' | 'valueFormat' | 'headers'>;
 
@@ -67,13 +67,18 @@ export function createPayloadSample(
     fields: {
       key,
       keyFormat: keyPart?.format ?? '',
-      value: removeQuotes(printSampleValue(value, '')),
+      value: printValue(value, source),
       valueFormat: '',
       headers: [...headers.values()],
     },
     source,
     ...describeSample(found, source, receivers, typeId, type),
   };
+}
+
+function printValue(value: SampleValue, source: DeclaredPayload | undefined): string {
+  if (!source?.isQuoted) return removeQuotes(printSampleValue(value, ''));
+  return typeof value === 'string' ? value : quoteJson(printSampleValue(value));
 }
 
 /** Replaces the templates, and encodes the fields. Throws if that fails. */

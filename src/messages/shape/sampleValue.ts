@@ -122,7 +122,7 @@ function createList(schema: PayloadSchema, name: string, now: number): SampleVal
 }
 
 /** Quotes JSON as a string. The templates in it are not escaped, because they are replaced first. */
-function quoteJson(json: string): string {
+export function quoteJson(json: string): string {
   const escapeText = (text: string): string => JSON.stringify(text).slice(1, -1);
   let result = '';
   let offset = 0;

@@ -87,6 +87,8 @@ export interface PayloadSite {
   readonly site: CodeLocation;
   readonly typeName: string;
   readonly value: PayloadType;
+  /** See `DeclaredPayload.isQuoted`. */
+  readonly isQuoted?: boolean | undefined;
   readonly key?: PartType | undefined;
   readonly headers?: readonly (PartType & { readonly name: string })[] | undefined;
   readonly typeId?: DeclaredTypeId | undefined;

@@ -69,6 +69,8 @@ function narrow(type: PayloadType, text: PayloadType | undefined, texts: ParsedT
       return type.format === undefined ? (text ?? type) : type;
     case 'list':
       return { ...type, item: narrow(type.item, text, texts) };
+    case 'jsonText':
+      return { ...type, content: narrowInner(type.content) };
     case 'union':
       return { ...type, options: type.options.map(narrowInner) };
     case 'object':

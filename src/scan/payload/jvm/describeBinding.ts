@@ -6,7 +6,7 @@ import { relaxKey } from '../../../base/clientConfig.ts';
 import type { PayloadSite, TopicSite } from '../payloadType.ts';
 import { type Annotated, findAnnotation, hasAnnotation, listValues } from './annotations.ts';
 import { type ClientProperties, getSerializerClass } from './clientProperties.ts';
-import { describeListener } from './describeListener.ts';
+import { describeAcceptedMessages } from './describeAcceptedMessages.ts';
 import { describeMessage } from './describeMessage.ts';
 import { evaluateText } from './evaluateText.ts';
 import { readPayloadParameter } from './findListeners.ts';
@@ -73,7 +73,7 @@ export function describeChannel(
       mapper: findApplicationMapper(config),
     };
     return listMethods('Incoming').flatMap((method) =>
-      describeListener({ ...listener, method, ...readPayloadParameter(method) }, config),
+      describeAcceptedMessages({ ...listener, method, ...readPayloadParameter(method) }, config),
     );
   }
   const emitters = config
@@ -135,7 +135,7 @@ function describeFunction(binding: string, topic: string, config: ServiceConfig)
     mapper: usesSpringJson(properties, 'deserializer') ? {} : findApplicationMapper(config),
     sharedTopic: settings.get('destination')?.includes(',') ? topic : undefined,
   };
-  return describeListener(listener, config);
+  return describeAcceptedMessages(listener, config);
 }
 
 /** `spring.cloud.stream.function.bindings.ship-in-0=orders` gives a binding another name. */

@@ -1,10 +1,9 @@
 /** Finds the type of a listener's or a publisher's message in Java and Kotlin. */
 import { LineIndex } from '../../../base/lineIndex.ts';
 import type { PayloadLanguage, PayloadSite, SourceWorkspace, TopicSite } from '../payloadType.ts';
-import { applyParsedTexts } from './applyParsedTexts.ts';
 import { ClassIndex } from './classIndex.ts';
+import { describeAcceptedMessages } from './describeAcceptedMessages.ts';
 import { describeBinding, describeChannel } from './describeBinding.ts';
-import { describeListener } from './describeListener.ts';
 import { describePublisher } from './describePublisher.ts';
 import { type CodeSite, findListeners } from './findListeners.ts';
 import { configFilePattern, ServiceConfig } from './serviceConfig.ts';
@@ -32,7 +31,7 @@ function findSites(topicSite: TopicSite, workspace: SourceWorkspace): readonly P
   }
   if (role === 'writes') return describePublisher(site, config);
   return findListeners(site, config).flatMap((listener) =>
-    applyParsedTexts(describeListener(listener, config), listener, index).map((found) => ({
+    describeAcceptedMessages(listener, config).map((found) => ({
       ...found,
       failsOnOtherTypes: listener.failsOnOtherTypes,
     })),

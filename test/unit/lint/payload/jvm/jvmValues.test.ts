@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { checkValue } from '../../../../../src/messages/shape/checkValue.ts';
+import { findMessageType, listCodeTypes } from '../../../../../src/messages/shape/codeTypes.ts';
+import { createPayloadSample } from '../../../../../src/messages/shape/payloadSample.ts';
 import { scanPayloads } from '../scanPayloads.ts';
 import { java, kotlin, listener, resources, scanShapes, springJson } from './jvmProject.ts';
 
@@ -22,6 +25,17 @@ describe('a text that a JVM listener parses', () => {
     assert.deepEqual(await scanShapes(files), [
       'Order {ref: uuid, day: dd.MM.yyyy, note: string, lines: [{id: string, price: decimal}], tags: [uuid]}',
     ]);
+  });
+
+  it('is found in the JSON text inside an envelope', async () => {
+    const body = 'Line line = mapper.readValue(order.body(), Line.class); UUID.fromString(line.ref());';
+    const files = java(
+      listener('Order order', body),
+      'record Order(String body) {}',
+      'record Line(String ref) {}',
+    );
+    const [payload] = await scanPayloads(files);
+    assert.equal(payload?.value?.properties?.body?.contentSchema?.properties?.ref?.format, 'uuid');
   });
 
   it('gets the names or the codes of an enum', async () => {
@@ -88,6 +102,28 @@ describe('the mapper of a JVM listener', () => {
   it('follows the Jackson version of the imported mapper', async () => {
     const files = { ...types, ...java(`import tools.jackson.databind.json.JsonMapper; ${parser}`) };
     assert.deepEqual(await scanShapes(files), [jackson3Shape]);
+  });
+
+  it('gets a JSON string and its type header if JsonDeserializer creates the text', async () => {
+    const payloads = await scanPayloads({
+      ...java(parser, 'record Order(int count) {}'),
+      ...configure(springJson),
+    });
+    const { fields } = createPayloadSample('orders', { payloads, useCount: 1, unreadCount: 0 }, { now: 0 });
+    assert.equal(fields.value, String.raw`"{\"count\": {{number.int({"min":1,"max":5})}}}"`);
+    assert.deepEqual(fields.headers, [{ key: '__TypeId__', value: 'java.lang.String' }]);
+    const countWarnings = (text: string) =>
+      payloads.flatMap((payload) => checkValue(Buffer.from(text), payload)).length;
+    assert.deepEqual(['"{}"', '{}', '"[]"'].map(countWarnings), [0, 1, 1]);
+  });
+
+  it('accepts the quoted sample of each branch', async () => {
+    const body = `Order order = mapper.readValue(text, Order.class);
+      switch (order.type()) { case "OPEN" -> open(order); case "SHUT" -> shut(order); }`;
+    const files = java(listener('String text', body), 'record Order(String type) {}');
+    const types = listCodeTypes(await scanPayloads({ ...files, ...configure(springJson) }));
+    const value = Buffer.from(JSON.stringify('{"type": "SHUT"}'));
+    assert.equal(findMessageType({ value }, types)?.name, 'SHUT');
   });
 
   it('is configured by a library only if the service depends on it', async () => {
