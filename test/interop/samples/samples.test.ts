@@ -14,9 +14,9 @@ import { pythonWithFrameworks } from '../pythonEnvironment.ts';
 const cli = join(import.meta.dirname, '../../../dist/cli.cjs');
 
 /** Returns the address of a broker. */
-async function publishSample(topic: string, cwd: string): Promise<string> {
+async function publishSample(topic: string, cwd: string, ...options: string[]): Promise<string> {
   const [broker = ''] = bootstrapServers();
-  const input = await run(process.execPath, [cli, 'sample', topic], { cwd });
+  const input = await run(process.execPath, [cli, 'sample', topic, ...options], { cwd });
   await run(process.execPath, [cli, 'publish', topic, '--bootstrap-servers', broker], { cwd, input });
   return broker;
 }
@@ -30,6 +30,17 @@ describe('the sample of a listener', function () {
     const classPath = await compileJava('java-spring-sample');
     const args = [`--spring.kafka.bootstrap-servers=${await publishSample('spring-orders', cwd)}`];
     assert.equal((await runJava(classPath, 'billing.Billing', args, { cwd })).trim(), 'accepted');
+  });
+
+  it('reaches each handler of a Spring Boot 4 service, with all its values', async () => {
+    const cwd = join(import.meta.dirname, '../java-spring-sample');
+    const classPath = await compileJava('java-spring-sample');
+    for (const type of ['CratePacked', 'CrateShipped'])
+      await publishSample('spring-crates', cwd, '--type', type);
+    await publishSample('spring-returns', cwd);
+    const args = [`--spring.kafka.bootstrap-servers=${await publishSample('spring-return-texts', cwd)}`];
+    const lines = (await runJava(classPath, 'depot.Depot', args, { cwd })).trim().split('\n');
+    assert.deepEqual(lines.sort(), ['packed 3', 'parsed 1', 'shipped 2', 'unwrapped 2']);
   });
 
   it('is accepted by NestJS', async () => {
