@@ -36,7 +36,7 @@ export function renderTypePicker(topic: string): TemplateResult | typeof nothing
     onChoose: selectType,
   });
   // The dropdown tracks its selection by position, so another list needs a new element.
-  return html`<span class="label type-picker">${l10n.t('Type')}</span>
+  return html`<span class="label">${l10n.t('Type')}</span>
     <div class="type-picker">${keyed(JSON.stringify(types), picker)}</div>`;
 }
 

@@ -109,7 +109,8 @@ export function handleAdviceMessage(message: DashboardUpdate): void {
   if (message.type !== 'suggestion' || message.topic !== state.draft.value.topic) return;
   const { types = [], typeName = '' } = message.suggestion;
   response.value = message;
-  const isOtherType = switchType(types.length > 1 ? { topic: message.topic, name: typeName } : null);
+  const type = types.length > 1 ? { topic: message.topic, name: typeName } : null;
+  const isOtherType = switchType(type, state.suggestedTopic.value === '');
   // A later suggestion for the same topic replaces all fields or none, so that the IDs in the key and the
   // value stay equal.
   const isRenewable = state.editedFields.value.size === 0 || isOtherType;

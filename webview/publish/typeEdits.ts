@@ -31,16 +31,16 @@ export function hasStoredEdits(type: TopicType): boolean {
   return storedEdits.value.some((edits) => isSameType(edits, type));
 }
 
-/** Exchanges the input for that of another type. Returns false if the type is unchanged. */
-export function switchType(next: TopicType | null): boolean {
+/** Exchanges the input for that of another type. Returns false if the input stays. */
+export function switchType(next: TopicType | null, isRequested: boolean): boolean {
   const previous = formType.value;
   if (isSameType(previous, next)) return false;
   formType.value = next;
-  // Input follows the user to a topic that they enter, but not to the type of another lens.
-  const isOtherTopic = previous?.topic !== state.draft.value.topic;
-  const leavesInput = isOtherTopic ? state.listener.value !== undefined : next !== null;
-  if (previous !== null && leavesInput) storeEdits(previous);
-  if (next !== null && state.editedFields.value.size === 0) loadEdits(next);
+  // Only a lens or the picker replaces input. It stays if the user enters a topic, or if its type disappears.
+  const isPicked = previous?.topic === next?.topic && isSameType(next, pickedType.value);
+  if (previous !== null && (isRequested || isPicked)) storeEdits(previous);
+  if (state.editedFields.value.size > 0) return false;
+  if (next !== null) loadEdits(next);
   return true;
 }
 
@@ -64,13 +64,12 @@ export function restoreTypeEdits(saved: unknown): void {
 function storeEdits(type: TopicType): void {
   const edited = [...state.editedFields.value];
   if (edited.length === 0) return;
-  const others = storedEdits.value.filter((edits) => !isSameType(edits, type));
-  storedEdits.value = [...others, { ...type, draft: state.draft.value, edited }];
+  storedEdits.value = [...storedEdits.value, { ...type, draft: state.draft.value, edited }];
   state.editedFields.value = new Set();
 }
 
 function loadEdits(type: TopicType): void {
-  const found = storedEdits.value.find((edits) => isSameType(edits, type));
+  const found = storedEdits.value.findLast((edits) => isSameType(edits, type));
   if (found === undefined) return;
   storedEdits.value = storedEdits.value.filter((edits) => edits !== found);
   const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers } = found.draft;

@@ -385,6 +385,30 @@ describe('dashboard actions', () => {
       assert.equal(publishing.getSetUpStep(), undefined);
     });
 
+    it("exchanges the input for another handler's lens, but not if its type disappears", () => {
+      const suggestType = (typeName: string): string => {
+        const types = [typeName, 'Lost'].map((name) => ({ name, label: name }));
+        const suggestion = { ...label, types, typeName, fields: { value: typeName } };
+        page.receive({ type: 'suggestion', topic: 'refunds', suggestion });
+        return draft.value.value;
+      };
+      const selectLens = (line: number): void =>
+        page.receive({
+          type: 'show',
+          view: 'publish',
+          topic: 'refunds',
+          listener: { path: 'Orders.java', line },
+        });
+      selectLens(5);
+      suggestType('Placed');
+      publishing.changeDraft({ value: 'typed' });
+      selectLens(9);
+      assert.equal(suggestType('Paid'), 'Paid');
+      selectLens(5);
+      assert.equal(suggestType('Placed'), 'typed');
+      assert.equal(suggestType('Renamed'), 'typed');
+    });
+
     it('keeps a selected format', () => {
       publishing.changeDraft({ keyFormat: 'integer' });
       suggest('14');
