@@ -101,6 +101,8 @@ describe('schemas in the workbench', function () {
     await dashboard.locator('.records .rows .tr', { hasText: 'order-7' }).click();
     await dashboard.locator('.detail .code').getByText(amount).waitFor();
     await dashboard.getByRole('button', { name: /^Expression/ }).click();
+    // Changing the view saves the filter immediately, before the next test hides the page.
+    for (const name of ['Publish', 'Messages']) await dashboard.getByRole('tab', { name }).click();
   });
 
   it('rejects a new field without a default', async () => {
