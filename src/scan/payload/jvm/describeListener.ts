@@ -102,7 +102,8 @@ function listClasses({ uses }: Variant, declared: JvmType | undefined): readonly
   const wholeUses = uses.filter(({ path }) => path.length === 0);
   // A class that is parsed inside the branch replaces one that was parsed only to select the branch.
   const inBranch = wholeUses.filter(
-    ({ type, tests }) => type && !isUntyped(type) && tests.some(({ isNegated }) => !isNegated),
+    ({ type, tests, isSelected }) =>
+      type && !isUntyped(type) && (isSelected || tests.some(({ isNegated }) => !isNegated)),
   );
   for (const { type, parser } of inBranch.length > 0
     ? inBranch

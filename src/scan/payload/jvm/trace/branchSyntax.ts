@@ -47,6 +47,23 @@ function readCases(block: SyntaxNode | undefined): readonly BranchSyntax[] {
   return branches;
 }
 
+/** Returns true for a statement that does nothing with a value that none of its cases names. */
+export function skipsOtherValues(node: SyntaxNode, branches: Choice['branches']): boolean {
+  if (!/^(?:block|function_body)$/.test(node.parent?.type ?? '')) return false;
+  const following = namedChildren(node.parent).filter(({ id }) => id > node.id);
+  const defaults = branches.filter(({ labels }) => labels.length === 0).flatMap(({ body }) => body);
+  return !doesWork([...defaults, ...following]);
+}
+
+/** Returns true for a switch that returns a constant for every value, and thus accepts all of them. */
+export function isLookupTable(node: SyntaxNode, branches: Choice['branches']): boolean {
+  if (!/^(?:return_|function_body|variable_declarator|property_declaration)/.test(node.parent?.type ?? ''))
+    return false;
+  // A selected class defines the message's content.
+  if (node.descendants(['class_literal']).length > 0) return false;
+  return branches.every(({ labels, body }) => labels.length > 0 && body.flatMap(listCalls).length === 0);
+}
+
 /** Returns true for the start of a longer chain, such as `a.b` in `a.b()`. */
 function continuesChain(node: SyntaxNode): boolean {
   return (

@@ -15,8 +15,10 @@ import {
   doesWork,
   endsWithExit,
   isBookkeeping,
+  isLookupTable,
   isNegation,
   readChoice,
+  skipsOtherValues,
 } from './branchSyntax.ts';
 import { findProperty, getElement, isUntypedPart } from './partAccess.ts';
 import { readConstants } from './readConstants.ts';
@@ -184,11 +186,13 @@ export class MessageTracer {
   }
 
   #visitChoice(choiceNode: SyntaxNode, { subject, branches }: Choice, frame: TraceFrame): TraceResult {
-    const value = this.#visit(subject, frame);
+    let value = this.#visit(subject, frame);
+    if (value?.kind === 'field' && frame.depth <= 1 && skipsOtherValues(choiceNode, branches))
+      value = { ...value, isSelected: true };
     const before = frame.tests ?? [];
     const rest = { ...frame };
     const results: TraceResult[] = [];
-    const isStatement = choiceNode.type !== 'ternary_expression';
+    const isStatement = choiceNode.type !== 'ternary_expression' && !isLookupTable(choiceNode, branches);
     let allExit = true;
     for (const { node, labels, body } of branches) {
       if (rest.tests === undefined) break;

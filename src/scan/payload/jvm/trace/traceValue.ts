@@ -14,6 +14,8 @@ export interface MessagePart {
   readonly parser?: readonly [JvmCall, JvmMethod] | undefined;
   /** The property of an enum by which the listener has looked up this text. */
   readonly enumKey?: string | undefined;
+  /** True if a switch has selected the class, and skips the classes without a case. */
+  readonly isSelected?: boolean;
 }
 
 type Subject = MessagePart | { readonly kind: 'header'; readonly path: readonly string[] };

@@ -11,6 +11,15 @@ const kotlinListener = (parameter: string, body: string) =>
     'Orders',
     `class Orders {\n@KafkaListener(topics = ["orders"])\nfun on(${parameter}) {\n${body}\n}\n}`,
   );
+const subclasses = (otherwise: string) =>
+  java(
+    `@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+    @JsonSubTypes({@Type(value = Won.class, name = "won"), @Type(value = Lost.class, name = "lost")})
+    interface Bet {}`,
+    'record Won() implements Bet {}',
+    'record Lost() implements Bet {}',
+    listener('Bet bet', `switch (bet) { case Won won -> pay(won); default -> ${otherwise}; }`),
+  );
 
 const cases: Record<string, readonly [files: Record<string, string>, shapes: readonly string[]]> = {
   'a switch in a delegate': [
@@ -64,6 +73,20 @@ const cases: Record<string, readonly [files: Record<string, string>, shapes: rea
       ),
     ),
     ['Box {type!: paid, data: "{cents: integer}"}'],
+  ],
+  'only the subclasses that a switch handles': [subclasses('log.warn("skipped")'), ['Won {kind!: won}']],
+  'all subclasses if the default handles them': [
+    subclasses('save(bet)'),
+    ['Won {kind!: won}', 'Lost {kind!: lost}'],
+  ],
+  'one type if a helper only translates an enum': [
+    java(
+      'enum Size { S, L }',
+      'record Parcel(Size type) {}',
+      listener('Parcel parcel', 'save(Fees.find(parcel.type()));'),
+      'class Fees { static int find(Size size) { return switch (size) { case S -> 1; case L -> 2; }; } }',
+    ),
+    ['Parcel {type: S|L}'],
   ],
   'a value that is only skipped': [
     java(envelope('int'), listener('Box box', 'if (box.type().equals("ping")) return; save(box);')),
