@@ -60,11 +60,14 @@ export class Interpreter {
     const method = type && this.language.listMethods(type).find((member) => member.function === node);
     const closure = { node, scope: createScope({ self, bindings: method?.bindings ?? new Map() }) };
     const result = this.#visited.has(node) ? undefined : this.invoke(createValue({ closure }), []);
+    const results = [result];
     for (const object of [self, result, ...this.#siteObjects]) {
       if (object?.type === undefined || !this.log.isRelevant(object)) continue;
       for (const other of this.language.listMethods(object.type))
-        if (other.function && !this.#visited.has(other.function)) this.invoke(this.#load(other, object), []);
+        if (other.function && !this.#visited.has(other.function))
+          results.push(this.invoke(this.#load(other, object), []));
     }
+    this.log.returnsMessage = results.some((value) => value?.decoded !== undefined);
     // A goroutine can start before the first record is sent to its channel.
     if (this.#hasSentRecord) for (const goroutine of this.#goroutines.splice(0)) goroutine();
   }

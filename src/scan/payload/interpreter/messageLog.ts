@@ -17,6 +17,8 @@ export class MessageLog {
   /** The conditions of the branches that are being executed. */
   readonly guards: Guard[] = [];
   isInsideSite = false;
+  /** True if a decoded message is returned to a caller that has not run. */
+  returnsMessage = false;
   readonly #site: TopicSite;
 
   constructor(site: TopicSite) {

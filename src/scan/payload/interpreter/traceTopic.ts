@@ -28,23 +28,27 @@ export function traceTopic(site: TopicSite, language: Language, sources: Sources
   if (start === undefined) return [];
   const route = { siteNodes: new Set(siteNodes), functions: new Set([start]) };
   let entryPoints: readonly EntryPoint[] = [{ node: start }];
+  let best: readonly PayloadSite[] = [];
   for (let level = 0; level <= maxCallerLevels && entryPoints.length > 0; level++) {
-    const uses = entryPoints.flatMap((entryPoint) => {
+    const logs = entryPoints.map((entryPoint) => {
       const log = new MessageLog(site);
       new Interpreter(language, sources, log, route).run(entryPoint);
-      return log.uses;
+      return log;
     });
+    const uses = logs.flatMap((log) => log.uses);
     const sites = selectUses(uses, site.topic).flatMap((use) =>
       describeUse(use, site.topic, language, sources),
     );
-    if (sites.length > 0) return [...new Map(sites.map((found) => [getIdentity(found), found])).values()];
+    if (sites.length > 0) best = [...new Map(sites.map((found) => [getIdentity(found), found])).values()];
+    // The caller that receives a message can have further conditions.
+    if (best.length > 0 && !logs.some((log) => log.returnsMessage)) break;
     entryPoints = entryPoints.flatMap((entryPoint) => listCallers(entryPoint, language, sources));
     entryPoints = entryPoints.filter(({ node, self }) => self !== undefined || !route.functions.has(node));
     // With only some of the callers, a use of another topic could look like the only one.
-    if (entryPoints.length > maxEntryPoints) return [];
+    if (entryPoints.length > maxEntryPoints) break;
     for (const { node } of entryPoints) route.functions.add(node);
   }
-  return [];
+  return best;
 }
 
 function getIdentity({ site, typeName, discriminator }: PayloadSite): string {

@@ -59,6 +59,15 @@ describe('types of branches', () => {
   for (const [title, files, expected] of cases)
     it(`reads ${title}`, async () => assert.equal(await listTypes(files), expected));
 
+  it('follows a message that a Go reader returns to its caller', async () => {
+    const code = `package main\nimport "github.com/segmentio/kafka-go"
+type Order struct { Type string }\ntype Inbox struct { r *kafka.Reader }
+func open() *Inbox { r := kafka.NewReader(kafka.ReaderConfig{Topic: "orders"})\nreturn &Inbox{r: r} }
+func (i *Inbox) Next() *Order { m, _ := i.r.ReadMessage(ctx); var o Order; ${decode}return &o }
+func main() { o := open().Next()\nswitch o.Type {\ncase "a", "b": f()\n} }\n`;
+    assert.equal(await listTypes({ 'go.mod': 'module shop', 'main.go': code }), 'a b');
+  });
+
   it('narrows a union, and locates each branch', async () => {
     const files = typescript(
       "switch (o.type) {\ncase 'b': return f();\ncase 'a': return g(); }",
