@@ -34,9 +34,13 @@ export function listCodeTypes(payloads: readonly DeclaredPayload[]): readonly Co
     group.some((payload) => handlers.includes(payload)) && group.some(({ role }) => role === 'writes');
   groups.sort((a, b) => Number(isHandledAndPublished(b)) - Number(isHandledAndPublished(a)));
   return groups.map((group) => {
-    const [{ typeName, discriminator }] = group;
+    const [{ typeName, discriminator, value }] = group;
+    const isTree = value?.properties !== undefined && value.title === undefined;
     const isShared = groups.some((other) => other !== group && other[0].typeName === typeName);
-    return { name: isShared && discriminator ? String(discriminator.value) : typeName, payloads: group };
+    return {
+      name: (isShared || isTree) && discriminator ? String(discriminator.value) : typeName,
+      payloads: group,
+    };
   });
 }
 

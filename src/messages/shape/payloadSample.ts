@@ -11,8 +11,9 @@ import { renderRecord } from '../../kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { MessageToSend } from '../message.ts';
 import type { CodeType } from './codeTypes.ts';
+import { combineSchemas } from './combineSchemas.ts';
 import type { ShapeText } from './compareShape.ts';
-import type { CodeLocation, DeclaredPayload, TopicPayloads } from './declaredPayload.ts';
+import type { CodeLocation, DeclaredPayload, PayloadSchema, TopicPayloads } from './declaredPayload.ts';
 import { acceptsTypeId, rankSources, selectReceivers, typeIdHeader } from './listeners.ts';
 import { createKey, createPartText, removeQuotes } from './sampleKey.ts';
 import { describeSample } from './sampleNotes.ts';
@@ -39,7 +40,7 @@ interface SampleOptions {
   readonly type?: CodeType | undefined;
 }
 
-/** The value comes from one type. The key and the headers satisfy all listeners, if that is possible. */
+/** The value is based on one type. Its texts, the key and the headers satisfy all listeners, if possible. */
 export function createPayloadSample(
   topic: string,
   found: TopicPayloads,
@@ -56,7 +57,9 @@ export function createPayloadSample(
     key === undefined || (key.schema['x-unknown'] && !key.isRequired) ? [] : key,
   );
   const keyPart = keys.find(({ format }) => format) ?? keys.find(({ isRequired }) => isRequired) ?? keys[0];
-  const generated = (source?.value && createSampleValue(source.value, 'message', now)) ?? new Map();
+  const schema =
+    source?.value && receivers.map(({ value }) => value).reduce<PayloadSchema>(combineSchemas, source.value);
+  const generated = (schema && createSampleValue(schema, 'message', now)) ?? new Map();
   const { key, value } = keyPart
     ? createKey(keyPart, generated, { topic, typeName: source?.typeName ?? '' }, now)
     : { key: '', value: generated };
@@ -72,7 +75,7 @@ export function createPayloadSample(
       headers: [...headers.values()],
     },
     source,
-    ...describeSample(found, source, receivers, typeId, type),
+    ...describeSample(found, source && { ...source, value: schema }, receivers, typeId, type),
   };
 }
 
