@@ -12,6 +12,7 @@ import { findTopicChoice } from '../client/schemas/topicChoices.ts';
 import { listMessageTypes } from '../messages/shape/messageTypes.ts';
 import type { TopicShape } from '../messages/shape/topicShape.ts';
 import { createTopicSample, usesSchema } from '../run/topicSample.ts';
+import { parseSchemaOrigin } from '../schema/origin.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { printError, writeStdout } from './output.ts';
 
@@ -48,7 +49,7 @@ export async function sampleCommand(args: readonly string[]): Promise<number> {
     // Unlike loadTopicShape, this request fails if the cluster is unreachable.
     await service.metadata();
     const decoder = createTopicDecoder(topic, { registry, teamChoices: choices, detects: true, l10n });
-    const shape = await loadTopicShape(service, topic, decoder);
+    const shape = await loadTopicShape(service, topic, decoder, { avoidsFailed: true });
     if (shape === undefined)
       printError(`note: No recent messages from applications could be read from ${topic}.`);
     return await printSample(topic, values, { registry, choices, folder, l10n }, shape);
@@ -65,6 +66,8 @@ async function printSample(
   if (values.list) {
     const types = listMessageTypes(found, shape);
     if (types.length === 0) printError(`no message types were found for ${topic}`);
+    for (const note of found.savedNotes ?? [])
+      printError(`note: ${englishLocalizer.t(note.template, ...note.values)}`);
     await writeStdout(types.map(({ name }) => `${name}\n`).join(''));
     return 0;
   }
@@ -72,6 +75,7 @@ async function printSample(
     topic,
     { found, shape, schemas },
     values.type,
+    '--type',
   );
   printError(
     location === undefined
@@ -85,7 +89,9 @@ async function printSample(
   for (const side of ['key', 'value'] as const) {
     if (!usesSchema(text, side) || findTopicFormat(schemas.choices, topic, side) !== undefined) continue;
     const file = findTopicChoice(schemas.choices, topic, side)?.file;
-    const schema = text[`${side}Schema`] || (file && relative('.', file));
+    let schema = text[`${side}Schema`] || file;
+    if (schema && parseSchemaOrigin(schema).type !== 'subject')
+      schema = relative('.', resolve(values.workspace, schema));
     let option = `--${side}-format ${text[`${side}Format`]}`;
     if (schema) option = `--${side}-schema ${schema.includes(' ') ? `"${schema}"` : schema}`;
     printError(`note: To encode the ${side}, add ${option} to publish.`);

@@ -1,6 +1,6 @@
 /**
  * Creates a message for a topic as a line of `publish`, for the command line and for agents. The order of
- * sources is: PRODUCER blocks, recent messages, the topic's schema, the types in the code.
+ * sources is: recent messages, the topic's schema, the types in the code, PRODUCER blocks.
  */
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
@@ -53,7 +53,8 @@ const sides = ['key', 'value'] as const;
 export async function createTopicSample(
   topic: string,
   { found, shape, schemas }: SampleSources,
-  typeName?: string,
+  typeName: string | undefined,
+  typeOption: '--type' | 'type',
 ): Promise<TopicSample> {
   let selected = createTypeSample(topic, found, shape, { now: Date.now(), typeName });
   const typeNames = selected.types.map(({ name }) => name);
@@ -61,10 +62,15 @@ export async function createTopicSample(
     const advice = typeNames.length > 0 ? `Use one of: ${typeNames.join(', ')}` : 'No types were found';
     throw new UsageError(`${topic} has no message type ${typeName}. ${advice}`);
   }
-  // Scripts encode the default sample with the topic's schema, which a block without a schema may not fit.
-  if (typeName === undefined && selected.origin === 'user' && (await hasValueSchema(topic, schemas))) {
-    const saved = found?.saved?.filter(({ text }) => usesSchema(text, 'value'));
-    selected = createTypeSample(topic, found && { ...found, saved }, shape, { now: Date.now() });
+  const notes = found?.savedNotes?.map(toEnglish) ?? [];
+  // A block can be a bad message for a test, so a script gets it only on request or as the last resort.
+  if (typeName === undefined && selected.origin === 'user') {
+    const derived = createTypeSample(topic, found && { ...found, saved: [] }, shape, { now: Date.now() });
+    if (derived.origin !== 'code' || derived.sample.source || (await hasValueSchema(topic, schemas))) {
+      const names = selected.types.filter(({ saved }) => saved).map(({ name }) => name);
+      notes.push(`To use a PRODUCER block, set ${typeOption} to one of: ${names.join(', ')}`);
+      selected = derived;
+    }
   }
   const [draft, functions] = await Promise.all([
     createDraft(topic, selected, schemas),
@@ -78,7 +84,13 @@ export async function createTopicSample(
   if (key !== undefined) members.unshift(`"key":${toJson(key, draft.text, 'key')}`);
   const pairs = headers.map((header) => `[${toJsonString(header.key)},${bytesToJson(header.value)}]`);
   if (pairs.length > 0) members.push(`"headers":[${pairs.join(',')}]`);
-  return { ...draft, typeName: selected.type?.name, typeNames, line: `{${members.join(',')}}` };
+  return {
+    ...draft,
+    notes: [...draft.notes, ...notes],
+    typeName: selected.type?.name,
+    typeNames,
+    line: `{${members.join(',')}}`,
+  };
 }
 
 export function usesSchema(text: ProducerText, side: RecordSide): boolean {

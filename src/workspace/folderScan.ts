@@ -205,7 +205,7 @@ export class FolderScan {
       return await readPayloads(site, scanned, this.#grammars);
     });
     const serializers = findTopicSerializers(topic, scanned.uses, found.payloads, scanned.settings);
-    return { ...found, serializers, saved: findSavedMessages(topic, scanned.files) };
+    return { ...found, serializers, ...findSavedMessages(topic, scanned.files) };
   }
 
   async checkTypeId(query: TypeIdQuery, options: ScanOptions = {}): Promise<TypeIdRejection | undefined> {

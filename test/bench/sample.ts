@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { LintThread } from '../../src/host/lintThread.ts';
-import { createPayloadSample } from '../../src/messages/shape/payloadSample.ts';
+import { createTypeSample } from '../../src/messages/shape/createTypeSample.ts';
 import { generatedFolders, generateFolder } from './lintFolders.ts';
 import { options } from './options.ts';
 import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
@@ -41,7 +41,9 @@ async function measureRound(cache: string): Promise<void> {
   for (const label of ['scanned workspace, first request', 'scanned workspace, second request'])
     await measure(label, async () => {
       const found = await thread.findPayloads(folder, topic);
-      return createPayloadSample(topic, found, { now: Date.now() }).fields.value;
+      const selected = createTypeSample(topic, found, undefined, { now: Date.now() });
+      assert.ok(selected.origin === 'code');
+      return selected.sample.fields.value;
     });
   await thread.close();
   const env = { ...process.env, EDDY_CACHE_DIR: cache };

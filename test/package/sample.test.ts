@@ -18,6 +18,7 @@ class Billing {
     'PRODUCER invalid\ntopic: gifts\n-- @allow-mismatch\n{}',
     'PRODUCER variable\ntopic: gifts\n{"orderId":"{{id}}"}',
     'PRODUCER wrapped\ntopic: gifts\n{"quantity":3}',
+    'PRODUCER\ntopic: cards\n{"text":"hi"}',
   ].join('\n###\n'),
   'invoice.avsc': JSON.stringify({ type: 'record', name: 'Invoice', fields: [{ name: 'id', type: 'long' }] }),
   '.eddy/schemas.json': JSON.stringify({ topics: [{ topic: 'invoices', value: { file: 'invoice.avsc' } }] }),
@@ -66,9 +67,27 @@ describe('the sample of a topic', function () {
     assert.equal((await eddy(['sample'])).code, 2);
   });
 
-  it('has the selected type, or else that of the first usable PRODUCER block', async () => {
+  it('is a PRODUCER block by default only if no type is known', async () => {
+    const { stdout, stderr } = await eddy(['sample', 'gifts']);
+    assert.match(stdout, /orderId/);
+    assert.match(stderr, /PRODUCER block, set --type to one of: wrapped/);
+    assert.match(stderr, /need variables: gifts.kafka:6/);
+    assert.equal((await mcp.call('describe', { topic: 'gifts' })).sample.at, 'Order.java:1');
+    assert.equal((await eddy(['sample', 'cards'])).stdout, '{"value":{"text":"hi"}}\n');
+  });
+
+  it("names a block's schema file relative to the current folder", async () => {
+    folder.write({
+      'shop/bills.kafka':
+        'PRODUCER\ntopic: bills\nvalue-format: avro\nvalue-schema: ../invoice.avsc\n{"id":1}',
+    });
+    const { stderr } = await eddy(['sample', 'bills', '--workspace', 'shop']);
+    assert.match(stderr, /--value-schema invoice.avsc/);
+  });
+
+  it('has the selected type', async () => {
     assert.equal((await eddy(['sample', 'gifts', '--list'])).stdout, 'wrapped\nOrder\n');
-    assert.equal((await eddy(['sample', 'gifts'])).stdout, '{"value":{"quantity":3}}\n');
+    assert.equal((await eddy(['sample', 'gifts', '--type', 'wrapped'])).stdout, '{"value":{"quantity":3}}\n');
     const { code, stderr } = await eddy(['sample', 'gifts', '--type', 'Toy']);
     assert.equal(code, 2);
     assert.match(stderr, /Use one of: wrapped, Order/);

@@ -5,10 +5,12 @@ import type { ReceivedRecord } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 
 interface FailureSource {
-  readonly service: Pick<ClusterService, 'eddy' | 'offsets'>;
+  readonly service: Pick<ClusterService, 'describeGroups' | 'eddy' | 'offsets'>;
   /** Returns the newest messages of a topic. */
   sample(topic: string): Promise<readonly ReceivedRecord[]>;
 }
+
+type RecordTest = (record: ReceivedRecord) => boolean;
 
 const failureWords = [
   'dlt',
@@ -29,26 +31,33 @@ export const failureTimeoutMs = 1_000;
 export async function loadFailureCheck(
   source: FailureSource,
   topic: string,
-): Promise<(record: ReceivedRecord) => boolean> {
-  const [partitions, letters] = await Promise.all([
-    resolveInTime(readProgress(source, topic)),
+): Promise<{ readonly hasFailed: RecordTest; readonly isComplete: boolean }> {
+  const [isBlocking, letters] = await Promise.all([
+    resolveInTime(loadGroupTest(source, topic)),
     resolveInTime(readDeadLetters(source, topic)),
   ]);
-  return (record) =>
+  const hasFailed: RecordTest = (record) =>
     record.headers.some(({ key }) => isErrorHeader(key)) ||
-    partitions.some((progress) => isRetriedOrBlocking(record, progress)) ||
-    letters.some((letter) => isDeadLetterOf(letter, record));
+    isBlocking?.(record) === true ||
+    (letters ?? []).some((letter) => isDeadLetterOf(letter, record));
+  return { hasFailed, isComplete: isBlocking !== undefined && letters !== undefined };
 }
 
-/** On another Kafka, a single poll cannot distinguish a blocked group from one that is about to commit. */
-async function readProgress(
-  { service }: FailureSource,
-  topic: string,
-): Promise<readonly PartitionProgress[]> {
+async function loadGroupTest({ service }: FailureSource, topic: string): Promise<RecordTest> {
+  const isOfTopic = (partition: { readonly topic: string }): boolean => partition.topic === topic;
   const control = await service.eddy();
-  if (control === undefined) return [];
+  if (control === undefined) {
+    const read = (await service.describeGroups()).flatMap(({ partitions }) => partitions).filter(isOfTopic);
+    // One poll cannot distinguish a blocked group from a busy one, so each group's next message is suspect.
+    return (record) =>
+      read.some(
+        ({ partition, committed, startOffset, start }) =>
+          partition === record.partition && (committed ?? startOffset ?? start) === record.offset,
+      );
+  }
   const { groups } = await control.request({ type: 'readProgress', groupId: undefined }, 'progress');
-  return groups.flatMap(({ partitions }) => partitions).filter((progress) => progress.topic === topic);
+  const read = groups.flatMap(({ partitions }) => partitions).filter(isOfTopic);
+  return (record) => read.some((progress) => isRetriedOrBlocking(record, progress));
 }
 
 /** `offsets` looks the names up in the cached metadata, so a missing topic costs no request. */
@@ -77,9 +86,9 @@ function isRetriedOrBlocking({ partition, offset }: ReceivedRecord, progress: Pa
   return status === 'not-committing' && fact?.type !== 'notReceived';
 }
 
-function resolveInTime<Item>(items: Promise<readonly Item[]>): Promise<readonly Item[]> {
+function resolveInTime<Result>(result: Promise<Result>): Promise<Result | undefined> {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, failureTimeoutMs, []);
-    void items.then(resolve, () => resolve([])).finally(() => clearTimeout(timer));
+    const timer = setTimeout(resolve, failureTimeoutMs, undefined);
+    void result.then(resolve, () => resolve(undefined)).finally(() => clearTimeout(timer));
   });
 }

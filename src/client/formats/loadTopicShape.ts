@@ -33,10 +33,10 @@ const timeoutMs = 3_000;
  * @param decoder a decoder that detects formats
  */
 export async function loadTopicShape(
-  service: SampleSource & Pick<ClusterService, 'listOwnRanges' | 'eddy'>,
+  service: SampleSource & Pick<ClusterService, 'listOwnRanges' | 'eddy' | 'describeGroups'>,
   topic: string,
   decoder: RecordDecoder,
-  { includesOwn = false } = {},
+  { includesOwn = false, avoidsFailed = false } = {},
 ): Promise<TopicShape | undefined> {
   const load = async (): Promise<TopicShape | undefined> => {
     // Reading gets half of the time, so that a slow partition leaves time for the schemas of the others.
@@ -46,11 +46,13 @@ export async function loadTopicShape(
     });
     if (sample.length === 0) return undefined;
     const sampleOther = (name: string) => sampleTopic(service, name, { readTimeoutMs: failureTimeoutMs });
-    const [records, hasFailed] = await Promise.all([
+    const [records, check] = await Promise.all([
       decoder.decode(sample),
-      loadFailureCheck({ service, sample: sampleOther }, topic),
+      // The check costs requests, and a comparison does not need it.
+      avoidsFailed ? loadFailureCheck({ service, sample: sampleOther }, topic) : undefined,
     ]);
-    return await summarizeTopic(records, new Set(records.filter(hasFailed)), decoder);
+    const failed = new Set(records.filter((record) => check?.hasFailed(record)));
+    return await summarizeTopic(records, failed, !check?.isComplete, decoder);
   };
   return await new Promise((resolve) => {
     const timer = setTimeout(resolve, timeoutMs, undefined);
@@ -63,6 +65,7 @@ export async function loadTopicShape(
 async function summarizeTopic(
   records: readonly ReceivedRecord[],
   failed: ReadonlySet<ReceivedRecord>,
+  copiesUnchecked: boolean,
   decoder: RecordDecoder,
 ): Promise<TopicShape | undefined> {
   const summarize = async (
@@ -75,7 +78,12 @@ async function summarizeTopic(
       value: await decoder.inspect(record, 'value'),
     });
     const { example, renewedIds } = toFreshExample(text, record, { records, peers, typeName }, randomHex);
-    return { ...summarizeShape(peers, example), renewedIds, copiesFailed: failed.has(record) };
+    return {
+      ...summarizeShape(peers, example),
+      renewedIds,
+      copiesFailed: failed.has(record),
+      copiesUnchecked,
+    };
   };
   const pick = (candidates: readonly ReceivedRecord[]): ReceivedRecord | undefined =>
     pickExampleRecord(candidates.filter((record) => record.value !== null && !failed.has(record))) ??

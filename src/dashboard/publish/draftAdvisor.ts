@@ -77,6 +77,8 @@ export class DraftAdvisor {
         origin: SourcedSuggestion['origin'];
         saved: TopicPayloads['saved'];
         count: number;
+        fields: SourcedSuggestion['fields'];
+        noted: readonly DeclaredPayload[];
       })
     | undefined;
   /** Identifies the latest `suggest` call. Results of earlier calls are discarded. */
@@ -102,14 +104,20 @@ export class DraftAdvisor {
     this.#sample = connection && { connection, topic, shape };
     const request = { topic, listener, typeName };
     const post = async (code: TopicPayloads | undefined): Promise<void> => {
-      const { origin, ...suggestion } = await this.#createSuggestion(request, shape, code);
+      const { origin, noted, ...suggestion } = await this.#createSuggestion(request, shape, code);
       if (!isLatest()) return;
       if (connection !== this.#frame.connection) return await this.suggest(topic, listener, typeName);
-      this.#suggested = { ...request, origin, saved: code?.saved, count };
+      this.#suggested = { ...request, origin, saved: code?.saved, count, fields: suggestion.fields, noted };
+      const { l10n } = this.#deps.formSchemas;
+      const savedNotes = code?.savedNotes?.map(({ template, values }) => l10n.t(template, ...values)) ?? [];
       this.#frame.post({
         type: 'suggestion',
         topic,
-        suggestion: { ...suggestion, canOpen: origin !== undefined },
+        suggestion: {
+          ...suggestion,
+          notes: [...suggestion.notes, ...savedNotes],
+          canOpen: origin !== undefined,
+        },
       });
     };
     const needsCode = shape === undefined || listener !== undefined || typeName !== undefined;
@@ -155,8 +163,26 @@ export class DraftAdvisor {
     if (!this.#hasModel(topic)) return [];
     const rendered = renderRecord(plan, 0, this.#frame.now(), functions);
     if ('problem' in rendered) return [];
-    const warnings = checkMessage(rendered.value, this.#getShape(topic), this.#getPayloads(topic));
+    const warnings = checkMessage(
+      rendered.value,
+      this.#getShape(topic),
+      this.#getPayloads(topic),
+      this.#getNoted(draft),
+    );
     return warnings.map((warning) => this.#localize(warning, draft));
+  }
+
+  /** The notes describe only the unchanged suggestion. After an edit, every listener can cause a warning. */
+  #getNoted(draft: Draft): readonly DeclaredPayload[] {
+    if (this.#suggested === undefined) return [];
+    const { fields, noted } = this.#suggested;
+    const printContent = ({ key, value, headers = [] }: SourcedSuggestion['fields']): string =>
+      JSON.stringify([
+        key,
+        value,
+        headers.flatMap((header) => (header.key ? [header.key, header.value] : [])),
+      ]);
+    return printContent(draft) === printContent(fields) ? noted : [];
   }
 
   #hasModel(topic: string): boolean {
@@ -176,6 +202,7 @@ export class DraftAdvisor {
     const { decoder } = await this.#deps.createDecoder(topic);
     // On the example's topic, Eddy's traffic replaces the application.
     return await loadTopicShape(service, topic, decoder, {
+      avoidsFailed: true,
       includesOwn: this.#deps.isExampleTopic(topic),
     });
   }
@@ -194,7 +221,7 @@ export class DraftAdvisor {
     { topic, listener, typeName }: SuggestionRequest,
     topicShape: TopicShape | undefined,
     found: TopicPayloads | undefined,
-  ): Promise<SourcedSuggestion> {
+  ): Promise<SourcedSuggestion & { readonly noted: readonly DeclaredPayload[] }> {
     const { l10n } = this.#deps.formSchemas;
     const selected = createTypeSample(topic, found, topicShape, {
       now: this.#frame.now(),
@@ -204,6 +231,7 @@ export class DraftAdvisor {
     const choices = {
       types: selected.types.map((type) => ({ name: type.name, label: describeType(type, l10n) })),
       typeName: selected.type?.name,
+      noted: selected.noted,
     };
     if (selected.origin === 'user')
       return { ...suggestFromSaved(selected.saved, selected.label, l10n), ...choices };
@@ -219,6 +247,8 @@ export class DraftAdvisor {
       return {
         ...suggestWithoutMessages({ key, value }, selected.sample, found?.serializers, l10n),
         ...choices,
+        // A schema replaces the sample's value and its notes.
+        noted: value === undefined ? selected.noted : [],
       };
     const notes = selected.notes.map(({ template, values }) => l10n.t(template, ...values));
     return { ...suggestFromMessages(selected.shape, { key, value }, l10n), notes, ...choices };

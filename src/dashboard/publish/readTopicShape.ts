@@ -18,8 +18,9 @@ export async function readTopicShape(
   { host, project }: PublishScope,
   { service, registry }: ShapeSource,
   topic: string,
+  { avoidsFailed = false } = {},
 ): Promise<TopicShape | undefined> {
   const teamChoices = await readTopicChoices(project.folders());
   const decoder = createTopicDecoder(topic, { registry, teamChoices, detects: true, l10n: host.l10n });
-  return await loadTopicShape(service, topic, decoder);
+  return await loadTopicShape(service, topic, decoder, { avoidsFailed });
 }

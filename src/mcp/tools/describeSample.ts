@@ -30,7 +30,9 @@ export async function describeSample(
 ) {
   const { createDecoder } = await loadDecoders(cluster, root);
   const choices = await findNearestChoices(root, root);
-  const shape = exists ? await loadTopicShape(cluster.service, topic, createDecoder(topic)) : undefined;
+  const shape = exists
+    ? await loadTopicShape(cluster.service, topic, createDecoder(topic), { avoidsFailed: true })
+    : undefined;
   const notes: string[] = [];
   let found: TopicPayloads | undefined;
   try {
@@ -44,7 +46,7 @@ export async function describeSample(
     notes.push(`The types in the code are missing. ${errorMessage(error)}`);
   }
   const schemas = { registry: cluster.registry, choices, folder: root, root, l10n };
-  const sample = await createTopicSample(topic, { found, shape, schemas }, typeName);
+  const sample = await createTopicSample(topic, { found, shape, schemas }, typeName, 'type');
   const { line, source, location, text, typeNames } = sample;
   notes.push(...sample.notes);
   // Names can come from the content of messages.

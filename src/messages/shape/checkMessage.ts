@@ -14,9 +14,15 @@ export function checkMessage(
   message: MessageToSend,
   shape: TopicShape | undefined,
   payloads: readonly DeclaredPayload[],
+  noted: readonly DeclaredPayload[] = [],
 ): readonly ShapeWarning[] {
-  if (shape === undefined || isAbsentFromTraffic(message, shape, payloads))
-    return checkPayload(message, payloads);
+  const fromCode = checkPayload(message, payloads, noted);
+  if (shape === undefined) return fromCode;
+  if (isAbsentFromTraffic(message, shape, payloads)) {
+    // All types of a topic pass through the same deserializers, so the encodings still apply.
+    const encodings = { ...shape, types: [], fieldTypes: new Map(), requiredHeaders: [], requiresKey: false };
+    return [...fromCode, ...compareShape(message, encodings)];
+  }
   // A field that the application sends is no mistake, even if the listeners ignore it.
   const sent =
     shape.types?.find(({ discriminator }) => readTypeValue(message, discriminator) === discriminator.value)
@@ -25,7 +31,7 @@ export function checkMessage(
     ...sent.fieldTypes.keys(),
     ...listValueFields({ value: Buffer.from(sent.example.value) }).map(({ path }) => path),
   ]);
-  const declared = checkPayload(message, payloads).filter(
+  const declared = fromCode.filter(
     ({ template, values: [path = ''] }) => template !== unknownFieldTemplate || !sentPaths.has(path),
   );
   const isRepeated = ({ field, values }: ShapeWarning): boolean =>

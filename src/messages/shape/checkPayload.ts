@@ -7,8 +7,9 @@ import { checkValue, unknownFieldTemplate } from './checkValue.ts';
 import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import type { ShapeFix, ShapeWarning } from './compareShape.ts';
 import type { DeclaredPart, DeclaredPayload } from './declaredPayload.ts';
-import { acceptsTypeId, getFileName, groupByListener, selectReceivers, typeIdHeader } from './listeners.ts';
+import { acceptsTypeId, getFileName, listRejecters, selectReceivers, typeIdHeader } from './listeners.ts';
 import { createPartText } from './sampleKey.ts';
+import { describeMissingHandler } from './sampleNotes.ts';
 
 const maxWarnings = 8;
 /** The time in a fix for a header or key whose format has no template. */
@@ -17,18 +18,21 @@ const exampleTime = Date.UTC(2025, 0, 31, 12);
 /**
  * Compares the message with its own type, or else with each listener's closest type. A publisher's type is
  * used only if no listener declares the fields.
+ * @param noted the handlers that cause no warning, because the message is a sample whose notes name them
  */
 export function checkPayload(
   message: MessageToSend,
   payloads: readonly DeclaredPayload[],
+  noted: readonly DeclaredPayload[] = [],
 ): readonly ShapeWarning[] {
   const { value } = message;
   if (value === null) return [];
   const checkOwnValue = (payload: DeclaredPayload): readonly ShapeWarning[] =>
     isReadableText(value) ? checkValue(value, payload) : [];
-  const own = findMessageType(message, listCodeTypes(payloads))?.payloads ?? payloads;
+  const type = findMessageType(message, listCodeTypes(payloads));
+  const own = type?.payloads ?? payloads;
   const results = selectReceivers(payloads, own).map((types) =>
-    selectClosest(types, (payload) => [...checkParts(message, payload, own), ...checkOwnValue(payload)]),
+    selectClosest(types, (payload) => [...checkParts(message, payload), ...checkOwnValue(payload)]),
   );
   const hasFields = ({ value: schema }: DeclaredPayload): boolean =>
     (schema?.properties ?? schema?.items ?? schema?.anyOf) !== undefined;
@@ -49,7 +53,12 @@ export function checkPayload(
         ),
     );
   const distinct = new Map<string, ShapeWarning>();
-  for (const warning of results.flatMap(({ warnings }) => warnings)) {
+  const rejections = listRejecters(payloads, own).map((payload) => ({
+    payload,
+    warnings: [{ ...describeMissingHandler(payload, type?.name ?? ''), field: 'value' as const }],
+  }));
+  const reported = [...rejections, ...results].filter(({ payload }) => !noted.includes(payload));
+  for (const warning of reported.flatMap<ShapeWarning>(({ warnings }) => warnings)) {
     const key = `${warning.template} ${warning.field === 'key' ? '' : warning.values[0]}`;
     if (!distinct.has(key) && !isKnownElsewhere(warning)) distinct.set(key, warning);
   }
@@ -66,31 +75,7 @@ function selectClosest(
     .reduce((best, next) => (next.warnings.length < best.warnings.length ? next : best));
 }
 
-/**
- * Returns true if another listener needs the value and no value suits both. The user cannot fix that in the
- * message, so the sample has a note instead of a warning.
- */
-function isNeededElsewhere(
-  value: string,
-  payload: DeclaredPayload,
-  others: readonly DeclaredPayload[],
-): boolean {
-  return groupByListener(others)
-    .filter((handlers) => !handlers.includes(payload))
-    .flat()
-    .some(
-      ({ typeId }) =>
-        typeId?.isRequired &&
-        typeId.values.includes(value) &&
-        !typeId.values.some((other) => acceptsTypeId(payload, other)),
-    );
-}
-
-function checkParts(
-  { key, headers = [] }: MessageToSend,
-  payload: DeclaredPayload,
-  own: readonly DeclaredPayload[],
-): readonly ShapeWarning[] {
+function checkParts({ key, headers = [] }: MessageToSend, payload: DeclaredPayload): readonly ShapeWarning[] {
   const warnings: ShapeWarning[] = [];
   const listener = getFileName(payload);
   if (key === undefined && payload.key?.isRequired) {
@@ -98,7 +83,7 @@ function checkParts(
     warnings.push({ field: 'key', template, values: [listener], fix: createKeyFix(payload.key) });
   }
   const findHeader = (name: string) => headers.findLast((header) => header.key === name)?.value ?? undefined;
-  const reportMissing = (name: string, fix: ShapeFix): void => {
+  const reportMissing = (name: string, fix: ShapeFix | undefined): void => {
     const template = 'The header {0} is missing, but {1} requires it.';
     warnings.push({ field: 'headers', template, values: [name, listener], fix });
   };
@@ -112,14 +97,15 @@ function checkParts(
   }
   const typeId = findHeader(typeIdHeader);
   const [needed] = payload.typeId?.values ?? [];
-  // A warning could offer no fix. The sample has a note instead.
-  if (needed === undefined) return warnings;
   if (typeId === undefined && payload.typeId?.isRequired) {
-    reportMissing(typeIdHeader, createHeaderFix({ key: typeIdHeader, value: escapeTemplate(needed) }));
+    const fix =
+      needed === undefined
+        ? undefined
+        : createHeaderFix({ key: typeIdHeader, value: escapeTemplate(needed) });
+    reportMissing(typeIdHeader, fix);
   } else if (typeId !== undefined && !acceptsTypeId(payload, decodeUtf8(typeId))) {
-    if (isNeededElsewhere(decodeUtf8(typeId), payload, own)) return warnings;
     const template = '{0} needs a different __TypeId__: {1}.';
-    warnings.push({ field: 'headers', template, values: [payload.site.path, needed] });
+    warnings.push({ field: 'headers', template, values: [payload.site.path, needed ?? ''] });
   }
   return warnings;
 }

@@ -2,16 +2,17 @@
 import type { ShapeText } from './compareShape.ts';
 import { createKnownSample } from './createKnownSample.ts';
 import type { CodeLocation, DeclaredPayload, SavedMessage, TopicPayloads } from './declaredPayload.ts';
-import { getFileName, listGeneralListeners, measureDistance } from './listeners.ts';
+import { getFileName, listGeneralListeners, listRejecters, measureDistance } from './listeners.ts';
 import { listMessageTypes, type MessageType } from './messageTypes.ts';
 import type { PayloadSample } from './payloadSample.ts';
-import { describeMissingHandlers } from './sampleNotes.ts';
+import { describeMissingHandler } from './sampleNotes.ts';
 import type { TopicShape } from './topicShape.ts';
 
 type TypeSample = {
   readonly types: readonly MessageType[];
   /** Undefined if the topic has no known type. */
   readonly type: MessageType | undefined;
+  readonly noted: PayloadSample['noted'];
 } & (
   | { readonly origin: 'user'; readonly saved: SavedMessage; readonly label: ShapeText }
   | { readonly origin: 'traffic'; readonly shape: TopicShape; readonly notes: readonly ShapeText[] }
@@ -40,22 +41,28 @@ export function createTypeSample(
     types.find(({ name }) => name === typeName) ?? findHandledType(types, payloads, preferred) ?? types[0];
   if (type?.saved !== undefined) {
     const label = { template: 'Suggested from {0}', values: [getFileName(type.saved)] };
-    return { types, type, origin: 'user', saved: type.saved, label };
+    return { types, type, noted: [], origin: 'user', saved: type.saved, label };
   }
-  if (type?.shape !== undefined)
-    return {
-      types,
-      type,
-      origin: 'traffic',
-      shape: type.shape,
-      notes: [...describeMissingHandlers(type, payloads), ...describeCopy(type.shape)],
-    };
-  return { types, type, origin: 'code', sample: createKnownSample(topic, found, { now, preferred, type }) };
+  if (type?.shape !== undefined) {
+    const noted = listRejecters(payloads, type.payloads);
+    const notes = [
+      ...noted.map((handler) => describeMissingHandler(handler, type.name)),
+      ...describeCopy(type.shape),
+    ];
+    return { types, type, noted, origin: 'traffic', shape: type.shape, notes };
+  }
+  const sample = createKnownSample(topic, found, { now, preferred, type });
+  return { types, type, noted: sample.noted, origin: 'code', sample };
 }
 
-function describeCopy({ renewedIds = [], copiesFailed }: TopicShape): readonly ShapeText[] {
+function describeCopy({ renewedIds = [], copiesFailed, copiesUnchecked }: TopicShape): readonly ShapeText[] {
   const notes: ShapeText[] = [];
   if (copiesFailed) notes.push({ template: 'A consumer may have failed on the copied message.', values: [] });
+  else if (copiesUnchecked)
+    notes.push({
+      template: 'Eddy could not check whether a consumer failed on the copied message.',
+      values: [],
+    });
   if (renewedIds.length > 0)
     notes.push({ template: 'These IDs have new values: {0}.', values: [renewedIds.join(', ')] });
   return notes;

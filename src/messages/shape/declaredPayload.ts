@@ -116,6 +116,8 @@ export interface TopicPayloads {
   readonly unreadCount: number;
   readonly serializers?: ConfiguredSerializers | undefined;
   readonly saved?: readonly SavedMessage[] | undefined;
+  /** Notes on the topic's PRODUCER blocks that are not in `saved`. */
+  readonly savedNotes?: readonly { readonly template: string; readonly values: readonly string[] }[];
 }
 
 /** A PRODUCER block in the workspace. */

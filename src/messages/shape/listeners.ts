@@ -37,6 +37,24 @@ export function selectReceivers(
   return groupByListener(payloads.filter((payload) => own.includes(payload) || general.includes(payload)));
 }
 
+/**
+ * Returns one handler of each listener that throws when it receives a type.
+ * @param own the payloads of the type
+ */
+export function listRejecters(
+  payloads: readonly DeclaredPayload[],
+  own: readonly DeclaredPayload[],
+): readonly DeclaredPayload[] {
+  // The handler of an envelope receives each type in it.
+  const accepts = (handler: DeclaredPayload): boolean =>
+    own.some(
+      (payload) => payload === handler || isSameType(handler, { ...payload, discriminator: undefined }),
+    );
+  return groupByListener(payloads)
+    .filter((handlers) => handlers.every((handler) => handler.failsOnOtherTypes && !accepts(handler)))
+    .flatMap((handlers) => handlers.slice(0, 1));
+}
+
 export function isSameType(left: DeclaredPayload, right: DeclaredPayload): boolean {
   if (left.discriminator && right.discriminator)
     return left.discriminator.value === right.discriminator.value;

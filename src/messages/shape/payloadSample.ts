@@ -29,6 +29,8 @@ export interface PayloadSample {
   readonly label: ShapeText;
   /** The reasons why a listener may still reject the message. */
   readonly notes: readonly ShapeText[];
+  /** The handlers that the sample does not satisfy. The notes name them. */
+  readonly noted: readonly DeclaredPayload[];
 }
 
 interface SampleOptions {

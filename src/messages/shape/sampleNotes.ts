@@ -2,9 +2,9 @@
 
 import type { CodeType } from './codeTypes.ts';
 import type { ShapeText } from './compareShape.ts';
-import type { DeclaredPayload, PayloadGap, TopicPayloads } from './declaredPayload.ts';
+import type { DeclaredPayload, PayloadGap, PayloadSchema, TopicPayloads } from './declaredPayload.ts';
 import { findEmptyParts } from './findEmptyParts.ts';
-import { acceptsTypeId, getFileName, groupByListener } from './listeners.ts';
+import { acceptsTypeId, getFileName, listRejecters } from './listeners.ts';
 
 const maxNotesPerKind = 5;
 
@@ -15,9 +15,15 @@ export function describeSample(
   receivers: readonly DeclaredPayload[],
   typeId: string | undefined,
   type: CodeType | undefined,
-): { readonly label: ShapeText; readonly notes: readonly ShapeText[] } {
+): {
+  readonly label: ShapeText;
+  readonly notes: readonly ShapeText[];
+  readonly noted: readonly DeclaredPayload[];
+} {
+  const own = type?.payloads ?? found.payloads;
+  const rejecters = listRejecters(found.payloads, own);
   const notes = [
-    type ? describeMissingHandlers(type, found.payloads) : [],
+    rejecters.map((handler) => describeMissingHandler(handler, type?.name ?? '')),
     receivers.flatMap(describeUnknownKeyAndHeaders),
     receivers.flatMap((receiver) => describeOtherType(receiver, source)),
     receivers.flatMap((receiver) => describeOtherTypeId(receiver, typeId)),
@@ -27,23 +33,19 @@ export function describeSample(
     const template = 'The topic has too many uses in the code. Uses that were not examined: {0}.';
     notes.push({ template, values: [String(found.unreadCount)] });
   }
-  return { label: describeSource({ ...found, payloads: type?.payloads ?? found.payloads }, source), notes };
+  const unsatisfied = receivers.filter(
+    (receiver) =>
+      describeOtherType(receiver, source).length + describeOtherTypeId(receiver, typeId).length > 0,
+  );
+  return {
+    label: describeSource({ ...found, payloads: own }, source),
+    notes,
+    noted: [...rejecters, ...unsatisfied],
+  };
 }
 
-/** Names the listeners that throw when they receive the type. */
-export function describeMissingHandlers(
-  type: CodeType,
-  payloads: readonly DeclaredPayload[],
-): readonly ShapeText[] {
-  return groupByListener(payloads)
-    .filter((handlers) =>
-      handlers.every((handler) => handler.failsOnOtherTypes && !type.payloads.includes(handler)),
-    )
-    .flatMap((handlers) => handlers.slice(0, 1))
-    .map((handler) => ({
-      template: '{0} has no handler for {1} on this topic.',
-      values: [getFileName(handler), type.name],
-    }));
+export function describeMissingHandler(handler: DeclaredPayload, typeName: string): ShapeText {
+  return { template: '{0} has no handler for {1} on this topic.', values: [getFileName(handler), typeName] };
 }
 
 /** Every unknown part is named. Those beyond the limit share one note. */
@@ -124,12 +126,34 @@ function describeOtherType(
   const values = [receiver.site.path, receiver.typeName];
   if (receiver.value === undefined)
     return [{ template: '{0} reads {1}, which is declared outside the workspace.', values }];
-  const missing = Object.keys(receiver.value.properties ?? {}).filter(
-    (name) => !Object.hasOwn(source.value?.properties ?? {}, name),
-  );
+  const missing = listOtherFields(receiver.value, source.value ?? {}, '');
   if (missing.length === 0) return [];
   const template = '{0} reads {1}, which has other fields: {2}.';
   return [{ template, values: [...values, missing.slice(0, maxNotesPerKind).join(', ')] }];
+}
+
+/** Returns the paths of the fields that the sent type lacks, or declares differently. */
+function listOtherFields(read: PayloadSchema, sent: PayloadSchema, path: string): readonly string[] {
+  const [wanted, given] = [removeNull(read), removeNull(sent)];
+  if (path !== '' && !acceptsType(wanted, given)) return [path];
+  if (wanted.items && given.items) return listOtherFields(wanted.items, given.items, `${path}[]`);
+  const givenFields = new Map(Object.entries(given.properties ?? {}));
+  return Object.entries(wanted.properties ?? {}).flatMap(([name, field]) => {
+    const fieldPath = path === '' ? name : `${path}.${name}`;
+    const other = givenFields.get(name);
+    return other === undefined ? fieldPath : listOtherFields(field, other, fieldPath);
+  });
+}
+
+function removeNull(schema: PayloadSchema): PayloadSchema {
+  const [only = schema, ...others] = schema.anyOf?.filter(({ type }) => type !== 'null') ?? [];
+  return others.length === 0 ? only : schema;
+}
+
+function acceptsType({ type, enum: symbols }: PayloadSchema, given: PayloadSchema): boolean {
+  if (symbols !== undefined) return given.enum?.every((symbol) => symbols.includes(symbol)) === true;
+  if (type === undefined || given.type === undefined) return true;
+  return type === given.type || (type === 'number' && given.type === 'integer');
 }
 
 function describeOtherTypeId(receiver: DeclaredPayload, typeId: string | undefined): readonly ShapeText[] {

@@ -33,6 +33,8 @@ export interface TopicShape {
   readonly renewedIds?: readonly string[];
   /** True if a consumer failed on the message that the example copies, and there was no other. */
   readonly copiesFailed?: boolean;
+  /** True if the groups or the dead letters could not be read in time. */
+  readonly copiesUnchecked?: boolean;
   /** The shape of each type, with the example's type first. Only the shape of a whole topic has it. */
   readonly types?: readonly TypeShape[];
 }

@@ -26,7 +26,7 @@ export async function openNewKafkaFile(source: Sources, topic: string): Promise<
 }
 
 export async function writeKafkaFile(source: Sources, topic: string): Promise<string> {
-  const shape = await readTopicShape(createWorkspaceScope(), source, topic);
+  const shape = await readTopicShape(createWorkspaceScope(), source, topic, { avoidsFailed: true });
   const { text, notes }: Suggestion = shape
     ? { text: shape.example, notes: [vscode.l10n.t('Based on the recent messages in {0}.', topic)] }
     : await suggestWithoutMessages(source, topic);

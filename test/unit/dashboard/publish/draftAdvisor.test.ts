@@ -8,6 +8,7 @@ import type { ConfiguredSerializers } from '../../../../src/messages/shape/decla
 import { initialDraft } from '../../../../webview/publish/publishState.ts';
 import { countingFunctions } from '../../kafkaFile/countingFunctions.ts';
 import { noPayloads, parcelPayloads } from '../../messages/shape/parcelPayload.ts';
+import { listener, object } from '../../messages/shape/payloadFixtures.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { record } from '../messages/recordFixtures.ts';
 import { formSchemas } from './formSchemas.ts';
@@ -73,6 +74,18 @@ describe('DraftAdvisor', () => {
     assert.deepEqual([draft.key, draft.keyFormat, draft.headers], ['4', 'long', [typeHeader]]);
     assert.deepEqual(JSON.parse(draft.value), { id: 4, price: 200 });
     assert.deepEqual(await check(draft), []);
+  });
+
+  it("notes an unknown type header in the sample, and warns about it in the user's message", async () => {
+    const typeId = { values: [], isRequired: true, isIgnored: false };
+    const payloads = [listener('Desk.java', object('Loan', { kind: { enum: ['new'] } }), { typeId })];
+    const { suggest, check } = setup(undefined, { ...noPayloads, payloads });
+    const suggestion = await suggest('logs');
+    const draft = { ...initialDraft, topic: 'logs', ...suggestion?.fields };
+    assert.match(suggestion?.notes.join() ?? '', /__TypeId__/);
+    assert.deepEqual(await check(draft), []);
+    const [warning] = await check({ ...draft, value: '{"kind":"new"}' });
+    assert.match(warning?.message ?? '', /__TypeId__ is missing/);
   });
 
   it('suggests plain text for a topic with plain text', async () => {

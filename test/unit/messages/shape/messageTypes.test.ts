@@ -89,6 +89,43 @@ describe('the message types of a topic', () => {
     );
     assert.deepEqual(sample(payloads).notes[0]?.values, ['shelf', 'shelf.Loan']);
     assertSamplesHaveNoWarnings('loans', { ...found, payloads });
+    assert.deepEqual(checkMessage(sample(payloads).message, undefined, payloads)[0]?.values, [
+      'shelf',
+      'shelf.Loan',
+    ]);
+  });
+
+  it('have a note instead of a warning if listeners disagree about a field', () => {
+    const payloads = [text, integer].map((id, index) =>
+      listener(`desk${index}`, object('Loan', { book: object('Book', { id }) })),
+    );
+    assert.deepEqual(sample(payloads).notes[0]?.values, ['desk1', 'Loan', 'book.id']);
+    assertSamplesHaveNoWarnings('loans', { ...found, payloads });
+  });
+
+  it("warn about a user's message that has no handler", () => {
+    const [warning] = checkMessage(
+      { value: Buffer.from('{"kind":"lost","id":7}') },
+      undefined,
+      found.payloads,
+    );
+    assert.deepEqual(warning?.values, ['Desk.java', 'lost']);
+  });
+
+  it('are all handled by a handler of their envelope', () => {
+    const audit = listener('Audit.java', object('Loan', { kind: text }), { failsOnOtherTypes: true });
+    const message = { value: Buffer.from('{"kind":"opened","id":7}') };
+    assert.deepEqual(checkMessage(message, undefined, [...handlers, audit]), []);
+  });
+
+  it('warn about the encoding of a type that is not in the traffic', () => {
+    const shape = {
+      ...traffic('opened'),
+      sampleSize: 2,
+      encodings: { key: undefined, value: 'framed' as const },
+    };
+    const [warning] = checkMessage({ value: Buffer.from('{"kind":"closed","id":7}') }, shape, handlers);
+    assert.match(warning?.template ?? '', /no schema ID/);
   });
 
   it('have a note for each placeholder in their samples', () => {

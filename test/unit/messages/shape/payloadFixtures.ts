@@ -52,8 +52,8 @@ export function sample(payloads: readonly DeclaredPayload[], seed = 1, preferred
 
 export function assertSamplesHaveNoWarnings(topic: string, found: TopicPayloads): void {
   for (const type of listMessageTypes(found, undefined)) {
-    const { fields } = createPayloadSample(topic, found, { now, type });
-    const warnings = checkMessage(renderSample(fields, 1, now, functions), undefined, found.payloads);
+    const { fields, noted } = createPayloadSample(topic, found, { now, type });
+    const warnings = checkMessage(renderSample(fields, 1, now, functions), undefined, found.payloads, noted);
     assert.equal(warnings.length, 0, `The sample of ${type.name}: ${JSON.stringify([fields, warnings])}`);
   }
 }

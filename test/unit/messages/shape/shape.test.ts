@@ -38,6 +38,7 @@ function tryLoad(
   const listRecords = (name: string) => records.filter((stored) => stored.topic === name);
   const source: Source = {
     eddy: async () => undefined,
+    describeGroups: async () => [],
     offsets: async (names) =>
       names
         .filter((name) => listRecords(name).length > 0)
@@ -57,7 +58,7 @@ function tryLoad(
     detects: true,
     l10n: englishLocalizer,
   };
-  return loadTopicShape(source, topic, createTopicDecoder(topic, options));
+  return loadTopicShape(source, topic, createTopicDecoder(topic, options), { avoidsFailed: true });
 }
 
 async function load(records: readonly StoredRecord[]): Promise<TopicShape> {
@@ -280,6 +281,19 @@ describe('a topic with several types', () => {
       assert.equal(readExample(await tryLoad(events, withProgress(progress))).glaze, 'ash', progress.status);
     const unread = withProgress({ status: 'stopped', next: 3, position: 3 });
     assert.equal(readExample(await tryLoad(events, unread)).glaze, 'tin');
+  });
+
+  it('does not copy the message at which a group waits on another Kafka', async () => {
+    const groups = [{ partitions: [{ topic: 'pots', partition: 0, committed: 3 }] }];
+    assert.equal(
+      readExample(await tryLoad(events, { describeGroups: async () => groups as never })).glaze,
+      'ash',
+    );
+  });
+
+  it('marks a copy if the groups cannot be read', async () => {
+    const shape = await tryLoad(events, { describeGroups: () => Promise.reject(new Error('forbidden')) });
+    assert.equal(shape?.copiesUnchecked, true);
   });
 
   it('does not copy a message that has a dead letter', async () => {
