@@ -30,7 +30,7 @@ import { type PublishDependencies, PublishSession } from './publish/publishSessi
 import type { DashboardFrame, SessionConnection, ViewSession } from './viewSession.ts';
 
 export interface SessionDependencies
-  extends PublishDependencies,
+  extends Omit<PublishDependencies, 'flowCode'>,
     FlowDependencies,
     MessagesDependencies,
     FiltersDependencies,

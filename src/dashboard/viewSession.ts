@@ -21,6 +21,7 @@ export interface SessionConnection {
     | 'listOwnRanges'
     | 'groups'
     | 'describeGroup'
+    | 'describeGroups'
     | 'createTopic'
     | 'admin'
   >;

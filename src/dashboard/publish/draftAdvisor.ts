@@ -21,7 +21,6 @@ import type { TopicShape } from '../../messages/shape/topicShape.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
-import type { FlowCodeSource } from '../flow/flowCode.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import type { DraftWarning } from './publishProtocol.ts';
@@ -36,6 +35,7 @@ import {
 
 export interface AdvisorDependencies {
   readonly formSchemas: FormSchemas;
+  readonly flowCode: { onDidChange(listener: () => void): Disposable };
   /** Creates a decoder that detects formats. Never rejects. */
   createDecoder(topic: string): Promise<{ readonly decoder: RecordDecoder }>;
   /** Loads the template functions when a record first needs them. */
@@ -53,7 +53,6 @@ export interface PlannedDraft {
   readonly functions: TemplateFunctions | undefined;
 }
 
-type Dependencies = AdvisorDependencies & { readonly flowCode: Pick<FlowCodeSource, 'onDidChange'> };
 type Frame = Pick<DashboardFrame, 'connection' | 'post' | 'now'>;
 
 interface SuggestionRequest {
@@ -67,7 +66,7 @@ const maxCodeWaitMs = 500;
 
 export class DraftAdvisor {
   readonly #frame: Frame;
-  readonly #deps: Dependencies;
+  readonly #deps: AdvisorDependencies;
   readonly #encoderCache = new RecentEncoders();
   #sample: { connection: SessionConnection; topic: string; shape: TopicShape | undefined } | undefined;
   /** The types in the code do not depend on the connection. `loaded` resolves when `payloads` is set. */
@@ -87,7 +86,7 @@ export class DraftAdvisor {
   /** Reading the blocks can start a scan, whose change event must not start the next read. */
   #isReadingSaved = false;
 
-  constructor(frame: Frame, dependencies: Dependencies) {
+  constructor(frame: Frame, dependencies: AdvisorDependencies) {
     this.#frame = frame;
     this.#deps = dependencies;
   }

@@ -16,7 +16,6 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../dashboardProtocol.ts';
-import type { FlowCodeSource } from '../flow/flowCode.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { type AdvisorDependencies, DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
 import { DraftSchemas } from './draftSchemas.ts';
@@ -28,7 +27,6 @@ import type { DraftInfo } from './publishProtocol.ts';
 import { type PublishRequest, publishRequest } from './publishRequests.ts';
 
 export interface PublishDependencies extends AdvisorDependencies {
-  readonly flowCode: FlowCodeSource;
   readonly rules: TopicNameRules;
   /** Returns the configured partition and replica counts for a new topic. */
   topicDefaults(): TopicDefaults;
