@@ -15,6 +15,25 @@ import {
   type Workbench,
 } from './workbench.ts';
 
+const springJson = 'org.springframework.kafka.support.serializer.Json';
+/** A second service, whose listener has no handler for the type that it publishes. */
+const billingFiles = {
+  'billing/pom.xml': '<project/>',
+  'billing/src/main/resources/application.properties': [
+    `spring.kafka.producer.value-serializer=${springJson}Serializer`,
+    `spring.kafka.consumer.value-deserializer=${springJson}Deserializer`,
+    'spring.kafka.consumer.properties.spring.json.trusted.packages=*',
+  ].join('\n'),
+  'billing/src/main/java/Inbox.java': `package billing; import org.springframework.kafka.annotation.*;
+    @KafkaListener(topics = "bills")
+    class Inbox { @KafkaHandler void on(Paid paid) {} }
+    record Paid(int sum) {}`,
+  'billing/src/main/java/Sender.java': `package billing; import org.springframework.kafka.core.*;
+    class Sender { KafkaTemplate<String, Object> kafka;
+      void send(Overdue overdue) { kafka.send("bills", overdue); } }
+    record Overdue(int days) {}`,
+};
+
 describe('test message for a listener', function () {
   this.timeout(300_000);
   this.bail(true);
@@ -29,7 +48,7 @@ describe('test message for a listener', function () {
     this.timeout(600_000);
     const port = await findFreePortRange(3);
     workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'ParcelListener.java', {
-      files: parcelFiles,
+      files: { ...parcelFiles, ...billingFiles },
     });
     ({ page } = workbench);
     client = new ClusterClient({
@@ -80,5 +99,11 @@ describe('test message for a listener', function () {
     await pickItem(page, 'Select a topic', parcelTopic);
     await line(parcelLabel).waitFor();
     await line('"size": "SMALL"').waitFor();
+  });
+
+  it('warns of a published type for which a listener has no handler', async () => {
+    await runCommand(page, 'Problems: Focus on Problems View');
+    const problems = page.locator('.markers-panel');
+    await problems.getByText('This listener fails on Overdue, which is published to bills.').waitFor();
   });
 });

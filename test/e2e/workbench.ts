@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { type Browser, errors, type FrameLocator, type Locator, type Page } from 'playwright-core';
 import { type CodeServer, type CodeServerOptions, startCodeServer } from '../../scripts/codeServer.ts';
 import { packageExtension } from '../../scripts/package.ts';
@@ -26,7 +26,7 @@ const lightweightSettings = {
 const maxAttempts = 10;
 
 interface WorkbenchOptions extends Partial<Pick<CodeServerOptions, 'trustWorkspace' | 'graceSeconds'>> {
-  /** The texts of additional files in the workspace, by name. */
+  /** The texts of additional files in the workspace, by relative path. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
@@ -51,7 +51,10 @@ export async function openWorkbench(
   const workspace = join(root, 'ecommerce');
   cpSync(join(import.meta.dirname, '../../scripts/sample'), workspace, { recursive: true });
   rmSync(join(workspace, '.vscode'), { recursive: true });
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(workspace, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(workspace, name)), { recursive: true });
+    writeFileSync(join(workspace, name), text);
+  }
   const defaultSettings = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
   const prepared = process.env.EDDY_TEST_EXTENSIONS;
   if (prepared === undefined) prepareExtensions(root, await packageExtension(root));
