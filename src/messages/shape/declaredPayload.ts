@@ -143,7 +143,8 @@ export interface PayloadGap {
   readonly typeName: string;
   /**
    * `external`: the type is not declared in the workspace. `limit`: the type is too deep or too large.
-   * `untyped`: the type accepts any content, as `Object` does.
+   * `untyped`: the type accepts any content, as `Object` does, or a text has an unknown format.
+   * `untraced`: the search through the listener's code reached a limit.
    */
-  readonly reason: 'external' | 'limit' | 'untyped';
+  readonly reason: 'external' | 'limit' | 'untyped' | 'untraced';
 }

@@ -96,6 +96,11 @@ function describeSource(
 }
 
 function describeGap({ field, typeName, reason }: PayloadGap): ShapeText {
+  if (reason === 'untraced')
+    return {
+      template: 'The sample of {0} may be incomplete, because only part of the listener code was examined.',
+      values: [typeName],
+    };
   if (reason === 'untyped' && field === '')
     return {
       template: 'The value is a placeholder, because no fields were found in {0}.',

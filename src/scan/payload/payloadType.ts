@@ -14,8 +14,15 @@ export type PayloadType =
   | { readonly kind: 'integer' | 'number' | 'boolean' | 'null' | 'any' }
   /** A time in a pattern of Java's `DateTimeFormatter`, such as `dd-MM-yyyy HH:mm`. */
   | { readonly kind: 'formattedTime'; readonly pattern: string }
+  /** A string that the listener parses in a format that was not found. */
+  | { readonly kind: 'unknownText' }
   /** An enum, a literal, or the discriminator of a subtype. */
-  | { readonly kind: 'enum'; readonly values: readonly (string | number | boolean)[] }
+  | {
+      readonly kind: 'enum';
+      readonly values: readonly (string | number | boolean)[];
+      /** The same constants of a JVM enum, as a mapper without settings spells them. */
+      readonly defaultSpellings?: readonly string[] | undefined;
+    }
   /** A string that contains JSON. */
   | { readonly kind: 'jsonText'; readonly content: PayloadType }
   | { readonly kind: 'list'; readonly item: PayloadType }

@@ -32,6 +32,9 @@ export class SchemaWriter {
         return type.format === undefined ? { type: 'string' } : { type: 'string', format: type.format };
       case 'formattedTime':
         return { type: 'string', 'x-time-pattern': type.pattern };
+      case 'unknownText':
+        this.gaps.push({ field: place.field, typeName: 'String', reason: 'untyped' });
+        return { type: 'string' };
       case 'jsonText':
         return { type: 'string', contentSchema: this.write(type.content, place) };
       case 'enum':

@@ -10,11 +10,12 @@ import { unwrapMessage } from './unwrapMessage.ts';
 type ParsedTexts = ReadonlyMap<string | undefined, PayloadType>;
 
 export function applyParsedTexts(
-  sites: readonly PayloadSite[],
+  declared: readonly PayloadSite[],
   listener: Listener,
   index: ClassIndex,
 ): readonly PayloadSite[] {
-  const texts = findParsedTexts(listener, index);
+  const { texts, isTruncated } = findParsedTexts(listener, index);
+  const sites = isTruncated ? declared.map(markUntraced) : declared;
   if (texts.size === 0) return sites;
   const narrowPart = <Part extends PartType>(part: Part, name: string): Part => ({
     ...part,
@@ -29,14 +30,19 @@ export function applyParsedTexts(
   }));
 }
 
-function findParsedTexts({ method, variables, type }: Listener, index: ClassIndex): ParsedTexts {
+function markUntraced(site: PayloadSite): PayloadSite {
+  const others = site.gaps?.filter(({ reason }) => reason !== 'untraced') ?? [];
+  return { ...site, gaps: [{ field: '', typeName: site.typeName, reason: 'untraced' }, ...others] };
+}
+
+function findParsedTexts({ method, variables, type }: Listener, index: ClassIndex): ParsedTextFinder {
   const inputs = new Map<string, TracedValue>();
   for (const parameter of method.parameters)
     inputs.set(parameter.name, { part: findParameterPart(parameter, method.owner, index) });
   for (const name of variables) inputs.set(name, { part: 'value', type });
   const finder = new ParsedTextFinder(index);
   finder.search(method, inputs);
-  return finder.texts;
+  return finder;
 }
 
 /** Describes a message whose whole value is one parsed text. */
@@ -47,8 +53,9 @@ function describeText(
 ): readonly PayloadSite[] {
   const { method, properties } = listener;
   const { key, value } = unwrapMessage(listener.type, index, listener.isBatch);
+  if (text === undefined || text.kind === 'unknownText') return [];
   // In a listener of several topics, the parser can belong to another topic.
-  if (text === undefined || listener.sharedTopic !== undefined) return [];
+  if (listener.sharedTopic !== undefined) return [];
   if (value?.name !== 'String' && value?.name !== 'ByteArray') return [];
   return [
     {

@@ -85,7 +85,11 @@ export class JsonBinder {
     const bind = (type: JvmType | undefined) => type && bindType(type, declared, bound.arguments);
     const usesToString = this.#mapper.readsEnumsByToString ?? this.#mapper.isJackson3;
     if (declared.kind === 'enum')
-      return { kind: 'enum', values: readEnumValues(declared, this.#index, usesToString) };
+      return {
+        kind: 'enum',
+        values: readEnumValues(declared, this.#index, usesToString),
+        defaultSpellings: readEnumValues(declared, this.#index).map(String),
+      };
     const parentName = declared.superclass === undefined ? '' : getSimpleName(declared.superclass);
     if (declared.kind === 'alias' || listPattern.test(parentName) || mapPattern.test(parentName))
       return this.convert(bind(declared.superclass));

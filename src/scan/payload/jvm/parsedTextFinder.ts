@@ -48,6 +48,8 @@ const callTypes = new Set(['method_invocation', 'call_expression']);
 export class ParsedTextFinder {
   /** The text that the first parser of each part accepts. */
   readonly texts = new Map<string, PayloadType>();
+  /** True if a limit has excluded a method from the search. */
+  isTruncated = false;
   readonly #index: ClassIndex;
   #followedCalls = 0;
   #traceDepth = 0;
@@ -60,15 +62,22 @@ export class ParsedTextFinder {
     const frame: Frame = { method, inputs, locals: listLocals(method), traced: new Map() };
     for (const written of listCalls(method.body)) {
       const call = expandMethodReference(written);
-      const part = this.#trace(call.arguments[0] ?? call.receiver, frame)?.part;
+      const input = call.name === 'split' ? call.receiver : call.arguments[0];
+      const part = this.#trace(input ?? call.receiver, frame)?.part;
       const text = part && readTextParser(call, method, this.#index);
-      if (part && text) this.texts.set(part, this.texts.get(part) ?? text);
-      else if (depth < maxCallDepth && this.#followedCalls < maxFollowedCalls)
-        this.#follow(call, frame, depth);
+      if (part && text) this.#addText(part, text);
+      else this.#follow(call, frame, depth);
     }
   }
 
+  #addText(part: string, text: PayloadType): void {
+    const earlier = this.texts.get(part);
+    if (earlier === undefined || earlier.kind === 'unknownText') this.texts.set(part, text);
+  }
+
   #follow(call: JvmCall, frame: Frame, depth: number): void {
+    const isAtLimit = depth >= maxCallDepth || this.#followedCalls >= maxFollowedCalls;
+    if (isAtLimit && this.isTruncated) return;
     const values = call.arguments.map((argument) => this.#trace(argument, frame));
     const receiver = this.#trace(call.receiver, frame);
     let callee = this.#listClasses(receiver)
@@ -77,6 +86,10 @@ export class ParsedTextFinder {
     if (values.some(Boolean)) callee ??= findCallee(call, frame.method, this.#index);
     // A plain getter must not count against the limit.
     if (callee === undefined || listCalls(callee.body).length === 0) return;
+    if (isAtLimit) {
+      this.isTruncated = true;
+      return;
+    }
     this.#followedCalls++;
     const inputs = new Map([['this', receiver]]);
     for (const [position, { name, type }] of callee.parameters.entries())

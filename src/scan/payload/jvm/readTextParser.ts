@@ -10,13 +10,17 @@ import { getSimpleName } from './jvmType.ts';
 import { readEnumInputs } from './readEnumValues.ts';
 
 const numberText: PayloadType = { kind: 'string', format: 'decimal' };
+const unknownText: PayloadType = { kind: 'unknownText' };
 const numberParserPattern =
   /^(?:(?:parse|to)(?:Long|Int|Short|Double|Float|BigDecimal|BigInteger)(?:OrNull)?|Big(?:Decimal|Integer))$/;
 
-/** Returns the text that a call accepts as its first argument, or as its receiver if it has no argument. */
+/** Returns the text that a call accepts. `split` and calls without arguments parse their receiver. */
 export function readTextParser(call: JvmCall, method: JvmMethod, index: ClassIndex): PayloadType | undefined {
   const { name, receiver } = call;
   if (numberParserPattern.test(name)) return numberText;
+  if (name === 'split') return unknownText;
+  const dateText = name === 'parse' ? readDateFormatText(receiver, method, index) : undefined;
+  if (dateText !== undefined) return dateText;
   const className = (name === 'enumValueOf' ? call.typeArgument : receiver?.text) ?? '';
   const simpleName = getSimpleName({ name: className });
   if (!/^[A-Z]\w*$/.test(simpleName)) return undefined;
@@ -30,6 +34,21 @@ export function readTextParser(call: JvmCall, method: JvmMethod, index: ClassInd
   if (values.length === 0) return undefined;
   // Other texts get no warning, because the listener may change their case or catch the exception.
   return { kind: 'union', options: [{ kind: 'enum', values }, { kind: 'string' }] };
+}
+
+/** Returns undefined if the receiver is no `DateFormat`. */
+function readDateFormatText(
+  receiver: SyntaxNode | undefined,
+  method: JvmMethod,
+  index: ClassIndex,
+): PayloadType | undefined {
+  const variable = findVariable(receiver, method);
+  const creation = listCalls(variable?.initializer ?? receiver).find(
+    ({ name }) => name === 'SimpleDateFormat',
+  );
+  if (creation === undefined && !variable?.type?.name.endsWith('DateFormat')) return undefined;
+  const pattern = evaluateText(creation?.arguments[0], method.owner, index);
+  return pattern === undefined ? unknownText : { kind: 'formattedTime', pattern };
 }
 
 function readTimeText(

@@ -45,14 +45,19 @@ export function applyVariant(
   return [{ ...site, gaps: listGaps(site, variant), site: (isBranch && variant.site) || base.site }];
 }
 
-function listGaps({ typeName, value }: PayloadSite, { uses, fixed }: Variant): readonly PayloadGap[] {
+function listGaps(
+  { typeName, value }: PayloadSite,
+  { uses, fixed, isTruncated }: Variant,
+): readonly PayloadGap[] {
   const fields = new Set(uses.filter(({ isUnresolved }) => isUnresolved).map(({ path }) => path.join('.')));
   for (const { subject } of fixed) fields.delete(subject.path.join('.'));
   for (const use of uses)
     if (use.parser !== undefined && !isUntypedPart(use)) fields.delete(use.path.join('.'));
   // A class declares all its fields.
   if (value.kind === 'reference') fields.delete('');
-  return [...fields].map((field) => ({ field, typeName, reason: 'untyped' }));
+  const gaps = [...fields].map((field): PayloadGap => ({ field, typeName, reason: 'untyped' }));
+  if (isTruncated) gaps.unshift({ field: '', typeName, reason: 'untraced' });
+  return gaps;
 }
 
 function addField(type: PayloadType, name: string): PayloadType {
@@ -85,8 +90,10 @@ function applyUse(current: PayloadType, use: PartUse, config: ServiceConfig): Pa
 function excludeValues(field: Field, excluded: readonly string[]): Field {
   const type = resolveType(field.type);
   if (type.kind !== 'enum') return field;
-  const values = type.values.filter((value) => !excluded.includes(String(value)));
-  return values.length === 0 ? field : { ...field, type: { kind: 'enum', values } };
+  const constants = excluded.map((text) => toConstant(text, type));
+  const values = type.values.filter((value) => !constants.includes(value));
+  const defaultSpellings = type.defaultSpellings?.filter((text) => values.includes(toConstant(text, type)));
+  return values.length === 0 ? field : { ...field, type: { kind: 'enum', values, defaultSpellings } };
 }
 
 function fixValue(site: PayloadSite, { subject, value: text }: FixedValue): PayloadSite | undefined {
@@ -114,7 +121,10 @@ function fixValue(site: PayloadSite, { subject, value: text }: FixedValue): Payl
 }
 
 function toConstant(text: string, type: PayloadType): Discriminator['value'] {
-  if (type.kind === 'enum') return type.values.find((value) => String(value) === text) ?? text;
+  if (type.kind === 'enum') {
+    const respelled = type.values[type.defaultSpellings?.indexOf(text) ?? -1];
+    return respelled ?? type.values.find((value) => String(value) === text) ?? text;
+  }
   if (type.kind === 'boolean') return text === 'true';
   const isNumber = (type.kind === 'integer' || type.kind === 'number') && Number.isFinite(Number(text));
   return isNumber ? Number(text) : text;

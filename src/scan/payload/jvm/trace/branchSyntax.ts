@@ -44,7 +44,8 @@ function readCases(block: SyntaxNode | undefined): readonly BranchSyntax[] {
     // A case without statements falls through to the next one.
     if (body.length > 0) branches.push({ node, labels: labels.splice(0), body });
   }
-  return branches;
+  // Java selects `default` last, wherever it is written.
+  return branches.sort((a, b) => Number(a.labels.length === 0) - Number(b.labels.length === 0));
 }
 
 /** Returns true for a statement that does nothing with a value that none of its cases names. */

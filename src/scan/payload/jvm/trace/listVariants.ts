@@ -27,15 +27,18 @@ export interface Variant {
   readonly excluded: readonly ValueTest[];
   readonly site?: CodeLocation;
   readonly uses: readonly PartUse[];
+  /** True if a limit was reached, so that uses or other variants may be missing. */
+  readonly isTruncated?: boolean;
 }
 
 const maxVariants = 40;
+const maxBranches = 4 * maxVariants;
 
 export function listVariants(listener: Listener, config: ServiceConfig): readonly Variant[] {
   const tracer = new MessageTracer(config);
   tracer.trace(listener.method, bindParameters(listener, config));
   const candidates = tracer.recorder.branches
-    .slice(0, 4 * maxVariants)
+    .slice(0, maxBranches)
     .flatMap((branch) => expandTests(branch.tests).map((fixed) => ({ ...branch, fixed })));
   const variants = new Map<string, Variant>();
   const listUses = (fixed: readonly FixedValue[]) =>
@@ -60,8 +63,12 @@ export function listVariants(listener: Listener, config: ServiceConfig): readonl
     });
     if (variants.size === maxVariants) break;
   }
-  if (variants.size === 0) return [{ fixed: [], excluded: [], uses: listUses([]) }];
-  return [...variants.values()].sort((a, b) => rankVariant(a, config.topic) - rankVariant(b, config.topic));
+  const isTruncated =
+    tracer.isTruncated || variants.size === maxVariants || tracer.recorder.branches.length > maxBranches;
+  if (variants.size === 0) return [{ fixed: [], excluded: [], uses: listUses([]), isTruncated }];
+  return [...variants.values()]
+    .map((variant) => ({ ...variant, isTruncated }))
+    .sort((a, b) => rankVariant(a, config.topic) - rankVariant(b, config.topic));
 }
 
 /** The first variant is the default sample. `DEPOSIT` is the most likely type on `account.deposit`. */

@@ -45,6 +45,8 @@ const elementLambdaPattern = /^(?:forEach|onEach|map\w*|flatMap|concatMap|filter
 
 export class MessageTracer {
   readonly recorder: UseRecorder;
+  /** True if a limit has excluded code from the trace. */
+  isTruncated = false;
   readonly #config: ServiceConfig;
   readonly #files = new Set<string>();
   #steps = 0;
@@ -61,7 +63,10 @@ export class MessageTracer {
 
   #visit(node: SyntaxNode | undefined, frame: TraceFrame): TraceResult {
     if (node === undefined || frame.tests === undefined) return undefined;
-    if (++this.#steps > maxSteps || this.#nesting > maxNesting) return undefined;
+    if (++this.#steps > maxSteps || this.#nesting > maxNesting) {
+      this.isTruncated = true;
+      return undefined;
+    }
     this.#nesting++;
     const result = this.#visitStatement(node, frame);
     this.#nesting--;
@@ -100,6 +105,8 @@ export class MessageTracer {
       case 'try_statement':
       case 'try_expression':
         return this.#visit(named[0], frame);
+      case 'try_with_resources_statement':
+        return this.#visitAll(named.slice(0, 2), frame);
       case 'lambda_expression':
       case 'lambda_literal':
         return this.#visitAll(named, { ...frame });
@@ -331,9 +338,20 @@ export class MessageTracer {
     values: readonly TraceResult[],
     frame: TraceFrame,
   ): JvmMethod | undefined {
+    const hasFileBudget = call.receiver === undefined || this.#files.size < maxFiles;
+    if (frame.depth < maxCallDepth && hasFileBudget)
+      return this.#resolveCallee(call, receiver, values, frame);
+    this.isTruncated ||= this.#resolveCallee(call, receiver, values, frame)?.body !== undefined;
+    return undefined;
+  }
+
+  #resolveCallee(
+    call: JvmCall,
+    receiver: TraceResult,
+    values: readonly TraceResult[],
+    frame: TraceFrame,
+  ): JvmMethod | undefined {
     const { index } = this.#config;
-    if (frame.depth >= maxCallDepth || (call.receiver !== undefined && this.#files.size >= maxFiles))
-      return undefined;
     if (receiver?.kind === 'field') {
       const methods = (receiver.type && index.resolve(receiver.type))?.methods ?? [];
       return [...methods, ...frame.method.owner.methods].find(

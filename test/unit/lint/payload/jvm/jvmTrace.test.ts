@@ -1,0 +1,71 @@
+/** Tests that the trace of a JVM listener either reads the code correctly or reports a gap. */
+import assert from 'node:assert/strict';
+import { scanPayloads } from '../scanPayloads.ts';
+import { java, listener, resources, scanShapes } from './jvmProject.ts';
+
+const order = 'record Order(String type, String at) {}';
+const createFiles = (body: string, ...others: string[]) =>
+  java(listener('Order order', body), order, ...others);
+
+async function scanGaps(body: string, ...others: string[]) {
+  const [payload] = await scanPayloads(createFiles(body, ...others));
+  return payload?.gaps.map(({ reason, field }) => `${reason} ${field}`.trim());
+}
+
+function repeat(count: number, write: (position: number) => string): string {
+  return Array.from({ length: count }, (_, position) => write(position)).join('\n');
+}
+
+describe('the trace of a JVM listener', () => {
+  it('reports calls that are too deep', async () => {
+    const chain = (length: number) =>
+      `class Steps { ${repeat(length, (step) => `static void run${step}(Order o) { run${step + 1}(o); }`)} }`;
+    assert.deepEqual(await scanGaps('Steps.run0(order);', chain(4)), []);
+    assert.deepEqual(await scanGaps('Steps.run0(order);', chain(8)), ['untraced']);
+  });
+
+  it('reports too many calls', async () => {
+    const steps = 'class Steps { static void run(Order o) { save(o); } }';
+    assert.deepEqual(await scanGaps('Steps.run(order);\n'.repeat(25), steps), ['untraced']);
+  });
+
+  it('reports too many types', async () => {
+    const cases = repeat(41, (type) => `case "T${type}" -> save();`);
+    assert.deepEqual(await scanGaps(`switch (order.type()) { ${cases} }`), ['untraced']);
+  });
+
+  it('reports a field that is split, unless a parser shows its format', async () => {
+    const split = 'save(order.at().split("-")[1]);';
+    assert.deepEqual(await scanGaps(split), ['untyped at']);
+    assert.deepEqual(await scanGaps(`${split} LocalDate.parse(order.at());`), []);
+  });
+
+  it('reads the pattern of a SimpleDateFormat, or reports that it is unknown', async () => {
+    const body = 'var day = new SimpleDateFormat("dd/MM/yyyy"); day.parse(order.at());';
+    assert.deepEqual(await scanShapes(createFiles(body)), ['Order {type: string, at: dd/MM/yyyy}']);
+    assert.deepEqual(await scanGaps('new SimpleDateFormat(load()).parse(order.at());'), ['untyped at']);
+  });
+
+  it('finds the cases after a default', async () => {
+    const body = 'switch (order.type()) { default: return; case "PAID": save(); }';
+    assert.deepEqual(await scanShapes(createFiles(body)), ['Order {type!: PAID, at: string}']);
+  });
+
+  it('skips the error handling of a try with resources', async () => {
+    const body = `try (var span = open()) { save(); }
+      catch (Exception e) { if (order.type().equals("PAID")) retry(); }`;
+    assert.deepEqual(await scanShapes(createFiles(body)), ['Order {type: string, at: string}']);
+  });
+
+  it('spells the constant of a case as the mapper does', async () => {
+    const files = java(
+      listener('Order order', 'switch (order.type()) { case PAID -> save(); }'),
+      'record Order(Type type) {}',
+      `enum Type { NEW("is new"), PAID("is paid"); final String label;
+        public String toString() { return label; } }`,
+    );
+    files[`${resources}/application.properties`] =
+      'spring.kafka.consumer.value-deserializer=org.springframework.kafka.support.serializer.JacksonJsonDeserializer';
+    assert.deepEqual(await scanShapes(files), ['Order {type!: is paid}']);
+  });
+});
