@@ -52,7 +52,13 @@ export function describeMessage(
   if (typeInfo === undefined) {
     if (!isAbstract(declared)) return [base];
     if (!usesSpringJson(properties, kind)) return [];
-    return index.listSubclasses(declared).slice(0, maxSubclasses).map(toType).map(describe);
+    const subclasses = index.listSubclasses(declared);
+    const sites = subclasses.slice(0, maxSubclasses).map(toType).map(describe);
+    if (subclasses.length <= maxSubclasses) return sites;
+    return sites.map((site) => ({
+      ...site,
+      gaps: [{ field: '', typeName: base.typeName, reason: 'untraced' }],
+    }));
   }
   const subtypes = listSubtypes(declared, typeInfo, index).map((subtype) => {
     const site = subtype === declared ? base : describe(toType(subtype));

@@ -48,7 +48,7 @@ const callTypes = new Set(['method_invocation', 'call_expression']);
 export class ParsedTextFinder {
   /** The text that the first parser of each part accepts. */
   readonly texts = new Map<string, PayloadType>();
-  /** True if a limit has excluded a method from the search. */
+  /** True if a limit has excluded code from the search. */
   isTruncated = false;
   readonly #index: ClassIndex;
   #followedCalls = 0;
@@ -98,7 +98,11 @@ export class ParsedTextFinder {
   }
 
   #trace(node: SyntaxNode | undefined, frame: Frame): TracedValue | undefined {
-    if (node === undefined || this.#traceDepth >= maxTraceDepth) return undefined;
+    if (node === undefined) return undefined;
+    if (this.#traceDepth >= maxTraceDepth) {
+      this.isTruncated = true;
+      return undefined;
+    }
     if (!frame.traced.has(node)) {
       this.#traceDepth++;
       frame.traced.set(node, this.#traceExpression(unwrapExpression(node), frame));

@@ -46,7 +46,7 @@ export function applyVariant(
 }
 
 function listGaps(
-  { typeName, value }: PayloadSite,
+  { typeName, value, gaps: baseGaps = [] }: PayloadSite,
   { uses, fixed, isTruncated }: Variant,
 ): readonly PayloadGap[] {
   const fields = new Set(uses.filter(({ isUnresolved }) => isUnresolved).map(({ path }) => path.join('.')));
@@ -57,6 +57,7 @@ function listGaps(
   if (value.kind === 'reference') fields.delete('');
   const gaps = [...fields].map((field): PayloadGap => ({ field, typeName, reason: 'untyped' }));
   if (isTruncated) gaps.unshift({ field: '', typeName, reason: 'untraced' });
+  else gaps.unshift(...baseGaps);
   return gaps;
 }
 

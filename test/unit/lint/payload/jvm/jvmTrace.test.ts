@@ -1,7 +1,7 @@
 /** Tests that the trace of a JVM listener either reads the code correctly or reports a gap. */
 import assert from 'node:assert/strict';
 import { scanPayloads } from '../scanPayloads.ts';
-import { java, listener, resources, scanShapes } from './jvmProject.ts';
+import { java, listener, resources, scanShapes, springJson } from './jvmProject.ts';
 
 const order = 'record Order(String type, String at) {}';
 const createFiles = (body: string, ...others: string[]) =>
@@ -27,6 +27,24 @@ describe('the trace of a JVM listener', () => {
   it('reports too many calls', async () => {
     const steps = 'class Steps { static void run(Order o) { save(o); } }';
     assert.deepEqual(await scanGaps('Steps.run(order);\n'.repeat(25), steps), ['untraced']);
+  });
+
+  it('reports a text that passes through too many variables', async () => {
+    const copies = repeat(45, (step) => `var at${step + 1} = at${step};`);
+    assert.deepEqual(await scanGaps(`var at0 = order.at(); ${copies} UUID.fromString(at45);`), ['untraced']);
+  });
+
+  it('reports too many subclasses', async () => {
+    const scanReasons = async (count: number) => {
+      const subclasses = repeat(count, (id) => `record Bet${id}(int cents) implements Bet {}`).split('\n');
+      const [payload] = await scanPayloads({
+        ...java(listener('Bet bet'), 'interface Bet {}', ...subclasses),
+        [`${resources}/application.properties`]: `spring.kafka.consumer.value-deserializer=${springJson}
+spring.kafka.consumer.properties.spring.json.trusted.packages=shop`,
+      });
+      return payload?.gaps.map(({ reason }) => reason);
+    };
+    assert.deepEqual([await scanReasons(12), await scanReasons(13)], [[], ['untraced']]);
   });
 
   it('reports too many types', async () => {
