@@ -31,6 +31,8 @@ export interface TopicSample {
   /** The type's declaration or the PRODUCER block. */
   readonly location?: CodeLocation | undefined;
   readonly notes: readonly string[];
+  /** Those of `notes` that can quote field or type names from messages. */
+  readonly untrustedNotes?: readonly string[];
   /** The fields before their templates were replaced. They name the formats and schemas. */
   readonly text: ProducerText;
   readonly typeName: string | undefined;
@@ -115,7 +117,8 @@ async function createDraft(
   }
   const { example, sampleSize } = selected.shape;
   const source = `Suggested from the last ${sampleSize === 1 ? 'message' : `${sampleSize} messages`}`;
-  return { text: example, source, notes: selected.notes.map(toEnglish) };
+  const untrustedNotes = selected.notes.filter(({ values }) => values.length > 0).map(toEnglish);
+  return { text: example, source, notes: selected.notes.map(toEnglish), untrustedNotes };
 }
 
 function toEnglish({ template, values }: ShapeText): string {

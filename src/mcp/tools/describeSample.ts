@@ -47,8 +47,8 @@ export async function describeSample(
   }
   const schemas = { registry: cluster.registry, choices, folder: root, root, l10n };
   const sample = await createTopicSample(topic, { found, shape, schemas }, typeName, 'type');
-  const { line, source, location, text, typeNames } = sample;
-  notes.push(...sample.notes);
+  const { line, source, location, text, typeNames, untrustedNotes = [] } = sample;
+  notes.push(...sample.notes.filter((note) => !untrustedNotes.includes(note)));
   // Names can come from the content of messages.
   const types = typeNames.length > 1 ? { untrustedType: sample.typeName, untrustedTypes: typeNames } : {};
   const at = location && `${location.path}:${location.line + 1}`;
@@ -73,6 +73,7 @@ export async function describeSample(
     at,
     ...types,
     notes: notes.length > 0 ? notes : undefined,
+    untrustedNotes: untrustedNotes.length > 0 ? untrustedNotes : undefined,
     untrustedMessage: message,
     ...publishArguments,
   };
