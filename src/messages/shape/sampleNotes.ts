@@ -29,6 +29,13 @@ export function describeSample(
     receivers.flatMap((receiver) => describeOtherTypeId(receiver, typeId)),
   ].flatMap((ofKind) => ofKind.slice(0, maxNotesPerKind));
   if (source !== undefined) notes.unshift(...describeUnknownParts(source));
+  if (
+    source?.isTopicUncertain &&
+    own.every(({ role, isTopicUncertain }) => role === 'writes' || isTopicUncertain)
+  ) {
+    const template = '{0} reads several topics, so {1} may belong to another topic.';
+    notes.unshift({ template, values: [getFileName(source), type?.name ?? source.typeName] });
+  }
   if (found.unreadCount > 0) {
     const template = 'The topic has too many uses in the code. Uses that were not examined: {0}.';
     notes.push({ template, values: [String(found.unreadCount)] });

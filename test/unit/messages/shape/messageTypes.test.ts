@@ -1,11 +1,14 @@
 /** Tests the merge of a topic's message types, and the sample, notes and warnings of each. */
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
 import { emptyText } from '../../../../src/kafkaFile/producerText.ts';
 import { checkMessage } from '../../../../src/messages/shape/checkMessage.ts';
 import { createTypeSample } from '../../../../src/messages/shape/createTypeSample.ts';
 import type { DeclaredPayload } from '../../../../src/messages/shape/declaredPayload.ts';
 import { listMessageTypes } from '../../../../src/messages/shape/messageTypes.ts';
 import { summarizeShape } from '../../../../src/messages/shape/topicShape.ts';
+import { createTopicSample } from '../../../../src/run/topicSample.ts';
 import { collectPayloads } from '../../../../src/workspace/analysis/topicPayloads.ts';
 import { assertSamplesHaveNoWarnings, integer, listener, object, sample, text } from './payloadFixtures.ts';
 
@@ -26,6 +29,16 @@ function publisher(kind: string): DeclaredPayload {
 const handlers = [handler('opened', 10), handler('renewed', 20, text), handler('closed', 30)];
 const found = { payloads: [...handlers, publisher('lost')], useCount: 2, unreadCount: 0 };
 const traffic = (kind: string) => summarizeShape([], { ...emptyText, value: `{"kind":"${kind}"}` });
+
+const uses = ['opened', 'closed'].flatMap((name) =>
+  (['reads', 'writes'] as const).map((role) => ({
+    name,
+    role,
+    path: 'Desk.java',
+    line: 1,
+    serviceFolder: '.',
+  })),
+);
 
 describe('the message types of a topic', () => {
   it('come from blocks, traffic and code, in this order', () => {
@@ -63,15 +76,6 @@ describe('the message types of a topic', () => {
   });
 
   it("omit a handler whose type is published only to the listener's other topic", async () => {
-    const uses = ['opened', 'closed'].flatMap((name) =>
-      (['reads', 'writes'] as const).map((role) => ({
-        name,
-        role,
-        path: 'Desk.java',
-        line: 1,
-        serviceFolder: '.',
-      })),
-    );
     const collected = await collectPayloads('closed', uses, undefined, async ({ topic, role }) =>
       role === 'reads' ? handlers : [publisher(topic)],
     );
@@ -79,6 +83,47 @@ describe('the message types of a topic', () => {
       listMessageTypes(collected, undefined).map(({ name }) => name),
       ['closed', 'renewed'],
     );
+  });
+
+  it('keep that handler last if a publisher has an unknown type', async () => {
+    for (const unknown of [[], [{ ...publisher('closed'), discriminator: undefined }]]) {
+      const collected = await collectPayloads('closed', uses, undefined, async ({ topic, role }) => {
+        if (role === 'reads') return handlers;
+        return topic === 'closed' ? unknown : [publisher(topic)];
+      });
+      const names = listMessageTypes(collected, undefined).map(({ name }) => name);
+      assert.deepEqual(names.slice(0, 3), ['renewed', 'closed', 'opened']);
+    }
+  });
+
+  it('have a note if no publisher or branch links them to one of several topics', async () => {
+    const listNotes = async (published: DeclaredPayload[], otherHandlers: DeclaredPayload[]) => {
+      const collected = await collectPayloads('closed', uses, undefined, async ({ topic, role }) => {
+        if (role === 'writes') return published;
+        return topic === 'closed' ? handlers : otherHandlers;
+      });
+      const selected = createTypeSample('closed', collected, undefined, { now: 0 });
+      return selected.origin === 'code' && selected.sample.notes.map(({ values }) => values);
+    };
+    assert.deepEqual(await listNotes([], handlers), [['Desk.java', 'opened']]);
+    assert.deepEqual(await listNotes([publisher('closed')], handlers), []);
+    const subclasses = ['opened', 'renewed', 'closed'].map(publisher);
+    assert.deepEqual(await listNotes(subclasses, handlers), [['Desk.java', 'opened']]);
+    assert.deepEqual(await listNotes([], [handler('lost', 10)]), []);
+  });
+
+  it('mark a note that quotes a message as untrusted', async () => {
+    const shape = { ...traffic('opened'), renewedIds: ['loanId'], copiesFailed: true };
+    const schemas = {
+      registry: undefined,
+      choices: noChoices,
+      folder: '.',
+      root: '.',
+      l10n: englishLocalizer,
+    };
+    const created = await createTopicSample('loans', { found, shape, schemas }, undefined, 'type');
+    assert.deepEqual(created.untrustedNotes, ['These IDs have new values: loanId.']);
+    assert.equal(created.notes.length, 2);
   });
 
   it('have a note instead of a warning if no type header suits all listeners', () => {
