@@ -1,6 +1,6 @@
 /**
  * Creates a message for a topic as a line of `publish`, for the command line and for agents. The order of
- * sources is: recent messages, the topic's schema, the types in the code, PRODUCER blocks.
+ * sources is: recent messages, the topic's schema, the types in the code.
  */
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
@@ -61,18 +61,18 @@ export async function createTopicSample(
   let selected = createTypeSample(topic, found, shape, { now: Date.now(), typeName });
   const typeNames = selected.types.map(({ name }) => name);
   if (typeName !== undefined && !typeNames.includes(typeName)) {
-    const advice = typeNames.length > 0 ? `Use one of: ${typeNames.join(', ')}` : 'No types were found';
+    // Names can come from messages, which an agent receives only in fields that are marked as untrusted.
+    const choices =
+      typeOption === 'type' ? 'Omit type to list the types' : `Use one of: ${typeNames.join(', ')}`;
+    const advice = typeNames.length > 0 ? choices : 'No types were found';
     throw new UsageError(`${topic} has no message type ${typeName}. ${advice}`);
   }
   const notes = found?.savedNotes?.map(toEnglish) ?? [];
-  // A block can be a bad message for a test, so a script gets it only on request or as the last resort.
+  // A block can be a bad message for a test, so a script gets it only on request.
   if (typeName === undefined && selected.origin === 'user') {
-    const derived = createTypeSample(topic, found && { ...found, saved: [] }, shape, { now: Date.now() });
-    if (derived.origin !== 'code' || derived.sample.source || (await hasValueSchema(topic, schemas))) {
-      const names = selected.types.filter(({ saved }) => saved).map(({ name }) => name);
-      notes.push(`To use a PRODUCER block, set ${typeOption} to one of: ${names.join(', ')}`);
-      selected = derived;
-    }
+    const names = selected.types.filter(({ saved }) => saved).map(({ name }) => name);
+    notes.push(`To use a PRODUCER block, set ${typeOption} to one of: ${names.join(', ')}`);
+    selected = createTypeSample(topic, found && { ...found, saved: [] }, shape, { now: Date.now() });
   }
   const [draft, functions] = await Promise.all([
     createDraft(topic, selected, schemas),
@@ -98,11 +98,6 @@ export async function createTopicSample(
 export function usesSchema(text: ProducerText, side: RecordSide): boolean {
   const format = readFormat(text[`${side}Format`], false);
   return 'value' in format && format.value.name === 'schema';
-}
-
-async function hasValueSchema(topic: string, schemas: EncoderContext): Promise<boolean> {
-  const loaded = await loadTopicEncoders(topic, schemas);
-  return 'encoders' in loaded && loaded.encoders.get('value')?.schema !== undefined;
 }
 
 async function createDraft(

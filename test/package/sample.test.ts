@@ -67,21 +67,21 @@ describe('the sample of a topic', function () {
     assert.equal((await eddy(['sample'])).code, 2);
   });
 
-  it('is a PRODUCER block by default only if no type is known', async () => {
+  it('is a PRODUCER block only on request', async () => {
     const { stdout, stderr } = await eddy(['sample', 'gifts']);
     assert.match(stdout, /orderId/);
     assert.match(stderr, /PRODUCER block, set --type to one of: wrapped/);
     assert.match(stderr, /need variables: gifts.kafka:6/);
     assert.equal((await mcp.call('describe', { topic: 'gifts' })).sample.at, 'Order.java:1');
-    assert.equal((await eddy(['sample', 'cards'])).stdout, '{"value":{"text":"hi"}}\n');
+    assert.equal((await eddy(['sample', 'cards'])).stdout, '{"value":{}}\n');
   });
 
   it("names a block's schema file relative to the current folder", async () => {
     folder.write({
       'shop/bills.kafka':
-        'PRODUCER\ntopic: bills\nvalue-format: avro\nvalue-schema: ../invoice.avsc\n{"id":1}',
+        'PRODUCER bill\ntopic: bills\nvalue-format: avro\nvalue-schema: ../invoice.avsc\n{"id":1}',
     });
-    const { stderr } = await eddy(['sample', 'bills', '--workspace', 'shop']);
+    const { stderr } = await eddy(['sample', 'bills', '--type', 'bill', '--workspace', 'shop']);
     assert.match(stderr, /--value-schema invoice.avsc/);
   });
 
