@@ -54,7 +54,6 @@ function linkDeclaration(
   settings: ServiceSettings,
 ): readonly DeclaredTopic[] {
   const source = { path: declaration.path, line: declaration.line };
-  const isAdminDisabled = getValue(settings.get('spring.kafka.admin.auto-create')) === 'false';
   return listIterations(declaration, settings).map((substitute) => {
     const link: Link = (template) => {
       const text = template === null ? undefined : substitute(template);
@@ -65,7 +64,7 @@ function linkDeclaration(
       ...source,
       serviceFolder,
       name: name.kind === 'unknown' || validateTopicName(name.value) !== undefined ? '' : name.value,
-      isConditional: declaration.isConditional || isAdminDisabled || undefined,
+      isConditional: declaration.isConditional || undefined,
       partitions: linkCount(declaration.partitions, link, source),
       replicas: linkCount(declaration.replicas, link, source),
       configs: linkConfigs(declaration.configs, link, source),

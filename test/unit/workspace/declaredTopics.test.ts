@@ -334,9 +334,9 @@ func main() {
     'dog 2 1',
     'maybe eel 2 1',
   ],
-  'a disabled KafkaAdmin as a condition': [
+  'a disabled KafkaAdmin as no condition, because only Eddy can then apply the values': [
     { ...yaml('spring.kafka.admin.auto-create: false'), ...java('NewTopic a = new NewTopic("ant", 2, 1);') },
-    'maybe ant 2 1',
+    'ant 2 1',
   ],
   'the counts of @RetryableTopic, unless a bean declares the topic': [
     java(`
