@@ -37,7 +37,7 @@ export function selectDeclaring(
   return service && toOwner(service, findReason(service, seenIds) ?? 'declaredId');
 }
 
-/** Frameworks append suffixes, so a seen ID stands for the longest declared one with which it starts. */
+/** Frameworks append suffixes, so an observed ID matches its longest declared prefix. */
 function findReason(
   { ids }: CodeService,
   seenIds: readonly Omit<InferredId, 'reason'>[],

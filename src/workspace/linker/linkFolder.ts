@@ -38,7 +38,7 @@ export interface LinkedFacts {
   readonly files: readonly FileNames[];
   /** The uses of topics. The name of a topic may be declared in a different file than its use. */
   readonly uses: readonly LocatedUse[];
-  /** The service of each folder that contains names. A library of several services stands for itself. */
+  /** The service of each folder that contains names. A shared library maps to its own folder. */
   readonly folderServices: readonly (readonly [folder: string, service: string])[];
   /** The services that use or name a topic. */
   readonly services: readonly Service[];

@@ -130,7 +130,7 @@ function listServicePaths(scan: FolderFacts): readonly string[] {
   return [...folders].map((folder) => toServicePath(scan, folder));
 }
 
-/** Returns an absolute path with forward slashes. The scanned folder stands for the project around it. */
+/** Returns an absolute path with forward slashes. The path `.` maps to the enclosing project. */
 function toServicePath({ root, enclosingProject = root }: FolderFacts, path: string): string {
   return (path === '.' ? enclosingProject : toAbsolutePath(root, path)).replaceAll('\\', '/');
 }

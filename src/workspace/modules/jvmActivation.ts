@@ -160,11 +160,11 @@ export class JvmActivation {
 
   #listUsers({ name, packageName }: JvmMember): readonly Cause[] {
     const members = this.#findMembers(name);
-    const namesakes = members.filter((other) => other.name === name && other.packageName !== packageName);
+    const sameNamed = members.filter((other) => other.name === name && other.packageName !== packageName);
     return members
       .filter(({ words, types, owner }) => words.has(name) || (owner === undefined && types.includes(name)))
-      .filter((user) => !namesakes.some((other) => other.packageName === user.packageName))
-      .map((user) => [user, namesakes.length === 0]);
+      .filter((user) => !sameNamed.some((other) => other.packageName === user.packageName))
+      .map((user) => [user, sameNamed.length === 0]);
   }
 
   #listScans(): readonly { readonly scanner: JvmMember; readonly scan: MemberAnnotation }[] {

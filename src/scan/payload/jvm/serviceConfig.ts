@@ -39,7 +39,7 @@ export class ServiceConfig {
     return this.index.findFiles(identifier, textPattern, (path) => this.contains(path)).flatMap(listClasses);
   }
 
-  /** Like `findClasses`, but for the other modules that run with this one. */
+  /** Returns the matching classes of the other modules that run with this one. */
   findClasspathClasses(identifier: string, textPattern: RegExp): readonly JvmClass[] {
     const modules = this.index.workspace.listClasspath(this.#origin);
     const isOnClasspath = (path: string): boolean =>

@@ -1,5 +1,5 @@
 /**
- * Tests the precedence of a service's settings, and what remains unknown. `#{a}` stands for a placeholder.
+ * Tests the precedence of a service's settings, and what remains unknown. `#{a}` is a placeholder.
  */
 import assert from 'node:assert/strict';
 import { readServiceSettings } from '../../../../src/workspace/settings/readServiceSettings.ts';
