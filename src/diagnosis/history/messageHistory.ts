@@ -1,0 +1,45 @@
+/** The history of one message, as JSON data. Every front end formats it, and none judges it again. */
+
+export interface MessageHistory {
+  /** The client ID of the producer, if the cluster has recorded it. */
+  readonly publisher: string | undefined;
+  /** One entry for each group that reads the partition, or has read the message. */
+  readonly deliveries: readonly GroupDelivery[];
+}
+
+/**
+ * `committed` only means that the group's offset is past the message. The handler may have failed.
+ * `skipped` means that the group is past the message, and has provably never received it.
+ */
+export type DeliveryState = 'waiting' | 'received' | 'committed' | 'skipped' | 'unknown';
+
+/** The reason why a group received a message again. */
+export type RepeatReason = 'seek' | 'rebalance' | 'sessionTimeout' | 'restart' | 'offsetReset' | 'unknown';
+
+/**
+ * The reason why the deliveries of a message are unknown.
+ *
+ * - `notRecorded`: the cluster does not report deliveries, so only its offsets are known.
+ * - `beyondHistory`: they are older than the history's limit, or than the start of the cluster.
+ * - `ambiguousClient`: the fetches cannot be attributed to one group.
+ */
+export type HistoryGap = 'notRecorded' | 'beyondHistory' | 'ambiguousClient';
+
+/** Times are in milliseconds since the epoch. */
+export interface GroupDelivery {
+  readonly group: string;
+  readonly state: DeliveryState;
+  /**
+   * The number of deliveries. A fetch that only repeats the message behind a retried one does not count.
+   * Undefined if there is a `gap`.
+   */
+  readonly count: number | undefined;
+  /** The time of the first delivery. */
+  readonly receivedAt?: number | undefined;
+  readonly committedAt?: number | undefined;
+  /** The latest repeated delivery. */
+  readonly repeat?: { readonly reason: RepeatReason; readonly at: number } | undefined;
+  /** True if the views mark the message. The normal wait on a retry topic is not exceptional. */
+  readonly isExceptional: boolean;
+  readonly gap?: HistoryGap | undefined;
+}
