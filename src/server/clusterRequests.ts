@@ -21,6 +21,9 @@ export async function handleClusterRequest(
       return { type: 'messageCounts', counts: server.monitor.groups.countMessages(request.topics) };
     case 'listOwnRanges':
       return { type: 'ownRanges', ranges: server.monitor.listOwnRanges(request.topic) };
+    case 'readHistory':
+    case 'listExceptions':
+      throw new RangeError(`Unknown request: ${request.type}.`);
     case 'diagnose':
       return { type: 'diagnosis', report: server.monitor.diagnose() };
     case 'listClients':

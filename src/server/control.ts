@@ -12,6 +12,11 @@ import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { TokenRules } from '../broker/sasl/tokenRules.ts';
 import type { ClientList, TopicPublisher } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
+import type {
+  MessageHistory,
+  PartitionExceptions,
+  PartitionSpans,
+} from '../diagnosis/history/messageHistory.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { DiagnosisReport } from '../diagnosis/report.ts';
 import type { Fault } from '../faults/fault.ts';
@@ -291,6 +296,9 @@ export type ClusterRequest =
   | { readonly type: 'countMessages'; readonly topics?: readonly string[] | undefined }
   /** Lists the newest offsets of the topic that Eddy's own clients have published. */
   | { readonly type: 'listOwnRanges'; readonly topic: string }
+  /** Reads the history of at most `maxHistoryOffsets` offsets. */
+  | { readonly type: 'readHistory'; readonly partitions: readonly PartitionSpans[] }
+  | { readonly type: 'listExceptions'; readonly topics: readonly string[] }
   | { readonly type: 'diagnose' }
   | { readonly type: 'listClients' }
   | { readonly type: 'listPublishers' }
@@ -304,6 +312,10 @@ export type ClusterResponse =
   | { readonly type: 'progress'; readonly groups: readonly GroupProgress[] }
   | { readonly type: 'messageCounts'; readonly counts: readonly PartitionMessageCount[] }
   | { readonly type: 'ownRanges'; readonly ranges: readonly PublishedRange[] }
+  /** One history for each offset, in request order. A large response ends early, after one or more. */
+  | { readonly type: 'history'; readonly histories: readonly MessageHistory[] }
+  /** Omits the partitions that are known to have no exceptional message. */
+  | { readonly type: 'exceptions'; readonly partitions: readonly PartitionExceptions[] }
   | { readonly type: 'diagnosis'; readonly report: DiagnosisReport }
   | { readonly type: 'clients'; readonly list: ClientList }
   /** The client ID for each requested position. */

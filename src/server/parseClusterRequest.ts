@@ -18,6 +18,14 @@ const position: FieldCheck = (value) =>
   isObject(value) &&
   typeof value.topic === 'string' &&
   [value.partition, value.offset].every(Number.isInteger);
+const topics: FieldCheck = (value) => Array.isArray(value) && value.every((name) => typeof name === 'string');
+const span: FieldCheck = (value) => isObject(value) && [value.start, value.end].every(Number.isSafeInteger);
+const partitionSpans: FieldCheck = (value) =>
+  isObject(value) &&
+  typeof value.topic === 'string' &&
+  Number.isInteger(value.partition) &&
+  Array.isArray(value.spans) &&
+  value.spans.every(span);
 
 const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<string, FieldCheck>>>> = {
   status: {},
@@ -27,10 +35,9 @@ const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<stri
   findPublishers: { positions: (value) => Array.isArray(value) && value.every(position) },
   checkGroup: { condition },
   readProgress: { groupId: (value) => value === undefined || typeof value === 'string' },
-  countMessages: {
-    topics: (value) =>
-      value === undefined || (Array.isArray(value) && value.every((name) => typeof name === 'string')),
-  },
+  countMessages: { topics: (value) => value === undefined || topics(value) },
+  readHistory: { partitions: (value) => Array.isArray(value) && value.every(partitionSpans) },
+  listExceptions: { topics },
   listOwnRanges: { topic: (value) => typeof value === 'string' },
   advance: { by: (value) => typeof value === 'string' || typeof value === 'number' },
   reset: {},

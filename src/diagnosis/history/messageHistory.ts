@@ -13,8 +13,18 @@ export interface MessageHistory {
  */
 export type DeliveryState = 'waiting' | 'received' | 'committed' | 'skipped' | 'unknown';
 
-/** The reason why a group received a message again. */
-export type RepeatReason = 'seek' | 'rebalance' | 'sessionTimeout' | 'restart' | 'offsetReset' | 'unknown';
+/**
+ * The reason why a group received a message again. `backoff` is a seek on a retry topic, where a consumer
+ * waits until the message is due.
+ */
+export type RepeatReason =
+  | 'seek'
+  | 'backoff'
+  | 'rebalance'
+  | 'sessionTimeout'
+  | 'restart'
+  | 'offsetReset'
+  | 'unknown';
 
 /**
  * The reason why the deliveries of a message are unknown.
@@ -43,3 +53,24 @@ export interface GroupDelivery {
   readonly isExceptional: boolean;
   readonly gap?: HistoryGap | undefined;
 }
+
+/** The offsets from `start` up to, but not including, `end`. */
+export interface OffsetSpan {
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface PartitionSpans {
+  readonly topic: string;
+  readonly partition: number;
+  readonly spans: readonly OffsetSpan[];
+}
+
+/** The exceptional messages of one partition. The spans are sorted, and do not overlap. */
+export interface PartitionExceptions extends PartitionSpans {
+  /** Earlier messages can be exceptional without being listed. 0 if the list is complete. */
+  readonly completeFrom: number;
+}
+
+/** The limit of the offsets in one `readHistory` request. */
+export const maxHistoryOffsets = 1_000;

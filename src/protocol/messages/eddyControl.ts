@@ -20,6 +20,8 @@ const queryTypes: ReadonlySet<string> = new Set([
   'listPublishers',
   'findPublishers',
   'listOwnRanges',
+  'readHistory',
+  'listExceptions',
 ]);
 
 export function isControlQuery(type: string): boolean {
