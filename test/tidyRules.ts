@@ -70,8 +70,11 @@ const uiLayers = [
   'learn',
 ];
 
-/** The only file outside `base` whose code the webview shares with the other front ends. */
-const progressTexts = 'src/diagnosis/progress/describeProgress.ts';
+/** The only files outside `base` whose code the webview shares with the other front ends. */
+const progressTexts = [
+  'src/diagnosis/progress/describeProgress.ts',
+  'src/diagnosis/history/describeDelivery.ts',
+];
 
 /** Files whose types, but not values, may be imported from the given folders. */
 const typeBridges: Readonly<Record<string, readonly string[]>> = {
@@ -219,7 +222,7 @@ function isTypeBridge(from: string, to: string): boolean {
 function isImportAllowed(from: string, to: string, typeOnly: boolean): boolean {
   if (isIn(to, 'src/base')) return isPure(to) || !(isPure(from) || isIn(from, 'webview'));
   if (typeOnly && isTypeBridge(from, to)) return true;
-  if (isIn(from, 'webview')) return isIn(to, 'webview') || to === progressTexts;
+  if (isIn(from, 'webview')) return isIn(to, 'webview') || progressTexts.includes(to);
   const [, fromFolder = '', fromLayer = ''] = from.split('/');
   const [root, toFolder = '', toLayer = ''] = to.split('/');
   if (root !== 'src') return false;

@@ -10,11 +10,10 @@ import {
 } from '../../diagnosis/clusterState.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
 import { type ConsumerState, ProgressModel } from '../../diagnosis/progress/progressModel.ts';
-import type { ClusterRequest, ClusterResponse } from '../../server/control.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { toKafkaError, unlessForbidden } from '../errors.ts';
 import type { GroupDetail, PartitionOffsets } from '../model.ts';
+import { queryEddy } from '../queryEddy.ts';
 import { BacklogCounter } from './backlogCounter.ts';
 import { loadGroupRanges, loadRanges, loadTransactions, toGroupState } from './remoteState.ts';
 
@@ -56,7 +55,7 @@ export class ProgressReader {
     const described = groups.filter(({ failure, state }) => failure === undefined && state !== 'Dead');
     if (described.length === 0) return groups;
     const groupId = described.length === 1 ? described[0]?.groupId : undefined;
-    const response = await this.#request({ type: 'readProgress', groupId }, 'progress');
+    const response = await queryEddy(this.#service, { type: 'readProgress', groupId }, 'progress');
     const progress = new Map<string, GroupProgress>(response?.groups.map((item) => [item.groupId, item]));
     // The lag of a share group comes from Kafka's own API, also on an Eddy cluster.
     const others = described.filter((group) => !progress.has(group.groupId));
@@ -105,7 +104,7 @@ export class ProgressReader {
     if (offsets.length === 0) return [];
     const names = [...new Set(offsets.map(({ topic }) => topic))];
     const topics = JSON.stringify(names).length <= maxTopicListLength ? names : undefined;
-    const response = await this.#request({ type: 'countMessages', topics }, 'messageCounts');
+    const response = await queryEddy(this.#service, { type: 'countMessages', topics }, 'messageCounts');
     if (response !== undefined) return response.counts;
     return await this.#enqueue(async () => {
       const ranges = await loadRanges(this.#service, offsets);
@@ -125,16 +124,5 @@ export class ProgressReader {
     const result = this.#queue.then(action);
     this.#queue = result.catch(() => undefined);
     return result;
-  }
-
-  /** Returns undefined for another Kafka, an older Eddy, or a user without the Describe permission. */
-  async #request<Type extends ClusterResponse['type']>(request: ClusterRequest, expected: Type) {
-    const control = await this.#service.eddy();
-    try {
-      return control && (await unlessForbidden(control.request(request, expected)));
-    } catch (error) {
-      if (toKafkaError(error).name === 'INVALID_REQUEST') return undefined;
-      throw error;
-    }
   }
 }

@@ -1,0 +1,82 @@
+/**
+ * Reads what happened to messages, from any cluster. An Eddy cluster reports its history. For another
+ * cluster, the result contains only what the committed offsets prove.
+ */
+import type { MessageHistory, PartitionExceptions } from '../../diagnosis/history/messageHistory.ts';
+import { ExpiringCache } from '../auth/expiringCache.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { localError } from '../errors.ts';
+import type { GroupDetail, PartitionOffset } from '../model.ts';
+import { queryEddy } from '../queryEddy.ts';
+import { inferHistories } from './inferHistories.ts';
+import { packPositions, splitTopics } from './packRequests.ts';
+
+export type HistoryService = Pick<ClusterService, 'eddy' | 'describeGroups'>;
+
+type GroupSource = () => Promise<readonly GroupDetail[]> | readonly GroupDetail[];
+
+/** Describing all groups for each batch of messages would overload a large cluster. */
+const groupsLifetimeMs = 5_000;
+
+export class HistoryReader {
+  readonly #service: HistoryService;
+  readonly #listGroups: GroupSource;
+
+  /** @param listGroups returns the groups, if the caller polls them anyway */
+  constructor(service: HistoryService, listGroups?: GroupSource) {
+    const groups = new ExpiringCache(async () => ({
+      value: await service.describeGroups(),
+      expiresAtMs: Date.now() + groupsLifetimeMs,
+    }));
+    this.#service = service;
+    this.#listGroups = listGroups ?? (() => groups.get());
+  }
+
+  /**
+   * Returns one history for each position, in the same order.
+   * @throws {KafkaError} if the cluster does not respond
+   */
+  async readHistories(positions: readonly PartitionOffset[]): Promise<readonly MessageHistory[]> {
+    return (await this.readRecorded(positions)) ?? inferHistories(await this.#listGroups(), positions);
+  }
+
+  /** Like `readHistories`, but returns undefined if the cluster does not report its history. */
+  async readRecorded(positions: readonly PartitionOffset[]): Promise<readonly MessageHistory[] | undefined> {
+    // Adjacent offsets share one span of a request.
+    const sorted = positions.toSorted(comparePositions);
+    const histories: MessageHistory[] = [];
+    while (histories.length < sorted.length) {
+      const partitions = packPositions(sorted, histories.length);
+      const response = await queryEddy(this.#service, { type: 'readHistory', partitions }, 'history');
+      if (response === undefined) return undefined;
+      if (response.histories.length === 0)
+        throw localError('UNKNOWN', 'The cluster returned no history for the requested messages.');
+      histories.push(...response.histories);
+    }
+    const byPosition = new Map(sorted.map((position, index) => [position, histories[index]]));
+    return positions.flatMap((position) => byPosition.get(position) ?? []);
+  }
+
+  /**
+   * Lists the exceptional messages of topics. Returns undefined if the cluster does not report its history.
+   * @throws {KafkaError} if the cluster does not respond
+   */
+  async listExceptions(topics: readonly string[]): Promise<readonly PartitionExceptions[] | undefined> {
+    const lists: (readonly PartitionExceptions[])[] = [];
+    for (const names of splitTopics(topics)) {
+      const response = await queryEddy(
+        this.#service,
+        { type: 'listExceptions', topics: names },
+        'exceptions',
+      );
+      if (response === undefined) return undefined;
+      lists.push(response.partitions);
+    }
+    return lists.flat();
+  }
+}
+
+function comparePositions(a: PartitionOffset, b: PartitionOffset): number {
+  if (a.topic !== b.topic) return a.topic < b.topic ? -1 : 1;
+  return a.partition - b.partition || a.offset - b.offset;
+}

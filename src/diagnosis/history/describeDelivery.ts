@@ -1,0 +1,65 @@
+/** Turns the delivery of a message to a group into text. No text calls a commit a success. */
+import type { Localizer } from '../../base/localizer.ts';
+import type { ProgressLocalizer } from '../progress/describeProgress.ts';
+import type { GroupDelivery, HistoryGap, RepeatReason } from './messageHistory.ts';
+
+/** Returns a few words that follow the group's name. */
+export function describeDeliveryState(delivery: GroupDelivery, l10n: ProgressLocalizer): string {
+  const { state, count = 0, gap, repeat } = delivery;
+  const isRepeated = count > 1 && repeat?.reason !== 'backoff';
+  switch (state) {
+    case 'waiting':
+      return gap === undefined ? l10n.t('waiting') : l10n.t('not committed');
+    case 'received':
+      return isRepeated ? l10n.t('received {0} times', l10n.count(count)) : l10n.t('received');
+    case 'committed':
+      return isRepeated ? l10n.t('committed after {0} deliveries', l10n.count(count)) : l10n.t('committed');
+    case 'skipped':
+      return l10n.t('skipped without being received');
+    case 'unknown':
+      return l10n.t('unknown');
+  }
+}
+
+/** Returns sentences with the times, the reason for a repeat, and what is unknown. It can be empty. */
+export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalizer): string {
+  const { receivedAt, committedAt, repeat, gap } = delivery;
+  const sentences: string[] = [];
+  if (receivedAt !== undefined) sentences.push(l10n.t('Received at {0}.', l10n.time(receivedAt)));
+  if (repeat !== undefined) sentences.push(describeRepeat(repeat.reason, l10n.time(repeat.at), l10n));
+  if (committedAt !== undefined) sentences.push(l10n.t('Committed past it at {0}.', l10n.time(committedAt)));
+  if (gap !== undefined) sentences.push(describeHistoryGap(gap, l10n));
+  return sentences.join(' ');
+}
+
+export function describeHistoryGap(gap: HistoryGap, l10n: Localizer): string {
+  switch (gap) {
+    case 'notRecorded':
+      return l10n.t('Deliveries are unknown, because the cluster reports only offsets.');
+    case 'beyondHistory':
+      return l10n.t('Deliveries are unknown, because the history does not reach back that far.');
+    case 'ambiguousClient':
+      return l10n.t(
+        'Deliveries are unknown, because the fetches cannot be attributed to one group. Give each consumer its own client.id.',
+      );
+  }
+}
+
+function describeRepeat(reason: RepeatReason, time: string, l10n: Localizer): string {
+  switch (reason) {
+    case 'seek':
+      return l10n.t('Received again at {0}, after a seek.', time);
+    case 'backoff':
+      return l10n.t('Received again at {0}, after the normal wait on a retry topic.', time);
+    case 'rebalance':
+      return l10n.t('Received again at {0}, after a rebalance.', time);
+    case 'sessionTimeout':
+      return l10n.t('Received again at {0}, after a session timeout.', time);
+    case 'restart':
+      return l10n.t('Received again at {0}, after a consumer restart.', time);
+    case 'offsetReset':
+      return l10n.t('Received again at {0}, after an offset reset.', time);
+    case 'unknown':
+      return l10n.t('Received again at {0}, for an unknown reason.', time);
+  }
+}
