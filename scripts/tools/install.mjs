@@ -2,34 +2,51 @@
  * Installs the large tools of this workspace at the end of `npm ci` or `npm install`, from the same lockfile
  * and into the same `node_modules`. `.npmrc` excludes them from the installation itself, because npm also
  * runs that installation for every project that installs Eddy from a Git URL.
+ *
+ * The tools that require a newer Node than 20 are declared as optional. npm then skips them on Node 20
+ * without a warning, and this script installs them with the project's own Node, which also runs them.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 
 // npm's downloader sets this variable while it builds a Git dependency.
 const isGitDependency = process.env._PACOTE_NO_PREPARE_ !== undefined;
 // Other package managers ignore the setting in `.npmrc`, so they have already installed the tools.
 const isNpm = process.env.npm_config_user_agent?.startsWith('npm/') ?? false;
 
+// With scripts, npm would run this file again. Only the `node` package needs its installation script.
+const install = [
+  'install',
+  '--workspaces',
+  '--include-workspace-root',
+  '--no-save',
+  '--ignore-scripts',
+  '--no-audit',
+  '--no-fund',
+];
+
 if (isNpm && !isGitDependency) {
-  // With scripts, npm would run this file again. Only the `node` package needs its installation script.
-  runNpm(
-    'install',
-    '--workspaces',
-    '--include-workspace-root',
-    '--no-save',
-    '--ignore-scripts',
-    '--no-audit',
-  );
+  runNpm(process.execPath, install);
   // An installed Node may be running this script, and Windows cannot replace a running program.
-  if (!existsSync('node_modules/node/bin')) runNpm('rebuild', 'node');
+  if (!existsSync('node_modules/node/bin')) runNpm(process.execPath, ['rebuild', 'node']);
+  if (findMissingTool() !== undefined) runNpm(resolve('node_modules/node/bin/node'), install);
+  const missingTool = findMissingTool();
+  if (missingTool !== undefined) fail(`npm has skipped ${missingTool}`);
 }
 
-function runNpm(...args) {
-  const { status } = spawnSync(process.execPath, [process.env.npm_execpath, ...args], { stdio: 'inherit' });
-  if (status === 0) return;
-  console.error(
-    `The development tools are not installed: "npm ${args.join(' ')}" failed. Run "npm ci" again.`,
-  );
+/** npm reports no error if it cannot install an optional package. */
+function findMissingTool() {
+  const { optionalDependencies } = JSON.parse(readFileSync('scripts/tools/package.json', 'utf8'));
+  return Object.keys(optionalDependencies).find((name) => !existsSync(`node_modules/${name}/package.json`));
+}
+
+function runNpm(nodePath, args) {
+  const { status } = spawnSync(nodePath, [process.env.npm_execpath, ...args], { stdio: 'inherit' });
+  if (status !== 0) fail(`"npm ${args.join(' ')}" failed`);
+}
+
+function fail(reason) {
+  console.error(`The development tools are not installed: ${reason}. Run "npm ci" again.`);
   process.exit(1);
 }
