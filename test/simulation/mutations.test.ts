@@ -1,10 +1,12 @@
 /**
- * Checks the list of mutations and `caught.txt` without running a simulation. `mutationSeeds.test.ts` replays
- * some of the recorded seeds, and `npm run simulate:mutations` runs all mutations.
+ * Checks the list of mutations and `caught.txt`, and plays the fixed scenarios. `mutationSeeds.test.ts`
+ * replays some of the recorded seeds, and `npm run simulate:mutations` runs all mutations.
  */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import { readCaught, rewriteCommand } from './mutations/caught.ts';
 import { mutate } from './mutations/installMutation.ts';
 import { mutations } from './mutations/mutationList.ts';
@@ -18,6 +20,19 @@ describe('mutations', () => {
       const source = readFileSync(join(root, mutation.file), 'utf8');
       assert.notEqual(mutate(source, mutation), source);
     });
+
+    const { scenario } = mutation;
+    if (scenario === undefined) continue;
+    it(`is caught by its scenario: ${mutation.name}`, async () => {
+      const transcript = readFileSync(join(import.meta.dirname, 'scenarios', scenario.file), 'utf8');
+      const workerPath = join(import.meta.dirname, 'mutations/scenarioWorker.ts');
+      const [output] = await once(
+        new Worker(workerPath, { workerData: { mutation, transcript } }),
+        'message',
+      );
+      assert.doesNotMatch(transcript, scenario.symptom);
+      assert.match(output, scenario.symptom);
+    }).timeout(60_000);
   }
 
   it('has a recorded seed for at least 80% of the mutations', () =>

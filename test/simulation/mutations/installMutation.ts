@@ -16,6 +16,8 @@ export interface Mutation {
   readonly extras?: WorkloadExtras;
   /** True if only a history with power cuts can catch the bug. The search then skips the other seeds. */
   readonly needsPowerCuts?: boolean;
+  /** The file in `scenarios/` that catches a bug which random histories rarely reach, and its wrong output. */
+  readonly scenario?: { readonly file: string; readonly symptom: RegExp };
 }
 
 /** Applies a mutation to modules that are imported from now on. */

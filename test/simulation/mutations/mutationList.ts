@@ -54,6 +54,8 @@ const replication: readonly Mutation[] = [
     file: 'broker/replica/fetcher.ts',
     find: 'localEnd.epoch === leaderEpoch ? Math.min(leaderEndOffset, localEnd.endOffset) : localEnd.endOffset;',
     replace: 'leaderEndOffset;',
+    // The follower retains a diverging record, so it never returns to the ISR.
+    scenario: { file: 'truncation-after-diverging-epochs.txt', symptom: /isr,2,3: not within/ },
   },
   {
     name: 'follower applies a stale fetch response',

@@ -29,8 +29,8 @@ await Promise.all(Array.from({ length: Number(values.jobs) }, work));
 process.stdout.write(`${missed.length} mutations not caught\n`);
 process.exitCode = missed.length === 0 ? 0 : 1;
 
-function isSelected({ name }: Mutation): boolean {
-  if (!name.includes(values.only)) return false;
+function isSelected({ name, scenario }: Mutation): boolean {
+  if (scenario !== undefined || !name.includes(values.only)) return false;
   return caughtByName.has(name) ? !values.missing : !values.recorded;
 }
 
