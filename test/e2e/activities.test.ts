@@ -87,27 +87,24 @@ describe('closing the dashboard', function () {
     assert.equal(await dashboard.getByRole('textbox', { name: 'Filter by key' }).inputValue(), 'order-1');
   });
 
-  it('accepts a 5 MB JSON paste and restores it on reopening', async () => {
+  it('accepts a 5 MB JSON paste without laying it out, and restores it on reopening', async () => {
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
     const value = dashboard.getByRole('textbox', { name: 'Value', exact: true });
-    const longTasks = await value.evaluate(async (area) => {
+    const isIntercepted = await value.evaluate((area) => {
       const order = { name: 'order', items: [{ sku: 'abc-def', price: 12.5 }], note: '주문' };
       const clipboardData = new DataTransfer();
       clipboardData.setData('text/plain', JSON.stringify(new Array(38_000).fill(order), null, 2));
-      await new Promise((resolve) => setTimeout(resolve, 1_000));
-      const durations: number[] = [];
-      const observer = new PerformanceObserver((entryList) =>
-        durations.push(...entryList.getEntries().map(({ duration }) => Math.round(duration))),
-      );
-      observer.observe({ entryTypes: ['longtask'] });
-      area.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-      await new Promise((resolve) => setTimeout(resolve, 2_000));
-      return durations;
+      const paste = new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true });
+      area.dispatchEvent(paste);
+      return paste.defaultPrevented;
     });
-    process.stdout.write(`      tasks over 50 ms after the paste: ${longTasks.join(', ')} ms\n`);
     const characters = dashboard.getByText(/^5,\d{3},\d{3} characters$/);
     const before = await characters.innerText();
+    // The page freezes for seconds if the browser lays out the whole value.
+    assert.ok(isIntercepted);
+    assert.ok((await value.inputValue()).length < 5_000);
+    assert.ok((await dashboard.locator('body').innerText()).length < 50_000);
     await runCommand(page, 'View: Close All Editors');
     await reopenPublish();
     assert.equal(await characters.innerText(), before);

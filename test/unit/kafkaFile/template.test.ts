@@ -8,6 +8,7 @@ import { escapeTemplate } from '../../../src/kafkaFile/literal.ts';
 import type { KafkaFileProblem } from '../../../src/kafkaFile/syntax.ts';
 import { parseTemplate, renderTemplate, unknownCallProblems } from '../../../src/kafkaFile/template.ts';
 import { countingFunctions } from './countingFunctions.ts';
+import { countScannedCharacters } from './countScannedCharacters.ts';
 
 const now = Date.UTC(2026, 10, 2, 10, 0, 0, 250);
 
@@ -157,9 +158,20 @@ describe('template diagnostics', () => {
     );
   });
 
-  it('parses a megabyte of braces without quadratic slowdown', () => {
-    parseTemplate(`${'{"a":'.repeat(100_000)}1${'}'.repeat(100_000)}`);
-    parseTemplate('{{ '.repeat(300_000));
+  for (const piece of ['{"a":', '}', '{{ ', '{{a.b(', "{{'"])
+    it(`scans twice as much for twice as many repetitions of ${piece}`, () => {
+      const measure = (count: number): number =>
+        countScannedCharacters(() => parseTemplate(`${piece.repeat(count)}}}`, true));
+      const growth = measure(4_000) / measure(2_000);
+      assert.ok(growth < 2.2, `the work grew by a factor of ${growth}`);
+    });
+
+  // The count above omits regular expressions.
+  it('finds no call and no problem in a megabyte of braces', () => {
+    for (const text of [`${'{"a":'.repeat(100_000)}1${'}'.repeat(100_000)}`, '{{ '.repeat(300_000)]) {
+      const { calls, problems } = parseTemplate(text);
+      assert.deepEqual({ calls, problems }, { calls: [], problems: [] });
+    }
   });
 });
 
