@@ -67,7 +67,7 @@ const nonEmptyKey: JsonRule = {
 };
 
 const configTypes = ['string', 'number', 'boolean'];
-const configValue = valueRule(
+const configValue = valueRule<string | number | boolean>(
   { type: configTypes },
   (node) => configTypes.includes(node.type),
   (l10n) => l10n.t('a string, a number or a boolean. Write a list as one string with commas'),
@@ -185,7 +185,7 @@ const listener = objectOf(
 );
 
 const containerExample = '{ "host": "kafka", "port": 29092 }';
-const requiresAddress = { required: ['host', 'port'] };
+const requiresAddress = { required: ['host', 'port'] } as const;
 
 const containerListenerKeys = {
   host: described(hosts, 'The host name of the brokers, or a list with one name per broker.', {

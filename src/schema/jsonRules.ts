@@ -16,11 +16,16 @@ export interface JsonProblem extends JsonRange {
 /** Keywords of JSON Schema draft 7, and those that VS Code adds, such as `defaultSnippets`. */
 type SchemaKeywords = Readonly<Record<string, unknown>>;
 
-export interface JsonRule {
+export interface JsonRule<Value = unknown> {
   /** @param name the JSON path of the node, such as `topics.orders`. It is empty for the whole file. */
   readonly check: (node: JsonNode, name: string) => readonly JsonProblem[];
   readonly schema: SchemaKeywords;
+  /** Never set. It only carries the type for `RuleValue`. */
+  readonly valueType?: Value;
 }
+
+/** The type of the values that a rule accepts. */
+export type RuleValue<Rule> = Rule extends JsonRule<infer Value> ? Value : never;
 
 export function problemAt({ start, end }: JsonRange, message: LocalizableText): readonly JsonProblem[] {
   return [{ start, end, message }];
@@ -31,12 +36,19 @@ export function syntaxErrorAt({ start, end }: JsonRange, message: LocalizableTex
 }
 
 /** Adds the hover text, and keywords that do not affect `check`, such as `examples` and `default`. */
-export function described(rule: JsonRule, description: string, keywords: SchemaKeywords = {}): JsonRule {
+export function described<Value>(
+  rule: JsonRule<Value>,
+  description: string,
+  keywords: SchemaKeywords = {},
+): JsonRule<Value> {
   return annotated(rule, { description, ...keywords });
 }
 
 /** Adds keywords to the schema. They do not affect `check`. */
-export function annotated({ check, schema }: JsonRule, keywords: SchemaKeywords): JsonRule {
+export function annotated<Value>(
+  { check, schema }: JsonRule<Value>,
+  keywords: SchemaKeywords,
+): JsonRule<Value> {
   return { check, schema: { ...schema, ...keywords } };
 }
 
@@ -44,27 +56,27 @@ export function annotated({ check, schema }: JsonRule, keywords: SchemaKeywords)
  * Accepts a value for which `isValid` returns true.
  * @param expected completes the message "… must be {0}."
  */
-export function valueRule(
+export function valueRule<Value>(
   schema: SchemaKeywords,
   isValid: (node: JsonNode) => boolean,
   expected: LocalizableText,
-): JsonRule {
+): JsonRule<Value> {
   return { schema, check: (node, name) => (isValid(node) ? [] : mismatchAt(node, name, expected)) };
 }
 
-export const boolean = valueRule(
+export const boolean = valueRule<boolean>(
   { type: 'boolean' },
   (node) => node.type === 'boolean',
   (l10n) => l10n.t('true or false, without quotes'),
 );
 
-export const onlyTrue = valueRule(
+export const onlyTrue = valueRule<true>(
   { const: true },
   (node) => node.type === 'boolean' && node.value,
   () => 'true',
 );
 
-export function integer(min: number, max: number): JsonRule {
+export function integer(min: number, max: number): JsonRule<number> {
   return valueRule(
     { type: 'integer', minimum: min, maximum: max },
     (node) =>
@@ -74,7 +86,7 @@ export function integer(min: number, max: number): JsonRule {
 }
 
 /** Accepts any string except the empty one. */
-export function string(expected: LocalizableText): JsonRule {
+export function string(expected: LocalizableText): JsonRule<string> {
   return valueRule(
     { type: 'string', minLength: 1 },
     (node) => node.type === 'string' && node.value !== '',
@@ -86,7 +98,11 @@ export function string(expected: LocalizableText): JsonRule {
  * Accepts a string that matches `pattern`. JSON Schema has no flags, so only the flag `u` is allowed.
  * @param patternErrorMessage the message of an editor that validates with the schema
  */
-export function matching(pattern: RegExp, expected: LocalizableText, patternErrorMessage: string): JsonRule {
+export function matching(
+  pattern: RegExp,
+  expected: LocalizableText,
+  patternErrorMessage: string,
+): JsonRule<string> {
   return valueRule(
     { type: 'string', pattern: pattern.source, patternErrorMessage },
     (node) => node.type === 'string' && pattern.test(node.value),
@@ -94,7 +110,7 @@ export function matching(pattern: RegExp, expected: LocalizableText, patternErro
   );
 }
 
-export function oneOf(values: readonly string[]): JsonRule {
+export function oneOf(values: readonly string[]): JsonRule<string> {
   return {
     schema: { enum: values },
     check: (node, name) => {
@@ -111,11 +127,11 @@ export function oneOf(values: readonly string[]): JsonRule {
   };
 }
 
-export function listOf(
-  item: JsonRule,
+export function listOf<Item>(
+  item: JsonRule<Item>,
   example: string,
   limits: { readonly minItems?: number; readonly maxItems?: number } = {},
-): JsonRule {
+): JsonRule<readonly Item[]> {
   const { minItems = 0, maxItems = Number.POSITIVE_INFINITY } = limits;
   return {
     schema: { type: 'array', ...limits, items: item.schema },
@@ -134,7 +150,11 @@ export function listOf(
 /**
  * Accepts an object whose keys are names that the user chooses. The value of an invalid key is checked too.
  */
-export function mapOf(value: JsonRule, example: string, key?: JsonRule): JsonRule {
+export function mapOf<Value>(
+  value: JsonRule<Value>,
+  example: string,
+  key?: JsonRule,
+): JsonRule<Readonly<Record<string, Value>>> {
   return {
     schema: { type: 'object', ...(key && { propertyNames: key.schema }), additionalProperties: value.schema },
     check: (node, name) => {
@@ -147,18 +167,25 @@ export function mapOf(value: JsonRule, example: string, key?: JsonRule): JsonRul
   };
 }
 
-interface ObjectOptions {
-  readonly required?: readonly string[];
+type ObjectValue<Rules, RequiredKey> = { readonly [Key in keyof Rules]?: RuleValue<Rules[Key]> } & {
+  readonly [Key in keyof Rules & RequiredKey]: RuleValue<Rules[Key]>;
+};
+
+interface ObjectOptions<RequiredKey> {
+  readonly required?: readonly RequiredKey[];
   /** The rule for the values of keys that are not listed. By default, such keys are rejected. */
   readonly otherKeys?: JsonRule;
 }
 
 /** Accepts an object with fixed keys. */
-export function objectOf(
-  properties: Readonly<Record<string, JsonRule>>,
+export function objectOf<
+  Rules extends Readonly<Record<string, JsonRule>>,
+  RequiredKey extends string = never,
+>(
+  properties: Rules,
   example: string,
-  { required, otherKeys }: ObjectOptions = {},
-): JsonRule {
+  { required, otherKeys }: ObjectOptions<RequiredKey> = {},
+): JsonRule<ObjectValue<Rules, NoInfer<RequiredKey>>> {
   const rules = new Map(Object.entries(properties));
   return {
     schema: {
@@ -185,7 +212,7 @@ export function objectOf(
 }
 
 /** Applies `second` only to a value that `first` accepts. */
-export function both(first: JsonRule, second: JsonRule): JsonRule {
+export function both<Value>(first: JsonRule<Value>, second: JsonRule): JsonRule<Value> {
   return {
     schema: { ...first.schema, ...second.schema },
     check: (node, name) => {
@@ -199,7 +226,10 @@ export function both(first: JsonRule, second: JsonRule): JsonRule {
  * Applies `alternative` to a value of its type, and `main` to any other value. The two schemas are merged, so
  * both need a `type`, and their other keywords must not apply to the type of the other rule.
  */
-export function either(main: JsonRule, alternative: JsonRule): JsonRule {
+export function either<Main, Alternative>(
+  main: JsonRule<Main>,
+  alternative: JsonRule<Alternative>,
+): JsonRule<Main | Alternative> {
   const { type } = alternative.schema;
   return {
     schema: { ...main.schema, ...alternative.schema, type: [main.schema.type, type].flat() },

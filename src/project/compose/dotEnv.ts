@@ -1,6 +1,7 @@
 /** The `.env` files of a Compose project, and the Compose files that they select. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { containsPath } from '../../base/containsPath.ts';
 import type { ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { findTaskCommand } from './taskCommands.ts';
 import { parseEnvFile, type Variables } from './variables.ts';
@@ -27,7 +28,7 @@ export function readEnvFiles(
 
 /** Returns the nearest `COMPOSE_FILE` that lists the file, from its folder up to the project's root. */
 export function findFileList(project: ProjectFolder, path: string): FileList | undefined {
-  for (let folder = dirname(path); !project.relative(folder).startsWith('../'); folder = dirname(folder)) {
+  for (let folder = dirname(path); containsPath(project.root, folder); folder = dirname(folder)) {
     const envFile = join(folder, '.env');
     const variables = readEnvFiles(project, [envFile], new Set());
     // The default separator depends on the system on which the file was written.
