@@ -1,6 +1,7 @@
 /** The history of one message, as JSON data. Every front end formats it, and none judges it again. */
+import type { DeadLetterLinks } from './deadLetterLinks.ts';
 
-export interface MessageHistory {
+export interface MessageHistory extends DeadLetterLinks {
   /** The client ID of the producer, if the cluster has recorded it. */
   readonly publisher: string | undefined;
   /** One entry for each group that reads the partition, or has read the message. */

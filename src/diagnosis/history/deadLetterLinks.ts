@@ -1,0 +1,22 @@
+/** The links between a failed message and the copies that an application has published, as JSON data. */
+import type { TopicPartition } from '../clusterState.ts';
+
+export interface DeadLetterLink extends TopicPartition {
+  readonly offset: number;
+  /** `unknown` if the topic can be a retry topic or a dead-letter topic. */
+  readonly kind: 'deadLetter' | 'retry' | 'unknown';
+  /** The group that failed, if a header names it. */
+  readonly group: string | undefined;
+  /** The exception, as one line. It is untrusted text from a header. */
+  readonly reason: string | undefined;
+}
+
+/** Only an Eddy cluster reports the links. */
+export interface DeadLetterLinks {
+  /** The copies of this message, dead letters first. A message with a copy is exceptional. */
+  readonly deadLetters?: readonly DeadLetterLink[] | undefined;
+  /** True if a limit was reached or a partition is unreadable, so `deadLetters` may lack a copy. */
+  readonly hasDeadLetterGap?: boolean | undefined;
+  /** The message of which this one is a copy. */
+  readonly original?: (TopicPartition & { readonly offset: number; readonly isDeleted: boolean }) | undefined;
+}
