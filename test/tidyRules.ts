@@ -26,9 +26,10 @@ const allowedImports: Readonly<Record<string, string>> = {
   scan: 'naming messages kafkaFile',
   workspace: 'scan naming messages schema',
   lint: 'workspace scan naming messages host',
-  server: 'faults diagnosis broker registry protocol compression naming kafkaFile schema',
+  server:
+    'flow/derivedTopics.ts messages faults diagnosis broker registry protocol compression naming kafkaFile schema',
   package: 'diagnosis project server client host',
-  client: 'diagnosis protocol compression messages kafkaFile schema',
+  client: 'flow diagnosis protocol compression messages kafkaFile schema',
   connection: 'workspace/settings client',
   run: 'faults diagnosis connection client messages kafkaFile schema',
   project:

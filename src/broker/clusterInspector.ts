@@ -40,6 +40,10 @@ export class ClusterInspector {
       .map(({ name, id, partitions }) => ({ name, id, partitionCount: partitions.length }));
   }
 
+  get hasAuthorizer(): boolean {
+    return this.#listBrokers().some(({ authorizer }) => authorizer !== undefined);
+  }
+
   countPartitions(topic: string): number {
     return this.#listBrokers().at(-1)?.image.topicsByName.get(topic)?.partitions.length ?? 0;
   }

@@ -4,6 +4,7 @@ import { UsageError } from '../base/errors.ts';
 import { englishFormatter } from '../base/formattingLocalizer.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import type { ClusterService } from '../client/clusterService.ts';
+import { describeDeadLetters } from '../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../client/diagnosis/describeGaps.ts';
 import { describeGroupFacts } from '../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../client/diagnosis/describeLateStarts.ts';
@@ -50,8 +51,10 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     const report = await observe(reader, durationMs);
     for (const note of describeGaps(report, 'Heal the cluster')) printError(note);
     // A fact is not a finding. Standard output and the exit code contain only the findings.
-    for (const fact of describeGroupFacts(await reader.readProgress(), englishFormatter)) printError(fact);
+    const groups = await reader.readProgress();
+    for (const fact of describeGroupFacts(groups, englishFormatter)) printError(fact);
     for (const fact of await describeLateStarts(service)) printError(fact);
+    for (const fact of await describeDeadLetters(service, groups, () => code.read())) printError(fact);
     for (const problem of await checkAssignments(findProjectFolder(path))) printError(problem);
     const findings = await locateFindings(report.findings, path);
     if (isJson) await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));

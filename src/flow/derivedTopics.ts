@@ -32,6 +32,11 @@ export function isDeadLetterName(name: string): boolean {
   return deadLetterName.test(name);
 }
 
+export function isRetryName(name: string): boolean {
+  const match = failureSuffix.exec(name) ?? failurePrefix.exec(name);
+  return match !== null && match[1] === undefined;
+}
+
 /** Spring appends the same suffix to a retry or dead-letter topic and to the group that reads it. */
 export function removeFailureSuffix(name: string): string {
   return name.replace(failureSuffix, '');

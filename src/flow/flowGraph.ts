@@ -87,6 +87,14 @@ export interface FoldedTopic {
   readonly isMissing?: boolean;
 }
 
+/** The newest message of a dead-letter topic. */
+export interface LatestDeadLetter {
+  readonly topic: string;
+  readonly timestamp: number;
+  /** Undefined if no known header contains it. */
+  readonly reason: string | undefined;
+}
+
 export type FlowNode = ServiceNode | TopicNode;
 
 /** The progress of one group in one topic, including the topics that are folded into it. */
@@ -132,6 +140,8 @@ export interface FlowGraph {
   readonly readings: readonly FlowReading[];
   /** The findings that no reading shows, such as those of publishers, worst first. */
   readonly otherProblems: readonly FlowProblem[];
+  /** Newest first. A topic that has not been read is omitted. */
+  readonly latestDeadLetters?: readonly LatestDeadLetter[];
   /** Only an Eddy cluster reports who publishes. */
   readonly publishersFrom: 'traffic' | 'code';
 }

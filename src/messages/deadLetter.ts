@@ -2,10 +2,12 @@
  * Dead letters are messages that an application failed to process and moved to a separate topic. This module
  * finds their original topic and builds the message to send back.
  */
+
 import { asBuffer, decodeUtf8 } from './bytes.ts';
 import { headerText } from './decoded.ts';
 import { decodeHeaders } from './formats/headers.ts';
 import type { MessageToSend, ReceivedRecord, RecordHeader } from './message.ts';
+import { originalTopicHeaders } from './readFailure.ts';
 
 interface DeadLetter {
   /** The topic that the message is in now. */
@@ -14,16 +16,6 @@ interface DeadLetter {
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
 }
-
-/** Headers that name the original topic. */
-const originalTopicHeaders: ReadonlySet<string> = new Set([
-  'kafka_dlt-original-topic', // Spring Kafka
-  'kafka_original-topic', // Spring Kafka retry topics
-  'x-original-topic', // Spring Cloud Stream
-  '__connect.errors.topic', // Kafka Connect
-  '__streams.errors.topic', // Kafka Streams (KIP-1034)
-  'dead-letter-topic', // SmallRye, as in Quarkus
-]);
 
 /** The headers in which these frameworks describe the error. */
 const errorHeaders =
@@ -67,6 +59,10 @@ export function isDeadLetterOf(letter: DeadLetter, record: ReceivedRecord): bool
 /** Returns true for a header that describes a failure or counts its retries. */
 export function isErrorHeader(name: string): boolean {
   return errorHeaders.test(name) || retryHeaders.test(name);
+}
+
+export function hasRetryHeaders({ headers }: Pick<DeadLetter, 'headers'>): boolean {
+  return headers.some(({ key }) => retryHeaders.test(key));
 }
 
 export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boolean {

@@ -131,6 +131,9 @@ function listWarnings(graph: FlowGraph, { staleGroups }: FlowCluster, numbers: N
     )
     .reduce((sum, { messageCount = 0 }) => sum + messageCount, 0);
   if (deadLetters > 0) warnings.push(l10n.t('Dead letters: {0}.', numbers.count(deadLetters)));
+  const reason = graph.latestDeadLetters?.[0]?.reason;
+  if (deadLetters > 0 && reason !== undefined)
+    warnings.push(l10n.t('Latest reason: {0}.', reason.replace(/\.$/, '')));
   return warnings;
 }
 

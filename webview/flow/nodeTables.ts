@@ -28,6 +28,7 @@ import {
   renderAssignButton,
   renderFoldedTopic,
   renderInference,
+  renderLatestReason,
   renderMatch,
   renderProblem,
   renderWarning,
@@ -86,7 +87,7 @@ function renderTopic(row: NodeRow<TopicNode>): TemplateResult {
       ? renderLink(name, () => openMessages(name))
       : html`<span class="cut" title=${name}>${name}</span>`;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}${title}</span>
-    <span role="cell" class="sentence">${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderFoldedTopics(node)}</span>
+    <span role="cell" class="sentence">${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderLatestReason(name)}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Published by'), l10n.t('Read by'))}
     <span role="cell" class="actions">${renderTopicAction(node)}</span>`;
 }

@@ -10,6 +10,7 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
+import { describeLatestReason } from './describeLatestReason.ts';
 import { explainInference } from './describeUncertainty.ts';
 import { assignToService, canAssign, openMessages } from './flowActions.ts';
 import { renderLink } from './flowTable.ts';
@@ -43,7 +44,12 @@ export function renderFoldedTopic({ name, kind, messageCount }: FoldedTopic): Te
   const open = (): void => openMessages(name);
   if (kind === 'streams') return renderLink(name, open);
   const text = kind === 'retry' ? l10n.t('retries: {0}', count) : l10n.t('dead letters: {0}', count);
-  return renderLink(text, open, `${text} (${name})`);
+  return html`${renderLink(text, open, `${text} (${name})`)}${renderLatestReason(name)}`;
+}
+
+export function renderLatestReason(topic: string): TemplateResult | typeof nothing {
+  const reason = describeLatestReason(topic);
+  return reason === undefined ? nothing : html` <span title=${reason}>(${reason})</span>`;
 }
 
 /** A matched row has only an icon, because it rarely needs a correction, and has other actions. */

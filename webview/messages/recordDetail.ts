@@ -10,6 +10,7 @@ import type {
 import { button, iconButton } from '../controls.ts';
 import { formatSize, formatTimestamp, type NumberFormatter } from '../format.ts';
 import { isUtc } from '../timeZone.ts';
+import { renderFailure } from './failureDetail.ts';
 import {
   addColumn,
   chooseFormat,
@@ -56,6 +57,7 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
       ${renderNavigation(input)}
       ${iconButton({ icon: 'close', label: l10n.t('Close (Esc)'), onPress: clearSelection })}
     </div>
+    ${renderFailure(detail)}
     <div class="acts">
       ${button({ label: l10n.t('Edit and resend'), icon: 'edit', appearance: 'primary', onPress: editAndResend, tooltip: 'E' })}
       ${detail.originalTopic === null ? nothing : button({ label: l10n.t('Send back…'), icon: 'reply', onPress: sendBack, tooltip: l10n.t('Send back to the original topic: {0}', detail.originalTopic) })}

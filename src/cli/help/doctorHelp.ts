@@ -6,8 +6,8 @@ export const doctorHelp: CommandHelp = {
   usage: '[options]',
   text: `Checks the connection, then prints what is wrong with the applications on the cluster, and how to fix it.
 An Eddy cluster reports its findings immediately. Any other cluster is observed first, and only some rules can run.
-Standard error lists the facts of each group that is not known to be fine, and consumers that started
-late. They do not change the exit code.
+Standard error lists the facts of each group that is not known to be fine, consumers that started late,
+and the count and latest reason of dead letters. They do not change the exit code.
 It joins no group and changes nothing.
 
   --duration TIME           how long to observe, such as 45s or 2m; default: 0s for Eddy, otherwise 30s

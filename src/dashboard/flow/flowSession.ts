@@ -15,6 +15,7 @@ import { type AssignmentTarget, describeAssignmentProblems } from '../../workspa
 import type { DashboardUpdate, DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { createFlowTopics, type TopicCreationDependencies } from './createFlowTopics.ts';
+import { DeadLetterWatcher } from './deadLetterWatcher.ts';
 import type { FlowCodeSource } from './flowCode.ts';
 import type { FlowGraph, ServiceNode } from './flowProtocol.ts';
 import { type FlowRequest, flowRequest } from './flowRequests.ts';
@@ -44,6 +45,7 @@ export class FlowSession implements ViewSession {
   readonly #deps: FlowDependencies;
   readonly #publisherWatchers = new WeakMap<SessionConnection, PublisherWatcher>();
   readonly #path = new PathTracker();
+  #deadLetters = new DeadLetterWatcher();
   /** Set while the view is visible. */
   #subscriptions: readonly Disposable[] | undefined;
   /** The offsets at the time when the view became visible. Their snapshot may be hours old. */
@@ -92,6 +94,7 @@ export class FlowSession implements ViewSession {
   }
 
   reconnect(): void {
+    this.#deadLetters = new DeadLetterWatcher();
     this.#path.clear();
     this.#update();
   }
@@ -141,9 +144,11 @@ export class FlowSession implements ViewSession {
     if (connection !== undefined && isLoading && !isFailing) return;
     const isStale = isFailing || watcher?.state === 'failed';
     const { findings } = this.#deps.findings.state;
-    const inputs = [code, connection, snapshot, isStale, JSON.stringify(findings)];
+    const latestDeadLetters = this.#deadLetters.letters;
+    const inputs = [code, connection, snapshot, isStale, JSON.stringify([findings, latestDeadLetters])];
     if (inputs.every((input, index) => input === this.#inputs[index])) return;
     this.#inputs = inputs;
+    if (connection && snapshot && !isFailing) void this.#readDeadLetters(connection, snapshot);
     const graph = buildFlowGraph({
       ...code,
       cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings),
@@ -154,7 +159,7 @@ export class FlowSession implements ViewSession {
     const assignmentProblems = describeAssignmentProblems(code, this.#deps.l10n);
     const message = {
       type: 'flow',
-      graph,
+      graph: { ...graph, latestDeadLetters },
       code: code.status,
       canCreateTopics,
       isStale,
@@ -164,6 +169,10 @@ export class FlowSession implements ViewSession {
     if (json !== this.#postedJson) this.#frame.post({ ...message, at: snapshot?.at ?? this.#frame.now() });
     this.#postedJson = json;
     this.#postPath();
+  }
+
+  async #readDeadLetters({ service }: SessionConnection, snapshot: ClusterSnapshot): Promise<void> {
+    if (await this.#deadLetters.refresh(service, snapshot)) this.#update();
   }
 
   #postPath(): void {

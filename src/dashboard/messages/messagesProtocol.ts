@@ -196,10 +196,21 @@ export interface RecordDetail extends RecordPosition {
   readonly headers: readonly HeaderDetail[];
   /** The original topic of a dead letter, if its headers contain one. */
   readonly originalTopic: string | null;
+  readonly failure?: FailureDetail | undefined;
   /** The number of headers that were omitted. */
   readonly moreHeaders: number;
   /** null for a tombstone. */
   readonly value: RecordBytes | null;
+}
+
+export type { DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
+
+/** The failure that the headers of a dead letter or a retried message describe. */
+export interface FailureDetail {
+  readonly reason: string | undefined;
+  readonly stackTrace: string | undefined;
+  readonly original: RecordPosition | undefined;
+  readonly group: string | undefined;
 }
 
 export interface HeaderDetail {

@@ -1,10 +1,19 @@
 /** Converts a record for the webview, either into a table row or into its full details. */
+
+import { isDeadLetterName } from '../../flow/derivedTopics.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
 import { findOriginalTopic } from '../../messages/deadLetter.ts';
 import { type DecodedPayload, decodedSummary, decodedText } from '../../messages/decoded.ts';
 import type { RecordHeader, StoredRecord } from '../../messages/message.ts';
+import {
+  findStackTrace,
+  readFailedGroup,
+  readFailureOrigin,
+  readFailureReason,
+} from '../../messages/readFailure.ts';
 import type { InspectedSides } from './messagesDecoder.ts';
 import type {
+  FailureDetail,
   FormatLabel,
   HeaderDetail,
   RecordBytes,
@@ -21,6 +30,7 @@ const maxHexBytes = 24;
 export const previewBytes = 256 * 1024;
 /** The hard limit for one key or value, because a webview limits the length of strings. */
 const maxDetailBytes = 64 * 1024 * 1024;
+const maxStackTraceBytes = 64 * 1024;
 const maxHeaders = 500;
 const maxHeaderBytes = 8 * 1024;
 
@@ -92,9 +102,23 @@ export function toRecordDetail(
       .slice(0, maxHeaders)
       .map((header, index) => toHeaderDetail(header, record.decoded?.headers?.[index])),
     originalTopic: findOriginalTopic(record) ?? null,
+    failure: toFailureDetail(record),
     moreHeaders: Math.max(0, headers.length - maxHeaders),
     value: record.value && toFieldBytes(record.value, inspected.value, maxBytes),
   };
+}
+
+function toFailureDetail(record: StoredRecord): FailureDetail | undefined {
+  const { topic, headers } = record;
+  // A message that was sent back can still have the headers of its earlier failure.
+  if (findOriginalTopic(record) === undefined && !isDeadLetterName(topic)) return undefined;
+  const original = readFailureOrigin(topic, headers);
+  const reason = readFailureReason(headers);
+  const trace = findStackTrace(headers);
+  if ((original ?? reason ?? trace) === undefined) return undefined;
+  let stackTrace = trace && decodeUtf8(trimPartialCharacter(trace.subarray(0, maxStackTraceBytes)));
+  if (trace !== undefined && trace.length > maxStackTraceBytes) stackTrace += '…';
+  return { reason, stackTrace, original, group: readFailedGroup(headers) };
 }
 
 function previewDecoded(decoded: DecodedPayload | undefined): Uint8Array | undefined {

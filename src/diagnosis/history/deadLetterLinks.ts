@@ -7,7 +7,7 @@ export interface DeadLetterLink extends TopicPartition {
   readonly kind: 'deadLetter' | 'retry' | 'unknown';
   /** The group that failed, if a header names it. */
   readonly group: string | undefined;
-  /** The exception, as one line. It is untrusted text from a header. */
+  /** The exception, as one line. It is untrusted text from a header. A cluster with ACLs omits it. */
   readonly reason: string | undefined;
 }
 

@@ -1,6 +1,8 @@
 /** Turns the delivery of a message to a group into text. No text calls a commit a success. */
+
 import type { Localizer } from '../../base/localizer.ts';
 import type { ProgressLocalizer } from '../progress/describeProgress.ts';
+import type { DeadLetterLink } from './deadLetterLinks.ts';
 import type { GroupDelivery, HistoryGap, RepeatReason } from './messageHistory.ts';
 
 /** Returns a few words that follow the group's name. */
@@ -62,4 +64,9 @@ function describeRepeat(reason: RepeatReason, time: string, l10n: Localizer): st
     case 'unknown':
       return l10n.t('Received again at {0}, for an unknown reason.', time);
   }
+}
+
+export function describeDeadLetterLink({ kind }: Pick<DeadLetterLink, 'kind'>, l10n: Localizer): string {
+  if (kind === 'deadLetter') return l10n.t('Dead letter');
+  return kind === 'retry' ? l10n.t('Retry copy') : l10n.t('Copy after a failure');
 }

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
 import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
@@ -32,7 +33,11 @@ Keep the application running and publish messages first. A finding needs up to 3
     while (performance.now() < endMs && (await cluster.findings.read()).findings.length === 0)
       await sleep(pollIntervalMs, undefined, { signal });
     const result = await readFindings(cluster, root);
-    return { ...result, notes: [...result.notes, ...problems] };
+    const letters = await describeDeadLetters(cluster.service, await cluster.findings.readProgress(), () =>
+      getFolderIndex(root).read(),
+    );
+    const untrustedDeadLetters = letters.length === 0 ? undefined : letters;
+    return { ...result, untrustedDeadLetters, notes: [...result.notes, ...problems] };
   },
 });
 

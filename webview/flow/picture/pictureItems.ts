@@ -6,6 +6,7 @@ import type { FlowEdge, FlowNode, ServiceNode } from '../../../src/dashboard/das
 import { icon } from '../../icons.ts';
 import { inlineStyle } from '../../inlineStyle.ts';
 import { numbers } from '../../state.ts';
+import { describeLatestReason } from '../describeLatestReason.ts';
 import {
   assignToService,
   canAssign,
@@ -156,7 +157,9 @@ function renderDeadLetters(node: FlowNode, { tabStop }: PictureContext): Templat
     .filter(({ kind }) => kind === 'deadLetter')
     .sort((a, b) => (b.messageCount ?? 0) - (a.messageCount ?? 0));
   const topic = fullest?.name ?? '';
-  const hint = l10n.t('Open {0} in Messages', topic);
+  const hint = [l10n.t('Open {0} in Messages', topic), describeLatestReason(topic)]
+    .filter(Boolean)
+    .join('\n');
   return html`<button type="button" data-stop=${key} tabindex=${tabStop === key ? 0 : -1} aria-label="${text}. ${hint}" title=${hint} @click=${() => openMessages(topic)}>${icon('warning')}${text}</button>`;
 }
 

@@ -1,0 +1,117 @@
+/** Formats the count and the latest reason of each dead-letter topic, for the command line and agents. */
+import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
+import { isDeadLetterName, removeFailureSuffix } from '../../flow/derivedTopics.ts';
+import type { LatestDeadLetter } from '../../flow/flowGraph.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { toKafkaError } from '../errors.ts';
+import { listDeadLetterTopics, maxDeadLetterTopics, readLatestDeadLetter } from './latestDeadLetter.ts';
+import { ProgressReader } from './progressReader.ts';
+
+interface CodeReference {
+  readonly name: string;
+  readonly act: string;
+  readonly path: string;
+  readonly line: number;
+}
+
+interface TopicListener {
+  readonly topic: string;
+  /** The group, or the place in the code. */
+  readonly name: string;
+}
+
+/**
+ * The lines contain untrusted text from headers. A failure becomes a line too.
+ * @param readCode is called only if there are dead letters
+ */
+export async function describeDeadLetters(
+  service: ClusterService,
+  groups: readonly GroupProgress[],
+  readCode: () => Promise<{ readonly references: readonly CodeReference[] }>,
+): Promise<readonly string[]> {
+  try {
+    const names = listDeadLetterTopics((await service.metadata()).topics, groups);
+    if (names.length === 0) return [];
+    const offsets = (await service.offsets(names, { isolation: 'read_committed' })).filter(
+      ({ low, high }) => high > low,
+    );
+    if (offsets.length === 0) return [];
+    const counts = (await new ProgressReader(service).countMessages(offsets)).filter(
+      ({ count }) => count > 0,
+    );
+    const used = [...new Set(counts.map(({ topic }) => topic))].sort();
+    const listeners = [
+      ...(await listGroupListeners(service, groups)),
+      ...listCodeListeners((await readCode()).references),
+    ];
+    const describe = async (name: string): Promise<readonly string[]> => {
+      const own = counts.filter(({ topic }) => topic === name);
+      const total = englishFormatter.count(own.reduce((sum, { count }) => sum + count, 0));
+      const prefix = own.some(({ isApproximate }) => isApproximate) ? '~' : '';
+      const latest = await readLatestDeadLetter(
+        service,
+        offsets.filter(({ topic }) => topic === name),
+      );
+      return [
+        `Dead letters in "${name}": ${prefix}${total}. ${describeReason(latest)}`,
+        ...describeMismatch(name, used, listeners),
+      ];
+    };
+    const lines = (await Promise.all(used.slice(0, maxDeadLetterTopics).map(describe))).flat();
+    if (used.length > maxDeadLetterTopics)
+      lines.push(`Dead-letter topics that are not listed: ${used.length - maxDeadLetterTopics}.`);
+    return lines;
+  } catch (error) {
+    return [`Dead letters were not checked: ${toKafkaError(error).message}`];
+  }
+}
+
+/** A member can subscribe to a topic that does not exist, and then has no progress in it. */
+async function listGroupListeners(
+  service: ClusterService,
+  groups: readonly GroupProgress[],
+): Promise<readonly TopicListener[]> {
+  const toListener = (groupId: string, topic: string) => ({
+    topic,
+    name: `group ${JSON.stringify(groupId)}`,
+  });
+  const subscribed = (await service.describeGroups()).flatMap(({ groupId, members }) =>
+    members
+      .flatMap(({ subscribedTopics = [] }) => subscribedTopics)
+      .map((topic) => toListener(groupId, topic)),
+  );
+  return [
+    ...subscribed,
+    ...groups.flatMap(({ groupId, partitions }) => partitions.map(({ topic }) => toListener(groupId, topic))),
+  ];
+}
+
+function listCodeListeners(references: readonly CodeReference[]): readonly TopicListener[] {
+  return references
+    .filter(({ act }) => act === 'reads')
+    .map(({ name, path, line }) => ({ topic: name, name: `${path}:${line + 1}` }));
+}
+
+function describeReason(latest: LatestDeadLetter | undefined): string {
+  if (latest === undefined) return 'The latest one could not be read.';
+  if (latest.reason === undefined) return 'The latest one has no known header with a reason.';
+  return `Latest reason: ${latest.reason}`;
+}
+
+/** Spring Kafka 3.3 changed its default suffix from `.DLT` to `-dlt`. */
+function describeMismatch(
+  written: string,
+  used: readonly string[],
+  listeners: readonly TopicListener[],
+): readonly string[] {
+  if (listeners.some(({ topic }) => topic === written)) return [];
+  const owner = removeFailureSuffix(written);
+  const other = listeners.find(
+    ({ topic }) => isDeadLetterName(topic) && !used.includes(topic) && removeFailureSuffix(topic) === owner,
+  );
+  if (other === undefined) return [];
+  return [
+    `Mismatched topics: dead letters go to "${written}", but ${other.name} reads "${other.topic}", which has no messages. Use one name for both.`,
+  ];
+}

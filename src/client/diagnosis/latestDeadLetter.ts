@@ -1,0 +1,64 @@
+/** Finds the dead-letter topics of any Kafka by their names, and reads the reason of the newest message. */
+import { findDerivedTopics, isDeadLetterName } from '../../flow/derivedTopics.ts';
+import type { LatestDeadLetter } from '../../flow/flowGraph.ts';
+import { readFailureReason } from '../../messages/readFailure.ts';
+import type { ClusterService } from '../clusterService.ts';
+import type { PartitionOffsets } from '../model.ts';
+
+/** The number of topics whose newest message a caller reads together. */
+export const maxDeadLetterTopics = 20;
+/** The last offsets of a partition can be transaction markers and aborted messages. */
+const tailOffsets = 10;
+const timeoutMs = 5_000;
+
+export function listDeadLetterTopics(
+  topics: readonly { readonly name: string }[],
+  groups: readonly { readonly groupId: string }[],
+): readonly string[] {
+  const names = topics.map(({ name }) => name);
+  const derived = findDerivedTopics(new Set(names), new Set(groups.map(({ groupId }) => groupId)));
+  return names.filter((name) =>
+    derived.has(name) ? derived.get(name)?.kind === 'deadLetter' : isDeadLetterName(name),
+  );
+}
+
+/**
+ * Returns undefined if a partition cannot be read in time. Never rejects.
+ * @param offsets the partitions of one topic
+ */
+export async function readLatestDeadLetter(
+  service: Pick<ClusterService, 'read'>,
+  offsets: readonly PartitionOffsets[],
+): Promise<LatestDeadLetter | undefined> {
+  const ranges = offsets
+    .filter(({ low, high }) => high > low)
+    .map(({ topic, partition, low, high }) => ({
+      topic,
+      partition,
+      offset: Math.max(low, high - tailOffsets),
+      until: high,
+    }));
+  const lastByPartition = new Map<number, LatestDeadLetter>();
+  let hasFailed = false;
+  const reading = await service
+    .read(
+      { ranges, isolation: 'read_committed', maxPartitionBytes: 256 * 1024, maxBytes: 1024 * 1024 },
+      {
+        onRecords(records) {
+          for (const { topic, partition, timestamp, headers } of records)
+            lastByPartition.set(partition, { topic, timestamp, reason: readFailureReason(headers) });
+        },
+        onError({ retriable }) {
+          hasFailed ||= !retriable;
+        },
+      },
+    )
+    .catch(() => undefined);
+  const timer = setTimeout(() => {
+    hasFailed = true;
+    void reading?.close();
+  }, timeoutMs);
+  await reading?.done;
+  clearTimeout(timer);
+  return hasFailed ? undefined : [...lastByPartition.values()].sort((a, b) => b.timestamp - a.timestamp)[0];
+}

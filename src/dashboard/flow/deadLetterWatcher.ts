@@ -1,0 +1,60 @@
+/** Holds the newest message of each dead-letter topic. It reads a topic only after its offsets have changed. */
+import {
+  listDeadLetterTopics,
+  maxDeadLetterTopics,
+  readLatestDeadLetter,
+} from '../../client/diagnosis/latestDeadLetter.ts';
+import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
+import type { SessionConnection } from '../viewSession.ts';
+import type { LatestDeadLetter } from './flowProtocol.ts';
+
+interface Entry {
+  /** The topic's ID and offsets at the time of the read. */
+  readonly version: string;
+  readonly at: number;
+  readonly letter: LatestDeadLetter | undefined;
+}
+
+const retryDelayMs = 30_000;
+
+export class DeadLetterWatcher {
+  readonly #entries = new Map<string, Entry>();
+  #isReading = false;
+
+  /** Newest first. */
+  get letters(): readonly LatestDeadLetter[] {
+    return [...this.#entries.values()]
+      .flatMap(({ letter }) => letter ?? [])
+      .sort((a, b) => b.timestamp - a.timestamp);
+  }
+
+  /** Returns true if `letters` may have changed. Never rejects. */
+  async refresh(
+    service: Pick<SessionConnection['service'], 'read'>,
+    { cluster, groups, offsets, at }: ClusterSnapshot,
+  ): Promise<boolean> {
+    if (this.#isReading) return false;
+    const used = offsets.filter(({ low, high }) => high > low);
+    const usedNames = new Set(used.map(({ topic }) => topic));
+    const names = new Set(listDeadLetterTopics(cluster.topics, groups).filter((name) => usedNames.has(name)));
+    const removed = [...this.#entries.keys()].filter((name) => !names.has(name));
+    for (const name of removed) this.#entries.delete(name);
+    const due = cluster.topics
+      .filter(({ name }) => names.has(name))
+      .map(({ name, id }) => {
+        const ranges = used.filter(({ topic }) => topic === name);
+        return { name, ranges, version: JSON.stringify([id, ranges]), entry: this.#entries.get(name) };
+      })
+      .filter(
+        ({ entry, version }) =>
+          entry?.version !== version || (entry.letter === undefined && at - entry.at > retryDelayMs),
+      )
+      .sort((a, b) => (a.entry?.at ?? 0) - (b.entry?.at ?? 0))
+      .slice(0, maxDeadLetterTopics);
+    this.#isReading = true;
+    for (const { name, ranges, version } of due)
+      this.#entries.set(name, { version, at, letter: await readLatestDeadLetter(service, ranges) });
+    this.#isReading = false;
+    return removed.length + due.length > 0;
+  }
+}

@@ -1,0 +1,59 @@
+/** Renders the exception of a dead letter, and the links between it and its original. */
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { DeadLetterLinks, RecordDetail, RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
+import { describeDeadLetterLink } from '../../src/diagnosis/history/describeDelivery.ts';
+import { icon } from '../icons.ts';
+import { openMessage } from './openMessage.ts';
+
+type Part = TemplateResult | typeof nothing;
+
+export function renderFailure({ failure }: RecordDetail, links: DeadLetterLinks = {}): Part {
+  const { deadLetters = [], original, hasDeadLetterGap } = links;
+  if (failure === undefined && deadLetters.length === 0) {
+    if (!hasDeadLetterGap) return nothing;
+    return html`<p class="muted">${l10n.t('Not all dead letters were searched for this message.')}</p>`;
+  }
+  const copies = deadLetters.map((link, index) => {
+    const isNewReason = link.reason !== deadLetters[index - 1]?.reason;
+    return html`${isNewReason ? renderReason(link.reason) : nothing}
+      <div>${describeDeadLetterLink(link, l10n)}: ${renderLink(link)}${renderGroup(link.group)}</div>`;
+  });
+  return html`<div class="message-failure">
+    ${renderReason(failure?.reason)}${renderOriginal(failure, original?.isDeleted === true)}${renderStackTrace(failure?.stackTrace)}${copies}
+  </div>`;
+}
+
+function renderReason(reason: string | undefined): Part {
+  return reason === undefined
+    ? nothing
+    : html`<div>${icon('warning', 'warn')} <strong>${reason}</strong></div>`;
+}
+
+function renderOriginal(failure: RecordDetail['failure'], isDeleted: boolean): Part {
+  if (failure?.original === undefined) return nothing;
+  const { original, group } = failure;
+  const target = isDeleted
+    ? l10n.t('{0} (not in this cluster)', formatPosition(original))
+    : renderLink(original);
+  return html`<div>${l10n.t('Original message')}: ${target}${renderGroup(group)}</div>`;
+}
+
+function renderGroup(group: string | undefined): Part {
+  return group === undefined
+    ? nothing
+    : html` <span class="muted">· ${l10n.t('failed in {0}', group)}</span>`;
+}
+
+function renderStackTrace(trace: string | undefined): Part {
+  if (trace === undefined) return nothing;
+  return html`<details class="expandable"><summary>${l10n.t('Stack trace')}</summary><pre class="mono" tabindex="0">${trace}</pre></details>`;
+}
+
+function renderLink(position: RecordPosition): TemplateResult {
+  return html`<button type="button" class="link" @click=${() => openMessage(position.topic, position)}>${formatPosition(position)}</button>`;
+}
+
+function formatPosition({ topic, partition, offset }: RecordPosition): string {
+  return l10n.t('{0}, partition {1}, offset {2}', topic, partition, offset);
+}
