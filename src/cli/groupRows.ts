@@ -7,7 +7,9 @@ import type { GroupDetail, GroupPartition } from '../client/model.ts';
 import { formatPartition } from '../diagnosis/clusterState.ts';
 import { describeNote, describeStatus } from '../diagnosis/progress/describeProgress.ts';
 import {
+  findIdleReason,
   type GroupProgress,
+  isUnsubscribed,
   type PartitionProgress,
   summarizeProgress,
 } from '../diagnosis/progress/groupProgress.ts';
@@ -67,6 +69,7 @@ export function toProgressFields(progress: GroupRow['progress']) {
     position: (progress && 'position' in progress ? progress.position : undefined) ?? null,
     status: progress?.status ?? null,
     note: (progress && describeNote(progress, englishFormatter)) ?? null,
+    reason: findIdleReason(progress?.fact) ?? null,
   };
 }
 
@@ -86,11 +89,15 @@ export function formatProgressTable(groups: readonly GroupDetail[], terminal: Te
   if (rows.some(({ offsets }) => offsets?.removed))
     columns.push(['removed', ({ offsets }) => offsets?.removed]);
   columns.push(['client', findClientId]);
-  const table = formatTable(
-    columns.map(([heading]) => heading),
-    rows.map((row) => columns.map(([, getCell]) => getCell(row))),
-    terminal,
-  );
+  const formatRows = (selected: readonly GroupRow[]): string =>
+    formatTable(
+      columns.map(([heading]) => heading),
+      selected.map((row) => columns.map(([, getCell]) => getCell(row))),
+      terminal,
+    );
+  const oldRows = rows.filter(({ progress }) => isUnsubscribed(progress));
+  let table = formatRows(rows.filter(({ progress }) => !isUnsubscribed(progress)));
+  if (oldRows.length > 0) table += `\nOld offsets:\n${formatRows(oldRows)}`;
   const notes = groups.flatMap(listNotes).map((note) => `${escapeUnprintable(note)}\n`);
   return notes.length === 0 ? table : `${table}\n${notes.join('')}`;
 }

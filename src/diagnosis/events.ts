@@ -58,6 +58,11 @@ export interface MemberActive extends ClientEvent {
   readonly memberId: string;
 }
 
+/** A member leaves, or an administrator removes it. During a rebalance, no `memberRemoved` follows. */
+export interface LeaveSent extends ClientEvent, Pick<MemberRemoved, 'groupId' | 'memberId' | 'clientReason'> {
+  readonly type: 'leaveSent';
+}
+
 /** A client has sent an offset commit, which can be part of a transaction. */
 export interface CommitSent extends ClientEvent, TopicPartition {
   readonly type: 'commitSent';
@@ -141,6 +146,7 @@ export type ClientActivity =
   | Fetched
   | FetchCompleted
   | MemberActive
+  | LeaveSent
   | CommitSent
   | StreamsJoined
   | OffsetRead

@@ -1,7 +1,7 @@
 /** Builds the consumer group rows, with their members, assigned partitions and lag. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import { narrowProgress } from '../client/groups/groupsOfTopic.ts';
+import { listUnsubscribedTopics, narrowProgress } from '../client/groups/groupsOfTopic.ts';
 import { shortClientId } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
 import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
@@ -33,25 +33,27 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
   const { groupId, members, progress, failure } = group;
   const idleCount = members.filter((member) => isIdle(group, member)).length;
   const idleText = idleCount === 0 ? undefined : l10n.t('{0} idle', l10n.count(idleCount));
+  const oldTopics = listUnsubscribedTopics(group);
+  const partitions = group.partitions.filter(({ topic }) => !oldTopics.includes(topic));
   const details = [
-    ...(failure === undefined ? progressRowTexts(progress, group.partitions, l10n) : []),
+    ...(failure === undefined ? progressRowTexts(progress, partitions, l10n) : []),
     groupTypeText(group, l10n),
     failure === undefined ? membersText(members.length, l10n) : unknownMembersText(failure, l10n),
     idleText,
   ];
   const facts =
     failure === undefined
-      ? [...shortProgressTexts(progress, l10n), ...outsideLogTexts(group.partitions, l10n), idleText]
+      ? [...shortProgressTexts(progress, l10n), ...outsideLogTexts(partitions, l10n), idleText]
       : [unknownMembersText(failure, l10n)];
   const notableState = notableStateText(group, l10n);
-  const unassignedPartitions = group.partitions.filter((partition) => partition.memberId === undefined);
+  const unassignedPartitions = partitions.filter((partition) => partition.memberId === undefined);
   return {
     id: `group ${groupId}`,
     target: { group: groupId },
     view: {
       label: groupId,
       description: joinLabels([...facts, notableState]),
-      tooltip: groupTooltip(group, joinLabels([...details, notableState]), l10n),
+      tooltip: groupTooltip({ ...group, partitions }, joinLabels([...details, notableState]), l10n),
       ...(group.lastKnown === true
         ? { icon: 'history', color: 'disabledForeground' }
         : progressIcon(progress)),
@@ -68,8 +70,37 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
       ...groupLinkNodes(group, l10n),
       ...members.toSorted(compareMembers).map((member) => memberNode(group, member, l10n)),
       ...unassignedPartitions.map((partition) => lagNode(group, partition, l10n)),
+      ...oldOffsetNodes(group, oldTopics, l10n),
     ],
   };
+}
+
+function oldOffsetNodes(
+  group: GroupDetail,
+  topics: readonly string[],
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
+  if (topics.length === 0) return [];
+  const label = l10n.t('Old offsets');
+  const description = topics.join(', ');
+  const summary = joinLabels([label, description, l10n.t('not subscribed')]);
+  const partitions = group.partitions.filter(({ topic }) => topics.includes(topic));
+  return [
+    {
+      id: `oldOffsets ${group.groupId}`,
+      target: { group: group.groupId },
+      view: {
+        label,
+        description,
+        tooltip: summary,
+        icon: 'history',
+        context: 'notice',
+        collapsible: 'collapsed',
+        accessibilityLabel: summary,
+      },
+      children: partitions.map((partition) => lagNode(group, partition, l10n)),
+    },
+  ];
 }
 
 function stateText({ state, lastKnown }: PolledGroup, l10n: FormattingLocalizer): string {

@@ -4,6 +4,7 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { ClusterSnapshot } from '../clusters/live/clusterSnapshot.ts';
 import type { MessageCount } from '../diagnosis/clusterState.ts';
+import { isUnsubscribed } from '../diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
 import { joinLabels, partitionsText } from './labels.ts';
 import { progressTexts } from './lagLabels.ts';
@@ -86,10 +87,11 @@ export function absentGroupText(
  * group only if the group needs attention.
  */
 export function readersText(summary: TopicSummary, l10n: FormattingLocalizer): string {
-  const list = listGroups(summary, l10n, (topicGroup) =>
+  const groups = summary.groups.filter(({ progress }) => !isUnsubscribed(progress));
+  const list = listGroups({ ...summary, groups }, l10n, (topicGroup) =>
     needsAttention(topicGroup.progress) ? groupStatusText(topicGroup, l10n) : topicGroup.group.groupId,
   );
-  return summary.groups.length === 0 ? list : l10n.t('read by {0}', list);
+  return groups.length === 0 ? list : l10n.t('read by {0}', list);
 }
 
 function groupStatusText({ group, progress }: GroupOfTopic, l10n: FormattingLocalizer): string {

@@ -110,9 +110,9 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
     ),
     terminal ? formatProgressTable([detail], terminal) : formatOffsets(toPipedGroup(detail), undefined),
   ];
-  const { waiting, approximate, status, note } = toProgressFields(detail.progress);
+  const { waiting, approximate, status, note, reason } = toProgressFields(detail.progress);
   const summary = { group, state, type, assignor: assignor ?? null, coordinator };
-  const result = { ...summary, members, offsets, waiting, approximate, status, note };
+  const result = { ...summary, members, offsets, waiting, approximate, status, note, reason };
   await printTables(format, [result], tables);
   return 0;
 }

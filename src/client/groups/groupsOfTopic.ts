@@ -3,6 +3,7 @@
 import { addTo } from '../../base/multimap.ts';
 import {
   type GroupProgress,
+  isUnsubscribed,
   type PartitionProgress,
   summarizeProgress,
 } from '../../diagnosis/progress/groupProgress.ts';
@@ -52,6 +53,11 @@ export function narrowProgress(
 ): PartialProgress | undefined {
   if (progress === undefined || partitions.length === progress.partitions.length) return progress;
   return { ...summarizeProgress(partitions), partitions };
+}
+
+/** Returns the topics in which the group has old offsets, but to which no member subscribes. */
+export function listUnsubscribedTopics({ progress }: Pick<GroupDetail, 'progress'>): readonly string[] {
+  return [...new Set(progress?.partitions.filter(isUnsubscribed).map(({ topic }) => topic))];
 }
 
 function indexByTopic<Item extends TopicPartition>(

@@ -6,6 +6,7 @@
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
+import { listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
 import { isRemovable, shortClientId } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { TopicPartition } from '../../diagnosis/clusterState.ts';
@@ -136,13 +137,15 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
 
 /**
  * Returns the topics on which the group has an assignment or a committed offset, sorted by name. The source
- * topics of a Kafka Streams application come first.
+ * topics of a Kafka Streams application come first, and the topics with old offsets come last.
  */
 export function listGroupTopics(detail: GroupDetail): readonly string[] {
   const assigned = detail.members.flatMap((member) => member.assignment.map((entry) => entry.topic));
   const sources = detail.topology?.flatMap((subtopology) => subtopology.sourceTopics) ?? [];
   const others = [...assigned, ...detail.partitions.map((entry) => entry.topic)];
-  return [...new Set([...sources.toSorted(), ...others.sort()])];
+  const oldTopics = listUnsubscribedTopics(detail);
+  const current = others.filter((topic) => !oldTopics.includes(topic));
+  return [...new Set([...sources.toSorted(), ...current.sort(), ...oldTopics.toSorted()])];
 }
 
 /**

@@ -1,12 +1,14 @@
 /** Turns the status and the fact of a group's progress into text. */
 import type { Localizer } from '../../base/localizer.ts';
 import { formatPartition } from '../clusterState.ts';
-import type {
-  GroupProgress,
-  PlainFactType,
-  Progress,
-  ProgressFact,
-  ProgressStatus,
+import {
+  type DepartureFact,
+  findIdleReason,
+  type GroupProgress,
+  type PlainFactType,
+  type Progress,
+  type ProgressFact,
+  type ProgressStatus,
 } from './groupProgress.ts';
 
 /** A `FormattingLocalizer`, which this pure folder cannot import. */
@@ -26,7 +28,9 @@ export function describeStatus(progress: StatusAndFact, l10n: Localizer): string
 
 /** Like `describeStatus`, but returns undefined for a group that is simply reading or caught up. */
 export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Localizer): string | undefined {
+  if (fact?.type === 'unsubscribed') return l10n.t('not subscribed');
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
+  if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
   if (fact?.type === 'redeliveredAndCommitted') return l10n.t('committed after retries');
   return fact?.type === 'redelivered' ? l10n.t('received again') : undefined;
 }
@@ -65,9 +69,9 @@ export function describeNote(
 function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
   switch (fact.type) {
     case 'received':
-      return fact.hasCommitted
-        ? l10n.t('Received offset {0} at {1}, and has not committed it.', fact.offset, l10n.time(fact.at))
-        : l10n.t('Received offset {0} at {1}, and has committed nothing.', fact.offset, l10n.time(fact.at));
+      return describeReceipt(fact, l10n);
+    case 'departed':
+      return describeDeparture(fact, l10n);
     case 'notReceived':
       return l10n.t(
         'Has not fetched offset {0}, which has waited since {1}.',
@@ -121,6 +125,46 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
   }
 }
 
+function describeReceipt(
+  { offset, at, hasCommitted, isSilent }: Extract<ProgressFact, { type: 'received' }>,
+  l10n: ProgressLocalizer,
+): string {
+  const receipt = hasCommitted
+    ? l10n.t('Received offset {0} at {1}, and has not committed it.', offset, l10n.time(at))
+    : l10n.t('Received offset {0} at {1}, and has committed nothing.', offset, l10n.time(at));
+  return isSilent ? `${receipt} ${l10n.t('It is connected, but sends no heartbeats.')}` : receipt;
+}
+
+function describeDeparture({ cause, at, offset }: DepartureFact, l10n: ProgressLocalizer): string {
+  const time = l10n.time(at);
+  if (offset === undefined) return describeCause(cause, time, l10n);
+  if (cause === 'left-uncommitted')
+    return l10n.t('Left just after receiving offset {0}, without committing. It left at {1}.', offset, time);
+  const receipt = l10n.t('It had received offset {0}, and did not commit it.', offset);
+  return `${describeCause(cause, time, l10n)} ${receipt}`;
+}
+
+function describeCause(cause: DepartureFact['cause'], time: string, l10n: Localizer): string {
+  switch (cause) {
+    case 'left':
+    case 'left-uncommitted':
+      return l10n.t('Left the group at {0}.', time);
+    case 'disconnected':
+      return l10n.t('Disconnected without leaving the group. Its last heartbeat was at {0}.', time);
+    case 'session-timeout':
+      return l10n.t(
+        'Stayed connected, but was silent until its session timed out. Its last heartbeat was at {0}.',
+        time,
+      );
+    case 'poll-timeout':
+      return l10n.t('Left at {0}, because it exceeded max.poll.interval.ms.', time);
+    case 'rebalance-timeout':
+      return l10n.t('Was removed at {0}, because it did not complete a rebalance in time.', time);
+    case 'removed':
+      return l10n.t('Was removed from the group at {0} by another client.', time);
+  }
+}
+
 function describePlainFact(type: PlainFactType, l10n: Localizer): string {
   switch (type) {
     case 'noOwner':
@@ -140,7 +184,17 @@ function describePlainFact(type: PlainFactType, l10n: Localizer): string {
 
 type MemberFact = Extract<
   ProgressFact,
-  { type: 'sharedClientId' | 'disconnected' | 'noMembers' | 'rebalancing' | 'noPartitions' | 'idleMembers' }
+  {
+    type:
+      | 'sharedClientId'
+      | 'disconnected'
+      | 'silent'
+      | 'unsubscribed'
+      | 'noMembers'
+      | 'rebalancing'
+      | 'noPartitions'
+      | 'idleMembers';
+  }
 >;
 
 function describeMembers(fact: MemberFact, l10n: ProgressLocalizer): string {
@@ -151,9 +205,13 @@ function describeMembers(fact: MemberFact, l10n: ProgressLocalizer): string {
         fact.clientId,
       );
     case 'disconnected':
+      return describeCause(fact.type, l10n.time(fact.at), l10n);
+    case 'silent':
+      return l10n.t('Is connected, but has sent no heartbeat since {0}.', l10n.time(fact.at));
+    case 'unsubscribed':
       return l10n.t(
-        'Disconnected without leaving the group. Its last heartbeat was at {0}.',
-        l10n.time(fact.at),
+        "No member subscribes to {0}. Its old offsets do not count in the group's lag.",
+        fact.topic,
       );
     case 'noMembers':
       return fact.at === undefined

@@ -31,6 +31,29 @@ export interface Skip {
   readonly at: number;
 }
 
+/** The end of a membership. */
+export interface DepartureFact {
+  readonly type: 'departed';
+  /**
+   * - `left-uncommitted`: it left just after it had received `offset`.
+   * - `disconnected`: it closed its connection without leaving, as a killed process does.
+   * - `session-timeout`: it stayed connected without heartbeats, as a frozen process does.
+   * - `removed`: another client removed it.
+   */
+  readonly cause:
+    | 'left'
+    | 'left-uncommitted'
+    | 'disconnected'
+    | 'session-timeout'
+    | 'poll-timeout'
+    | 'rebalance-timeout'
+    | 'removed';
+  /** For `disconnected` and `session-timeout`, the time of the last heartbeat. */
+  readonly at: number;
+  /** The oldest message that the member had received and not committed. */
+  readonly offset?: number | undefined;
+}
+
 /**
  * One observation about a group. It names no cause. `describeFact` turns it into a sentence. `at` is in
  * milliseconds since the epoch.
@@ -41,6 +64,8 @@ export type ProgressFact =
       readonly offset: number;
       readonly at: number;
       readonly hasCommitted: boolean;
+      /** True if the consumer is also `silent`. */
+      readonly isSilent?: boolean;
     }
   /** The message has been waiting since `at`, and the consumer has not fetched it. */
   | { readonly type: 'notReceived'; readonly offset: number; readonly at: number }
@@ -59,7 +84,12 @@ export type ProgressFact =
   | { readonly type: 'sharedClientId'; readonly clientId: string }
   /** The consumer has closed its connections without leaving. `at` is its last heartbeat. */
   | { readonly type: 'disconnected'; readonly at: number }
-  /** `at` is the departure of the last member, if it was observed. */
+  /** The member is connected, but sends neither heartbeats nor fetches. `at` is its last heartbeat. */
+  | { readonly type: 'silent'; readonly at: number }
+  | DepartureFact
+  /** The group has an offset in this topic, but its members read only other topics. */
+  | { readonly type: 'unsubscribed'; readonly topic: string }
+  /** `at` is the time at which the last member left, if it was observed. */
   | { readonly type: 'noMembers'; readonly at: number | undefined }
   /** `member` names a member for which the rebalance waits. */
   | {
@@ -122,21 +152,56 @@ export interface GroupProgress extends Progress {
   readonly partitions: readonly PartitionProgress[];
 }
 
-/** Returns the progress of some of a group's partitions, such as those of one topic. */
+/** Returns true for the old offsets of a topic that the group no longer reads. */
+export function isUnsubscribed(progress: Pick<Progress, 'fact'> | undefined): boolean {
+  return progress?.fact?.type === 'unsubscribed';
+}
+
+/** Returns true if a member has departed, and it was neither an orderly stop nor a requested removal. */
+export function isAbruptDeparture(fact: ProgressFact | undefined): boolean {
+  return fact?.type === 'departed' && fact.cause !== 'left' && fact.cause !== 'removed';
+}
+
+/** Returns the `reason` field of JSON output, which explains why no consumer is reading. */
+export function findIdleReason(
+  fact: ProgressFact | undefined,
+): DepartureFact['cause'] | 'silent' | 'unsubscribed' | undefined {
+  switch (fact?.type) {
+    case 'departed':
+      return fact.cause;
+    case 'noMembers':
+      return fact.at === undefined ? undefined : 'left';
+    case 'received':
+      return fact.isSilent ? 'silent' : undefined;
+    case 'disconnected':
+    case 'silent':
+    case 'unsubscribed':
+      return fact.type;
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * Returns the progress of some of a group's partitions, such as those of one topic. Old offsets count only if
+ * there are no other partitions.
+ */
 export function summarizeProgress(
-  partitions: readonly PartitionProgress[],
+  all: readonly PartitionProgress[],
 ): Omit<GroupProgress, 'groupId' | 'partitions'> {
+  const current = all.filter((partition) => !isUnsubscribed(partition));
+  const partitions = current.length > 0 ? current : all;
   const counts = partitions.flatMap(({ waiting }) => waiting ?? []);
   const total = counts.reduce((sum, count) => sum + count, 0);
   // A partial sum is a useful lower bound, unless it is 0.
   const isKnown = total > 0 || (counts.length > 0 && counts.length === partitions.length);
   const ages = partitions.flatMap(({ oldestAgeMs }) => oldestAgeMs ?? []);
-  // The offsets of a former subscription do not matter while nothing waits there.
+  // A partition without an owner does not matter while nothing waits there.
   const relevant = partitions.filter(({ status, waiting }) => status !== 'unassigned' || waiting !== 0);
   const sorted = (relevant.length > 0 ? relevant : partitions).toSorted(compareProgress);
   const [worst] = sorted;
   const noted = worst?.status === 'reading' ? findNotedPartition(sorted) : worst;
-  const isAboutGroup = noted?.fact === undefined || groupFactTypes.has(noted.fact.type);
+  const isAboutGroup = noted?.fact === undefined || isGroupFact(noted.fact);
   return {
     status: worst?.status ?? 'unassigned',
     isFine: relevant.length > 0 && relevant.every(({ isFine }) => isFine),
@@ -161,14 +226,31 @@ export function compareProgress(a: Progress, b: Progress): number {
     progressStatuses.indexOf(a.status) - progressStatuses.indexOf(b.status) ||
     Number(a.isFine) - Number(b.isFine) ||
     Number(a.fact === undefined) - Number(b.fact === undefined) ||
+    rankDeparture(b.fact) - rankDeparture(a.fact) ||
     // A consumer that is stuck in one partition stops fetching the others.
-    Number(a.fact?.type === 'notReceived') - Number(b.fact?.type === 'notReceived') ||
+    Number(isNotFetching(a.fact)) - Number(isNotFetching(b.fact)) ||
     (b.waiting ?? 0) - (a.waiting ?? 0)
   );
 }
 
+/** An abrupt departure ranks highest, especially in the partition whose message the member had received. */
+function rankDeparture(fact: ProgressFact | undefined): number {
+  if (fact?.type !== 'departed') return 0;
+  return 2 * Number(isAbruptDeparture(fact)) + Number(fact.offset !== undefined);
+}
+
+function isNotFetching(fact: ProgressFact | undefined): boolean {
+  return fact?.type === 'notReceived' || fact?.type === 'silent';
+}
+
+function isGroupFact(fact: ProgressFact): boolean {
+  return fact.type === 'departed' ? fact.offset === undefined : groupFactTypes.has(fact.type);
+}
+
 const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'noMembers',
+  'silent',
+  'unsubscribed',
   'rebalancing',
   'noPartitions',
   'disconnected',

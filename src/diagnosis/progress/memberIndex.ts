@@ -1,7 +1,13 @@
-/** Tracks heartbeats, and the members that lost their partitions although their process kept running. */
+/** Tracks the heartbeats of members, how they departed, and their evictions. */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { ClientFamily } from '../clientFamily.ts';
-import type { ClientActivity, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
+import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
+import type { DepartureFact } from './groupProgress.ts';
+
+export interface Departure extends Pick<DepartureFact, 'cause' | 'at'> {
+  /** The time at which the membership ended. */
+  readonly endedAt: number;
+}
 
 /** The evictions of one consumer, which is identified by its connection to the coordinator. */
 export interface Evictions {
@@ -29,6 +35,8 @@ interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client'>
 const maxConsumers = 5_000;
 /** Members send a heartbeat every 3 s, or every 5 s with the consumer protocol. */
 const maxHeartbeatAgeMs = 7_000;
+/** KafkaJS sends a heartbeat only between fetches and messages, so shorter gaps are normal. */
+const minSilenceMs = 10_000;
 /** A consumer that resubscribes returns immediately. An evicted one first finishes its messages. */
 const minAbsenceMs = 500;
 /** These clients send heartbeats during processing, so a session timeout means that the process stopped. */
@@ -37,20 +45,47 @@ const backgroundHeartbeatFamilies: readonly ClientFamily[] = ['java', 'librdkafk
 export class MemberIndex {
   readonly #byConnection = new BoundedMap<number, Consumer>(maxConsumers);
   readonly #byMemberId = new BoundedMap<string, Consumer>(maxConsumers);
+  /** The latest departure of each member. With the consumer protocol, a member returns with the same ID. */
+  readonly #departures = new BoundedMap<string, Departure>(maxConsumers);
 
   observe(activity: ClientActivity): void {
     if (activity.type === 'memberActive') this.#addActivity(activity);
+    else if (activity.type === 'leaveSent') this.#addLeave(activity);
     else if (activity.type === 'disconnected') this.#byConnection.delete(activity.client.connectionId);
     else if (activity.type === 'offsetRead') {
       const consumer = this.#byConnection.get(activity.client.connectionId);
       if (consumer !== undefined) consumer.topic = activity.topic;
-    } else if (activity.type === 'memberRemoved') {
-      const consumer = this.#byMemberId.get(activity.memberId);
-      if (consumer !== undefined) consumer.removedAt = activity.at;
-      if (consumer === undefined || !canBeEviction(activity, consumer)) return;
-      if (activity.clientReason) addEviction(consumer, activity);
-      else consumer.removal = activity;
-    }
+    } else if (activity.type === 'memberRemoved') this.#addRemoval(activity);
+  }
+
+  /**
+   * Returns the departure of a member that is no longer in its group. The coordinator reports no timeout
+   * during a rebalance, so the first call records it from the state of the member's connection.
+   */
+  resolveDeparture(memberId: string, now: number): Departure | undefined {
+    const consumer = this.#byMemberId.get(memberId);
+    const isUnreported = consumer !== undefined && !this.#departures.has(memberId);
+    if (isUnreported && (this.hasLeft(memberId) || this.isSilent(memberId, now)))
+      this.#addLoss(consumer, now);
+    return this.#departures.get(memberId);
+  }
+
+  /** Returns the member's departure if its latest request was to leave. */
+  findLeave(memberId: string): Departure | undefined {
+    const departure = this.#departures.get(memberId);
+    if (departure?.cause !== 'left') return undefined;
+    return departure.at >= (this.#byMemberId.get(memberId)?.activeAt ?? 0) ? departure : undefined;
+  }
+
+  /** Returns the time of the member's last request if it has missed several heartbeats since. */
+  findSilenceStart(memberId: string, now: number): number | undefined {
+    const activeAt = this.#byMemberId.get(memberId)?.activeAt ?? now;
+    return now - activeAt > minSilenceMs ? activeAt : undefined;
+  }
+
+  /** Returns true if the member's connection already served the group at the given time. */
+  wasConnected(memberId: string, at: number): boolean {
+    return (this.#byMemberId.get(memberId)?.connectedAt ?? Number.POSITIVE_INFINITY) <= at;
   }
 
   /** Returns the member that uses this connection to the group's coordinator. */
@@ -101,6 +136,39 @@ export class MemberIndex {
       .filter(({ at, periodMs }) => now - at <= 3 * periodMs + maxHeartbeatAgeMs);
   }
 
+  #addLeave({ at, client, memberId, clientReason }: LeaveSent): void {
+    const consumer = this.#byMemberId.get(memberId);
+    if (consumer === undefined) return;
+    const cause = client.clientId === consumer.client.clientId ? getLeaveCause(clientReason) : 'removed';
+    this.#departures.set(memberId, { cause, at, endedAt: at });
+  }
+
+  #addRemoval(removal: MemberRemoved): void {
+    const consumer = this.#byMemberId.get(removal.memberId);
+    if (consumer === undefined) return;
+    consumer.removedAt = removal.at;
+    this.#addDeparture(consumer, removal);
+    if (!canBeEviction(removal, consumer)) return;
+    if (removal.clientReason) addEviction(consumer, removal);
+    else consumer.removal = removal;
+  }
+
+  #addDeparture(consumer: Consumer, { at, cause, clientReason }: MemberRemoved): void {
+    const { memberId, activeAt } = consumer;
+    const isRecorded = (this.#departures.get(memberId)?.endedAt ?? -1) >= activeAt;
+    if (isRecorded) return;
+    const isConnected = this.#byConnection.has(consumer.client.connectionId);
+    const times = { at, endedAt: at };
+    if (cause === 'left') this.#departures.set(memberId, { cause: getLeaveCause(clientReason), ...times });
+    else if (cause === 'sessionTimeout' || !isConnected) this.#addLoss(consumer, at);
+    else this.#departures.set(memberId, { cause: 'rebalance-timeout', ...times });
+  }
+
+  #addLoss({ memberId, client, activeAt }: Consumer, endedAt: number): void {
+    const cause = this.#byConnection.has(client.connectionId) ? 'session-timeout' : 'disconnected';
+    this.#departures.set(memberId, { cause, at: activeAt, endedAt });
+  }
+
   #addActivity({ at, client, groupId, memberId }: MemberActive): void {
     const previous = this.#byConnection.get(client.connectionId);
     const isKnown = previous?.groupId === groupId && previous.memberId === memberId;
@@ -121,8 +189,12 @@ export class MemberIndex {
   }
 }
 
+function getLeaveCause(clientReason: string | undefined): Departure['cause'] {
+  return clientReason?.includes('poll timeout') ? 'poll-timeout' : 'left';
+}
+
 function canBeEviction({ at, cause, clientReason }: MemberRemoved, { client, activeAt }: Consumer): boolean {
-  if (clientReason) return clientReason.includes('poll timeout');
+  if (clientReason) return getLeaveCause(clientReason) === 'poll-timeout';
   // KafkaJS and the Go clients have no poll interval, so they leave only on purpose.
   if (cause === 'left') return client.family !== 'kafkajs' && client.family !== 'go';
   return !backgroundHeartbeatFamilies.includes(client.family) || at - activeAt <= maxHeartbeatAgeMs / 2;

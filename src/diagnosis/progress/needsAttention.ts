@@ -1,14 +1,24 @@
 /** Decides which progress the views mark with a warning, and which message they link to. */
 import type { TopicPartition } from '../clusterState.ts';
-import { compareProgress, type GroupProgress, type Progress } from './groupProgress.ts';
+import {
+  compareProgress,
+  findIdleReason,
+  type GroupProgress,
+  isAbruptDeparture,
+  isUnsubscribed,
+  type Progress,
+} from './groupProgress.ts';
 
 /**
  * Returns true if the views show a warning. A group that was stopped, is rebalancing or is about to commit is
  * not known to be fine either, but these states are part of normal work.
  */
 export function needsAttention(progress: Progress | undefined): boolean {
-  if (progress === undefined || progress.isFine) return false;
+  if (progress === undefined || progress.isFine || isUnsubscribed(progress)) return false;
   const { status, fact, waiting } = progress;
+  // Many applications end without leaving. After the session timeout, that matters only if messages wait.
+  if (fact?.type === 'departed' && fact.cause === 'disconnected') return (waiting ?? 0) > 0;
+  if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
   if (status === 'stopped') return fact?.type === 'disconnected';
   if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
   if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;
@@ -26,7 +36,7 @@ export function findNotableMessage(
     return undefined;
   for (const { topic, partition, isFine, fact, next } of progress.partitions.toSorted(compareProgress)) {
     const offset = fact?.type === 'redeliveredAndCommitted' ? fact.offset : next;
-    if (!isFine && offset !== undefined) return { topic, partition, offset };
+    if (!isFine && !isUnsubscribed({ fact }) && offset !== undefined) return { topic, partition, offset };
   }
   return undefined;
 }

@@ -37,6 +37,12 @@ export class PartitionHistory implements TopicPartition {
   rewoundAt = 0;
   /** The current owner, or the previous one. */
   consumer: Consumer | undefined;
+  /** The client ID of the latest consumer that has assigned the partition to itself. */
+  manualClientId: string | undefined;
+  /** The latest request for the offset from an application that is not a member. */
+  nonMemberRead: { readonly clientId: string; readonly at: number } | undefined;
+  /** The time of the latest commit that did not come from a member's connection, such as an offset reset. */
+  nonMemberCommitAt = 0;
   /** The latest member that has read the partition's offset, and the time of its first request. */
   takeover: { readonly memberId: string; readonly at: number } | undefined;
   /** The time since which every update has seen an owner. */

@@ -4,7 +4,6 @@
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import {
-  formatMember,
   formatPartition,
   type GroupState,
   listSubscribedTopics,
@@ -13,11 +12,18 @@ import {
   type TopicPartition,
 } from '../clusterState.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
-import { type GroupProgress, type PartitionProgress, summarizeProgress } from './groupProgress.ts';
+import {
+  type GroupProgress,
+  isUnsubscribed,
+  type PartitionProgress,
+  summarizeProgress,
+} from './groupProgress.ts';
 import { isOwnChangelog } from './isOwnChangelog.ts';
-import { judgePartition, type Verdict } from './judgePartition.ts';
+import { findCurrentTopics, judgeIdleGroup, judgeMembers, type Membership } from './judgeMembers.ts';
+import type { Verdict } from './judgePartition.ts';
+import { findManualConsumer, hasManualConsumer } from './manualConsumer.ts';
 import { type Measurement, measurePartition, type PartitionView } from './measurePartition.ts';
-import { MemberIndex } from './memberIndex.ts';
+import { type Departure, MemberIndex } from './memberIndex.ts';
 import { PartitionHistory } from './partitionHistory.ts';
 import { ReaderIndex } from './readerIndex.ts';
 
@@ -35,14 +41,14 @@ export interface ConsumerState extends Pick<ProgressModel, 'members' | 'readers'
 interface GroupHistory {
   readonly partitions: Map<string, PartitionHistory>;
   rebalancingSince?: number | undefined;
-  /** The time of the latest removal of a member. */
-  removedAt?: number;
+  emptySince?: number | undefined;
+  /** The member that has sent the latest request. */
+  lastMemberId?: string | undefined;
   /** The client ID of the latest commit, which identifies a consumer that assigns its partitions itself. */
   committerId?: string;
 }
 
 const maxGroups = 20_000;
-const maxManualCommitAgeMs = 30_000;
 const rebalancingStates: ReadonlySet<string> = new Set([
   'PreparingRebalance',
   'CompletingRebalance',
@@ -67,7 +73,8 @@ export class ProgressModel {
       return;
     }
     this.readers.observe(activity);
-    if (activity.type === 'memberRemoved') this.#getGroup(activity.groupId).removedAt = activity.at;
+    if (activity.type === 'memberActive' || activity.type === 'leaveSent')
+      this.#getGroup(activity.groupId).lastMemberId = activity.memberId;
     else if (activity.type === 'commitSent') this.#addCommit(activity);
     else if (activity.type === 'topicDeleted') {
       for (const { partitions } of this.#groups.values())
@@ -98,7 +105,10 @@ export class ProgressModel {
     const group = this.#getGroup(groupId);
     if (client.family !== 'eddy') group.committerId = client.clientId;
     const committer = client.family === 'eddy' ? undefined : client.connectionId;
-    group.partitions.get(formatPartition(activity))?.commits.add(offset, at, committer);
+    const history = group.partitions.get(formatPartition(activity));
+    if (history === undefined) return;
+    history.commits.add(offset, at, committer);
+    if (this.members.findMemberId(client, groupId) === undefined) history.nonMemberCommitAt = at;
   }
 
   /** A consumer that crashes immediately can join and leave between two updates. */
@@ -108,7 +118,11 @@ export class ProgressModel {
     // Eddy's views read the offsets of all groups.
     if (memberId === undefined && client.family === 'eddy') return;
     this.readers.observe(activity);
-    if (memberId === undefined) return;
+    if (memberId === undefined) {
+      const known = this.#groups.get(groupId)?.partitions.get(formatPartition(activity));
+      if (known !== undefined) known.nonMemberRead = { clientId: client.clientId, at };
+      return;
+    }
     const history = this.#getPartition(groupId, activity, offset);
     history.setCommitted(offset, at);
     history.commits.add(offset, at);
@@ -127,27 +141,52 @@ export class ProgressModel {
     history.rebalancingSince = isRebalancing(group.state)
       ? (history.rebalancingSince ?? source.now)
       : undefined;
+    history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
+    this.#adoptManualConsumers(source, history);
     const views = this.#listViews(source, group);
-    const partitions = [...views, ...listUnreadViews(source, group, views)].map((view): PartitionProgress => {
+    const membership: Membership = {
+      group,
+      index: this.members,
+      now: source.now,
+      rebalancingSince: history.rebalancingSince,
+      lastDeparture: this.#findLastDeparture(history, source.now),
+      topics: views.every(({ owner }) => owner !== undefined) ? undefined : findCurrentTopics(group),
+      isManual: members.length === 0 && views.some(hasManualConsumer),
+    };
+    const partitions = [...views, ...listUnreadViews(source, group, views)].flatMap((view) => {
       const measurement = measurePartition(view);
-      if (view.history.wait !== undefined) waitingPartitions.push({ ...view, measurement });
-      const verdict = this.#checkConsumer(view, history) ?? judgePartition(view, measurement);
+      const verdict = judgeMembers(membership, view, measurement);
+      if (isUnsubscribed(verdict)) {
+        view.history.consumer = undefined;
+        if (view.history.committed === undefined) return [];
+      } else if (view.history.wait !== undefined) waitingPartitions.push({ ...view, measurement });
       return toPartitionProgress(view, measurement, verdict);
     });
     const progress = { groupId, ...summarizeProgress(partitions), partitions };
     const idleCount = members.filter(({ assignment }) => assignment.length === 0).length;
     if (partitions.length === 0 || (members.length > 0 && idleCount === members.length))
-      return { ...progress, ...this.#judgeIdleGroup(group, history, source.now), subject: undefined };
+      return { ...progress, ...judgeIdleGroup(membership), subject: undefined };
     if (idleCount === 0 || progress.fact !== undefined) return progress;
     return { ...progress, fact: { type: 'idleMembers', count: idleCount, memberCount: members.length } };
   }
 
-  /** Kafka Streams does not leave its group when it shuts down. */
-  #judgeIdleGroup(group: GroupState, history: GroupHistory, now: number): Verdict {
-    const stopTimes = group.members.flatMap(({ memberId }) => this.members.findStopTime(memberId, now) ?? []);
-    if (stopTimes.length === 0 || stopTimes.length < group.members.length)
-      return this.#judgeWithoutPartitions(group, history, now);
-    return { status: 'stopped', isFine: false, fact: { type: 'disconnected', at: Math.max(...stopTimes) } };
+  #findLastDeparture({ emptySince, lastMemberId }: GroupHistory, now: number): Departure | undefined {
+    if (emptySince === undefined || lastMemberId === undefined) return undefined;
+    return this.members.resolveDeparture(lastMemberId, now);
+  }
+
+  /** Replaces the former members of an empty group with the consumers that assign partitions themselves. */
+  #adoptManualConsumers(source: ProgressSource, group: GroupHistory): void {
+    const { emptySince, committerId } = group;
+    if (emptySince === undefined) return;
+    const endedAt = this.#findLastDeparture(group, source.now)?.endedAt ?? 0;
+    for (const history of group.partitions.values()) {
+      const manual = findManualConsumer(source, this.readers, history, { emptySince, endedAt, committerId });
+      if (manual === undefined) continue;
+      history.consumer = undefined;
+      history.manualClientId = manual.clientId;
+      group.lastMemberId = undefined;
+    }
   }
 
   /** Returns the partitions that have an owner or a commit, and those that have lost their owner. */
@@ -171,7 +210,10 @@ export class ProgressModel {
       // A consumer that has left without a commit still has messages waiting, unless its offsets were
       // deleted.
       const isAbandoned =
-        !isSettled && history.committed === undefined && source.getRange(history) !== undefined;
+        (!isSettled || history.consumer !== undefined) &&
+        owner === undefined &&
+        history.committed === undefined &&
+        source.getRange(history) !== undefined;
       if (
         (owner === undefined && offset === undefined && !isAbandoned) ||
         isOwnChangelog(group, history.topic)
@@ -185,50 +227,11 @@ export class ProgressModel {
       if (owner !== undefined && (isSettled || history.consumer === undefined))
         history.setConsumer(owner, source.now, hasLeft);
       history.ownedSince = owner && (history.ownedSince ?? source.now);
-      const clientId = history.consumer?.clientId ?? committerId;
+      const clientId = history.consumer?.clientId ?? history.manualClientId ?? committerId;
       const readers = clientId === undefined ? [] : this.readers.list(history, clientId, groupId);
       views.push({ source, group, history, owner, readers, reportedLag: offset?.lag });
     }
     return views;
-  }
-
-  /** Returns undefined if a consumer is running for the partition. */
-  #checkConsumer(view: PartitionView, history: GroupHistory): Verdict | undefined {
-    const { source, group, owner } = view;
-    if (history.rebalancingSince !== undefined)
-      return this.#judgeWithoutPartitions(group, history, source.now);
-    if (group.members.length === 0)
-      return hasManualConsumer(view) ? undefined : this.#judgeWithoutPartitions(group, history, source.now);
-    if (owner === undefined) return { status: 'unassigned', isFine: false, fact: { type: 'noOwner' } };
-    // A stored cluster restores its members. Those that have ended stay until their session expires.
-    if (source.reportsFetches && this.members.isUnseen(owner.memberId))
-      return { status: 'stopped', isFine: false, fact: { type: 'notConnected' } };
-    const at = this.members.findStopTime(owner.memberId, source.now);
-    return at === undefined
-      ? undefined
-      : { status: 'stopped', isFine: false, fact: { type: 'disconnected', at } };
-  }
-
-  #judgeWithoutPartitions(
-    { members }: GroupState,
-    { rebalancingSince, removedAt }: GroupHistory,
-    now: number,
-  ): Verdict {
-    const isFine = false;
-    if (rebalancingSince !== undefined) {
-      const awaited = members.find(({ isAwaited }) => isAwaited);
-      const member = awaited && formatMember(awaited);
-      const isDisconnected = awaited !== undefined && this.members.hadStopped(awaited.memberId, now);
-      return {
-        status: 'rebalancing',
-        isFine,
-        fact: { type: 'rebalancing', at: rebalancingSince, member, isDisconnected },
-      };
-    }
-    if (members.length === 0)
-      return { status: 'stopped', isFine, fact: { type: 'noMembers', at: removedAt } };
-    const topics = listSubscribedTopics({ members });
-    return { status: 'unassigned', isFine, fact: { type: 'noPartitions', topics } };
   }
 
   #getGroup(groupId: string): GroupHistory {
@@ -274,16 +277,6 @@ function listExpectedTopics(group: GroupState, views: readonly PartitionView[]):
   if (group.members.length > 0)
     return listSubscribedTopics(group).filter((topic) => !isOwnChangelog(group, topic));
   return views.some(hasManualConsumer) ? [] : new Set(views.map(({ history }) => history.topic));
-}
-
-/** A consumer that assigns its partitions itself commits for a group without being a member. */
-function hasManualConsumer({ source, group, history, readers }: PartitionView): boolean {
-  if (history.consumer !== undefined) return false;
-  // A single change of the commit can be an offset reset.
-  if (!source.reportsFetches) return source.now - (history.previousAdvancedAt ?? 0) <= maxManualCommitAgeMs;
-  return readers.some(
-    (reader) => reader.isFetching(source.now) && reader.connection.groupIds.includes(group.groupId),
-  );
 }
 
 function toPartitionProgress(

@@ -3,12 +3,13 @@ import { z } from 'zod';
 import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail } from '../../client/model.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
 import { isSamePartition } from '../../diagnosis/clusterState.ts';
 import { describeNote } from '../../diagnosis/progress/describeProgress.ts';
-import { type Progress, summarizeProgress } from '../../diagnosis/progress/groupProgress.ts';
+import { findIdleReason, type Progress, summarizeProgress } from '../../diagnosis/progress/groupProgress.ts';
 import { getFolderIndex } from '../../lint/folderIndexes.ts';
 import { findNearestConfig, toLintConfig } from '../../lint/namingConfig.ts';
 import { NameLinter } from '../../naming/nameLinter.ts';
@@ -185,11 +186,13 @@ async function listGroups({ service, findings }: ClusterHandle, topic?: string) 
 
 function summarizeGroup({ groupId, state, members, progress, failure }: GroupDetail) {
   const topics = [...new Set(progress?.partitions.map(({ topic }) => topic))];
+  const oldTopics = listUnsubscribedTopics({ progress });
   return {
     groupId,
     state,
     members: members.length,
     topics,
+    unsubscribedTopics: oldTopics.length > 0 ? oldTopics : undefined,
     ...(progress && describeProgress(progress)),
     error: failure?.message,
   };
@@ -198,7 +201,8 @@ function summarizeGroup({ groupId, state, members, progress, failure }: GroupDet
 function describeProgress(progress: Progress) {
   const { waiting, isApproximate, oldestAgeMs, status } = progress;
   const note = describeNote(progress, englishFormatter);
-  return { lag: waiting, isApproximate: isApproximate || undefined, oldestAgeMs, status, note };
+  const reason = findIdleReason(progress.fact);
+  return { lag: waiting, isApproximate: isApproximate || undefined, oldestAgeMs, status, note, reason };
 }
 
 /** With a topic, returns only its publishers. */

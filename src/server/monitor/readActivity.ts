@@ -14,6 +14,7 @@ import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroup
 import { fetchApi } from '../../protocol/messages/fetch.ts';
 import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
 import { joinGroupApi } from '../../protocol/messages/joinGroup.ts';
+import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
 import { metadataApi } from '../../protocol/messages/metadata.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
@@ -53,11 +54,8 @@ export function toRequestSent({ at, api, body }: ClientRequest, client: Observed
   return { type: 'requestSent', at, client, api: api.name, topics };
 }
 
-export function readRequest(
-  { at, api, body }: ClientRequest,
-  client: ObservedClient,
-  sink: ActivitySink,
-): void {
+export function readRequest(request: ClientRequest, client: ObservedClient, sink: ActivitySink): void {
+  const { at, api, body } = request;
   if (api === produceApi) {
     const { acks, topicData, transactionalId } = body as Decoded<typeof produceApi.request>;
     for (const { name, topicId, partitionData } of topicData) {
@@ -99,9 +97,21 @@ export function readRequest(
     const topics = protocols[0]?.name === streamsAssignor ? readSubscription(protocols)?.topics : undefined;
     if (topics !== undefined) sink.emit({ type: 'streamsJoined', at, client, groupId, topics });
   }
+  readMembership(request, client, sink);
+}
+
+function readMembership({ at, api, body }: ClientRequest, client: ObservedClient, sink: ActivitySink): void {
+  if (api === leaveGroupApi) {
+    const { groupId, memberId: singleId, members } = body as Decoded<typeof leaveGroupApi.request>;
+    for (const { memberId, reason } of singleId ? [{ memberId: singleId, reason: null }] : members)
+      sink.emit({ type: 'leaveSent', at, client, groupId, memberId, clientReason: reason ?? undefined });
+  }
   if (!memberApis.has(api)) return;
-  const { groupId, memberId } = body as Decoded<typeof heartbeatApi.request>;
-  if (memberId !== '') sink.emit({ type: 'memberActive', at, client, groupId, memberId });
+  const { groupId, memberId, memberEpoch = 0 } = body as Decoded<typeof consumerGroupHeartbeatApi.request>;
+  if (memberId === '') return;
+  sink.emit({ type: 'memberActive', at, client, groupId, memberId });
+  // A heartbeat with a negative epoch leaves the group (KIP-848).
+  if (memberEpoch < 0) sink.emit({ type: 'leaveSent', at, client, groupId, memberId });
 }
 
 export function readResponse(

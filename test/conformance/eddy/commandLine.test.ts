@@ -141,6 +141,7 @@ describe('the command line', () => {
       position: null,
       status: 'stopped',
       note: 'Has no members.',
+      reason: null,
     };
     assert.deepEqual(
       outputLines(groups).map((item) => JSON.parse(item)),

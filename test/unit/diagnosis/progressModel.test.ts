@@ -1,33 +1,10 @@
 /** Tests the status, lag and note of a group on a cluster that reports the activity of its clients. */
 import assert from 'node:assert/strict';
-import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
-import { describeNote } from '../../../src/diagnosis/progress/describeProgress.ts';
-import type { GroupProgress } from '../../../src/diagnosis/progress/groupProgress.ts';
 import { MemberIndex } from '../../../src/diagnosis/progress/memberIndex.ts';
 import { openTransaction } from '../../../src/diagnosis/rules/openTransaction.ts';
 import { ConsumerScenario, orders } from './consumerScenario.ts';
 import { FakeCluster, fakeClient, fakeGroup, fakeMember } from './fakeCluster.ts';
-
-const startMs = new FakeCluster(openTransaction).now;
-const l10n = { ...englishFormatter, time: (at: number) => `${(at - startMs) / 1_000} s` };
-
-function readGroups<Evidence>(cluster: FakeCluster<Evidence>): readonly GroupProgress[] {
-  return cluster.progress.update(cluster, cluster.groups).groups;
-}
-
-/** Returns the status, a check mark, the lag and the note. */
-function summarize(progress: GroupProgress | undefined): string {
-  assert.ok(progress !== undefined);
-  const { status, isFine, waiting } = progress;
-  return [status, isFine ? '✓' : '', waiting ?? '?', describeNote(progress, l10n)]
-    .filter((part) => part !== '' && part !== undefined)
-    .join(' ');
-}
-
-function summarizeAfter(scenario: ConsumerScenario, ...args: Parameters<ConsumerScenario['run']>): string {
-  scenario.run(...args);
-  return summarize(readGroups(scenario.cluster)[0]);
-}
+import { readGroups, summarize, summarizeAfter } from './summarizeGroup.ts';
 
 describe('ProgressModel', () => {
   const createScenario = (count: number) => new ConsumerScenario('java').publish(count).start();

@@ -1,0 +1,115 @@
+/** Decides whether a consumer is running for a partition, and reports what happened to it otherwise. */
+import { formatMember, type GroupState, listSubscribedTopics, type MemberState } from '../clusterState.ts';
+import { findDepartureFact } from './findDepartureFact.ts';
+import { isAbruptDeparture, type ProgressFact } from './groupProgress.ts';
+import { judgePartition, type Verdict } from './judgePartition.ts';
+import { hasManualConsumer } from './manualConsumer.ts';
+import type { Measurement, PartitionView } from './measurePartition.ts';
+import type { Departure, MemberIndex } from './memberIndex.ts';
+
+/** The members of one group, at the time of an update. */
+export interface Membership {
+  readonly group: GroupState;
+  readonly index: MemberIndex;
+  readonly now: number;
+  readonly rebalancingSince: number | undefined;
+  /** The departure of the last member, if the group is empty. */
+  readonly lastDeparture: Departure | undefined;
+  /** The topics that the members read. Undefined if they are unknown. */
+  readonly topics: ReadonlySet<string> | undefined;
+  /** True if the group is empty, and a consumer has assigned one of its partitions to itself. */
+  readonly isManual: boolean;
+}
+
+/** Includes the assigned topics, because a subscription can be a pattern or a topology. */
+export function findCurrentTopics({ members }: GroupState): ReadonlySet<string> | undefined {
+  const assigned = members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic));
+  return assigned.length === 0 ? undefined : new Set([...assigned, ...listSubscribedTopics({ members })]);
+}
+
+export function judgeMembers(membership: Membership, view: PartitionView, measurement: Measurement): Verdict {
+  if (membership.rebalancingSince !== undefined) return judgeWithoutPartitions(membership);
+  if (view.owner !== undefined) return judgeOwner(membership, view.owner, view, measurement);
+  if (view.group.members.length > 0) return unassigned(explainNoOwner(membership, view, measurement));
+  if (hasManualConsumer(view)) return judgePartition(view, measurement);
+  const { consumer } = view.history;
+  if (consumer !== undefined && membership.isManual) return unassigned({ type: 'noOwner' });
+  const departure = consumer && membership.index.resolveDeparture(consumer.memberId, membership.now);
+  const fact = departure && findDepartureFact(view, measurement, departure);
+  return fact?.offset === undefined ? judgeWithoutPartitions(membership) : stopped(fact);
+}
+
+/** Judges a group that has no partitions. Kafka Streams does not leave its group when it shuts down. */
+export function judgeIdleGroup(membership: Membership): Verdict {
+  const { group, index, now } = membership;
+  const stopTimes = group.members.flatMap(({ memberId }) => index.findStopTime(memberId, now) ?? []);
+  if (stopTimes.length === 0 || stopTimes.length < group.members.length)
+    return judgeWithoutPartitions(membership);
+  return stopped({ type: 'disconnected', at: Math.max(...stopTimes) });
+}
+
+function judgeOwner(
+  { index, now }: Membership,
+  { memberId }: MemberState,
+  view: PartitionView,
+  measurement: Measurement,
+): Verdict {
+  // A stored cluster restores its members. Those that have ended stay until their session expires.
+  if (view.source.reportsFetches && index.isUnseen(memberId)) return stopped({ type: 'notConnected' });
+  // A static member keeps its partitions after it has left (KIP-848).
+  const leave = index.findLeave(memberId);
+  if (leave !== undefined) return stopped(findDepartureFact(view, measurement, leave));
+  const stoppedAt = index.findStopTime(memberId, now);
+  if (stoppedAt !== undefined) return stopped({ type: 'disconnected', at: stoppedAt });
+  const verdict = judgePartition(view, measurement);
+  const at = index.findSilenceStart(memberId, now);
+  // The heartbeat interval is a client setting, so a consumer that fetches is not silent.
+  if (at === undefined || view.readers.some((reader) => reader.isFetching(now))) return verdict;
+  if (verdict.fact?.type === 'redelivered' || verdict.fact?.type === 'noLeader') return verdict;
+  if (verdict.fact?.type === 'received') return { ...verdict, fact: { ...verdict.fact, isSilent: true } };
+  return { ...verdict, isFine: false, fact: { type: 'silent', at } };
+}
+
+/**
+ * Listeners of different topics can share a group. If one fails while another continues, its topic also
+ * disappears from the subscriptions, but its messages still wait.
+ */
+function explainNoOwner(
+  { group, index, now, topics }: Membership,
+  view: PartitionView,
+  measurement: Measurement,
+): ProgressFact {
+  const { topic, consumer } = view.history;
+  if (topics === undefined || topics.has(topic)) return { type: 'noOwner' };
+  const unsubscribed = { type: 'unsubscribed', topic } as const;
+  if (consumer === undefined || group.members.some(({ memberId }) => memberId === consumer.memberId))
+    return unsubscribed;
+  const departure = index.resolveDeparture(consumer.memberId, now);
+  if (departure === undefined) return unsubscribed;
+  const fact = findDepartureFact(view, measurement, departure);
+  const hasSurvivor = group.members.some(({ memberId }) => index.wasConnected(memberId, departure.at));
+  return hasSurvivor && isAbruptDeparture(fact) ? fact : unsubscribed;
+}
+
+function judgeWithoutPartitions({ group, index, now, rebalancingSince, lastDeparture }: Membership): Verdict {
+  if (rebalancingSince !== undefined) {
+    const awaited = group.members.find(({ isAwaited }) => isAwaited);
+    const member = awaited && formatMember(awaited);
+    const isDisconnected = awaited !== undefined && index.hadStopped(awaited.memberId, now);
+    const fact = { type: 'rebalancing', at: rebalancingSince, member, isDisconnected } as const;
+    return { status: 'rebalancing', isFine: false, fact };
+  }
+  if (group.members.length > 0)
+    return unassigned({ type: 'noPartitions', topics: listSubscribedTopics(group) });
+  if (lastDeparture === undefined || lastDeparture.cause === 'left')
+    return stopped({ type: 'noMembers', at: lastDeparture?.at });
+  return stopped({ type: 'departed', cause: lastDeparture.cause, at: lastDeparture.at });
+}
+
+function stopped(fact: ProgressFact): Verdict {
+  return { status: 'stopped', isFine: false, fact };
+}
+
+function unassigned(fact: ProgressFact): Verdict {
+  return { status: 'unassigned', isFine: false, fact };
+}
