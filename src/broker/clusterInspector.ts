@@ -78,6 +78,20 @@ export class ClusterInspector {
     return undefined;
   }
 
+  /** Returns a number that changes when a partition's leader or its readable messages change. */
+  hashLogPositions(): number {
+    let hash = 0;
+    for (const { replicas } of this.#listBrokers()) {
+      for (const replica of replicas.all()) {
+        if (replica.role !== 'leader') continue;
+        const { log, highWatermark, lastStableOffset } = replica;
+        hash = (hash * 31 + log.logStartOffset + highWatermark + lastStableOffset + 1) | 0;
+        hash = (hash * 31 + log.sizeBytes) | 0;
+      }
+    }
+    return hash;
+  }
+
   /** Returns the running brokers. The one with the newest metadata is last. */
   #listBrokers(): readonly Broker[] {
     return this.#cluster.nodeIds

@@ -17,6 +17,13 @@ export async function handleClusterRequest(
       return { type: 'groupChecked', obstacle: server.monitor.groups.findObstacle(request.condition) };
     case 'readProgress':
       return { type: 'progress', groups: server.monitor.groups.readProgress(request.groupId) };
+    case 'readLag': {
+      const { recorder } = server.monitor.groups.lag;
+      return {
+        type: 'lag',
+        periods: recorder.read(request.groupId, request.topic, request.spanMs, Date.now()),
+      };
+    }
     case 'countMessages':
       return { type: 'messageCounts', counts: server.monitor.groups.countMessages(request.topics) };
     case 'listOwnRanges':

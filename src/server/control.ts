@@ -17,6 +17,7 @@ import type {
   PartitionExceptions,
   PartitionSpans,
 } from '../diagnosis/history/messageHistory.ts';
+import type { LagPeriod } from '../diagnosis/lag/lagSeries.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { DiagnosisReport } from '../diagnosis/report.ts';
 import type { Fault } from '../faults/fault.ts';
@@ -292,6 +293,8 @@ export type ClusterRequest =
   | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
   /** Without `groupId`, it reads all groups. Share groups are omitted. */
   | { readonly type: 'readProgress'; readonly groupId?: string | undefined }
+  /** Reads the lag of the last `spanMs`, up to 15 minutes. A share group has no recorded lag. */
+  | { readonly type: 'readLag'; readonly groupId: string; readonly topic: string; readonly spanMs: number }
   /** Without `topics`, it counts all topics except Kafka's internal ones. */
   | { readonly type: 'countMessages'; readonly topics?: readonly string[] | undefined }
   /** Lists the newest offsets of the topic that Eddy's own clients have published. */
@@ -310,6 +313,7 @@ export type ClusterResponse =
   /** `obstacle` describes the state of a group that does not meet the condition. */
   | { readonly type: 'groupChecked'; readonly obstacle: string | undefined }
   | { readonly type: 'progress'; readonly groups: readonly GroupProgress[] }
+  | { readonly type: 'lag'; readonly periods: readonly LagPeriod[] }
   | { readonly type: 'messageCounts'; readonly counts: readonly PartitionMessageCount[] }
   | { readonly type: 'ownRanges'; readonly ranges: readonly PublishedRange[] }
   /** One history for each offset, in request order. A large response ends early, after one or more. */

@@ -30,6 +30,29 @@ describe('the Groups view', function () {
     for (const partition of [0, 1, 2]) await produce(partition);
   });
 
+  it('charts the lag from before the view was opened', async () => {
+    const groupId = 'archive';
+    const control = (await client.eddy()) ?? assert.fail();
+    const commit = (offset: number) =>
+      client.admin.alterGroupOffsets(
+        groupId,
+        [0, 1, 2].map((partition) => ({ topic, partition, offset })),
+      );
+    for (const offset of [0, 1]) {
+      await commit(offset);
+      await eventually('the recorded lag', async () => {
+        const { periods } = await control.request({ type: 'readLag', groupId, topic, spanMs: 60_000 }, 'lag');
+        return periods.find(({ lags }) => lags[0] === 1 - offset);
+      });
+    }
+    await openGroup(groupId);
+    await eventually('the earlier lag at the cursor', async () => {
+      await page.locator('.plots').press('Shift+ArrowLeft');
+      return /total\s+3/.exec(await page.locator('.readout').innerText()) ?? undefined;
+    });
+    assert.equal(await page.getByText('Earlier lag is unknown').count(), 0);
+  });
+
   it('resets offsets after a preview', async () => {
     const consumer = await startConsumerAtEnd(clean, { brokers, topic, groupId: 'billing' }, async () => {});
     await consumer.disconnect();

@@ -168,7 +168,7 @@ function renderChart(input: GroupsInput, group: LiveGroup): TemplateResult {
         value: unit,
         onChoose: setUnit,
       })}
-      <span class="muted spare" title=${l10n.t('Lag is recorded while this tab is open. The last 15 minutes are kept.')}>${formatWatchedSince(group, input)}</span>
+      <span class="muted spare" title=${describeLagSource(group.snapshot)}>${formatWatchedSince(group, input)}</span>
       <span class="span">${dropdown({
         label: l10n.t('Time span'),
         value: span,
@@ -184,6 +184,11 @@ function renderChart(input: GroupsInput, group: LiveGroup): TemplateResult {
         onPress: togglePause,
       })}</div>
     ${chart.template(chartInput)}`;
+}
+
+function describeLagSource({ isLagRecorded }: GroupTopicSnapshot): string {
+  if (isLagRecorded) return l10n.t('The cluster keeps the last 15 minutes of lag while it runs.');
+  return l10n.t('Lag is recorded while this tab is open. The last 15 minutes are kept.');
 }
 
 /**

@@ -29,6 +29,8 @@ import { findNearestPoint, type LagColumns, toLagColumns, toTimeLagPoints } from
 const spansMs = [60_000, 120_000, 300_000, 900_000] as const;
 const maxSpanMs = 900_000;
 const labelSpacingPx = 16;
+/** A smaller part of the time axis has no room for a label. */
+const minUnknownFraction = 0.2;
 
 interface ChartInput {
   readonly group: LiveGroup;
@@ -71,7 +73,7 @@ export class LagChart {
 
   /** Renders both plots with their labels. */
   template(input: ChartInput): TemplateResult {
-    const columns = toLagColumns(getPoints(input));
+    const columns = toLagColumns(listVisiblePoints(input));
     const frame = this.#computeFrame(input, columns);
     this.#draw(columns, frame, input.theme);
     return html`<div
@@ -88,7 +90,7 @@ export class LagChart {
       <div class="plot lag">
         ${renderGridlines(frame.lag)}${this.#lagPlot.element}
         ${listTicks(frame.lag).map((tick) => renderYLabel(formatLag(tick, input), tick / frame.lag.top))}
-        ${this.#renderCursor(frame)}${renderMarkers(columns, frame)}
+        ${this.#renderCursor(frame)}${renderMarkers(columns, frame)}${renderUnknownLag(input.group, frame)}
         ${renderFlags(input.group.snapshot.events, frame, this.#sizes.value.width)}
         ${this.#renderEndLabels(columns, frame, input)}
       </div>
@@ -228,6 +230,24 @@ export function getSpanMs({ snapshot, points }: LiveGroup, selectedSpan: ChartSp
   if (selectedSpan !== 'auto') return Number(selectedSpan) * 60_000;
   const age = snapshot.at - (points[0]?.at ?? snapshot.at);
   return spansMs.find((span) => age <= span) ?? maxSpanMs;
+}
+
+/** Labels the empty start of the time axis, which would otherwise look like a time without lag. */
+function renderUnknownLag(
+  { snapshot, points }: LiveGroup,
+  frame: ChartFrame,
+): TemplateResult | typeof nothing {
+  const fraction = ((points[0]?.at ?? frame.to) - frame.from) / frame.span;
+  if (snapshot.isLagRecorded || fraction < minUnknownFraction) return nothing;
+  return html`<span class="lb unrecorded" ${inlineStyle({ width: toPercent(fraction) })}>${l10n.t('Earlier lag is unknown')}</span>`;
+}
+
+/** Omits the points before the time axis, so that an old peak does not set the scale. */
+function listVisiblePoints(input: ChartInput): readonly LagPoint[] {
+  const points = getPoints(input);
+  const from = input.group.snapshot.at - getSpanMs(input.group, input.span);
+  const lastHiddenIndex = points.findLastIndex(({ at }) => at < from);
+  return points.slice(Math.max(0, lastHiddenIndex));
 }
 
 function getPoints({ group, unit }: ChartInput): readonly LagPoint[] {

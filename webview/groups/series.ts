@@ -83,7 +83,7 @@ export function selectDrawnPartitions(points: readonly LagPoint[], partitions: n
   return byLag.slice(0, topLagLines).sort((a, b) => a - b);
 }
 
-/** Returns the point nearest to a time, or undefined if none is within two seconds. */
+/** Returns the point nearest to a time, or undefined if the time is more than two seconds into a gap. */
 export function findNearestPoint(points: readonly LagPoint[], at: number): LagPoint | undefined {
   let nearest: LagPoint | undefined;
   for (const point of points) {
@@ -91,6 +91,7 @@ export function findNearestPoint(points: readonly LagPoint[], at: number): LagPo
       nearest = point;
     }
   }
+  if (points.find((point) => point.at > at)?.isConnected) return nearest;
   return nearest !== undefined && Math.abs(nearest.at - at) <= 2_000 ? nearest : undefined;
 }
 
@@ -99,7 +100,7 @@ function withBreaks(points: readonly LagPoint[]): readonly LagPoint[] {
   const rows: LagPoint[] = [];
   for (const point of points) {
     const previous = rows.at(-1);
-    if (previous !== undefined && point.at - previous.at > maxSampleGapMs) {
+    if (previous !== undefined && !point.isConnected && point.at - previous.at > maxSampleGapMs) {
       rows.push({ at: previous.at + 1, lags: [], ages: [], total: null, produced: null, consumed: null });
     }
     rows.push(point);

@@ -38,6 +38,7 @@ export interface SnapshotInput {
   /** All topics of the cluster. */
   readonly topics?: readonly TopicInfo[];
   readonly history: LagHistory;
+  readonly isLagRecorded: boolean;
   readonly events: readonly GroupEvent[];
   readonly generation: number | null;
   readonly rebalancingSince: number | null;
@@ -129,6 +130,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     message: findNotableMessage(progress) ?? null,
     pace: progress === undefined ? null : measurePace(progress, ratedRows, idleCount),
     sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,
+    isLagRecorded: input.isLagRecorded,
     reset: since === Number.NEGATIVE_INFINITY,
     points: buildLagPoints(samples, since),
     events: input.events,

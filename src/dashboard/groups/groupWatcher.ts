@@ -1,6 +1,7 @@
 /**
  * Samples the watched group. The lag histories are stored in the extension host, so they are not lost when
- * the webview is hidden or reloaded. The caller decides when to poll.
+ * the webview is hidden or reloaded. An Eddy cluster supplies the lag of the time without polls. The caller
+ * decides when to poll.
  */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -8,7 +9,9 @@ import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
+import { queryEddy } from '../../client/queryEddy.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
+import { historySpanMs } from '../../diagnosis/lag/lagSeries.ts';
 import { isRebalancing } from '../../diagnosis/progress/progressModel.ts';
 import type { GroupEvent, GroupTopicSnapshot, WatchTarget } from '../dashboardProtocol.ts';
 import { buildSubtopologyRows } from './groupKindRows.ts';
@@ -20,7 +23,8 @@ import {
   listGroupTopics,
   type PracticeConsumerInfo,
 } from './groupTopicSnapshot.ts';
-import { historySpanMs, LagHistory } from './lagHistory.ts';
+import { LagHistory, maxSampleGapMs } from './lagHistory.ts';
+import { toLagSamples } from './toLagSamples.ts';
 
 /** The status that Kafka's coordinator returns to a Kafka Streams application. */
 export const missingSourceTopicsError = 'MISSING_SOURCE_TOPICS';
@@ -34,6 +38,7 @@ const maxEvents = 50;
 
 interface GroupRecording {
   readonly history: LagHistory;
+  isLagRecorded: boolean;
   members: readonly GroupMember[] | undefined;
   events: readonly GroupEvent[];
   rebalancingSince: number | null;
@@ -72,7 +77,7 @@ export class GroupWatcher {
    * exists.
    */
   async poll(
-    service: Pick<ClusterService, 'describeGroup' | 'offsets' | 'admin'>,
+    service: Pick<ClusterService, 'describeGroup' | 'offsets' | 'admin' | 'eddy'>,
     cluster: ClusterInfo,
     watch: WatchTarget,
     practice: (group: string) => ReadonlyMap<string, PracticeConsumerInfo>,
@@ -91,8 +96,9 @@ export class GroupWatcher {
     const ends = await this.#fetchEndOffsets(service, description, topic);
     if (description.members.length === 0)
       this.#retentionMinutes ??= fetchOffsetsRetention(service.admin, description.coordinator);
-    const at = now();
     const recording = this.#getRecording(watch.group, topic.name);
+    if (description.type !== 'share') await fillGap(service, recording, { ...watch, topic: topic.name }, now);
+    const at = now();
     const detail = withLastAssignment(description, recording.members ?? []);
     recording.history.add(createLagSample(detail, topic, ends, at));
     recording.events = [
@@ -120,6 +126,7 @@ export class GroupWatcher {
       topic,
       topics: cluster.topics,
       history: recording.history,
+      isLagRecorded: recording.isLagRecorded,
       l10n: this.#l10n,
       events:
         timeline?.events.filter((event) => event.at >= at - historySpanMs).slice(-maxEvents) ??
@@ -158,6 +165,7 @@ export class GroupWatcher {
     const key = historyKey(group, topic);
     const recording = this.#recordings.get(key) ?? {
       history: new LagHistory(),
+      isLagRecorded: false,
       members: undefined,
       events: [],
       rebalancingSince: null,
@@ -172,6 +180,24 @@ export class GroupWatcher {
     }
     return recording;
   }
+}
+
+/** Adds the lag that the cluster has recorded since the last sample. */
+async function fillGap(
+  service: Pick<ClusterService, 'eddy'>,
+  recording: GroupRecording,
+  { group: groupId, topic }: WatchTarget,
+  now: () => number,
+): Promise<void> {
+  const { history } = recording;
+  const getLastTime = (): number => history.samples.at(-1)?.at ?? Number.NEGATIVE_INFINITY;
+  const spanMs = Math.min(now() - getLastTime(), historySpanMs);
+  if (spanMs <= maxSampleGapMs) return;
+  const response = await queryEddy(service, { type: 'readLag', groupId, topic, spanMs }, 'lag');
+  recording.isLagRecorded = response !== undefined;
+  // An overlapping poll may have filled the gap already.
+  for (const sample of toLagSamples(response?.periods ?? [], now()))
+    if (sample.at > getLastTime()) history.add(sample);
 }
 
 async function fetchSessionTimeout(

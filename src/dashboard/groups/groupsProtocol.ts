@@ -93,6 +93,8 @@ export interface GroupTopicSnapshot extends LagFields {
   readonly pace: GroupPace | null;
   /** The time after which a killed practice consumer loses its partitions. */
   readonly sessionTimeoutMs: number;
+  /** True if the cluster records the lag. Otherwise, it is known only while the dashboard is open. */
+  readonly isLagRecorded: boolean;
   /** True if `points` replace the points that the webview has. */
   readonly reset: boolean;
   readonly points: readonly LagPoint[];
@@ -183,6 +185,8 @@ export type LagTrend =
  */
 export interface LagPoint {
   readonly at: number;
+  /** True if the lines continue from the previous point, however old it is. */
+  readonly isConnected?: boolean | undefined;
   readonly lags: readonly (number | null)[];
   /**
    * The age in milliseconds of the oldest message that the group has not committed yet, indexed by partition

@@ -110,6 +110,7 @@ export class GroupsSession implements ViewSession {
       {
         describeGroup: (id) => this.#deps.live.describeGroup(id),
         offsets: (topics) => service.offsets(topics),
+        eddy: () => service.eddy(),
         admin: service.admin,
       },
       cluster,

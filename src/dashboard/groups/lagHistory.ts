@@ -1,10 +1,10 @@
 /** The last 15 minutes of samples for one group on one topic. This module never reads the clock. */
+import { historySpanMs } from '../../diagnosis/lag/lagSeries.ts';
 
 /**
- * `historySpanMs` is how long samples are retained. If two samples are more than `maxSampleGapMs` apart, no
- * rate is computed across the gap. The chart breaks its lines at gaps of the same length.
+ * If two samples are further apart than this, no rate is computed across the gap. The chart breaks its lines
+ * at gaps of the same length.
  */
-export const historySpanMs = 15 * 60_000;
 export const maxSampleGapMs = 3_000;
 
 /**
@@ -24,6 +24,8 @@ export interface LagSample {
   readonly lags: readonly (number | undefined)[];
   /** The ages of the oldest waiting messages, in milliseconds. */
   readonly ages: readonly (number | undefined)[];
+  /** True if the time since the previous sample is no gap, because only the resolution is lower. */
+  readonly isConnected?: boolean;
 }
 
 export class LagHistory {

@@ -65,12 +65,13 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
     if (sample.at <= since) {
       return;
     }
-    const window = takeWindow(takeSinceLastGap(samples.slice(Math.max(0, index - 5), index + 1)), 3_000);
+    const window = takeRateWindow(samples.slice(Math.max(0, index - 5), index + 1));
     const partitions = sample.ends.map((_, partition) => partition);
     const lags = partitions.map((partition) => sample.lags[partition] ?? null);
     const known = lags.filter((lag) => lag !== null);
     points.push({
       at: sample.at,
+      isConnected: sample.isConnected,
       lags,
       ages: partitions.map((partition) => sample.ages[partition] ?? null),
       // The total is null if a partition has no end offset, because an incomplete sum would look like a
@@ -84,6 +85,11 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
     });
   });
   return points;
+}
+
+function takeRateWindow(samples: readonly LagSample[]): readonly LagSample[] {
+  const window = takeWindow(takeSinceLastGap(samples), 3_000);
+  return window.length === 1 && window[0]?.isConnected ? samples.slice(-2) : window;
 }
 
 type OffsetSelector = (sample: LagSample, partition: number) => number | undefined;

@@ -189,6 +189,7 @@ export class ClusterMonitor {
   }
 
   onTopicDeleted(topic: string): void {
+    this.groups.lag.recorder.deleteTopic(topic);
     this.#emit({ type: 'topicDeleted', at: this.#host.now(), topic });
   }
 
@@ -234,8 +235,17 @@ export class ClusterMonitor {
     this.pause();
   }
 
-  /** An idle cluster is evaluated only on request. */
   #tick(): void {
+    this.#evaluateIfActive();
+    try {
+      this.groups.lag.tick(() => this.groups.update());
+    } catch (error) {
+      this.#onRuleFailed(error);
+    }
+  }
+
+  /** An idle cluster is evaluated only on request. */
+  #evaluateIfActive(): void {
     if (this.#findReusable() !== undefined) return;
     if (this.#hasNewActivity || this.#diagnoser === undefined) this.#evaluate();
     this.#hasNewActivity = false;

@@ -10,6 +10,7 @@ import { type ConsumerState, ProgressModel } from '../../diagnosis/progress/prog
 import type { GroupCondition } from '../control.ts';
 import type { FetchIndex } from './fetchIndex.ts';
 import { findGroupObstacle } from './groupReadiness.ts';
+import { LagMonitor } from './lagMonitor.ts';
 import { MessageCounter } from './messageCounter.ts';
 import { readProgressSource } from './readClusterState.ts';
 
@@ -37,6 +38,7 @@ const changingActivities: ReadonlySet<ClientActivity['type']> = new Set([
 ]);
 
 export class GroupMonitor {
+  readonly lag: LagMonitor;
   readonly #host: GroupMonitorHost;
   readonly #model = new ProgressModel();
   readonly #counter = new MessageCounter();
@@ -45,6 +47,7 @@ export class GroupMonitor {
 
   constructor(host: GroupMonitorHost) {
     this.#host = host;
+    this.lag = new LagMonitor(host.inspector);
   }
 
   observe(activity: ClientActivity): void {
@@ -70,6 +73,7 @@ export class GroupMonitor {
     const consumers = this.#model.update(source, measurable);
     this.#reusable =
       groups.length < minGroupsForReuse ? undefined : { at: source.now, groups: consumers.groups };
+    this.lag.onMeasured({ source, groups, progress: consumers.groups, aheadMs: this.#getAheadMs() });
     return { source, groups, consumers };
   }
 
@@ -141,9 +145,13 @@ export class GroupMonitor {
     }));
   }
 
+  #getAheadMs(): number {
+    return Math.round((this.#host.now() - Date.now()) / 1_000) * 1_000;
+  }
+
   /** The user can advance the cluster's clock, and compares the time in a note with the application's log. */
   #toWallClock(groups: readonly GroupProgress[]): readonly GroupProgress[] {
-    const aheadMs = Math.round((this.#host.now() - Date.now()) / 1_000) * 1_000;
+    const aheadMs = this.#getAheadMs();
     if (aheadMs === 0) return groups;
     const convert = <Item extends Progress>(item: Item): Item => {
       const { fact } = item;

@@ -38,7 +38,12 @@ describe('ClusterMonitor', () => {
       const listGroups = mock.fn(() =>
         Array.from({ length: groupCount }, (_, index) => ({ ...empty, groupId: `g${index}` })),
       );
-      const inspector = { listGroups, listTopics: () => [], listOpenTransactions: () => [] };
+      const inspector = {
+        listGroups,
+        listTopics: () => [],
+        listOpenTransactions: () => [],
+        hashLogPositions: () => 0,
+      };
       let now = 0;
       const monitor = new ClusterMonitor({
         inspector: inspector as unknown as ClusterInspector,

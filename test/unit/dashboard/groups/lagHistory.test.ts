@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { historySpanMs, LagHistory, type LagSample } from '../../../../src/dashboard/groups/lagHistory.ts';
+import { LagHistory, type LagSample } from '../../../../src/dashboard/groups/lagHistory.ts';
+import { historySpanMs } from '../../../../src/diagnosis/lag/lagSeries.ts';
 
 function sample(at: number, ends: LagSample['ends'], committed: LagSample['committed']): LagSample {
   return { at, ends, committed, lags: [], ages: [] };

@@ -138,6 +138,7 @@ describe('buildLagPoints', () => {
     );
     assert.deepEqual(points[1], {
       at: 9_000,
+      isConnected: undefined,
       lags: [90],
       ages: [3_000],
       total: 90,
@@ -157,7 +158,15 @@ describe('buildLagPoints', () => {
 
   it('returns null for unknown values and for the rates of the first sample', () => {
     assert.deepEqual(buildLagPoints(samplesPerSecond([5], [undefined]), -1), [
-      { at: 0, lags: [null], ages: [null], total: null, produced: null, consumed: null },
+      {
+        at: 0,
+        isConnected: undefined,
+        lags: [null],
+        ages: [null],
+        total: null,
+        produced: null,
+        consumed: null,
+      },
     ]);
   });
 });

@@ -1,0 +1,38 @@
+/** Decides when the lag of groups is recorded. While no log changes, it measures no group. */
+import type { ClusterInspector } from '../../broker/clusterInspector.ts';
+import { type LagMeasurement, LagRecorder } from '../../diagnosis/lag/lagRecorder.ts';
+
+/** Views also cause measurements, and can do so several times per second. */
+const minIntervalMs = 750;
+
+export class LagMonitor {
+  readonly recorder = new LagRecorder();
+  readonly #inspector: Pick<ClusterInspector, 'hashLogPositions'>;
+  #recordedAt = 0;
+  #recordedHash: number | undefined;
+
+  constructor(inspector: Pick<ClusterInspector, 'hashLogPositions'>) {
+    this.#inspector = inspector;
+  }
+
+  onMeasured(measurement: Omit<LagMeasurement, 'at'>): void {
+    if (!this.#isDue()) return;
+    this.#recordedAt = Date.now();
+    this.#recordedHash = this.#inspector.hashLogPositions();
+    this.recorder.record({ ...measurement, at: this.#recordedAt });
+  }
+
+  /**
+   * Runs once per second. Commits and transactions are also stored in logs, so the hash covers them.
+   * @param measure must call `onMeasured`
+   */
+  tick(measure: () => void): void {
+    if (!this.#isDue()) return;
+    if (this.#inspector.hashLogPositions() === this.#recordedHash) this.recorder.confirm(Date.now());
+    else measure();
+  }
+
+  #isDue(): boolean {
+    return Math.abs(Date.now() - this.#recordedAt) >= minIntervalMs;
+  }
+}
