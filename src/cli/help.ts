@@ -102,6 +102,7 @@ Several topics, or a pattern such as 'orders*', are merged by time, and each mes
   --max N                   stop after N messages
   --follow                  also print new messages, until Ctrl+C, including those of new partitions and topics
   --uncommitted             also print the messages of open and aborted transactions
+  --deliveries              add the publisher, and whether each group has received, committed or skipped the message
   --latest-per-key          print only the last message of each key; a tombstone removes the key
   --format text             text, json or csv; eddy publish accepts the JSON and the CSV as input
   --key-format FORMAT       decode keys in this format; --value-format does the same for values
@@ -138,6 +139,7 @@ A traceparent or B3 header matches by its trace ID. Standard error lists what wa
   --field PATH              VALUE is from this field, such as customer.id: match only the same identifier
   --origin-topic TOPIC      the topic of that message; with orders, a key also matches orderId in all topics
   --topic NAME              search this topic or pattern; can be repeated; default: all except internal topics
+  --deliveries              add the publisher, and whether each group has received, committed or skipped the message
   --max-scan N              search the newest N messages; default: 1000000, or fewer if they exceed 256 MB
   --format text             text, or json with one line per message
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,

@@ -4,9 +4,11 @@
  */
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
+import type { RecordWithHistory } from '../client/history/historyJson.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../messages/bytes.ts';
 import { type DecodedPayload, decodedSummary, decodedText } from '../messages/decoded.ts';
 import type { StoredRecord } from '../messages/message.ts';
+import { formatHistorySuffix } from './historyText.ts';
 import type { TerminalInfo } from './output.ts';
 
 const maxKeyWidth = 24;
@@ -21,13 +23,13 @@ const maxHexBytes = 64;
 type LineFormatter = (record: StoredRecord, labels: readonly string[]) => string;
 
 /**
- * Returns a function that formats one line per record.
+ * Returns a function that formats one line per record, followed by its history if it has one.
  * @param listLabels returns the texts of additional columns after the time, such as the topic
  */
 export function createTextFormatter(
   terminal: TerminalInfo | undefined,
   listLabels: (record: StoredRecord) => readonly string[] = () => [],
-): (records: readonly StoredRecord[]) => string {
+): (records: readonly RecordWithHistory[]) => string {
   const labelWidths: number[] = [];
   const formatLine =
     terminal === undefined ? formatTabSeparated : createTerminalFormatter(terminal, labelWidths);
@@ -38,7 +40,10 @@ export function createTextFormatter(
         labelWidths[column] = Math.max(labelWidths[column] ?? 0, displayWidth(label));
     }
     return records
-      .map((record) => `${formatLine(withDecodedText(record, toText), listLabels(record))}\n`)
+      .map((record) => {
+        const line = formatLine(withDecodedText(record, toText), listLabels(record));
+        return `${line}${formatHistorySuffix(record, terminal)}\n`;
+      })
       .join('');
   };
 }

@@ -18,6 +18,8 @@ export interface ReadArguments extends ReadScope, SelectionQuery {
   readonly follow: boolean;
   /** If true, the messages of open and aborted transactions are read too. */
   readonly uncommitted: boolean;
+  /** If true, each message is printed with its history. */
+  readonly deliveries: boolean;
   readonly latestPerKey: boolean;
   readonly format: 'text' | 'json' | 'csv';
   /** If true, messages are not decoded. */
@@ -42,6 +44,7 @@ const options = {
   max: { type: 'string' },
   follow: { type: 'boolean', default: false },
   uncommitted: { type: 'boolean', default: false },
+  deliveries: { type: 'boolean', default: false },
   'latest-per-key': { type: 'boolean', default: false },
   format: { type: 'string' },
   raw: { type: 'boolean', default: false },
@@ -86,6 +89,7 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
     max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount('--max', values.max),
     follow: values.follow,
     uncommitted: values.uncommitted,
+    deliveries: values.deliveries,
     latestPerKey: values['latest-per-key'],
     format: parseFormat(values.format, ['text', 'json', 'csv']),
     raw: values.raw,

@@ -4,10 +4,12 @@
  */
 
 import { UsageError } from '../base/errors.ts';
+import type { ClusterService } from '../client/clusterService.ts';
 import { MessageSelection } from '../client/consume/messageSelection.ts';
 import { readInOrder } from '../client/consume/readInOrder.ts';
 import { describeBlocked, planRead, type ReadService, withUncommitted } from '../client/consume/readPlan.ts';
 import type { BoundedRange, RecordsCallback } from '../client/consume/readRanges.ts';
+import type { RecordWithHistory } from '../client/history/historyJson.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import {
   csvHeader,
@@ -16,30 +18,34 @@ import {
   writeCsvRow,
   writeDecodedCsvRow,
 } from '../messages/csvRow.ts';
+import { toJsonString } from '../messages/jsonLine.ts';
 import { JsonLinesWriter } from '../messages/jsonLines.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { withCluster } from './clusterCommand.ts';
 import { createDecoding } from './decoding.ts';
 import { followRanges } from './followRanges.ts';
+import { HistoryLookup } from './historyLookup.ts';
+import { listHistoryCells, writeJsonWithHistory } from './historyText.ts';
 import { LatestPerKey, maxLatestMebibytes } from './latestPerKey.ts';
 import { createTextFormatter } from './messageText.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from './output.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
 
 const recordsPerWrite = 1_000;
+/** A history can have a thousand groups. */
+const historiesPerWrite = 250;
 
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());
-  return await withCluster(query.cluster, (service, registry) =>
-    read(query.uncommitted ? withUncommitted(service) : service, registry, query),
-  );
+  return await withCluster(query.cluster, (service, registry) => read(service, registry, query));
 }
 
 async function read(
-  service: ReadService,
+  cluster: ClusterService,
   registry: RegistryService | undefined,
   query: ReadArguments,
 ): Promise<number> {
+  const service = query.uncommitted ? withUncommitted(cluster) : cluster;
   const plan = await planRead(service, query);
   const { ranges, leaderless, skippedTopics } = plan;
   if (skippedTopics.length > 0)
@@ -48,14 +54,17 @@ async function read(
   const decoding = await createDecoding(query, topics, registry);
   const selection = new MessageSelection(query);
   const formatRecords = createFormatter(query, topics, decoding !== undefined);
-  if (query.format === 'csv') {
-    const header = `${decoding === undefined ? csvHeader : decodedCsvHeader}${query.isMultiTopic ? ',topic' : ''}`;
-    // As in an export, the byte order mark makes Excel read the file as UTF-8.
-    await writeStdout(`\uFEFF${header}\r\n`);
-  }
+  if (query.format === 'csv') await writeStdout(formatCsvHeader(query, decoding !== undefined));
   const write = query.format === 'text' ? writeStyled : writeStdout;
+  const lookup = new HistoryLookup(cluster, printError);
+  const printHistories = async (records: readonly StoredRecord[]): Promise<void> => {
+    for (let start = 0; start < records.length; start += historiesPerWrite)
+      await write(formatRecords(await lookup.addHistories(records.slice(start, start + historiesPerWrite))));
+  };
   const print = async (records: readonly StoredRecord[]): Promise<boolean> => {
-    await write(formatRecords(selection.select((await decoding?.decode(records)) ?? records)));
+    const selected = selection.select((await decoding?.decode(records)) ?? records);
+    if (query.deliveries) await printHistories(selected);
+    else await write(formatRecords(selected));
     return !selection.isFull;
   };
   const isComplete = query.latestPerKey
@@ -66,6 +75,8 @@ async function read(
   const blockedNote = selection.isFull ? undefined : describeBlocked(plan);
   if (blockedNote !== undefined) printError(`${blockedNote} To read them now, add --uncommitted.`);
   selection.follow();
+  if (query.follow && query.deliveries)
+    printError('deliveries are printed once, so a new message is rarely committed yet');
   if (query.follow && !selection.isFull)
     await followRanges(service, query, plan, { onRecords: print, onInterrupted: decoding?.forgetSchemas });
   for (const warning of [...selection.takeFieldWarnings(), ...selection.filterWarnings()])
@@ -74,7 +85,7 @@ async function read(
     printError(
       `${query.isMultiTopic ? `${topic}: ` : ''}partition ${partition} has no leader, and was not read`,
     );
-  return leaderless.length === 0 ? 0 : 3;
+  return leaderless.length === 0 && !lookup.hasFailed ? 0 : 3;
 }
 
 /**
@@ -110,10 +121,24 @@ async function readLatestPerKey(
   return isComplete;
 }
 
-type RecordsFormatter = (records: readonly StoredRecord[]) => string | Uint8Array;
+/** The optional columns are last, because `publish` recognises the CSV by the start of its header. */
+function formatCsvHeader({ isMultiTopic, deliveries }: ReadArguments, decodes: boolean): string {
+  const columns = [decodes ? decodedCsvHeader : csvHeader];
+  if (isMultiTopic) columns.push('topic');
+  if (deliveries) columns.push('publisher', 'deliveries');
+  // As in an export, the byte order mark makes Excel read the file as UTF-8.
+  return `\uFEFF${columns.join(',')}\r\n`;
+}
+
+function formatHistoryJson(record: RecordWithHistory, isMultiTopic: boolean): string {
+  const topicField = isMultiTopic ? `"topic":${toJsonString(record.topic)},` : '';
+  return `{${topicField}${writeJsonWithHistory(record).slice(1)}\n`;
+}
+
+type RecordsFormatter = (records: readonly RecordWithHistory[]) => string | Uint8Array;
 
 function createFormatter(
-  { format, isMultiTopic }: ReadArguments,
+  { format, isMultiTopic, deliveries }: ReadArguments,
   topics: readonly string[],
   decodes: boolean,
 ): RecordsFormatter {
@@ -125,11 +150,16 @@ function createFormatter(
     }
     case 'csv': {
       const formatRow = decodes ? writeDecodedCsvRow : writeCsvRow;
-      // The topic is the last column, because `publish` recognises the CSV by the start of its header.
-      const formatTopic = ({ topic }: StoredRecord): string => (isMultiTopic ? `,${toCsvCell(topic)}` : '');
-      return (records) => records.map((record) => `${formatRow(record)}${formatTopic(record)}\r\n`).join('');
+      const formatExtraCells = (record: RecordWithHistory): string => {
+        const topicCell = isMultiTopic ? `,${toCsvCell(record.topic)}` : '';
+        return deliveries ? `${topicCell},${listHistoryCells(record).map(toCsvCell).join(',')}` : topicCell;
+      };
+      return (records) =>
+        records.map((record) => `${formatRow(record)}${formatExtraCells(record)}\r\n`).join('');
     }
     case 'json': {
+      if (deliveries)
+        return (records) => records.map((record) => formatHistoryJson(record, isMultiTopic)).join('');
       const lines = new JsonLinesWriter();
       return (records) => {
         for (const record of records) {

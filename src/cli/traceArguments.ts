@@ -10,6 +10,8 @@ export interface TraceArguments {
   readonly cluster: ClusterArguments;
   readonly request: TraceRequest;
   readonly maxMessages: number | undefined;
+  /** If true, each message is printed with its history. */
+  readonly deliveries: boolean;
   readonly format: 'text' | 'json';
 }
 
@@ -20,6 +22,7 @@ const options = {
   field: { type: 'string' },
   'origin-topic': { type: 'string' },
   'max-scan': { type: 'string' },
+  deliveries: { type: 'boolean', default: false },
   format: { type: 'string' },
 } as const;
 
@@ -46,6 +49,7 @@ export function parseTraceArguments(args: readonly string[]): TraceArguments {
     cluster: values,
     request: { value, origin: origins[0], originTopic, topics: values.topic },
     maxMessages: maxScan === undefined ? undefined : parseCount('--max-scan', maxScan),
+    deliveries: values.deliveries,
     format: parseFormat(values.format, ['text', 'json']),
   };
 }

@@ -6,9 +6,15 @@ import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
 import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import { describeTraceGaps } from '../client/trace/describeTraceGaps.ts';
-import { type TraceProgress, type TraceResult, traceValue } from '../client/trace/traceValue.ts';
+import {
+  type TraceProgress,
+  type TraceResult,
+  type TraceStep,
+  traceValue,
+} from '../client/trace/traceValue.ts';
 import { looksUnique } from '../client/trace/valueMatcher.ts';
 import { withCluster } from './clusterCommand.ts';
+import { HistoryLookup } from './historyLookup.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from './output.ts';
 import { parseTraceArguments, type TraceArguments } from './traceArguments.ts';
 import { formatTraceJson, formatTraceText } from './traceText.ts';
@@ -18,15 +24,25 @@ const clearLine = '\r\x1b[K';
 export async function traceCommand(args: readonly string[]): Promise<number> {
   const query = parseTraceArguments(args);
   return await withCluster(query.cluster, async (service, registry) => {
-    const { steps, ...result } = await trace(service, registry, query);
+    const result = await trace(service, registry, query);
+    const lookup = new HistoryLookup(service, printError);
+    const steps = query.deliveries ? await addHistories(result.steps, lookup) : result.steps;
     if (query.format === 'json') await writeStdout(formatTraceJson(steps));
     else await writeStyled(formatTraceText(steps, getTerminal()));
-    for (const note of listNotes({ steps, ...result }, query)) printError(escapeUnprintable(note));
+    for (const note of listNotes(result, query)) printError(escapeUnprintable(note));
     const reasons = new Set(result.gaps.map(({ reason }) => reason));
     if (reasons.has('cancelled')) return 130;
-    if (reasons.has('failed')) return 3;
+    if (reasons.has('failed') || lookup.hasFailed) return 3;
     return reasons.has('notFound') ? 2 : 0;
   });
+}
+
+async function addHistories(
+  steps: readonly TraceStep[],
+  lookup: HistoryLookup,
+): Promise<readonly TraceStep[]> {
+  const records = await lookup.addHistories(steps.map(({ record }) => record));
+  return steps.map((step, index) => ({ ...step, record: records[index] ?? step.record }));
 }
 
 /** Ctrl+C ends the scan, and the steps that were found so far are returned. */

@@ -2,7 +2,8 @@
 
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { TraceStep } from '../client/trace/traceValue.ts';
-import { toJsonString, writeJsonLine } from '../messages/jsonLine.ts';
+import { toJsonString } from '../messages/jsonLine.ts';
+import { writeJsonWithHistory } from './historyText.ts';
 import { createTextFormatter } from './messageText.ts';
 import type { TerminalInfo } from './output.ts';
 import { formatTimeSpan } from './table.ts';
@@ -21,7 +22,7 @@ export function formatTraceText(steps: readonly TraceStep[], terminal: TerminalI
 export function formatTraceJson(steps: readonly TraceStep[]): string {
   const lines = steps.map(({ record, matchedIn }, index) => {
     const step = `"elapsedMs":${measureElapsedMs(steps, index) ?? null},"matchedIn":${toJsonString(matchedIn)}`;
-    return `{"topic":${toJsonString(record.topic)},${step},${writeJsonLine(record).slice(1)}\n`;
+    return `{"topic":${toJsonString(record.topic)},${step},${writeJsonWithHistory(record).slice(1)}\n`;
   });
   return lines.join('');
 }

@@ -5,7 +5,7 @@ import { type Secrets, secretPlaceholder } from './secrets.ts';
 const nameFields: ReadonlySet<string> = new Set([
   ...['name', 'checkName', 'suggestion', 'cluster', 'subject', 'subjects', 'keySchema', 'valueSchema'],
   ...['topic', 'topics', 'createdTopic', 'subscribedTopics', 'group', 'groupId', 'clientId', 'service'],
-  ...['bootstrapServers', 'registryUrl', 'clusterFile', 'file', 'path', 'at', 'code'],
+  ...['bootstrapServers', 'registryUrl', 'clusterFile', 'file', 'path', 'at', 'code', 'publisher'],
 ]);
 /** The fields of a message. The publisher has chosen all field names below them. */
 const messageFields: ReadonlySet<string> = new Set(['key', 'value', 'headers']);

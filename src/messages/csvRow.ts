@@ -6,7 +6,14 @@ import { decodeLosslessText } from './bytes.ts';
 import { type CsvCell, type CsvTable, findCsvTable } from './csvText.ts';
 import { jsonChecksum } from './jsonChecksum.ts';
 import { isJson } from './jsonDocument.ts';
-import { base64Json, bytesToJson, checksumFieldNames, exactFieldNames, toJsonString } from './jsonLine.ts';
+import {
+  base64Json,
+  bytesToJson,
+  checksumFieldNames,
+  exactFieldNames,
+  omitHistoryFields,
+  toJsonString,
+} from './jsonLine.ts';
 import { FileSyntaxError } from './lineError.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
 import { type MessageParseResult, readJsonText, readTextFields, type TextFields } from './readJsonLine.ts';
@@ -113,7 +120,7 @@ export function findMessageTable(text: string): CsvTable | undefined {
 }
 
 export function listUnknownColumns({ names }: CsvTable): readonly string[] {
-  return names.filter((name) => name !== '' && !knownColumns.has(name.toLowerCase()));
+  return omitHistoryFields(names).filter((name) => name !== '' && !knownColumns.has(name.toLowerCase()));
 }
 
 export interface CsvMessage {

@@ -68,7 +68,7 @@ export function toJsonString(text: string): string {
 }
 
 /** Escapes characters that some programs treat as line endings, or that terminals treat as commands. */
-function escapeUnsafeCharacters(json: string): string {
+export function escapeUnsafeCharacters(json: string): string {
   return json.replace(
     /[\x7f-\x9f\u2028\u2029]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -101,7 +101,23 @@ function parseObject(json: string): Fields {
 export function listUnknownFields(names: readonly string[]): readonly string[] {
   // Ordinary JSON values often have a "schema" field, so it counts only next to a decoded value.
   const isDecoded = names.includes('exactValue') || names.includes('valueChecksum');
-  return names.filter((name) => !exportFieldNames.has(name) && !(isDecoded && name === 'schema'));
+  return omitHistoryFields(names).filter(
+    (name) => !exportFieldNames.has(name) && !(isDecoded && name === 'schema'),
+  );
+}
+
+const historyFieldNames: ReadonlySet<string> = new Set([
+  'publisher',
+  'deliveries',
+  'deadLetters',
+  'original',
+  'hasDeadLetterGap',
+]);
+
+/** Removes the fields of `read --deliveries`. Ordinary data also has these names, but not next to an offset. */
+export function omitHistoryFields(names: readonly string[]): readonly string[] {
+  const hasHistory = ['deliveries', 'publisher', 'offset'].every((name) => names.includes(name));
+  return hasHistory ? names.filter((name) => !historyFieldNames.has(name)) : names;
 }
 
 /** Returns true if a line that is not valid JSON was probably meant to be in the message format. */

@@ -251,6 +251,30 @@ function testDescribeAndTrace(): void {
     assert.equal((await mcp.call('describe', { checkName: problems[0].suggestion })).verdict, 'conforming');
   });
 
+  it('adds the deliveries to read and trace, within the size of a page', async () => {
+    const topic = 'parcels';
+    const admin = kafka.admin();
+    await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
+    await admin.disconnect();
+    await send(
+      topic,
+      Array.from({ length: 200 }, (_, index) => ({ value: `parcel-${index}` })),
+    );
+    const consumer = kafka.consumer({ groupId: 'courier', maxWaitTimeInMs: 50 });
+    await consumer.subscribe({ topic, fromBeginning: true });
+    await consumer.run({ eachMessage: async () => {} });
+    await mcp.call('wait_for', { group: 'courier' }).finally(() => consumer.disconnect());
+    for (const from of [undefined, 'earliest']) {
+      const page = await mcp.call('read', { topic, from, limit: 200, deliveries: true });
+      assert.deepEqual([page.truncated, typeof page.cursor], [undefined, 'string']);
+      for (const { deliveries } of page.untrustedMessages) assert.equal(deliveries[0].state, 'committed');
+      await mcp.call('publish', { topic: 'parcel-copies', messages: page.untrustedMessages.slice(0, 1) });
+    }
+    const trace = await mcp.call('trace', { value: 'parcel-7', topics: [topic], deliveries: true });
+    assert.equal(trace.untrustedSteps[0].deliveries[0].group, 'courier');
+    assert.match(trace.notes.join(), /does not prove/);
+  });
+
   it('traces a value across topics', async () => {
     await mcp.call('publish', { topic: 'carts', keyFormat: 'long', messages: [{ key: 424242, value: 'a' }] });
     await mcp.call('publish', { topic: 'parcels', messages: [{ value: { cart: 424242 } }] });

@@ -3,11 +3,13 @@
  * cluster, the result contains only what the committed offsets prove.
  */
 import type { MessageHistory, PartitionExceptions } from '../../diagnosis/history/messageHistory.ts';
+import type { StoredRecord } from '../../messages/message.ts';
 import { ExpiringCache } from '../auth/expiringCache.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { localError } from '../errors.ts';
 import type { GroupDetail, PartitionOffset } from '../model.ts';
 import { queryEddy } from '../queryEddy.ts';
+import type { RecordWithHistory } from './historyJson.ts';
 import { inferHistories } from './inferHistories.ts';
 import { packPositions, splitTopics } from './packRequests.ts';
 
@@ -38,6 +40,12 @@ export class HistoryReader {
    */
   async readHistories(positions: readonly PartitionOffset[]): Promise<readonly MessageHistory[]> {
     return (await this.readRecorded(positions)) ?? inferHistories(await this.#listGroups(), positions);
+  }
+
+  /** Like `readHistories`, but returns a copy of each message with its history. */
+  async addHistories(records: readonly StoredRecord[]): Promise<readonly RecordWithHistory[]> {
+    const histories = await this.readHistories(records);
+    return records.map((record, index) => ({ ...record, history: histories[index] }));
   }
 
   /** Like `readHistories`, but returns undefined if the cluster does not report its history. */

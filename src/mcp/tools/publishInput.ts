@@ -36,7 +36,7 @@ interface PublishInput {
 
 const sides = ['key', 'value'] as const;
 /** The fields that `read` and `trace` return in addition to those of an export. */
-const previewFields = /^(?:time|matchedIn|(?:key|value)(?:Format|NotDecoded))$/;
+const previewFields = /^(?:time|matchedIn|omittedGroups|(?:key|value)(?:Format|NotDecoded))$/;
 
 /** @throws {LineError} whose line is the index of the invalid message */
 export async function encodeInput(

@@ -5,11 +5,13 @@ import { readPage } from '../../client/consume/readPage.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
+import { HistoryReader } from '../../client/history/historyReader.ts';
 import { exactFieldNames } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { hasCutPart, previewMessage } from '../../messages/messagePreview.ts';
 import { secretPlaceholder } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
+import { deliveriesArgument, listDeliveryNotes, previewHistory } from './messageDeliveries.ts';
 import { partArgument, readPart } from './messagePart.ts';
 import {
   filterArgument,
@@ -41,6 +43,7 @@ export const readTool = defineTool({
       .regex(/^(\d+:\d+-\d+,?)+$/, 'Expected the cursor of the previous result')
       .optional(),
     part: partArgument.optional().describe('Returns a field that was cut, in parts. Requires partition'),
+    deliveries: deliveriesArgument,
     ...formatArguments,
   }),
   annotations: { readOnlyHint: true },
@@ -68,8 +71,23 @@ export const readTool = defineTool({
       max: Infinity,
     });
     const decoder = createDecoder(topic);
-    const preview = (record: StoredRecord) => previewMessage(record, limit === 1 ? 20_000 : undefined, true);
+    const preview = (record: StoredRecord) => ({
+      ...previewMessage(record, limit === 1 ? 20_000 : undefined, true),
+      ...previewHistory(record),
+    });
     const isBackward = args.from === undefined;
+    const history = new HistoryReader(cluster.service);
+    const select = async (batch: readonly StoredRecord[]): Promise<readonly StoredRecord[]> => {
+      const matches = selection.select(await decoder.decode(batch));
+      if (!args.deliveries) return matches;
+      // The history counts towards the size of the page. The other matches cannot be on the page.
+      const start = isBackward ? Math.max(0, matches.length - limit) : 0;
+      return matches.toSpliced(
+        start,
+        limit,
+        ...(await history.addHistories(matches.slice(start, start + limit))),
+      );
+    };
     const { records, scannedCount, remaining } = await readPage(cluster.service, {
       ranges: cursor === undefined ? ranges : applyCursor(ranges, cursor),
       isBackward,
@@ -77,7 +95,7 @@ export const readTool = defineTool({
       maxMessages: limit,
       maxSize: maxPageBytes,
       measure: (record) => Buffer.byteLength(JSON.stringify(preview(record))),
-      select: async (batch) => selection.select(await decoder.decode(batch)),
+      select,
       signal,
     });
     const mask = (text: string) => secrets.mask(text, [topic]);
@@ -92,6 +110,7 @@ export const readTool = defineTool({
       decoder.schemaProblem,
       ...[...selection.takeFieldWarnings(), ...selection.filterWarnings()].map(toArgumentNames),
       describeBlocked(plan),
+      ...listDeliveryNotes(records),
       ...leaderless.map((missing) => `Partition ${missing.partition} has no leader, and was not read.`),
       isCut && 'Long fields were cut, and cannot be published. To get all of one, set partition and part.',
       remaining.length > 0 &&

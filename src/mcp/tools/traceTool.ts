@@ -1,10 +1,12 @@
 /** The `trace` tool: follows one value through all topics. */
 import { z } from 'zod';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { HistoryReader } from '../../client/history/historyReader.ts';
 import { describeTraceGaps } from '../../client/trace/describeTraceGaps.ts';
 import { maxTraceValueLength, type TraceOrigin, traceValue } from '../../client/trace/traceValue.ts';
 import { previewMessage } from '../../messages/messagePreview.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
+import { deliveriesArgument, listDeliveryNotes, previewHistory } from './messageDeliveries.ts';
 import { loadDecoders, nameArgument } from './messageSupport.ts';
 
 const maxSteps = 30;
@@ -24,6 +26,7 @@ export const traceTool = defineTool({
       .optional()
       .describe('Where the value is from, to avoid chance matches: key, value.orderId or headers.traceId'),
     topics: z.array(nameArgument).min(1).max(100).optional().describe('Names or * patterns'),
+    deliveries: deliveriesArgument,
   }),
   annotations: { readOnlyHint: true },
   async run(args, { clusters, root, signal }) {
@@ -35,10 +38,15 @@ export const traceTool = defineTool({
     const notes = [...problems, ...describeTraceGaps(gaps, englishLocalizer)];
     if (steps.length > maxSteps)
       notes.push(`The result was cut to the newest ${maxSteps} matches. Narrow it with in or topics.`);
-    const untrustedSteps = steps.slice(-maxSteps).map(({ record, matchedIn }) => ({
+    const newest = steps.slice(-maxSteps);
+    const found = newest.map(({ record }) => record);
+    const records = args.deliveries ? await new HistoryReader(cluster.service).addHistories(found) : found;
+    notes.push(...listDeliveryNotes(records));
+    const untrustedSteps = records.map((record, index) => ({
       topic: record.topic,
-      matchedIn,
+      matchedIn: newest[index]?.matchedIn,
       ...previewMessage(record, maxValueLength),
+      ...previewHistory(record),
     }));
     return { matchCount: steps.length, scannedCount: scanned, notes, untrustedSteps };
   },

@@ -1,0 +1,36 @@
+/** The fields that the history of a message adds to the JSON of the command line and of MCP. */
+import { englishLocalizer } from '../../base/localizer.ts';
+import { describeHistoryGap } from '../../diagnosis/history/describeDelivery.ts';
+import type { MessageHistory } from '../../diagnosis/history/messageHistory.ts';
+import type { StoredRecord } from '../../messages/message.ts';
+
+export interface RecordWithHistory extends StoredRecord {
+  /** Undefined if it was not requested, and null if it could not be read. */
+  readonly history?: MessageHistory | null | undefined;
+}
+
+/** Unknown values are null. */
+export function toHistoryJson(history: MessageHistory | null): object {
+  if (history === null) return { publisher: null, deliveries: null };
+  const { publisher = null, deliveries, ...links } = history;
+  return {
+    publisher,
+    deliveries: deliveries.map((delivery) => ({
+      group: delivery.group,
+      state: delivery.state,
+      count: delivery.count ?? null,
+      exceptional: delivery.isExceptional,
+      receivedAt: delivery.receivedAt ?? null,
+      committedAt: delivery.committedAt ?? null,
+      repeat: delivery.repeat ?? null,
+      gap: delivery.gap ?? null,
+    })),
+    ...links,
+  };
+}
+
+/** Returns one sentence for each reason why some deliveries of the messages are unknown. */
+export function listGapNotes(records: readonly RecordWithHistory[]): readonly string[] {
+  const gaps = records.flatMap(({ history }) => history?.deliveries ?? []).flatMap(({ gap }) => gap ?? []);
+  return [...new Set(gaps)].map((gap) => describeHistoryGap(gap, englishLocalizer));
+}
