@@ -5,6 +5,7 @@ import type { ClientActivity } from './events.ts';
 import type { ConsumerState } from './progress/progressModel.ts';
 import type { StalledMessage } from './report.ts';
 import type { Check, Finding, Rule } from './rule.ts';
+import { toStuckEvidence } from './rules/stuckConsumer.ts';
 
 const maxFindingsPerRule = 50;
 const maxStalls = 50;
@@ -12,6 +13,11 @@ const maxStalls = 50;
 /** The ID stays the same for as long as the problem lasts. */
 export function getFindingId({ rule, key }: Pick<Finding, 'rule' | 'key'>): string {
   return `${rule} ${key}`;
+}
+
+/** Sorts errors first, then the oldest first. */
+export function compareFindings(a: Finding, b: Finding): number {
+  return Number(b.severity === 'error') - Number(a.severity === 'error') || a.since - b.since;
 }
 
 export class Diagnoser {
@@ -38,16 +44,28 @@ export class Diagnoser {
     for (const check of this.#observers) check.observe?.(activity);
   }
 
-  /** Returns the current findings: errors first, then the oldest first. */
+  /** Returns the current findings, worst first. */
   evaluate(state: ClusterState, progress: ConsumerState): readonly Finding[] {
     const consumers = this.#sampler.addStalls(state, progress);
     this.#stalls = consumers.stalls
       .filter(({ isOwned }) => isOwned)
       .sort((a, b) => Number(wasReceived(b)) - Number(wasReceived(a)) || b.durationMs - a.durationMs)
       .slice(0, maxStalls)
-      .map(({ groupId, topic, partition, backlog, client: { clientId, family } }) => {
+      .map((stall) => {
+        const { groupId, topic, partition, backlog } = stall;
+        const { clientId, family } = stall.client;
+        const evidence = toStuckEvidence(stall, { symptom: 'waiting', outlier: backlog.untyped });
         const topicId = state.topics.find(({ name }) => name === topic)?.id ?? '';
-        return { groupId, topic, topicId, partition, offset: backlog.firstOffset, clientId, family };
+        return {
+          groupId,
+          topic,
+          topicId,
+          partition,
+          offset: backlog.firstOffset,
+          clientId,
+          family,
+          evidence,
+        };
       });
     const startTimes = new Map(this.#findings.map((finding) => [getFindingId(finding), finding.since]));
     this.#findings = this.#checks
@@ -60,7 +78,7 @@ export class Diagnoser {
             return { ...problem, rule, severity, since };
           }),
       )
-      .sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error') || a.since - b.since);
+      .sort(compareFindings);
     return this.#findings;
   }
 }

@@ -2,6 +2,7 @@
 import type { ClientFamily } from './clientFamily.ts';
 import type { TopicPartition } from './clusterState.ts';
 import type { Finding } from './rule.ts';
+import type { StuckEvidence } from './rules/stuckConsumer.ts';
 
 /** The next message of a running consumer that has stopped committing. A stall alone is not a mistake. */
 export interface StalledMessage extends TopicPartition {
@@ -10,9 +11,12 @@ export interface StalledMessage extends TopicPartition {
   readonly groupId: string;
   readonly clientId: string;
   readonly family: ClientFamily;
+  /** Used if the consumer's settings show that it cannot read the message. Older versions of Eddy omit it. */
+  readonly evidence?: StuckEvidence;
 }
 
 export interface DiagnosisReport {
+  /** Sorted by `compareFindings`. Views keep this order. */
   readonly findings: readonly Finding[];
   /** The input of the rules that need the workspace's code. Older versions of Eddy omit it. */
   readonly stalls?: readonly StalledMessage[] | undefined;

@@ -9,8 +9,10 @@ import type { KnownState } from '../client/diagnosis/remoteState.ts';
 import { SampleFetcher } from '../client/diagnosis/sampleFetcher.ts';
 import type { SampledMessage } from '../diagnosis/clusterState.ts';
 import { typeHeader } from '../diagnosis/consumers/outlier.ts';
+import { compareFindings } from '../diagnosis/diagnoser.ts';
 import type { StalledMessage } from '../diagnosis/report.ts';
 import type { Finding } from '../diagnosis/rule.ts';
+import { stuckConsumer } from '../diagnosis/rules/stuckConsumer.ts';
 import { type UnreadableType, unreadableType } from '../diagnosis/rules/unreadableType.ts';
 import type { TypeIdCheck } from '../workspace/control.ts';
 import type { WorkspaceModel } from '../workspace/model/workspaceModel.ts';
@@ -19,7 +21,7 @@ import { findUnreadableType } from './findUnreadableType.ts';
 interface WorkspaceFindingsOptions {
   /** Called for each read, because the project's file can change. */
   disabledRules(): readonly string[];
-  /** Called only if a stalled message has a type header, because it can start a scan. */
+  /** Called only if a consumer that may use Spring is stalled, because it can start a scan. */
   readCode(): Promise<WorkspaceModel>;
   readonly checkTypeId: TypeIdCheck;
 }
@@ -51,27 +53,29 @@ export class WorkspaceFindingsReader extends FindingsReader {
   /** @throws {KafkaError} if the cluster does not respond */
   override async read(known?: KnownState): Promise<FindingsReport> {
     const report = await super.read(known);
-    const isEnabled = !this.#options.disabledRules().includes(unreadableType.id);
-    const stalls = (report.stalls ?? []).filter(({ family }) => isEnabled && javaFamilies.includes(family));
+    const stalls = (report.stalls ?? []).filter(({ family }) => javaFamilies.includes(family));
     const added = await this.#findUnreadableTypes(stalls);
     this.#findings = added;
     // `stuck-consumer` describes the same stall without its cause.
     const isReplaced = ({ rule, subject }: Finding): boolean =>
-      rule === 'stuck-consumer' &&
+      rule === stuckConsumer.id &&
       added.some(
-        (other) => other.subject.groupId === subject.groupId && other.subject.topic === subject.topic,
+        (other) =>
+          other.key === subject.groupId && (other.rule === rule || other.subject.topic === subject.topic),
       );
-    return { ...report, findings: [...added, ...report.findings.filter((finding) => !isReplaced(finding))] };
+    const findings = [...added, ...report.findings.filter((finding) => !isReplaced(finding))];
+    return { ...report, findings: findings.sort(compareFindings) };
   }
 
   /** Returns at most one finding per group. */
   async #findUnreadableTypes(stalls: readonly StalledMessage[]): Promise<readonly Finding[]> {
-    const { id: rule, severity } = unreadableType;
     const verdicts = new Map<string, Verdict>();
     const findings = new Map<string, Finding>();
     let code: WorkspaceModel | undefined;
     for (const [stall, typeId] of await this.#readTypeIds(stalls)) {
-      const { topicId, ...place } = stall;
+      const { id: rule, severity } = typeId === '' ? stuckConsumer : unreadableType;
+      if (this.#options.disabledRules().includes(rule)) continue;
+      const { topicId, evidence: _, ...place } = stall;
       const subject = { role: 'consumer', ...place } as const;
       const key = stall.groupId;
       const verdictKey = `${stall.topic} ${typeId} ${key}`;
@@ -84,15 +88,16 @@ export class WorkspaceFindingsReader extends FindingsReader {
         verdict = { evidence, at: Date.now() };
       }
       verdicts.set(verdictKey, verdict);
-      if (verdict.evidence === undefined || findings.has(key)) continue;
+      const evidence = toEvidence(stall, verdict.evidence);
+      if (evidence === undefined || findings.has(key)) continue;
       const since = this.#findings.find((finding) => finding.key === key)?.since ?? verdict.at;
-      findings.set(key, { rule, severity, key, subject, evidence: verdict.evidence, since });
+      findings.set(key, { rule, severity, key, subject, evidence, since });
     }
     this.#verdicts = verdicts;
     return [...findings.values()];
   }
 
-  /** Omits the messages without a type ID, and those that cannot be read now. */
+  /** Omits the messages whose type Spring does not check, and those that cannot be read now. */
   async #readTypeIds(stalls: readonly StalledMessage[]): Promise<ReadonlyMap<StalledMessage, string>> {
     const typeIds = new Map<StalledMessage, string>();
     for (const stall of stalls) {
@@ -110,10 +115,17 @@ export class WorkspaceFindingsReader extends FindingsReader {
   }
 }
 
-/** Spring uses the last header, and ignores it if the value is null. */
+/** A message without the header is the publisher's mistake, so it gets the evidence of `stuck-consumer`. */
+function toEvidence({ evidence }: StalledMessage, rejection: UnreadableType | undefined): unknown {
+  if (rejection?.typeId !== '') return rejection;
+  return evidence && { ...evidence, headerRequiredBy: rejection.service };
+}
+
+/** Spring uses the last header, and ignores it if the value is null. Returns '' if there is no header. */
 function readTypeId(message: SampledMessage | undefined): string | undefined {
-  const header = message?.headers.findLast(({ key }) => key === typeHeader)?.value;
-  if (!header || message?.value === null) return undefined;
+  if (message === undefined || message.value === null) return undefined;
+  const header = message.headers.findLast(({ key }) => key === typeHeader)?.value;
+  if (!header) return '';
   const typeId = new TextDecoder().decode(header);
   return typeIdPattern.test(typeId) ? typeId : undefined;
 }

@@ -19,6 +19,11 @@ interface Backlog {
    * The outliers around the first message, and around the last delivery to a reader that has disconnected.
    */
   readonly outliers: readonly Outlier[];
+  /**
+   * The first message, if it differs only by a missing type header. It is not among `outliers`, because only
+   * the consumer's settings show whether the header is required.
+   */
+  readonly untyped?: Outlier | undefined;
 }
 
 export interface Stall
@@ -89,7 +94,11 @@ export class StallSampler {
       restarts: wait.restarts,
       restartedAt: wait.restartedAt,
       isOwned: owner !== undefined,
-      backlog: { ...backlog, outliers },
+      backlog: {
+        ...backlog,
+        outliers: outliers.filter((outlier) => !isUntyped(outlier)),
+        untyped: outliers.find((outlier) => isUntyped(outlier) && outlier.offset === backlog.firstOffset),
+      },
     };
   }
 
@@ -115,6 +124,10 @@ export class StallSampler {
     this.#samples.set(wait, { key, finalOffset, outliers });
     return outliers;
   }
+}
+
+function isUntyped({ difference }: Outlier): boolean {
+  return difference.type === 'missingTypeHeader';
 }
 
 export function toKey(groupId: string, partition: TopicPartition): string {

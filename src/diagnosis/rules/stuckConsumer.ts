@@ -1,6 +1,7 @@
 /**
  * Reports a group that cannot process a message. A slow consumer also commits nothing, so the rule needs more
- * evidence: retries, restarts, or a message that differs from its neighbours.
+ * evidence: retries, restarts, or a message that differs from its neighbours. It advises skipping a message
+ * only with evidence against it, because a consumer also retries while its database is down.
  */
 import type { Localizer } from '../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
@@ -19,7 +20,9 @@ interface Symptom {
   readonly outlier?: Outlier | undefined;
 }
 
-interface Evidence extends Symptom {
+export interface StuckEvidence extends Symptom {
+  /** The service whose settings require the type header that the message lacks. */
+  readonly headerRequiredBy?: string;
   readonly durationMs: number;
   readonly hasCommitted: boolean;
   readonly isLastMessage: boolean;
@@ -36,7 +39,7 @@ const maxRestartAgeMs = 60_000;
 /** A consumer that crashes on a message does not stay connected this long. */
 const minReplayMs = 12_000;
 
-export const stuckConsumer: Rule<Evidence> = {
+export const stuckConsumer: Rule<StuckEvidence> = {
   id: 'stuck-consumer',
   description: 'A consumer cannot process a message, so the later messages of the partition wait.',
   severity: 'error',
@@ -51,7 +54,8 @@ export const stuckConsumer: Rule<Evidence> = {
   }),
   explain({ subject, evidence }, l10n) {
     const { groupId = '', topic = '', partition = 0, offset = 0 } = subject;
-    const { outlier, durationMs } = evidence;
+    const { outlier, durationMs, headerRequiredBy } = evidence;
+    const blamesMessage = outlier !== undefined || headerRequiredBy !== undefined;
     const seconds = Math.round(durationMs / 1000);
     const sentences = [
       l10n.t(
@@ -63,12 +67,23 @@ export const stuckConsumer: Rule<Evidence> = {
         seconds,
       ),
       outlier && describeDifference(outlier.difference, l10n),
+      headerRequiredBy &&
+        l10n.t(
+          '{0} cannot read a message without a {1} header, because its JSON deserializer has no default type.',
+          headerRequiredBy,
+          typeHeader,
+        ),
       outlier?.publisher && describePublisher(outlier.publisher, l10n),
       describeSymptom(evidence, l10n),
-      outlier ? undefined : describeAlternative(evidence, l10n),
+      blamesMessage ? undefined : describeAlternative(evidence, l10n),
     ];
     const message = sentences.filter(Boolean).join(' ');
-    return { label: l10n.t('stuck on a message'), message, fix: describeFix(subject, l10n) };
+    const fix = blamesMessage
+      ? describeFix(subject, l10n)
+      : l10n.t(
+          "Look for the error in the consumer's log. Eddy has no evidence that the message is the cause.",
+        );
+    return { label: l10n.t('stuck on a message'), message, fix };
   },
 };
 
@@ -153,19 +168,27 @@ function findCrash(stall: Stall, reader: Reader, { members }: Consumers): Sympto
   return outlier && { symptom: 'stopped', outlier };
 }
 
-function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem<Evidence>[] {
+function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem<StuckEvidence>[] {
   if (symptom === undefined) return [];
-  const { groupId, topic, partition, backlog, durationMs, committed } = stall;
+  const { groupId, topic, partition, backlog } = stall;
   const { clientId, family } = stall.client;
   const offset = symptom.outlier?.offset ?? backlog.firstOffset;
-  const hasCommitted = committed !== undefined;
   return [
     {
       key: groupId,
       subject: { role: 'consumer', groupId, topic, partition, offset, clientId, family },
-      evidence: { ...symptom, durationMs, hasCommitted, isLastMessage: backlog.hasOneMessage },
+      evidence: toStuckEvidence(stall, symptom),
     },
   ];
+}
+
+export function toStuckEvidence({ durationMs, committed, backlog }: Stall, symptom: Symptom): StuckEvidence {
+  return {
+    ...symptom,
+    durationMs,
+    hasCommitted: committed !== undefined,
+    isLastMessage: backlog.hasOneMessage,
+  };
 }
 
 function describeDifference(difference: Difference, l10n: Localizer): string {
@@ -205,7 +228,7 @@ function describeSymptom({ symptom, count = 0 }: Symptom, l10n: Localizer): stri
 }
 
 function describeAlternative(
-  { symptom, hasCommitted, isLastMessage }: Evidence,
+  { symptom, hasCommitted, isLastMessage }: StuckEvidence,
   l10n: Localizer,
 ): string | undefined {
   if (symptom === 'restarts' && !hasCommitted)

@@ -41,6 +41,8 @@ export async function checkTypeId(
   const { modules } = scan.settings;
   const settings = readLocalTypeSettings(query, scan.settings);
   if (settings === undefined || settings.mappings.has(typeId)) return undefined;
+  const hasHeader = typeId !== '';
+  if (!hasHeader && settings.defaultTypes.length > 0) return undefined;
   const classpath = [serviceFolder, ...modules.listLibraries(serviceFolder)];
   const isOwn = (path: string) => classpath.includes(modules.findModule(path)) && !isTestPath(path);
   const sources = scan.files.filter(({ family, path }) => family === 'jvm' && isOwn(path));
@@ -52,10 +54,11 @@ export async function checkTypeId(
     if (listener === undefined || !hasOnlyDefaultListeners(listener)) return undefined;
     const setups = setupFiles.map(({ path }) => index.readFile(path));
     if (setups.some((file) => file === undefined || configuresConsumer(file))) return undefined;
-    const found = findSameNameClasses(typeId, index);
+    const found = hasHeader ? findSameNameClasses(typeId, index) : [];
     return workspace.isExhausted ? undefined : found;
   });
   if (classes === undefined) return undefined;
+  if (!hasHeader) return { localClass: undefined, reason: 'missing' };
 
   const ownNames = classes.filter(({ file }) => isOwn(file.path)).map(getBinaryName);
   const hasClass =

@@ -6,6 +6,7 @@ export interface TypeIdQuery {
   /** The listener's file. */
   readonly path: string;
   readonly serviceFolder: string;
+  /** Empty for a message without the header. Its rejection has the reason `missing`. */
   readonly typeId: string;
 }
 

@@ -50,18 +50,19 @@ describe('stuck-consumer', () => {
     assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 24);
   });
 
-  it('reports a missing type header', () => {
+  it('does not blame a missing type header, which the consumer may not need', () => {
     const scenario = new ConsumerScenario('java').publish(5, {
       headers: [{ key: '__TypeId__', value: null }],
     });
     scenario.publish(1).start().commit(5).fetch(5).run(20, 'blocked');
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /no __TypeId__ header, while 5 other/);
+    assert.deepEqual([...scenario.reported], []);
   });
 
   it('reports retries of an ordinary message', () => {
     const scenario = caughtUp('kafkajs').publish(1);
     repeat(5, () => scenario.fetch(24).run(4));
     assert.match(findOnly(scenario, 'stuck-consumer').message, /received the message 5 times\.$/);
+    assert.doesNotMatch(findOnly(scenario, 'stuck-consumer').fix, /skip/i);
   });
 
   for (const [place, count] of [

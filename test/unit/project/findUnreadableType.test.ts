@@ -114,7 +114,22 @@ describe('findUnreadableType', () => {
     assert.equal((await find(foreignType, changes))?.reason, 'untrusted');
   });
 
+  it('reports a missing header if there is no default type', async () => {
+    assert.equal((await find('', trustAll))?.reason, 'missing');
+  });
+
   const silentCases: readonly (readonly [string, string, Files])[] = [
+    ['no header and a default type', '', { [profilePath]: `${json}.value.default.type=a.B` }],
+    [
+      'no header and another deserializer',
+      '',
+      { [profilePath]: 'spring.kafka.consumer.value-deserializer=a.B' },
+    ],
+    [
+      'no header and a factory in the code',
+      '',
+      { 'payments/src/main/java/A.java': 'class A { ConsumerFactory factory; }' },
+    ],
     ['a mapped ID', 'order', {}],
     ['a class of the service', 'com.shop.payments.Order', {}],
     ['a subpackage of a mapped class', 'com.shop.refunds.v2.Refund', {}],
