@@ -3,7 +3,7 @@
 import { addTo } from '../base/multimap.ts';
 import { CodeIndex, type Direction } from './codeIndex.ts';
 import { type DerivedTopic, findDerivedTopics, isDeadLetterName, isHiddenTopic } from './derivedTopics.ts';
-import { findMismatches } from './findMismatches.ts';
+import { findMismatches, pairDeadLetterTopics } from './findMismatches.ts';
 import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInput.ts';
@@ -14,9 +14,10 @@ import { findOnly, type Owner, toOwner } from './owner.ts';
 import { placeFindings } from './placeFindings.ts';
 import { ServiceNodes } from './serviceNodes.ts';
 import { listGroupTopics, listSubscriptions, type Subscription } from './subscriptions.ts';
-import { compareReadings, toReading, withProblem } from './toReading.ts';
+import { compareEdgeReadings, compareReadings, toReading, withProblem } from './toReading.ts';
+import { unfoldTopics } from './unfoldTopics.ts';
 
-/** The result does not depend on the order of the input's lists. */
+/** The result does not depend on the order of the input's lists, except for the findings. */
 export function buildFlowGraph(input: FlowInput): FlowGraph {
   return new GraphBuilder(input).build();
 }
@@ -49,8 +50,10 @@ class GraphBuilder {
   }
 
   build(): FlowGraph {
+    const pairs = [...pairDeadLetterTopics(this.#code, this.#cluster), ...this.#input.mismatches];
+    this.#unfoldProblems(pairs);
     let groups = this.#matchGroups();
-    if (this.#unfoldTopics(groups)) groups = this.#matchGroups();
+    while (unfoldTopics(this.#derived, this.#code, groups)) groups = this.#matchGroups();
     for (const [subscription, owner] of groups) this.#addSubscription(subscription, owner);
     const publishers = (this.#cluster?.publishers ?? []).toSorted(comparePublishers);
     const matcher = new PublisherMatcher(this.#code, this.#derived, groups);
@@ -58,17 +61,17 @@ class GraphBuilder {
     this.#addCodeEdges();
     this.#addReplyEdges();
     const problems = placeFindings(this.#cluster?.findings ?? [], this.#readings, this.#derived);
-    const markAndSort = (unmarked: readonly FlowReading[]): readonly FlowReading[] =>
-      unmarked.map((reading) => withProblem(reading, problems.byReading.get(reading))).sort(compareReadings);
-    const readings = markAndSort(this.#readings);
+    const mark = (unmarked: readonly FlowReading[]): FlowReading[] =>
+      unmarked.map((reading) => withProblem(reading, problems.byReading.get(reading)));
+    const readings = mark(this.#readings).sort(compareReadings);
     const edges = [...this.#edges.values()].map((edge) => ({
       ...edge,
-      readings: markAndSort(edge.readings),
+      readings: mark(edge.readings).sort(compareEdgeReadings),
     }));
     const topics = this.#createTopicNodes(groups, problems.byTopic);
     const troubled = readings.filter(({ needsAttention }) => needsAttention);
     const services = this.#services.list(new Set(troubled.map(({ service }) => service)));
-    const mismatches = findMismatches(this.#input.mismatches, edges, services);
+    const mismatches = findMismatches(pairs, edges, services);
     const markedTopics = topics.map((topic) => {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
@@ -98,29 +101,13 @@ class GraphBuilder {
     return matchGroups(this.#code, listSubscriptions(this.#cluster?.groups ?? [], this.#derived));
   }
 
-  /**
-   * Unfolds each retry or dead-letter topic whose reader does not read the original topic. An arrow from the
-   * original topic to that reader would be false. Returns true if it has unfolded a topic.
-   */
-  #unfoldTopics(groups: ReadonlyMap<Subscription, Owner>): boolean {
-    const topicsByReader = new Map<string, string[]>();
-    for (const service of this.#code.services.values())
-      topicsByReader.set(toOwner(service).id, [...service.topics.reads, ...service.topics.unknown]);
-    for (const [{ partitions, members }, { id }] of groups) {
-      for (const { topic } of partitions) addTo(topicsByReader, id, topic);
-      for (const { assignment, subscribedTopics = [] } of members)
-        for (const topic of [...subscribedTopics, ...assignment.map(({ topic }) => topic)])
-          addTo(topicsByReader, id, topic);
-    }
-    const count = this.#derived.size;
-    for (const topics of topicsByReader.values()) {
-      for (const topic of topics) {
-        const derived = this.#derived.get(topic);
-        if (derived !== undefined && derived.kind !== 'streams' && !topics.includes(derived.owner))
-          this.#derived.delete(topic);
-      }
-    }
-    return this.#derived.size < count;
+  /** A topic needs its own node to show a problem. The finding of a group is shown on the group's arrow. */
+  #unfoldProblems(mismatches: FlowInput['mismatches']): void {
+    for (const topic of mismatches.flat()) this.#derived.delete(topic);
+    for (const { name, outage } of this.#clusterTopics.values())
+      if (outage !== undefined) this.#derived.delete(name);
+    for (const { subject } of this.#cluster?.findings ?? [])
+      if (subject.groupId === undefined && subject.topic !== undefined) this.#derived.delete(subject.topic);
   }
 
   #addSubscription(subscription: Subscription, owner: Owner): void {
@@ -214,7 +201,7 @@ class GraphBuilder {
     foldedTopics: readonly FoldedTopic[],
     problem: FlowProblem | undefined,
   ): TopicNode {
-    const { messageCount, rate } = this.#clusterTopics.get(name) ?? {};
+    const { messageCount, rate, outage } = this.#clusterTopics.get(name) ?? {};
     const isDeadLetter = isDeadLetterName(name);
     const hasFoldedDeadLetters = foldedTopics.some(
       (topic) => topic.kind === 'deadLetter' && (topic.messageCount ?? 0) > 0,
@@ -228,7 +215,8 @@ class GraphBuilder {
       messageCount,
       rate,
       foldedTopics,
-      needsAttention: hasDeadLetters || problem !== undefined,
+      needsAttention: hasDeadLetters || problem !== undefined || outage !== undefined,
+      outage,
       isDeadLetter,
       problem,
     };

@@ -62,8 +62,10 @@ export interface TopicNode {
   /** The retry and dead-letter topics of this topic. */
   readonly foldedTopics: readonly FoldedTopic[];
   readonly needsAttention: boolean;
-  /** True for a dead-letter topic that is not folded: it has no single owner, or another service reads it. */
+  /** True for a dead-letter topic that is not folded: for example, another service reads it. */
   readonly isDeadLetter?: boolean;
+  /** Set if some of the topic's partitions are offline. */
+  readonly outage?: 'noLeader' | 'leaderUnreachable' | undefined;
   /** A similar topic. One of the two has only publishers, and the other has only listeners. */
   readonly mismatchedWith?: string | undefined;
   /** The worst of the graph's `otherProblems` that concern this topic. */
@@ -77,6 +79,8 @@ export interface FlowProblem {
   /** A few words, as in the tree. */
   readonly label: string;
   readonly message: string;
+  /** The index in the report, whose order all views use. */
+  readonly rank: number;
 }
 
 export interface FoldedTopic {

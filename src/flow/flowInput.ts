@@ -1,9 +1,10 @@
 /** The facts about the code and the cluster from which `buildFlowGraph` builds the graph. */
 
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
-import type { Explanation, Severity, Subject } from '../diagnosis/rule.ts';
+import type { Explanation, Subject } from '../diagnosis/rule.ts';
 import type { Assignment } from '../workspace/model/assignment.ts';
 import type { ServiceLocation } from '../workspace/model/topicMap.ts';
+import type { TopicNode } from './flowGraph.ts';
 import type { InferredId } from './listInferences.ts';
 
 export interface FlowInput {
@@ -35,16 +36,16 @@ export interface FlowCluster {
   readonly groups: readonly FlowGroup[];
   /** Undefined if the cluster does not report publishers. */
   readonly publishers: readonly FlowPublisher[] | undefined;
+  /** In the order of the report, worst first. */
   readonly findings: readonly FlowFinding[];
 }
 
 /** The part of a displayed finding that the graph needs. */
 export interface FlowFinding extends Pick<Explanation, 'label' | 'message'> {
-  readonly severity: Severity;
   readonly subject: Pick<Subject, 'groupId' | 'topic' | 'clientId'>;
 }
 
-export interface FlowTopic {
+export interface FlowTopic extends Pick<TopicNode, 'outage'> {
   readonly name: string;
   readonly messageCount: number | undefined;
   /** Messages per second. */

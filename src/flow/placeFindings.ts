@@ -2,7 +2,6 @@
 import { addTo } from '../base/multimap.ts';
 import type { DerivedTopic } from './derivedTopics.ts';
 import type { FlowProblem, FlowReading } from './flowGraph.ts';
-import { compareIds } from './flowIds.ts';
 import type { FlowFinding } from './flowInput.ts';
 
 interface PlacedFindings {
@@ -27,9 +26,9 @@ export function placeFindings(
   const byReading = new Map<FlowReading, FlowProblem>();
   const byTopic = new Map<string, FlowProblem>();
   const others: FlowProblem[] = [];
-  for (const { subject, label, message } of findings.toSorted(compareFindings)) {
+  for (const [rank, { subject, label, message }] of findings.entries()) {
     const { groupId, topic, clientId } = subject;
-    const problem = { name: groupId ?? topic ?? clientId ?? '', label, message };
+    const problem = { name: groupId ?? topic ?? clientId ?? '', label, message, rank };
     const ofGroup = readingsByGroup.get(groupId);
     if (ofGroup === undefined) {
       others.push(problem);
@@ -44,12 +43,4 @@ export function placeFindings(
       if (!byReading.has(reading)) byReading.set(reading, problem);
   }
   return { byReading, byTopic, others };
-}
-
-function compareFindings(a: FlowFinding, b: FlowFinding): number {
-  return (
-    Number(b.severity === 'error') - Number(a.severity === 'error') ||
-    compareIds(a.label, b.label) ||
-    compareIds(a.message, b.message)
-  );
 }

@@ -41,6 +41,15 @@ export function withProblem(reading: FlowReading, problem: FlowProblem | undefin
 
 /** Sorts the worst reading first. The lag is ignored, so that rows do not move with every update. */
 export function compareReadings(a: FlowReading, b: FlowReading): number {
+  return compareStates(a, b) || compareIds(a.groupId, b.groupId) || compareIds(a.topic ?? '', b.topic ?? '');
+}
+
+/** An arrow opens its first group, so the lag decides between groups in the same state. */
+export function compareEdgeReadings(a: FlowReading, b: FlowReading): number {
+  return compareStates(a, b) || (b.waiting ?? 0) - (a.waiting ?? 0) || compareIds(a.groupId, b.groupId);
+}
+
+function compareStates(a: FlowReading, b: FlowReading): number {
   const byAttention = Number(b.needsAttention) - Number(a.needsAttention);
   const byProblem = Number(b.problem !== undefined) - Number(a.problem !== undefined);
   const byProgress =
@@ -48,10 +57,9 @@ export function compareReadings(a: FlowReading, b: FlowReading): number {
   return (
     byAttention ||
     byProblem ||
+    (a.problem?.rank ?? 0) - (b.problem?.rank ?? 0) ||
     byProgress ||
-    Number(isWorking(a)) - Number(isWorking(b)) ||
-    compareIds(a.groupId, b.groupId) ||
-    compareIds(a.topic ?? '', b.topic ?? '')
+    Number(isWorking(a)) - Number(isWorking(b))
   );
 }
 

@@ -131,16 +131,17 @@ function problemsNodes(
 
 /** A finding needs a certain cause. Without this row, a cluster with a failing group would look healthy. */
 function groupsToCheckNodes(
-  { findings, isPaused }: FindingsState,
+  { findings }: FindingsState,
   groups: readonly PolledGroup[],
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   const explainedIds = new Set(findings.map(({ subject }) => subject.groupId));
-  const unexplained = groups.filter(
-    ({ groupId, progress }) => needsAttention(progress) && !explainedIds.has(groupId),
-  );
-  // During a fault, the cause is known.
-  if (unexplained.length === 0 || isPaused) return [];
+  const unexplained = groups.filter(({ groupId, lastWarning, progress = lastWarning }) => {
+    // The row of the topic shows this cause.
+    const isOnlyOffline = progress?.status === 'reading' && progress.fact?.type === 'noLeader';
+    return needsAttention(progress) && !isOnlyOffline && !explainedIds.has(groupId);
+  });
+  if (unexplained.length === 0) return [];
   const row = noticeNode('groups to check', {
     label: l10n.t('Groups to Check'),
     description: l10n.count(unexplained.length),

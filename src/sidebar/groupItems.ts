@@ -30,7 +30,7 @@ import {
 import type { TreeNode } from './tree.ts';
 
 export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNode {
-  const { groupId, members, progress, failure } = group;
+  const { groupId, members, progress = group.lastWarning, failure } = group;
   const idleCount = members.filter((member) => isIdle(group, member)).length;
   const idleText = idleCount === 0 ? undefined : l10n.t('{0} idle', l10n.count(idleCount));
   const oldTopics = listUnsubscribedTopics(group);
@@ -54,7 +54,7 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
       label: groupId,
       description: joinLabels([...facts, notableState]),
       tooltip: groupTooltip({ ...group, partitions }, joinLabels([...details, notableState]), l10n),
-      ...(group.lastKnown === true
+      ...(group.lastKnown === true && group.lastWarning === undefined
         ? { icon: 'history', color: 'disabledForeground' }
         : progressIcon(progress)),
       context: groupContext(group),
@@ -137,7 +137,7 @@ function groupTooltip(group: PolledGroup, summary: string, l10n: FormattingLocal
   return [
     group.state === '' ? group.groupId : l10n.t('Group {0}: {1}', group.groupId, group.state),
     summary,
-    ...progressTooltipLines(group.progress, group.partitions, l10n),
+    ...progressTooltipLines(group.progress ?? group.lastWarning, group.partitions, l10n),
     ...(group.lastKnown === true
       ? [l10n.t('The group coordinator is not responding. This is the last known state.')]
       : []),

@@ -3,7 +3,7 @@
  * long topic list cannot push them out of sight.
  */
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { GroupDetail } from '../client/model.ts';
+import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
 import { describeNotableStatus } from '../diagnosis/progress/describeProgress.ts';
 import { compareProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { ExplorerState } from './clusterTree.ts';
@@ -59,9 +59,11 @@ export function groupsTree(
 }
 
 /** Returns, for example, `1 retrying` and `2 stopped`. */
-function countStatuses(groups: readonly GroupDetail[], l10n: FormattingLocalizer): readonly string[] {
+function countStatuses(groups: readonly PolledGroup[], l10n: FormattingLocalizer): readonly string[] {
   const counts = new Map<string, number>();
-  for (const progress of groups.flatMap(({ progress }) => progress ?? []).sort(compareProgress)) {
+  for (const progress of groups
+    .flatMap(({ progress, lastWarning }) => progress ?? lastWarning ?? [])
+    .sort(compareProgress)) {
     const status = describeNotableStatus(progress, l10n);
     if (status !== undefined) counts.set(status, (counts.get(status) ?? 0) + 1);
   }

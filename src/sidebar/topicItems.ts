@@ -5,6 +5,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { PartitionReassignmentInfo } from '../client/adminService.ts';
+import { findOutage } from '../client/findOutage.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, TopicInfo } from '../client/model.ts';
 import type { BlockedPartition } from '../clusters/live/openTransactions.ts';
@@ -343,7 +344,8 @@ function findHealthProblem(
   unreachableBrokers: ReadonlySet<number>,
   l10n: FormattingLocalizer,
 ): HealthProblem | undefined {
-  if (partitions.some((partition) => partition.leader < 0)) {
+  const outage = findOutage(partitions, unreachableBrokers);
+  if (outage === 'noLeader') {
     return {
       label: l10n.t('no leader'),
       explanation: l10n.t('Partitions without a leader cannot be written to or read from.'),
@@ -351,7 +353,7 @@ function findHealthProblem(
       color: 'list.errorForeground',
     };
   }
-  if (partitions.some((partition) => unreachableBrokers.has(partition.leader))) {
+  if (outage === 'leaderUnreachable') {
     return {
       label: l10n.t('leader unreachable'),
       explanation: l10n.t('The partition has a leader, but Eddy cannot reach it.'),

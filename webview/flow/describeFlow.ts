@@ -9,8 +9,8 @@ import type {
   FlowReading,
   TopicNode,
 } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeStatus } from '../../src/diagnosis/progress/describeProgress.ts';
 import type { NumberFormatter } from '../format.ts';
+import { describeReadingStatus } from './describeState.ts';
 import { isWorking, listDeadLetters, listServices, listTopics } from './flowRows.ts';
 
 export interface Headline {
@@ -24,7 +24,7 @@ export interface FlowCluster extends Pick<ClusterSummary, 'status' | 'staleGroup
   readonly isResponding: boolean;
 }
 
-const maxAnnouncedGroups = 3;
+const maxListedNames = 3;
 
 export function describeFlow(graph: FlowGraph, cluster: FlowCluster, numbers: NumberFormatter): Headline {
   if (cluster.status !== 'running') {
@@ -36,29 +36,34 @@ export function describeFlow(graph: FlowGraph, cluster: FlowCluster, numbers: Nu
     return { isWarning: true, lead: l10n.t('The cluster is not responding.'), details };
   }
   const groups = describeGroups(graph, numbers);
-  const warnings = listWarnings(graph, cluster, numbers);
+  const warnings = listWarnings(graph, numbers);
   const notes = listNotes(graph, numbers);
-  const [firstWarning, ...otherWarnings] = warnings;
-  if (groups.isWarning || firstWarning === undefined)
-    return { ...groups, details: [...groups.details, ...warnings, ...notes] };
-  return {
-    isWarning: true,
-    lead: firstWarning,
-    details: [...otherWarnings, groups.lead, ...groups.details, ...notes],
-  };
+  const outages = listOutages(graph, cluster, numbers);
+  const ofGroups = [groups.lead, ...groups.details];
+  const groupsComeFirst = groups.isWarning && !hasWorseProblemThanGroups(graph);
+  const problems = groupsComeFirst ? [...ofGroups, ...warnings] : [...warnings, ...ofGroups];
+  const [lead = groups.lead, ...details] = [...outages, ...problems, ...notes];
+  return { isWarning: groups.isWarning || outages.length + warnings.length > 0, lead, details };
+}
+
+function hasWorseProblemThanGroups({ otherProblems, readings }: FlowGraph): boolean {
+  return (otherProblems[0]?.rank ?? Infinity) < (readings[0]?.problem?.rank ?? Infinity);
+}
+
+function listNames(names: ReadonlySet<string>): string {
+  const text = [...names].sort().slice(0, maxListedNames).join(', ');
+  return names.size > maxListedNames ? `${text}, …` : text;
 }
 
 /** Returns the text for screen readers. It changes only if a group gets or loses a warning, or stops. */
 export function describeForAnnouncement({ readings }: FlowGraph): string {
-  const list = (groupIds: ReadonlySet<string>): string => {
-    const names = [...groupIds].sort().slice(0, maxAnnouncedGroups).join(', ');
-    return groupIds.size > maxAnnouncedGroups ? `${names}, …` : names;
-  };
   const troubled = toGroupIds(readings.filter(({ needsAttention }) => needsAttention));
   const stopped = toGroupIds(readings.filter(({ status }) => status === 'stopped'));
   const attention =
-    troubled.size === 0 ? l10n.t('No group has a warning.') : l10n.t('Needs attention: {0}.', list(troubled));
-  return stopped.size === 0 ? attention : `${attention} ${l10n.t('Stopped: {0}.', list(stopped))}`;
+    troubled.size === 0
+      ? l10n.t('No group has a warning.')
+      : l10n.t('Needs attention: {0}.', listNames(troubled));
+  return stopped.size === 0 ? attention : `${attention} ${l10n.t('Stopped: {0}.', listNames(stopped))}`;
 }
 
 function describeGroups(graph: FlowGraph, numbers: NumberFormatter): Headline {
@@ -110,15 +115,27 @@ function isFormerSubscription({ status, groupId }: FlowReading, { readings }: Fl
 function describeFirst(readings: readonly FlowReading[]): readonly string[] {
   return readings
     .slice(0, 1)
-    .map((reading) => `${reading.groupId}: ${reading.problem?.label ?? describeStatus(reading, l10n)}.`);
+    .map((reading) => `${reading.groupId}: ${reading.problem?.label ?? describeReadingStatus(reading)}.`);
 }
 
-function listWarnings(graph: FlowGraph, { staleGroups }: FlowCluster, numbers: NumberFormatter): string[] {
-  const warnings: string[] = [];
+/** These come first, because they can cause every other warning. */
+function listOutages(graph: FlowGraph, { staleGroups }: FlowCluster, numbers: NumberFormatter): string[] {
+  const outages: string[] = [];
+  const offline = new Set(
+    listTopics(graph)
+      .filter(({ outage }) => outage !== undefined)
+      .map(({ name }) => name),
+  );
+  if (offline.size > 0) outages.push(l10n.t('Topics with offline partitions: {0}.', listNames(offline)));
   if (staleGroups.length > 0)
-    warnings.push(
+    outages.push(
       l10n.t('Groups whose coordinator is not responding: {0}.', numbers.count(staleGroups.length)),
     );
+  return outages;
+}
+
+function listWarnings(graph: FlowGraph, numbers: NumberFormatter): string[] {
+  const warnings: string[] = [];
   const [problem, ...moreProblems] = graph.otherProblems;
   if (problem !== undefined) warnings.push(`${problem.name}: ${problem.label}.`);
   if (moreProblems.length > 0)

@@ -38,6 +38,8 @@ export interface NodeRow<Node> extends FlowRow {
 
 /** A smaller lag comes and goes in normal work, and does not affect the order. */
 const minRankedLag = 100;
+/** Findings precede all other rows, except for offline topics. */
+const firstFindingRank = -1_000_000;
 
 export function listGroupRows(graph: FlowGraph, filter: string): readonly GroupRow[] {
   const services = new Map(listServices(graph).map((service) => [service.id, service]));
@@ -84,7 +86,8 @@ export function isWorking({ status, needsAttention }: FlowReading): boolean {
 
 function rankReading(reading: FlowReading): number {
   const { needsAttention, problem, status, waiting = 0 } = reading;
-  if (problem !== undefined || (needsAttention && status === 'retrying')) return 0;
+  if (problem !== undefined) return firstFindingRank + problem.rank;
+  if (needsAttention && status === 'retrying') return 0;
   if (needsAttention) return status === 'reading' || status === 'caught-up' ? 2 : 1;
   if (!isWorking(reading)) return waiting > 0 ? 3 : 4;
   // Each further digit of the lag moves a working group up.
@@ -121,7 +124,10 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
     .sort(compareRows);
 }
 
-function rankNode({ needsAttention, state }: ServiceNode | TopicNode): number {
+function rankNode(node: ServiceNode | TopicNode): number {
+  if (node.type === 'topic' && node.outage !== undefined) return firstFindingRank - 1;
+  if (node.type === 'topic' && node.problem !== undefined) return firstFindingRank + node.problem.rank;
+  const { needsAttention, state } = node;
   if (needsAttention) return 0;
   return state === 'missing' || state === 'notRunning' ? 1 : 2;
 }

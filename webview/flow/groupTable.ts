@@ -2,11 +2,12 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FlowReading } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeNote, describeStatus } from '../../src/diagnosis/progress/describeProgress.ts';
+import { describeNote } from '../../src/diagnosis/progress/describeProgress.ts';
 import { formatClock, formatLagCount } from '../format.ts';
 import { icon } from '../icons.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import * as frame from '../state.ts';
+import { describeReadingStatus } from './describeState.ts';
 import { canOpenCode, openCode, openGroup, openMessages } from './flowActions.ts';
 import { type GroupRow, isWorking, listDeadLetters } from './flowRows.ts';
 import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
@@ -56,7 +57,7 @@ function renderService({ service, reading }: GroupRow): TemplateResult {
 }
 
 function renderStatus({ reading, topic }: GroupRow): TemplateResult {
-  const status = describeStatus(reading, l10n);
+  const status = describeReadingStatus(reading);
   const isStale = frame.cluster.value.staleGroups.includes(reading.groupId);
   const note = isStale ? l10n.t('This is the last known state.') : describeReadingNote(reading);
   const isWarning = reading.needsAttention && reading.problem === undefined;

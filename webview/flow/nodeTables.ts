@@ -7,6 +7,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
 import { describeService } from './describeService.ts';
+import { describeOutage } from './describeState.ts';
 import {
   describeUnresolvedUse,
   explainInferredEdge,
@@ -87,15 +88,19 @@ function renderTopic(row: NodeRow<TopicNode>): TemplateResult {
       ? renderLink(name, () => openMessages(name))
       : html`<span class="cut" title=${name}>${name}</span>`;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}${title}</span>
-    <span role="cell" class="sentence">${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderLatestReason(name)}${renderFoldedTopics(node)}</span>
+    <span role="cell" class="sentence">${renderOutage(node)}${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderLatestReason(name)}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Published by'), l10n.t('Read by'))}
     <span role="cell" class="actions">${renderTopicAction(node)}</span>`;
+}
+
+function renderOutage({ outage }: TopicNode): TemplateResult | typeof nothing {
+  return outage === undefined ? nothing : html`<span class="warn">${describeOutage(outage)}</span> · `;
 }
 
 function renderMismatch({ name, mismatchedWith }: TopicNode): TemplateResult | typeof nothing {
   if (mismatchedWith === undefined) return nothing;
   const label = l10n.t('mismatched with {0}', mismatchedWith);
-  return renderProblem({ name, label, message: explainMismatch(name, mismatchedWith) });
+  return renderProblem({ label, message: explainMismatch(name, mismatchedWith) });
 }
 
 function describeTopic({ state: topicState, messageCount, isDeadLetter, rate = 0 }: TopicNode): string {

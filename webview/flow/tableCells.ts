@@ -21,7 +21,9 @@ export function renderWarning(needsAttention: boolean): TemplateResult | typeof 
 }
 
 /** Renders the start of a status cell. */
-export function renderProblem(problem: FlowProblem | undefined): TemplateResult | typeof nothing {
+export function renderProblem(
+  problem: Pick<FlowProblem, 'label' | 'message'> | undefined,
+): TemplateResult | typeof nothing {
   if (problem === undefined) return nothing;
   return html`<span class="warn" title=${problem.message}>${problem.label}</span> · `;
 }

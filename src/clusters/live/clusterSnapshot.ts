@@ -1,9 +1,11 @@
 /** A snapshot of the cluster data that the views show, and the requests that read it. */
+
 import type { AdminService, PartitionReassignmentInfo } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../client/model.ts';
 import type { PartitionMessageCount } from '../../diagnosis/clusterState.ts';
+import { needsAttention } from '../../diagnosis/progress/needsAttention.ts';
 import { type OpenTransactions, readTransactions } from './openTransactions.ts';
 
 export interface ClusterSnapshot {
@@ -29,6 +31,8 @@ export interface PolledGroup extends GroupDetail {
   readonly at?: number;
   /** True if the data is from an earlier snapshot, because the coordinator is not responding. */
   readonly lastKnown?: boolean;
+  /** The last progress of such a group, if it needed attention. An outage does not fix its problem. */
+  readonly lastWarning?: GroupDetail['progress'];
 }
 
 /**
@@ -140,5 +144,7 @@ async function lookUpGroup(service: ReadableCluster, group: PolledGroup): Promis
 }
 
 function asLastKnown(group: PolledGroup): PolledGroup {
-  return group.failure === undefined ? { ...group, lastKnown: true, progress: undefined } : group;
+  if (group.failure !== undefined) return group;
+  const lastWarning = needsAttention(group.progress) ? group.progress : group.lastWarning;
+  return { ...group, lastKnown: true, progress: undefined, lastWarning };
 }

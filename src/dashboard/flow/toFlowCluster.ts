@@ -1,4 +1,5 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
+import { findOutage } from '../../client/findOutage.ts';
 import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
 import type { FlowCluster, FlowFinding, FlowPublisher } from '../../flow/flowInput.ts';
 
@@ -16,18 +17,22 @@ export function toFlowCluster(
   const counts = new Map<string, number[]>();
   for (const { name } of cluster.topics) counts.set(name, []);
   for (const { topic, count } of messageCounts) counts.get(topic)?.push(count);
+  const unreachableIds = new Set(
+    cluster.brokers.filter(({ unreachable }) => unreachable).map(({ id }) => id),
+  );
   const topics = cluster.topics.map(({ name, partitions }) => {
     const known = counts.get(name);
     const isComplete = known?.length === partitions.length;
     return {
       name,
+      outage: findOutage(partitions, unreachableIds),
       messageCount: isComplete ? known.reduce((sum, count) => sum + count, 0) : undefined,
       rate: publishers && roundRate(rates.get(name) ?? 0),
     };
   });
   return {
     topics,
-    groups,
+    groups: groups.map((group) => ({ ...group, progress: group.progress ?? group.lastWarning })),
     findings,
     publishers: publishers?.map((publisher) => ({ ...publisher, rate: roundRate(publisher.rate) })),
   };

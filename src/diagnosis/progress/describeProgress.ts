@@ -31,6 +31,7 @@ export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Loc
   if (fact?.type === 'unsubscribed') return l10n.t('not subscribed');
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
+  if (fact?.type === 'noLeader') return l10n.t('no leader');
   if (fact?.type === 'redeliveredAndCommitted') return l10n.t('committed after retries');
   return fact?.type === 'redelivered' ? l10n.t('received again') : undefined;
 }

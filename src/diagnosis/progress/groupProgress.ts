@@ -217,7 +217,7 @@ export function summarizeProgress(
 function findNotedPartition(sorted: readonly PartitionProgress[]): PartitionProgress | undefined {
   const noted = sorted.filter(({ fact }) => fact !== undefined);
   const unusual = noted.find(({ isFine, fact }) => !isFine && fact?.type !== 'received');
-  return unusual ?? noted[0];
+  return noted.find(({ fact }) => fact?.type === 'noLeader') ?? unusual ?? noted[0];
 }
 
 /** Sorts the progress that needs the most attention first. */

@@ -20,7 +20,7 @@ const lossNoteMs = 5 * 60_000;
 /** Judges a partition that has a running consumer. */
 export function judgePartition(view: PartitionView, measurement: Measurement): Verdict {
   const { range, waiting } = measurement;
-  if (range === undefined) return { status: 'reading', isFine: false, fact: { type: 'noLeader' } };
+  if (range === undefined) return judgeOfflinePartition(view);
   if (waiting === undefined)
     return { status: 'reading', isFine: false, fact: explainUnknown(view, measurement) };
   const trouble = waiting.count > 0 ? checkCommits(view, measurement) : checkTransaction(view);
@@ -48,6 +48,13 @@ export function judgePartition(view: PartitionView, measurement: Measurement): V
     isFine,
     fact: isFine ? findLateStart(view, measurement) : findDelivery(view, measurement),
   };
+}
+
+/** A commit that was overdue before the outage is still overdue. The outage itself does not count. */
+function judgeOfflinePartition({ group, history: { wait, committed = 0 } }: PartitionView): Verdict {
+  const isWaiting = wait !== undefined && committed <= wait.from && group.kind !== 'share';
+  const isOverdue = isWaiting && wait.ownedMs >= getMaxCommitDelayMs(group);
+  return { status: isOverdue ? 'not-committing' : 'reading', isFine: false, fact: { type: 'noLeader' } };
 }
 
 interface GroupClients {

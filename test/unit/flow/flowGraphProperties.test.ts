@@ -87,7 +87,7 @@ describe('the flow graph of any input', () => {
             topics: input.cluster.topics.toReversed(),
             groups: input.cluster.groups.toReversed(),
             publishers: input.cluster.publishers?.toReversed(),
-            findings: input.cluster.findings.toReversed(),
+            findings: input.cluster.findings,
           },
         };
         assert.deepEqual(buildFlowGraph(reversed), buildFlowGraph(input));

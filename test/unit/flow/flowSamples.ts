@@ -16,6 +16,7 @@ export type SampleService = Partial<
 export interface SampleCluster {
   /** The message counts by topic. */
   readonly topics: Readonly<Record<string, number>>;
+  readonly offline?: readonly string[];
   readonly groups?: readonly FlowGroup[];
   readonly publishers?: readonly FlowPublisher[] | undefined;
   readonly findings?: readonly FlowFinding[];
@@ -48,7 +49,12 @@ export function createInput(
       publishers: [],
       findings: [],
       ...cluster,
-      topics: Object.entries(cluster.topics).map(([name, messageCount]) => ({ name, messageCount, rate: 0 })),
+      topics: Object.entries(cluster.topics).map(([name, messageCount]) => ({
+        name,
+        messageCount,
+        rate: 0,
+        outage: cluster.offline?.includes(name) ? 'noLeader' : undefined,
+      })),
     },
   };
 }

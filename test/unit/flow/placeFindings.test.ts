@@ -8,12 +8,8 @@ import { createGroup, createInput, findService, findTopic } from './flowSamples.
 const topics = { orders: 3, refunds: 0, 'orders-retry-0': 0 };
 const billing = createGroup('billing', ['orders', 'refunds']);
 
-function createFinding(
-  label: string,
-  subject: FlowFinding['subject'],
-  severity: FlowFinding['severity'] = 'warning',
-): FlowFinding {
-  return { label, message: `The evidence for ${label}.`, severity, subject };
+function createFinding(label: string, subject: FlowFinding['subject']): FlowFinding {
+  return { label, message: `The evidence for ${label}.`, subject };
 }
 
 function build(findings: readonly FlowFinding[], groups: readonly FlowGroup[] = [billing]): FlowGraph {
@@ -53,11 +49,17 @@ describe('the findings in the flow graph', () => {
     ]);
   });
 
-  it('show an error before a warning, whatever their order', () => {
-    const subject = { groupId: 'billing', topic: 'orders' };
-    const findings = [createFinding('a warning', subject), createFinding('an error', subject, 'error')];
-    assert.equal(build(findings).readings[0]?.problem?.label, 'an error');
-    assert.deepEqual(build(findings.toReversed()), build(findings));
+  it('keep the order of the report, as in the side bar', () => {
+    const findings = [
+      createFinding('stuck', { groupId: 'stock' }),
+      createFinding('slow', { groupId: 'stock' }),
+      createFinding('skipped', { groupId: 'audit' }),
+    ];
+    const graph = build(
+      findings,
+      ['audit', 'stock'].map((id) => createGroup(id, ['orders'])),
+    );
+    assert.deepEqual(listLabels(graph), ['stock orders: stuck', 'audit orders: skipped']);
   });
 
   it('are listed if no group shows them, and mark their topic', () => {

@@ -57,6 +57,21 @@ describe('findings in the tree', () => {
     ]);
   });
 
+  it('keeps the warning of a group during a broker failure, also without its coordinator', () => {
+    const groups = createGroups(retrying);
+    const stale = groups.map((group) => ({
+      ...group,
+      lastKnown: true,
+      progress: undefined,
+      lastWarning: group.progress,
+    }));
+    for (const polled of [groups, stale]) {
+      const view = buildCluster({ isPaused: true }, polled).children[0]?.children[0]?.view;
+      assert.equal(view?.icon, 'warning');
+      assert.match(view.description ?? '', /^retrying/);
+    }
+  });
+
   it('mentions unavailable rules and a failure only in the tooltip of the cluster', () => {
     for (const [change, note] of [
       [{ unavailableRules: ['poll-timeout'] }, /cannot run on this cluster: poll-timeout/],

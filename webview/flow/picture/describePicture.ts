@@ -10,8 +10,9 @@ import type {
   ServiceNode,
   TopicNode,
 } from '../../../src/dashboard/dashboardProtocol.ts';
-import { describeNotableStatus, describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
+import { describeNotableStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { numbers } from '../../state.ts';
+import { describeOutage, describeReadingStatus } from '../describeState.ts';
 import {
   describeUnresolvedUse,
   explainInference,
@@ -37,10 +38,19 @@ export function isInferred(node: FlowNode): boolean {
   return node.type === 'service' && describeInferences(node).length > 0;
 }
 
-/** Returns the two lines of an arrow's label. The status is undefined if the group is simply reading. */
-export function summarizeReading(reading: FlowReading): { lag: string; status: string | undefined } {
-  const status = reading.problem?.label ?? describeNotableStatus(reading, l10n);
-  return { lag: describeLag(reading, formatShortCount), status };
+/**
+ * Returns the two lines of an arrow's label: the highest lag of its groups, and the status of the worst one.
+ * The status is undefined if that group is simply reading.
+ */
+export function summarizeReading(
+  worst: FlowReading,
+  others: readonly FlowReading[] = [],
+): { lag: string; status: string | undefined } {
+  // An unknown lag outranks only 0.
+  const rankLag = ({ waiting }: FlowReading): number => waiting ?? 0.5;
+  const slowest = others.reduce((a, b) => (rankLag(b) > rankLag(a) ? b : a), worst);
+  const status = worst.isUnmeasured ? describeReadingStatus(worst) : describeNotableStatus(worst, l10n);
+  return { lag: describeLag(slowest, formatShortCount), status: worst.problem?.label ?? status };
 }
 
 /** Returns the lines of an arrow's tooltip and accessible name. */
@@ -53,7 +63,7 @@ export function describeEdge(
   if (!isSeen) lines.push(l10n.t('Only in the code'));
   if (isInferred) lines.push(l10n.t('Inferred for {0}: {1}', service, explainInferredEdge()));
   const groups = readings.map((reading) => {
-    const progress = `${describeLag(reading, formatCount)}, ${describeStatus(reading, l10n)}`;
+    const progress = `${describeLag(reading, formatCount)}, ${describeReadingStatus(reading)}`;
     const line = l10n.t('Group {0}: {1}', reading.groupId, progress);
     return reading.problem === undefined ? line : `${line}\n${reading.problem.message}`;
   });
@@ -82,11 +92,12 @@ function describeTopic(topic: TopicNode): string[] {
 }
 
 function summarizeTopic(
-  { state, messageCount, rate = 0 }: TopicNode,
+  { state, outage, messageCount, rate = 0 }: TopicNode,
   format: (count: number) => string,
 ): string {
   if (state === 'missing') return l10n.t('missing');
   if (state === 'unknown') return l10n.t('in the code');
+  if (outage !== undefined) return describeOutage(outage);
   if (messageCount === undefined) return l10n.t('count unknown');
   const count = messageCount === 1 ? l10n.t('1 message') : l10n.t('{0} messages', format(messageCount));
   return rate > 0 ? `${count} · ${l10n.t('{0}/s', formatRate(rate))}` : count;

@@ -184,10 +184,10 @@ export function renderLabel(
   centre: Point,
   context: PictureContext,
 ): TemplateResult | typeof nothing {
-  const [worst] = edge.readings;
+  const [worst, ...others] = edge.readings;
   if (worst === undefined) return nothing;
   const key = edgeKey(edge.id);
-  const { lag, status } = summarizeReading(worst);
+  const { lag, status } = summarizeReading(worst, others);
   const groupCount = edge.readings.length;
   const detail = status ?? (groupCount > 1 ? l10n.t('worst of {0} groups', groupCount) : undefined);
   const classes = {

@@ -4,6 +4,7 @@ import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
 import { type PolledGroup, readClusterDetails } from '../../../../src/clusters/live/clusterSnapshot.ts';
+import { createGroup } from '../../flow/flowSamples.ts';
 import { createSnapshot, orders, partition, topic } from '../../sidebar/support.ts';
 
 const group = (groupId: string, state = 'Stable'): GroupDetail => ({
@@ -46,6 +47,20 @@ describe('groups that are no longer listed', () => {
       'audit Stable',
       'billing Stable last known',
     ]);
+  });
+
+  it('keeps a warning, but no other progress, for as long as the coordinator is down', async () => {
+    const service = clusterWith([], () => Promise.reject(notCoordinatorError));
+    let groups: readonly PolledGroup[] = (['reading', 'retrying'] as const).map((status) => ({
+      ...group(status),
+      progress: createGroup(status, [orders], { status }).progress,
+    }));
+    for (let poll = 0; poll < 2; poll++)
+      ({ groups } = await readClusterDetails(service, createSnapshot().cluster, [], groups));
+    assert.deepEqual(
+      groups.map(({ lastWarning }) => lastWarning?.status),
+      [undefined, 'retrying'],
+    );
   });
 
   it('removes a group that the coordinator reports as Dead', async () => {

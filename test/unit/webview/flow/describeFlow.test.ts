@@ -14,8 +14,8 @@ function headline(graph: FlowGraph, change: Partial<FlowCluster> = {}): string {
   return [...(isWarning ? ['!'] : []), lead, ...details].join(' ');
 }
 
-function createProblem(name: string, label: string): FlowProblem {
-  return { name, label, message: 'The evidence.' };
+function createProblem(name: string, label: string, rank = 0): FlowProblem {
+  return { name, label, message: 'The evidence.', rank };
 }
 
 describe('the headline of the Flow view', () => {
@@ -40,6 +40,17 @@ describe('the headline of the Flow view', () => {
         otherProblems: [createProblem('orders', 'mixed formats'), createProblem('ordrs', 'misspelt topic')],
       },
       '! orders: mixed formats. Other problems: 1. Groups that are reading: 1 of 1. No group has lag.',
+    ],
+    'starts with the first finding of the report': [
+      {
+        ...graphOf([{ ...audit, needsAttention: true, problem: createProblem('audit', 'slow', 1) }]),
+        otherProblems: [createProblem('orders', 'mixed formats')],
+      },
+      '! orders: mixed formats. Groups that need attention: 1 of 1. audit: slow.',
+    ],
+    'names the offline topics first': [
+      graphOf([groupReading('ledger', 'a', stuck)], [topicNode('refunds', { outage: 'noLeader' })]),
+      '! Topics with offline partitions: refunds. Groups that need attention: 1 of 1. ledger: not committing.',
     ],
     'reports that nothing runs': [
       graphOf([], [serviceNode('mail', { state: 'notRunning' })]),

@@ -21,6 +21,16 @@ describe('the rows of the Flow view', () => {
     assert.deepEqual(listGroups(''), ['z-poisoned', 'stuck', 'stopped', 'slow', 'a-idle', 'b-busy']);
   });
 
+  it('list findings in the order of the report', () => {
+    const readings = ['z', 'a'].map((name, rank) =>
+      groupReading(name, 'orders', { ...stuck, problem: { name, label: '', message: '', rank } }),
+    );
+    assert.deepEqual(
+      listGroupRows(graphOf(readings), '').map(({ reading }) => reading),
+      readings,
+    );
+  });
+
   it('are filtered by group or topic', () => {
     assert.deepEqual(listGroups('PAY'), ['stuck', 'stopped']);
     assert.deepEqual(listGroups('slow'), ['slow']);

@@ -15,6 +15,17 @@ describe('the texts of the Flow picture', () => {
     assert.equal(summarizeNode({ ...service('A'), state: 'unknown', consumerCount: 0 }), 'state unknown');
   });
 
+  it('shows the highest lag of the groups on an arrow', () => {
+    assert.equal(summarizeReading(reading(), [reading({ waiting: 2 })]).lag, 'lag 2');
+    assert.equal(summarizeReading(reading(), [reading({ waiting: undefined })]).lag, 'lag unknown');
+  });
+
+  it('names an outage, and does not call an unmeasured group reading', () => {
+    assert.equal(summarizeNode(topic('t', { messageCount: undefined, outage: 'noLeader' })), 'no leader');
+    assert.equal(summarizeReading(reading({ fact: { type: 'noLeader' } })).status, 'no leader');
+    assert.equal(summarizeReading(reading({ isUnmeasured: true })).status, 'state unknown');
+  });
+
   it('shortens a large count, and keeps the exact one for the tooltip', () => {
     const large = topic('t', { messageCount: 123_456 });
     assert.equal(summarizeNode(large), '123K messages');

@@ -1,0 +1,69 @@
+/** Tests that folding hides neither a problem nor a reader. */
+import assert from 'node:assert/strict';
+import { buildFlowGraph } from '../../../src/flow/buildFlowGraph.ts';
+import { createGroup, createInput, findTopic, listEdges } from './flowSamples.ts';
+
+const build = (...sample: Parameters<typeof createInput>) => buildFlowGraph(createInput(...sample));
+const billing = { reads: ['orders'], groupIds: ['invoices'] };
+const withListener = { reads: ['orders', 'orders.DLT'], groupIds: ['invoices', 'failures'] };
+const topics = { orders: 3, 'orders.DLT': 0 };
+
+describe('a dead-letter topic in the flow graph', () => {
+  it('stays folded if only the reader of the original topic reads it', () => {
+    const groups = [createGroup('invoices', withListener.reads)];
+    assert.deepEqual(listEdges(build({ billing: withListener }, { topics, groups })), [
+      'billing reads orders',
+    ]);
+  });
+
+  it('is unfolded if it has its own group', () => {
+    const groups = [createGroup('invoices', ['orders']), createGroup('failures', ['orders.DLT'])];
+    const { readings } = build({ billing: withListener }, { topics, groups });
+    assert.deepEqual(
+      readings.map(({ groupId, topic }) => `${groupId} ${topic}`),
+      ['failures orders.DLT', 'invoices orders'],
+    );
+  });
+
+  it('is unfolded if another service reads it together with the original topic', () => {
+    const graph = build({ billing, audit: { reads: withListener.reads } }, { topics });
+    assert.ok(listEdges(graph).includes('audit reads orders.DLT (code)'));
+  });
+
+  it('is mismatched if the framework publishes to another name than the listener reads', () => {
+    const graph = build({ billing: withListener }, { topics: { ...topics, 'orders-dlt': 1 } });
+    assert.equal(findTopic(graph, 'orders.DLT')?.mismatchedWith, 'orders-dlt');
+    assert.equal(findTopic(graph, 'orders-dlt')?.mismatchedWith, 'orders.DLT');
+  });
+
+  it('is not mismatched if it has messages, or with the topic of a single group', () => {
+    for (const others of [{ 'orders.DLT': 1, 'orders-dlt': 1 }, { 'orders.invoices.dlq': 1 }]) {
+      const graph = build({ billing: withListener }, { topics: { ...topics, ...others } });
+      assert.equal(findTopic(graph, 'orders')?.foldedTopics.length, 2);
+    }
+  });
+
+  it('shows a mismatch in the code before a cluster runs', () => {
+    const input = createInput({ billing: { ...withListener, writes: ['orders-dlt'] } });
+    const graph = buildFlowGraph({ ...input, mismatches: [['orders.DLT', 'orders-dlt']] });
+    assert.equal(findTopic(graph, 'orders.DLT')?.mismatchedWith, 'orders-dlt');
+  });
+
+  it('shows its own finding', () => {
+    const findings = [{ label: 'mixed', message: '', subject: { topic: 'orders.DLT' } }];
+    assert.equal(findTopic(build({ billing }, { topics, findings }), 'orders.DLT')?.problem?.label, 'mixed');
+  });
+
+  it('shows that it is offline', () => {
+    const topic = findTopic(build({ billing }, { topics, offline: ['orders.DLT'] }), 'orders.DLT');
+    assert.deepEqual([topic?.outage, topic?.needsAttention], ['noLeader', true]);
+  });
+
+  it('does not hide the warning of the main group behind its stopped group', () => {
+    const groups = [
+      createGroup('invoices', ['orders'], { status: 'waiting-for-transaction' }),
+      createGroup('invoices-dlt', ['orders.DLT'], { status: 'stopped', waiting: 1 }),
+    ];
+    assert.equal(build({ billing }, { topics, groups }).readings[0]?.status, 'waiting-for-transaction');
+  });
+});

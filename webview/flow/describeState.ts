@@ -1,0 +1,12 @@
+/** The few words for the state of a group or a topic, which the headline, the picture and the tables share. */
+import * as l10n from '@vscode/l10n';
+import type { FlowReading, TopicNode } from '../../src/dashboard/dashboardProtocol.ts';
+import { describeStatus } from '../../src/diagnosis/progress/describeProgress.ts';
+
+export function describeReadingStatus(reading: FlowReading): string {
+  return reading.isUnmeasured ? l10n.t('state unknown') : describeStatus(reading, l10n);
+}
+
+export function describeOutage(outage: NonNullable<TopicNode['outage']>): string {
+  return outage === 'noLeader' ? l10n.t('no leader') : l10n.t('leader unreachable');
+}
