@@ -85,6 +85,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   flowPath: ['path', 'object'],
   records: ['records', 'object'],
   recordRows: ['rows', 'object'],
+  deliveries: ['deliveries', 'object'],
   recordDetail: ['detail', 'object'],
   trace: ['trace', 'object'],
   recordsResult: ['result', 'object'],

@@ -14,6 +14,7 @@ import type { DashboardViewId, FrameRequest } from './frameRequests.ts';
 import type { GroupsUpdate } from './groups/groupsProtocol.ts';
 import type { GroupsRequest } from './groups/groupsRequests.ts';
 import type { HostCapability } from './host/dashboardHost.ts';
+import type { DeliveriesUpdate } from './messages/deliveries/deliveriesProtocol.ts';
 import type { FiltersRequest, FiltersUpdate } from './messages/filtersProtocol.ts';
 import type { MessagesUpdate } from './messages/messagesProtocol.ts';
 import type { MessagesRequest } from './messages/messagesRequests.ts';
@@ -32,6 +33,7 @@ export type { DashboardViewId } from './frameRequests.ts';
 export type * from './groups/groupsProtocol.ts';
 export type * from './groups/groupsRequests.ts';
 export type { HostCapability } from './host/dashboardHost.ts';
+export type * from './messages/deliveries/deliveriesProtocol.ts';
 export type * from './messages/filtersProtocol.ts';
 export type * from './messages/messagesProtocol.ts';
 export type * from './messages/messagesRequests.ts';
@@ -59,6 +61,7 @@ export type DashboardUpdate =
   | FlowUpdate
   | MessagesUpdate
   | TraceUpdate
+  | DeliveriesUpdate
   | FiltersUpdate
   | PublishUpdate
   | ProgressUpdate

@@ -32,7 +32,7 @@ import type { DashboardFrame, SessionConnection, ViewSession } from './viewSessi
 export interface SessionDependencies
   extends Omit<PublishDependencies, 'flowCode'>,
     FlowDependencies,
-    MessagesDependencies,
+    Omit<MessagesDependencies, 'live'>,
     FiltersDependencies,
     GroupsDependencies,
     ClusterDependencies,

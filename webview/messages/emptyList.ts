@@ -9,7 +9,9 @@ import { openView } from '../actions.ts';
 import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';
 import { changeDraft } from '../publish/publishActions.ts';
+import { describeEmptySubset } from './describeSubset.ts';
 import { changeFilter, changeQuery, startFrom } from './messagesActions.ts';
+import { isSubset } from './messagesState.ts';
 import { describeUnevaluated, describeWarnings, showUnevaluated } from './unevaluated.ts';
 
 export function renderEmptyList(records: MessagesState, numbers: NumberFormatter): TemplateResult {
@@ -41,13 +43,18 @@ function explainFilter(
 }
 
 /** Explains the case in which the start position or the partition selection excludes all messages. */
-function explainQuery({ query, read }: MessagesState): EmptyStateOptions | undefined {
+function explainQuery(records: MessagesState): EmptyStateOptions | undefined {
+  const { query, read } = records;
   const { from, partitions } = query;
   const resetAction = (label: string, onPress: () => void): Required<EmptyStateOptions>['action'] => ({
     label,
     icon: 'close',
     onPress,
   });
+  if (isSubset(from)) {
+    const action = resetAction(l10n.t('Show all messages'), () => startFrom('tail'));
+    return { ...describeEmptySubset(records), action };
+  }
   if (from.kind === 'time') {
     return {
       message: l10n.t('No messages in the selected time range.'),

@@ -50,16 +50,17 @@ export const messagesModel: ViewModel = {
 
 /**
  * Changes the query and reads again. Omitted fields keep their values, except that a new topic resets the
- * partitions and any start offset or time.
+ * partitions and any start offset, time or group.
  */
 export function changeQuery(change: Partial<MessagesQuery>): void {
   const previous = state.query.value;
   const isOtherTopic = change.topic !== undefined && change.topic !== previous.topic;
-  const isTopicSpecific = previous.from.kind === 'offset' || previous.from.kind === 'time';
+  const isTopicSpecific = ['offset', 'time', 'pending'].includes(previous.from.kind);
   const from: MessagesFrom = isTopicSpecific ? { kind: 'tail' } : previous.from;
   const query = { ...previous, ...(isOtherTopic ? { partitions: null, from } : {}), ...change };
   // An aborted message must not replace the value of its key.
   if (query.from.kind === 'latestPerKey') query.uncommitted = false;
+  if (state.isSubset(query.from)) query.uncommitted = false;
   if (isOtherTopic) {
     state.pendingRange.value = null;
   }
@@ -99,6 +100,8 @@ export function startFrom(kind: MessagesFrom['kind']): void {
     changeQuery({ from: { kind, offset: -1 } });
   } else if (kind === 'time') {
     changeQuery({ from: { kind, at: -1, until: null } });
+  } else if (kind === 'pending') {
+    changeQuery({ from: { kind, group: state.deliveries.value.groups[0] ?? '' } });
   } else {
     changeQuery({ from: { kind } });
   }

@@ -3,9 +3,11 @@ import { computed, signal } from '@preact/signals-core';
 import { isTopicList } from '../../src/base/topicList.ts';
 import type {
   DashboardUpdate,
+  DeliveriesState,
   Histogram,
   MessageFilter,
   MessagesActionResult,
+  MessagesFrom,
   MessagesOrder,
   MessagesQuery,
   MessagesState,
@@ -13,6 +15,7 @@ import type {
   RecordPosition,
   RecordRow,
   RecordRows,
+  ShownHistory,
   TimeRange,
   TraceState,
 } from '../../src/dashboard/dashboardProtocol.ts';
@@ -55,6 +58,12 @@ export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
  */
 export const longestCells = signal({ topic: '', key: 0, type: 0, value: 0 });
 export const detail = signal<RecordDetail | null>(null);
+export const deliveries = signal<DeliveriesState>({ selected: null, rows: [], groups: [], error: null });
+/** The history of the message in the details. undefined until it has been read. */
+export const selectedHistory = computed(() => {
+  const { selected } = deliveries.value;
+  return selected && detail.value && isSamePosition(selected, detail.value) ? selected.history : undefined;
+});
 export const histogram = signal<Histogram | null>(null);
 export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
 export const result = signal<MessagesActionResult | null>(null);
@@ -111,6 +120,15 @@ export function isSamePosition(a: RecordPosition, b: RecordPosition): boolean {
   return a.topic === b.topic && a.partition === b.partition && a.offset === b.offset;
 }
 
+export function findRowHistory(position: RecordPosition): ShownHistory | undefined {
+  return deliveries.value.rows.find((row) => isSamePosition(row, position));
+}
+
+/** Returns true if the list has only the messages with certain deliveries. */
+export function isSubset({ kind }: MessagesFrom): boolean {
+  return kind === 'exceptional' || kind === 'pending';
+}
+
 export function rowAt(index: number): RecordRow | undefined {
   return rows.value.items[index - rows.value.first];
 }
@@ -138,6 +156,9 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'recordDetail':
       detail.value = message.detail;
+      break;
+    case 'deliveries':
+      deliveries.value = message.deliveries;
       break;
     case 'trace':
       trace.value = message.trace;

@@ -10,6 +10,7 @@ import type {
 import { button, iconButton } from '../controls.ts';
 import { formatSize, formatTimestamp, type NumberFormatter } from '../format.ts';
 import { isUtc } from '../timeZone.ts';
+import { renderDeliveries } from './deliveries.ts';
 import { renderFailure } from './failureDetail.ts';
 import {
   addColumn,
@@ -65,7 +66,7 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
       ${button({ label: l10n.t('Copy as .kafka'), icon: 'copy', onPress: () => copySelected('kafka'), tooltip: 'C' })}
       ${iconButton({ label: l10n.t('Export…'), icon: 'export', onPress: exportRecords })}
     </div>
-    ${renderMetadata(input)}${renderKey(input)}${renderHeaders(input)}${renderValue(input)}
+    ${renderMetadata(input)}${renderDeliveries()}${renderKey(input)}${renderHeaders(input)}${renderValue(input)}
   </aside>`;
 }
 

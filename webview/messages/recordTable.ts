@@ -16,6 +16,7 @@ import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
+import { renderExceptionMark } from './deliveries.ts';
 import { formatLabelText } from './formatLabel.ts';
 import { handleScroll, resumeFollowing, selectRow } from './messagesActions.ts';
 import * as state from './messagesState.ts';
@@ -137,7 +138,7 @@ function renderCells(
     >${state.hasTopicList.value ? html`<span role="gridcell" class="mono cut" title=${row.topic}>${row.topic}</span>` : nothing}<span role="gridcell" class="num position">${row.partition}</span
     ><span role="gridcell" class="num mono position">${row.offset}</span
     ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${describeDecoding('key')}>${renderUndecodedIcon(row.undecoded?.key)}${row.key ?? l10n.t('none')}</span
-    >${records.hasTypes ? html`<span role="gridcell" class="mono cut" title=${row.typeName ?? nothing}>${row.typeName}</span>` : nothing}${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${row.sentBack ? html`<span class="tag">${l10n.t('sent back')}</span> ` : nothing}${renderUncommittedTag(row.uncommitted)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row)}</span
+    >${records.hasTypes ? html`<span role="gridcell" class="mono cut" title=${row.typeName ?? nothing}>${row.typeName}</span>` : nothing}${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${renderExceptionMark(row)}${row.sentBack ? html`<span class="tag">${l10n.t('sent back')}</span> ` : nothing}${renderUncommittedTag(row.uncommitted)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
 }

@@ -46,7 +46,9 @@ function parseQuery(value: unknown): MessagesQuery {
 }
 
 function parseFrom(value: unknown): MessagesFrom {
-  const { kind, offset, at, until } = asFields(value);
+  const { kind, offset, at, until, group } = asFields(value);
+  if (kind === 'exceptional') return { kind };
+  if (kind === 'pending') return { kind, group: stringOr(group, '') };
   if (kind === 'offset' && isCount(offset, 0)) {
     return { kind, offset };
   }

@@ -8,6 +8,8 @@ import { isTopicList } from '../../src/base/topicList.ts';
 import type { MessagesActionResult, MessagesState } from '../../src/dashboard/dashboardProtocol.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
+import { describeDeliveriesError } from './deliveries.ts';
+import { describeSubsetGap } from './describeSubset.ts';
 import { cancelReading, resumeFollowing } from './messagesActions.ts';
 import type { PauseReason } from './messagesState.ts';
 import { describeProblem } from './problems.ts';
@@ -31,7 +33,7 @@ export function renderStatusLine(input: StatusInput): TemplateResult {
     startInputError === null ? describeFilterError(records) : describeStartInputError(startInputError);
   return html`${renderCounts(input, records)}${renderTopics(input, records)}
     ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="cut">${error}</span></span>`}
-    ${error === undefined ? html`${renderPartitionProblem(records)}${renderUnevaluated(records, input.numbers)}${renderLimit(input, records)}` : nothing}
+    ${error === undefined ? html`${renderPartitionProblem(records)}${renderUnevaluated(records, input.numbers)}${renderDeliveriesError()}${renderLimit(input, records)}` : nothing}
     ${renderPaused(input, records)}
     <span class="grow"></span>
     ${renderResult(input)}`;
@@ -77,6 +79,11 @@ function renderTopics(
     ${missing.length === 0 ? nothing : renderWarning(l10n.t('Waiting for the topic {0}', missing.join(', ')))}`;
 }
 
+export function renderDeliveriesError(): TemplateResult | typeof nothing {
+  const text = describeDeliveriesError();
+  return text === undefined ? nothing : renderWarning(text);
+}
+
 function renderWarning(text: string, tooltip = text): TemplateResult {
   return html`<span class="unjudged warn" title=${tooltip}>${icon('warning')}<span class="cut">${text}</span></span>`;
 }
@@ -88,6 +95,8 @@ function renderLimit(
 ): TemplateResult | typeof nothing {
   const { phase, limit, limitBytes, isLimitedByBytes, read, query, unsearched } = records;
   const formattedLimit = numberFormatter.count(limit);
+  // An empty list explains its gap itself.
+  if (records.subsetGap !== null && read > 0) return renderWarning(describeSubsetGap(records.subsetGap));
   if (query.from.kind === 'latestPerKey') {
     const isIncomplete = phase === 'full' || records.hasEvicted;
     return isIncomplete

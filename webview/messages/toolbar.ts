@@ -29,6 +29,7 @@ import {
   submitStartPosition,
   togglePause,
 } from './messagesActions.ts';
+import { deliveries, isSubset } from './messagesState.ts';
 import { PartitionPicker } from './partitionPicker.ts';
 import { formatShortDate, isSameDay } from './timeFormat.ts';
 
@@ -42,6 +43,7 @@ export interface ToolbarInput {
 }
 
 const topicCombobox = new Combobox('records-topic');
+const groupCombobox = new Combobox('records-group');
 const partitionPicker = new PartitionPicker('records-partitions');
 
 export function renderToolbar(input: ToolbarInput): TemplateResult {
@@ -69,7 +71,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
         startFrom(kind as MessagesFrom['kind']);
         focusStartField();
       },
-    })}${renderStartField(input)}</span>
+    })}${renderStartField(input)}${renderGroupField(query.from)}</span>
     ${
       partitions > 1
         ? partitionPicker.template({
@@ -79,7 +81,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
           })
         : nothing
     }
-    ${query.from.kind === 'latestPerKey' ? nothing : renderUncommittedOption(input)}
+    ${query.from.kind === 'latestPerKey' || isSubset(query.from) ? nothing : renderUncommittedOption(input)}
     <span class="last">${renderFilterField(input)}<span class="acts">${iconButton({
       icon: isPaused ? 'play' : 'debug-pause',
       label: isPaused ? l10n.t('Resume (Space)') : l10n.t('Pause (Space)'),
@@ -119,7 +121,24 @@ function startOptions(
     { value: 'offset', label: l10n.t('From offset…'), disabled: hasTopicList },
     { value: 'time', label: l10n.t('From time…') },
     { value: 'latestPerKey', label: l10n.t('Latest per key') },
+    { value: 'exceptional', label: l10n.t('Only exceptional') },
+    { value: 'pending', label: l10n.t('Not committed by…') },
   ];
+}
+
+function renderGroupField(from: MessagesFrom): TemplateResult | typeof nothing {
+  if (from.kind !== 'pending') return nothing;
+  return groupCombobox.template({
+    label: l10n.t('Consumer group'),
+    icon: 'organization',
+    value: from.group,
+    options: deliveries.value.groups,
+    placeholder: l10n.t('Consumer group'),
+    noMatch: l10n.t('No matches'),
+    more: (count) => l10n.t('{0} more. Type to filter.', count),
+    selectsFirstMatch: true,
+    onChoose: (group) => changeQuery({ from: { kind: 'pending', group } }),
+  });
 }
 
 function focusStartField(): void {

@@ -8,10 +8,11 @@ import { renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { inlineStyle } from '../inlineStyle.ts';
+import { renderStepDeliveries } from './deliveries.ts';
 import { exportRecords } from './messagesActions.ts';
 import { selectedStep } from './messagesState.ts';
 import { renderRowTime, renderRowValue } from './recordTable.ts';
-import { renderWithBoldValues } from './statusLine.ts';
+import { renderDeliveriesError, renderWithBoldValues } from './statusLine.ts';
 import { formatDelay, isSameDay } from './timeFormat.ts';
 import { cancelTrace, closeTrace, restartTrace, selectStep } from './traceActions.ts';
 
@@ -59,7 +60,7 @@ export function renderTraceStatus(trace: TraceState, { numbers }: TraceInput): T
         ? html`<span>${icon('loading')}${renderWithBoldValues(l10n.t('searching: {0} of up to {1} messages'), numbers.count(scanned), numbers.count(total))}
           <button type="button" class="mini" @click=${cancelTrace}>${l10n.t('Cancel')} <kbd aria-hidden="true">Esc</kbd></button></span>`
         : renderWithBoldValues(l10n.t('messages searched: {0}'), numbers.count(scanned))
-    }`;
+    }${renderDeliveriesError()}`;
 }
 
 function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): TemplateResult {
@@ -83,7 +84,7 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     ${inlineStyle({ '--c-publisher': columns.showsPublisher ? 'fit-content(24%)' : '' })}
   >
     <div class="tr head" role="row">
-      ${header(l10n.t('Time'), 'time')}${header(l10n.t('Delay'), 'num')}${header(l10n.t('Topic'), 'step')}${columns.showsPublisher ? header(l10n.t('Published by'), 'source') : nothing}${header(l10n.t('Found in'), 'source')}${header(l10n.t('Value'))}
+      ${header(l10n.t('Time'), 'time')}${header(l10n.t('Delay'), 'num')}${header(l10n.t('Topic'), 'step')}${columns.showsPublisher ? header(l10n.t('Published by'), 'source') : nothing}${header(l10n.t('Found in'), 'source match')}${header(l10n.t('Deliveries'))}${header(l10n.t('Value'), 'source')}
     </div>
     ${steps.map((step, index) => renderStep(step, index, steps[index + 1], columns, input))}
   </div>`;
@@ -105,8 +106,9 @@ function renderStep(
     <span role="gridcell" class="num" title=${after && delay ? l10n.t('{0} after the message in {1}', delay, after.topic) : nothing}>${delay && `+${delay}`}</span>
     <span role="gridcell" class="mono step ${isBranch ? 'branch' : ''}" title=${isParallel ? `${record.topic}\n${l10n.t('At about the same time as the previous step')}` : record.topic}>${record.topic}</span>
     ${showsPublisher ? html`<span role="gridcell" class="mono source" title=${publisher ?? nothing}>${publisher}</span>` : nothing}
-    <span role="gridcell" class="mono muted source" title=${matchedIn}>${matchedIn}</span>
-    <span role="gridcell" class="cut">${renderRowValue(record)}</span>
+    <span role="gridcell" class="mono muted source match" title=${matchedIn}>${matchedIn}</span>
+    <span role="gridcell">${renderStepDeliveries(record)}</span>
+    <span role="gridcell" class="cut source">${renderRowValue(record)}</span>
   </div>`;
 }
 

@@ -7,6 +7,7 @@ import type { EvaluationFailure, FilterWarning } from '../../messages/evaluation
 import type { FilterError } from '../../messages/filter.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
+import type { SubsetGap } from './deliveries/deliveriesProtocol.ts';
 import type { MessagesQuery, RecordPart, RecordPosition } from './messagesRequests.ts';
 
 export type { TimeRange } from '../../messages/buckets.ts';
@@ -77,6 +78,7 @@ export interface MessagesState {
   readonly isLimitedByBytes: boolean;
   /** True if any limit caused records to be evicted. */
   readonly hasEvicted: boolean;
+  readonly subsetGap: SubsetGap | null;
   readonly isPaused: boolean;
   /** The number of matching records that arrived while the list was paused. */
   readonly newer: number;

@@ -36,8 +36,8 @@ export interface MessagesReaderOptions {
 }
 
 /** The size limit of a fetch response. It is small because a response is decoded synchronously. */
-const maxResponseBytes = 512 * 1024;
-const maxPartitionBytes = 128 * 1024;
+export const maxResponseBytes = 512 * 1024;
+export const maxPartitionBytes = 128 * 1024;
 
 /** The interval at which leaderless partitions are checked for a new leader. */
 const leaderPollIntervalMs = 500;

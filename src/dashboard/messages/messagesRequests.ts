@@ -43,6 +43,10 @@ const from = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('latest') }),
   // The latest record of each key, as after log compaction, and new ones.
   z.object({ kind: z.literal('latestPerKey') }),
+  // The records that were delivered again, skipped, or published as dead letters.
+  z.object({ kind: z.literal('exceptional') }),
+  // The records that a group has yet to commit.
+  z.object({ kind: z.literal('pending'), group: resourceName }),
   z.object({ kind: z.literal('offset'), offset }),
   // If `until` is null, reading continues with new records.
   z.object({ kind: z.literal('time'), at: timestamp, until: z.nullable(timestamp) }),

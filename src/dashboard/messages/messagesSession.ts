@@ -13,9 +13,11 @@ import type { DashboardViewState } from '../dashboardViewState.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { ActiveFilter } from './activeFilter.ts';
 import { type DeadLetterDependencies, DeadLetters } from './deadLetters.ts';
+import { type DeliveryDependencies, DeliveryWatcher } from './deliveries/deliveryWatcher.ts';
 import { HistogramUpdater } from './histogramUpdater.ts';
 import { type InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesState } from './messagesProtocol.ts';
+import { MessagesReader } from './messagesReader.ts';
 import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './messagesRequests.ts';
 import { messagesRequest } from './messagesRequests.ts';
 import { MessagesSource } from './messagesSource.ts';
@@ -32,6 +34,7 @@ export interface MessagesDependencies
   extends RecordActionsDependencies,
     ColumnsDependencies,
     DeadLetterDependencies,
+    DeliveryDependencies,
     TraceDependencies {
   readonly shown: DashboardViewState;
 }
@@ -51,6 +54,7 @@ export class MessagesSession implements ViewSession {
   readonly #histogram: HistogramUpdater;
   readonly #source: MessagesSource;
   readonly #trace: MessageTrace;
+  readonly #deliveries: DeliveryWatcher;
   #order: MessagesOrder = 'time';
   readonly #filter = new ActiveFilter();
   readonly #columns: RecordColumns;
@@ -77,9 +81,16 @@ export class MessagesSession implements ViewSession {
     this.#source = new MessagesSource({
       frame,
       decoder: this.#decoder,
+      findGroup: (id) => dependencies.live.snapshot?.groups.find(({ groupId }) => groupId === id),
       createStore: (bounds) => this.#createStore(bounds),
       onChange: () => this.#schedulePost(),
     });
+    this.#deliveries = new DeliveryWatcher(frame, dependencies, () => ({
+      topics: this.#source.topics.names,
+      selected: this.#selected,
+      rows: this.#visibleStore.list.rows(this.#window.first, this.#window.count),
+      steps: this.#trace.isOpen ? this.#trace.records : undefined,
+    }));
   }
 
   receive(message: unknown): Promise<void> | undefined {
@@ -112,11 +123,14 @@ export class MessagesSession implements ViewSession {
 
   async poll(): Promise<void> {
     const { isActive, query, topics, reader, visibleStore } = this.#source;
+    if (isActive) this.#deliveries.refresh();
     if (isActive && query.uncommitted) {
       this.#postAll(); // Post even if no record arrived, because the status of a transaction can change without a new record.
     } else if (this.#hasNewRows) {
       this.#postRows();
     }
+    // A subset does not receive every new record, so its count does not show whether the topic has grown.
+    const followsAll = reader instanceof MessagesReader && reader.phase === 'live';
     if (isActive && topics.names.length > 0 && !isTopicList(query.topic)) {
       this.#histogram.refreshIfDue(
         {
@@ -124,7 +138,7 @@ export class MessagesSession implements ViewSession {
           partitions: topics.partitions.map(({ partition }) => partition),
           live: query.from.kind !== 'time' || query.from.until === null,
         },
-        { records: visibleStore.list.all, count: reader?.phase === 'live' ? visibleStore.read : undefined },
+        { records: visibleStore.list.all, count: followsAll ? visibleStore.read : undefined },
       );
     }
   }
@@ -152,6 +166,7 @@ export class MessagesSession implements ViewSession {
         return this.#postAll();
       case 'recordsWindow':
         this.#window = { first: request.first, count: request.count };
+        this.#deliveries.refresh();
         return this.#postRows();
       case 'pauseRecords':
         return this.#setPaused(request.isPaused);
@@ -220,6 +235,7 @@ export class MessagesSession implements ViewSession {
     if (!this.#trace.isOpen) this.#selectedBeforeTrace = record;
     this.#select(null, false); // The timeline needs the width of the details.
     await this.#trace.start(field, record.topic);
+    this.#deliveries.refresh();
   }
 
   #closeTrace(): void {
@@ -293,6 +309,7 @@ export class MessagesSession implements ViewSession {
     if (this.#selected !== undefined) {
       this.#source.store.pause();
     }
+    this.#deliveries.refresh();
     this.#postDetail(all);
     this.#postAll();
   }

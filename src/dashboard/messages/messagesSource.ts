@@ -2,10 +2,15 @@
  * Runs the query of the Messages view. Owns the reader and its store, and follows the metadata: it waits for
  * missing topics, adds new ones that match, and starts again if a topic was recreated.
  */
+
+import type { HistoryService } from '../../client/history/historyReader.ts';
+import type { GroupDetail } from '../../client/model.ts';
 import type { RecordBounds } from '../../messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
+import { findExceptional, findPending } from './deliveries/findSubset.ts';
+import { SubsetReader } from './deliveries/subsetReader.ts';
 import type { MessagesDecoder } from './messagesDecoder.ts';
-import { MessagesReader } from './messagesReader.ts';
+import { MessagesReader, type MessagesReaderOptions } from './messagesReader.ts';
 import type { MessagesQuery } from './messagesRequests.ts';
 import { findQueriedTopics, type QueriedTopics } from './queriedTopics.ts';
 import type { RecordStore, StoreBounds } from './recordStore.ts';
@@ -13,6 +18,7 @@ import type { RecordStore, StoreBounds } from './recordStore.ts';
 interface MessagesSourceOptions {
   readonly frame: DashboardFrame;
   readonly decoder: MessagesDecoder;
+  findGroup(groupId: string): GroupDetail | undefined;
   createStore(bounds: StoreBounds): RecordStore;
   /** Called when the records or the state of reading change. */
   onChange(): void;
@@ -36,7 +42,7 @@ export class MessagesSource {
   #store: RecordStore;
   /** The previous records, which stay visible until the new query has read something. */
   #previousStore: RecordStore | undefined;
-  #reader: MessagesReader | undefined;
+  #reader: MessagesReader | SubsetReader | undefined;
   #isWaiting = false;
   #isActive = false;
   /** Serializes the starting and interrupting of the reader. */
@@ -56,7 +62,7 @@ export class MessagesSource {
   }
 
   /** undefined before reading starts. */
-  get reader(): MessagesReader | undefined {
+  get reader(): MessagesReader | SubsetReader | undefined {
     return this.#reader;
   }
 
@@ -162,7 +168,7 @@ export class MessagesSource {
     const { kind } = query.from;
     const limits = kind === 'tail' || kind === 'latest' ? tailLimits : rangeLimits;
     this.#store = createStore({ ...limits, latestPerKey: kind === 'latestPerKey' });
-    const reader = new MessagesReader({
+    const reader = this.#createReader({
       service: connection.service,
       // If the view was waiting for the topic to be created, all of its records are new. Use `tail`, because
       // `latest` would skip the records that were already written.
@@ -175,6 +181,17 @@ export class MessagesSource {
     this.#notify();
     await decoder.start(names);
     await reader.run();
+  }
+
+  #createReader(
+    options: MessagesReaderOptions & { readonly service: HistoryService },
+  ): MessagesReader | SubsetReader {
+    const { from } = options.query;
+    if (from.kind === 'exceptional')
+      return new SubsetReader(options, (bounds) => findExceptional(options.service, bounds));
+    if (from.kind === 'pending')
+      return new SubsetReader(options, (bounds) => findPending(this.#options.findGroup(from.group), bounds));
+    return new MessagesReader(options);
   }
 
   async #stopReader(): Promise<void> {

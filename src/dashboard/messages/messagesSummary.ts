@@ -2,6 +2,7 @@
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { ActiveFilter } from './activeFilter.ts';
+import { SubsetReader } from './deliveries/subsetReader.ts';
 import type { MessagesState, TimeRange } from './messagesProtocol.ts';
 import type { MessagesSource } from './messagesSource.ts';
 import { getUncommittedStatus } from './recordViews.ts';
@@ -20,11 +21,12 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
   const { query, reader, isWaiting, visibleStore: store } = source;
   const { names, missing, omitted } = source.topics;
   const { list } = store;
+  const isSubset = reader instanceof SubsetReader;
   return {
     query,
     topics: { names, missing, omitted },
     phase: isWaiting ? 'waiting' : (reader?.phase ?? 'idle'),
-    read: store.read,
+    read: isSubset ? list.all.length : store.read,
     retained: list.all.length,
     shown: list.shown.length,
     total: reader?.total ?? 0,
@@ -33,6 +35,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     limitBytes: store.bounds.bytes,
     isLimitedByBytes: list.evictedBySize || store.isFullOfBytes,
     hasEvicted: list.hasEvicted,
+    subsetGap: isSubset ? reader.gap : null,
     isPaused: store.isPaused,
     newer: store.newer,
     selected:

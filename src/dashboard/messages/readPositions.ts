@@ -99,6 +99,8 @@ export function resolveStartOffset(
     case 'tail': // `readNewest` decides how far back to read.
     case 'earliest':
     case 'latestPerKey':
+    case 'exceptional':
+    case 'pending':
       return low;
     case 'latest':
       return end;

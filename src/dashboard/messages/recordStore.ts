@@ -59,6 +59,11 @@ export class RecordStore {
     return this.#addedCount;
   }
 
+  /** The records of the list, and those that arrived while it was paused. */
+  get retained(): readonly StoredRecord[] {
+    return [...this.list.all, ...this.#buffered.all];
+  }
+
   get isPaused(): boolean {
     return this.#isPaused;
   }
@@ -119,7 +124,13 @@ export class RecordStore {
 
   /** Removes all records that fail the test. */
   retain(test: (record: StoredRecord) => boolean): void {
-    this.list.retain(test);
+    if (this.#isPaused) this.list.retain(test);
+    this.retainUnlessFrozen(test);
+  }
+
+  /** Like `retain`, but a paused list keeps its rows. */
+  retainUnlessFrozen(test: (record: StoredRecord) => boolean): void {
+    if (!this.#isPaused) this.list.retain(test);
     this.#buffered.retain(test);
     this.#bufferedMatchCount = this.#buffered.shown.length;
   }
@@ -138,7 +149,7 @@ export class RecordStore {
   /** Decodes all records again. The caller must apply the filter again afterwards. */
   async decodeAgain(): Promise<void> {
     this.#queue = this.#queue.then(async () => {
-      const before = [...this.list.all, ...this.#buffered.all];
+      const before = this.retained;
       const after = await this.#decode(before);
       const replacements = new Map(before.map((record, index) => [record, after[index] ?? record]));
       for (const list of [this.list, this.#buffered]) {

@@ -627,6 +627,7 @@ function messagesState(): MessagesState {
     limitBytes: 1_000_000,
     isLimitedByBytes: false,
     hasEvicted: false,
+    subsetGap: null,
     topics: { names: [topicName], missing: [], omitted: 0 },
     isPaused: false,
     newer: 0,

@@ -1,5 +1,6 @@
 /** A Messages session on a fake cluster, with the updates that it has posted to its webview. */
 import assert from 'node:assert/strict';
+import type { GroupDetail } from '../../../../src/client/model.ts';
 import type { ClusterControl } from '../../../../src/clusters/embedded/clusterControl.ts';
 import type {
   DashboardRequest,
@@ -24,6 +25,7 @@ export class MessagesPage {
   control: Pick<ClusterControl, 'findPublishers'> | undefined;
   /** Lets pending work finish, and lets the session post its next update. */
   readonly settle: () => Promise<void>;
+  readonly #snapshot: { groups: readonly GroupDetail[] } = { groups: [] };
   readonly #posted: DashboardUpdate[] = [];
   readonly #frame: { -readonly [Key in keyof DashboardFrame]: DashboardFrame[Key] };
 
@@ -57,6 +59,7 @@ export class MessagesPage {
       }),
       sendBackDialogs: noDialogs,
       traceDialogs,
+      live: { snapshot: this.#snapshot },
       control: () => this.control as ClusterControl | undefined,
       workspaceState: { get: () => undefined, update: async () => undefined },
       pickColumn: async () => undefined,
@@ -76,6 +79,7 @@ export class MessagesPage {
 
   async refreshMetadata(): Promise<void> {
     this.#frame.cluster = await this.cluster.connection.service.metadata();
+    this.#snapshot.groups = await this.cluster.connection.service.describeGroups();
     this.session.onMetadataUpdate();
     await this.settle();
   }

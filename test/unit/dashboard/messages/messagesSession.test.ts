@@ -75,6 +75,7 @@ describe('MessagesSession', () => {
       },
       traceDialogs,
       control: () => undefined,
+      live: { snapshot: undefined },
       pickColumn: async (paths) => {
         fields = paths;
         return 'offset + 1';

@@ -87,6 +87,7 @@ describe('sending dead letters back', () => {
         workspaceState: { get: () => undefined, update: async () => undefined },
         traceDialogs,
         control: () => undefined,
+        live: { snapshot: undefined },
         pickColumn: async () => undefined,
       },
     );

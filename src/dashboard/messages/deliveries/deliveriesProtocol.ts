@@ -1,0 +1,36 @@
+/** The histories of the messages that the Messages view shows. They change while the messages do not. */
+import type { MessageHistory } from '../../../diagnosis/history/messageHistory.ts';
+import type { RecordPosition } from '../messagesRequests.ts';
+
+export type { GroupDelivery, MessageHistory } from '../../../diagnosis/history/messageHistory.ts';
+
+export interface DeliveriesUpdate {
+  readonly type: 'deliveries';
+  readonly deliveries: DeliveriesState;
+}
+
+export interface DeliveriesState {
+  readonly selected: ShownHistory | null;
+  /** Every step of an open trace, or else the exceptional messages around the visible rows. */
+  readonly rows: readonly ShownHistory[];
+  /** The groups that read one of the query's topics. */
+  readonly groups: readonly string[];
+  /** The reason why the histories could not be read. */
+  readonly error: string | null;
+}
+
+export interface ShownHistory extends RecordPosition {
+  /** Exceptional deliveries come first, and ordinary commits last. */
+  readonly history: MessageHistory;
+  readonly omittedGroups: number;
+}
+
+/**
+ * The reason why a list of exceptional or uncommitted messages may be incomplete.
+ *
+ * - `notRecorded`: the cluster does not report deliveries.
+ * - `beyondHistory`: some messages are older than the history.
+ * - `unknownGroup`: the group does not exist, or reads none of the topics.
+ * - `limit`: there are more such messages than the list holds.
+ */
+export type SubsetGap = 'notRecorded' | 'beyondHistory' | 'unknownGroup' | 'limit';

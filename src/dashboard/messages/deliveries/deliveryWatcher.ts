@@ -1,0 +1,98 @@
+/** Posts the histories of the selected message, and of the visible rows or the steps of a trace. */
+
+import { errorMessage } from '../../../base/errors.ts';
+import { Poller } from '../../../base/poller.ts';
+import { HistoryReader } from '../../../client/history/historyReader.ts';
+import type { GroupDetail } from '../../../client/model.ts';
+import type { DashboardFrame } from '../../viewSession.ts';
+import type { RecordPosition } from '../messagesRequests.ts';
+import type { DeliveriesState, GroupDelivery, MessageHistory, ShownHistory } from './deliveriesProtocol.ts';
+import { readsTopic } from './findSubset.ts';
+import { RangeSet, toRanges } from './rangeSet.ts';
+
+export interface DeliveryDependencies {
+  readonly live: { readonly snapshot: { readonly groups: readonly GroupDetail[] } | undefined };
+}
+
+export interface WatchedMessages {
+  readonly topics: readonly string[];
+  readonly selected: RecordPosition | undefined;
+  readonly rows: readonly RecordPosition[];
+  /** undefined unless a trace is open. */
+  readonly steps: readonly RecordPosition[] | undefined;
+}
+
+const maxRowGroups = 5;
+const maxDetailGroups = 200;
+
+export class DeliveryWatcher {
+  readonly #frame: DashboardFrame;
+  readonly #deps: DeliveryDependencies;
+  readonly #getWatched: () => WatchedMessages;
+  readonly #poller = new Poller(() => this.#post());
+
+  constructor(frame: DashboardFrame, dependencies: DeliveryDependencies, getWatched: () => WatchedMessages) {
+    this.#frame = frame;
+    this.#deps = dependencies;
+    this.#getWatched = getWatched;
+  }
+
+  /** Runs in the background, so that a slow response does not delay the messages. */
+  refresh(): void {
+    void this.#poller.pollNow();
+  }
+
+  async #post(): Promise<boolean> {
+    const { connection } = this.#frame;
+    if (connection === undefined) return false;
+    const watched = this.#getWatched();
+    const polledGroups = this.#deps.live.snapshot?.groups;
+    const groups = (polledGroups ?? [])
+      .filter((group) => watched.topics.some((topic) => readsTopic(group, topic)))
+      .map(({ groupId }) => groupId)
+      .sort();
+    const reader = new HistoryReader(connection.service, polledGroups && (() => polledGroups));
+    let deliveries: DeliveriesState;
+    try {
+      const [[selected = null], rows] = await Promise.all([
+        readShown(reader, watched.selected === undefined ? [] : [watched.selected], maxDetailGroups),
+        readRows(reader, watched),
+      ]);
+      deliveries = { selected, rows, groups, error: null };
+    } catch (error) {
+      deliveries = { selected: null, rows: [], groups, error: errorMessage(error) };
+    }
+    if (connection === this.#frame.connection) this.#frame.postIfChanged({ type: 'deliveries', deliveries });
+    return deliveries.error === null;
+  }
+}
+
+async function readRows(
+  reader: HistoryReader,
+  { rows, steps }: WatchedMessages,
+): Promise<readonly ShownHistory[]> {
+  if (steps !== undefined) return await readShown(reader, steps, maxRowGroups);
+  const exceptions = await reader.listExceptions(rows.map(({ topic }) => topic));
+  const exceptional = new RangeSet(toRanges(exceptions ?? []));
+  const marked = rows.filter((row) => exceptional.has(row));
+  return await readShown(reader, marked, maxRowGroups);
+}
+
+async function readShown(
+  reader: HistoryReader,
+  positions: readonly RecordPosition[],
+  maxGroups: number,
+): Promise<readonly ShownHistory[]> {
+  const histories = await reader.readHistories(positions);
+  return positions.map(({ topic, partition, offset }, index) => {
+    const history = histories[index] as MessageHistory;
+    const deliveries = history.deliveries.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxGroups);
+    const omittedGroups = history.deliveries.length - deliveries.length;
+    return { topic, partition, offset, history: { ...history, deliveries }, omittedGroups };
+  });
+}
+
+function rank({ isExceptional, state }: GroupDelivery): number {
+  if (isExceptional) return 0;
+  return state === 'committed' ? 2 : 1;
+}

@@ -1,0 +1,105 @@
+/** Renders what happened to a message: in its details, as a mark in the list, and in a step of a trace. */
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type {
+  GroupDelivery,
+  MessageHistory,
+  RecordPosition,
+  ShownHistory,
+} from '../../src/dashboard/dashboardProtocol.ts';
+import {
+  describeDelivery,
+  describeDeliveryState,
+  describeHistoryGap,
+} from '../../src/diagnosis/history/describeDelivery.ts';
+import { formatClock } from '../format.ts';
+import { icon } from '../icons.ts';
+import { numbers } from '../state.ts';
+import { deliveries, findRowHistory, selectedHistory } from './messagesState.ts';
+
+const localizer = { t: l10n.t, count: (value: number) => numbers.value.count(value), time: formatClock };
+
+export function renderDeliveries(): TemplateResult {
+  const history = selectedHistory.value;
+  const publisher = history?.publisher ? l10n.t('published by {0}', history.publisher) : nothing;
+  return html`<div class="sec"><h3 class="grow cut" title=${publisher}>${l10n.t('Deliveries')} <span class="muted thin">${publisher}</span></h3></div>
+    <div class="deliveries" role="group" aria-label=${l10n.t('Deliveries')} tabindex="0">
+      ${history === undefined ? html`<p>${describeDeliveriesError()}</p>` : renderGroups(history)}
+    </div>`;
+}
+
+export function describeDeliveriesError(): string | undefined {
+  const { error } = deliveries.value;
+  return error === null ? undefined : l10n.t('Cannot read the deliveries: {0}', error);
+}
+
+/** Renders nothing for an ordinary message. */
+export function renderExceptionMark(position: RecordPosition): TemplateResult | typeof nothing {
+  const row = findRowHistory(position);
+  const label = row && describeException(row.history);
+  if (row === undefined || label === undefined) return nothing;
+  return html`<span class="tag exceptional" title=${describeGroups(row)}>${icon('warning', 'warn')}${label}</span> `;
+}
+
+/** Renders the group that is most likely to explain where a trace ended. The tooltip has the others. */
+export function renderStepDeliveries(position: RecordPosition): TemplateResult | typeof nothing {
+  const row = findRowHistory(position);
+  if (row === undefined) return nothing;
+  const [first, ...others] = row.history.deliveries;
+  const isExceptional = describeException(row.history) !== undefined;
+  if (first === undefined && !isExceptional) return html`<span class="muted">${l10n.t('no group')}</span>`;
+  const state = isExceptional
+    ? renderExceptionMark(position)
+    : first && describeDeliveryState(first, localizer);
+  const [copy] = row.history.deadLetters ?? [];
+  // Only its headers prove which group has published a dead letter.
+  const group = copy === undefined ? first?.group : copy.group;
+  const more = group === undefined ? 0 : others.length + row.omittedGroups;
+  return html`<span title=${describeGroups(row)}>${state} <span class="mono muted">${group}${more > 0 ? ` +${more}` : ''}</span></span>`;
+}
+
+function renderGroups(history: MessageHistory): TemplateResult {
+  const [first] = history.deliveries;
+  if (first === undefined) return html`<p>${l10n.t('No known group reads this partition.')}</p>`;
+  const omitted = deliveries.value.selected?.omittedGroups ?? 0;
+  const sharedGap = history.deliveries.every(({ gap }) => gap === first.gap) ? first.gap : undefined;
+  return html`<ul>${history.deliveries.map((delivery) => renderGroup(delivery, sharedGap === undefined))}</ul>
+    ${omitted > 0 ? html`<p>${l10n.t('{0} more not shown', omitted)}</p>` : nothing}
+    ${sharedGap === undefined ? nothing : html`<p>${describeHistoryGap(sharedGap, l10n)}</p>`}`;
+}
+
+/** An ordinary delivery takes one line, with the time of its latest event. */
+function renderGroup(delivery: GroupDelivery, explainsGap: boolean): TemplateResult {
+  const { group, isExceptional, repeat, committedAt, receivedAt } = delivery;
+  const gap = explainsGap ? delivery.gap : undefined;
+  const explanation = describeDelivery({ ...delivery, gap }, localizer);
+  const isExplained = isExceptional || repeat !== undefined || gap !== undefined;
+  const at = isExplained ? undefined : (committedAt ?? receivedAt);
+  return html`<li title=${isExplained ? nothing : explanation}>
+    <span class="mono">${group}</span>
+    <span>${isExceptional ? icon('warning', 'warn') : nothing}${describeDeliveryState(delivery, localizer)} <span class="muted">${at && formatClock(at)}</span></span>
+    ${isExplained ? html`<p>${explanation}</p>` : nothing}
+  </li>`;
+}
+
+function describeException(history: MessageHistory): string | undefined {
+  const [copy] = history.deadLetters ?? [];
+  if (copy !== undefined) return copy.kind === 'deadLetter' ? l10n.t('dead-lettered') : l10n.t('forwarded');
+  const delivery = history.deliveries.find(({ isExceptional }) => isExceptional);
+  if (delivery === undefined) return undefined;
+  const { state, count = 0 } = delivery;
+  if (state === 'skipped') return l10n.t('skipped');
+  return count > 1
+    ? l10n.t('{0} deliveries', localizer.count(count))
+    : describeDeliveryState(delivery, localizer);
+}
+
+function describeGroups({ history, omittedGroups }: ShownHistory): string {
+  const lines = (history.deadLetters ?? []).map(({ topic, reason = '' }) => `→ ${topic} ${reason}`);
+  for (const delivery of history.deliveries)
+    lines.push(
+      `${delivery.group}: ${describeDeliveryState(delivery, localizer)}. ${describeDelivery(delivery, localizer)}`,
+    );
+  if (omittedGroups > 0) lines.push(l10n.t('{0} more not shown', omittedGroups));
+  return lines.join('\n');
+}

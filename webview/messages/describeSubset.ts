@@ -1,0 +1,35 @@
+/** The texts of the lists that show only exceptional messages, or only those that a group has yet to commit. */
+import * as l10n from '@vscode/l10n';
+import type { MessagesState, SubsetGap } from '../../src/dashboard/dashboardProtocol.ts';
+import { describeHistoryGap } from '../../src/diagnosis/history/describeDelivery.ts';
+import type { EmptyStateOptions } from '../emptyState.ts';
+
+export function describeSubsetGap(gap: SubsetGap): string {
+  switch (gap) {
+    case 'notRecorded':
+      return describeHistoryGap(gap, l10n);
+    case 'beyondHistory':
+      return l10n.t('Some messages can be missing, because their deliveries are unknown.');
+    case 'unknownGroup':
+      return l10n.t('Select a group that reads this topic.');
+    case 'limit':
+      return l10n.t('Limit reached. Some matching messages are not shown.');
+  }
+}
+
+/** Claims that there is no such message only if everything could be read. */
+export function describeEmptySubset({ query, phase, problems, subsetGap }: MessagesState): EmptyStateOptions {
+  if (phase !== 'live' || problems.length > 0)
+    return { message: l10n.t('Not all messages could be checked.') };
+  if (subsetGap !== null) return { message: describeSubsetGap(subsetGap) };
+  if (query.partitions !== null)
+    return { message: l10n.t('No matching messages in the selected partitions.') };
+  if (query.from.kind === 'pending')
+    return { message: l10n.t('{0} has no messages left to commit.', query.from.group) };
+  return {
+    message: l10n.t('No exceptional messages.'),
+    detail: l10n.t(
+      'A message appears here if a group receives it again, skips it, or publishes it as a dead letter.',
+    ),
+  };
+}
