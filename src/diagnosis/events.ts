@@ -37,6 +37,8 @@ export interface BatchSent extends ClientEvent, TopicPartition {
 export interface Fetched extends ClientEvent, TopicPartition {
   readonly type: 'fetched';
   readonly offset: number;
+  /** True with `isolation.level=read_committed`. */
+  readonly readsCommitted?: boolean;
 }
 
 /** The broker has responded to a fetch. `at` is the time of the response. */

@@ -29,8 +29,9 @@ export async function handleClusterRequest(
     case 'listOwnRanges':
       return { type: 'ownRanges', ranges: server.monitor.listOwnRanges(request.topic) };
     case 'readHistory':
+      return { type: 'history', histories: server.monitor.readHistory(request.partitions) };
     case 'listExceptions':
-      throw new RangeError(`Unknown request: ${request.type}.`);
+      return { type: 'exceptions', partitions: server.monitor.listExceptions(request.topics) };
     case 'diagnose':
       return { type: 'diagnosis', report: server.monitor.diagnose() };
     case 'listClients':

@@ -15,6 +15,7 @@ export function createObserver(
     requestUnsupported: (connection, header, api) => getMonitor().onUnsupported(connection, header, api),
     connectionClosed: (connection) => getMonitor().onConnectionClosed(connection),
     batchAppended: (batch) => getMonitor().onBatchAppended(batch),
+    offsetChanged: (change) => getMonitor().onOffsetChanged(change),
     groupEvent: (event) => {
       getMonitor().onGroupEvent(event);
       eventLog.recordGroupEvent(event);

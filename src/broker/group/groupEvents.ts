@@ -80,3 +80,13 @@ export type GroupEvent =
     }
   /** The group was deleted or expired. */
   | { readonly type: 'removed'; readonly at: number; readonly groupId: string };
+
+/** A committed offset has taken effect. For a transactional commit, that is when its transaction commits. */
+export interface OffsetChange {
+  readonly at: number;
+  readonly groupId: string;
+  readonly topic: string;
+  readonly partition: number;
+  /** Undefined if the group no longer has an offset. */
+  readonly offset: number | undefined;
+}

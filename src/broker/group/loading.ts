@@ -64,13 +64,16 @@ export function applyOffset(
   partition: number,
   offset: CommittedOffset | null,
 ): void {
-  if (offset === null) {
+  const stored = offset && skipResetMessages(shard, topic, partition, offset);
+  const committed = stored === null || stored.offset < 0 ? undefined : stored.offset;
+  shard.onOffsetChanged?.({ at: shard.timers.now, groupId, topic, partition, offset: committed });
+  if (stored === null) {
     shard.offsets.delete(groupId, topic, partition);
     return;
   }
   if (findGroup(shard, groupId) === undefined)
     shard.groups.set(groupId, newClassicGroup(groupId, shard.timers.now));
-  shard.offsets.set(groupId, topic, partition, skipResetMessages(shard, topic, partition, offset));
+  shard.offsets.set(groupId, topic, partition, stored);
 }
 
 /** Applies the offsets of a committed transaction, or discards those of an aborted one. */

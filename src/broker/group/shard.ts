@@ -30,7 +30,7 @@ import {
 import { deletedGroup, heartbeatResponse } from './errorResponses.ts';
 import { FastRejoin } from './fastRejoin.ts';
 import type { GroupConfigs } from './groupConfigs.ts';
-import type { GroupEvent } from './groupEvents.ts';
+import type { GroupEvent, OffsetChange } from './groupEvents.ts';
 import { deleteGroups, removeExpiredOffsetsAndGroups } from './groupRemoval.ts';
 import { type GroupSnapshot, snapshotGroups } from './groupSnapshot.ts';
 import { GroupTimers } from './groupTimers.ts';
@@ -90,6 +90,8 @@ interface GroupCoordinatorShardOptions {
   readonly usesFastRejoin?: boolean;
   /** Receives group events. It is not called during replay. */
   readonly onEvent?: (event: GroupEvent) => void;
+  /** It is not called during replay. */
+  readonly onOffsetChanged?: (change: OffsetChange) => void;
 }
 
 export class GroupCoordinatorShard {
@@ -97,11 +99,13 @@ export class GroupCoordinatorShard {
   readonly fastRejoin: FastRejoin | undefined;
   readonly #state: ShardState;
   readonly #timers: Timers;
+  readonly #onOffsetChanged: ShardState['onOffsetChanged'];
   #expirationTimer: Timer | undefined;
 
   constructor(options: GroupCoordinatorShardOptions) {
     const { configs, timers, append, shareStates, topics, newMemberId, createTopics, onEvent } = options;
     this.#timers = timers;
+    this.#onOffsetChanged = options.onOffsetChanged;
     const state: ShardState = {
       configs,
       topics,
@@ -145,6 +149,7 @@ export class GroupCoordinatorShard {
 
   /** Starts the session timeouts and offset expiration after the log is replayed. */
   onLoaded(): void {
+    this.#state.onOffsetChanged = this.#onOffsetChanged;
     startLoadedGroups(this.#state);
     this.#scheduleExpiration();
   }

@@ -10,7 +10,7 @@ import type { ClassicGroup } from './classicGroup.ts';
 import type { ConsumerGroup } from './consumer/consumerGroup.ts';
 import type { CoordinatorLog } from './coordinatorLog.ts';
 import type { GroupConfigs } from './groupConfigs.ts';
-import type { GroupEvent } from './groupEvents.ts';
+import type { GroupEvent, OffsetChange } from './groupEvents.ts';
 import type { GroupTimers } from './groupTimers.ts';
 import type { OffsetStore } from './offsetStore.ts';
 import type { ShareGroup } from './share/shareGroup.ts';
@@ -57,6 +57,8 @@ export interface ShardState {
    */
   readonly createTopics: CreateTopics;
   readonly onEvent: (event: GroupEvent) => void;
+  /** Undefined while the log is replayed. */
+  onOffsetChanged?: ((change: OffsetChange) => void) | undefined;
   /** Handles an expired session. It is injected so that `session.ts` does not import `sessionExpiry.ts`. */
   readonly onSessionTimeout: (group: ClassicGroup, memberId: string) => void;
 }

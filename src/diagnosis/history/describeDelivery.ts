@@ -29,6 +29,7 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   const sentences: string[] = [];
   if (receivedAt !== undefined) sentences.push(l10n.t('Received at {0}.', l10n.time(receivedAt)));
   if (repeat !== undefined) sentences.push(describeRepeat(repeat.reason, l10n.time(repeat.at), l10n));
+  if (repeat?.isShared) sentences.push(l10n.t('A message in another partition may have caused the repeat.'));
   if (committedAt !== undefined) sentences.push(l10n.t('Committed past it at {0}.', l10n.time(committedAt)));
   if (gap !== undefined) sentences.push(describeHistoryGap(gap, l10n));
   return sentences.join(' ');
@@ -57,6 +58,8 @@ function describeRepeat(reason: RepeatReason, time: string, l10n: Localizer): st
       return l10n.t('Received again at {0}, after a rebalance.', time);
     case 'sessionTimeout':
       return l10n.t('Received again at {0}, after a session timeout.', time);
+    case 'pollTimeout':
+      return l10n.t('Received again at {0}, after a consumer exceeded max.poll.interval.ms.', time);
     case 'restart':
       return l10n.t('Received again at {0}, after a consumer restart.', time);
     case 'offsetReset':

@@ -23,6 +23,7 @@ export type RepeatReason =
   | 'backoff'
   | 'rebalance'
   | 'sessionTimeout'
+  | 'pollTimeout'
   | 'restart'
   | 'offsetReset'
   | 'unknown';
@@ -36,21 +37,28 @@ export type RepeatReason =
  */
 export type HistoryGap = 'notRecorded' | 'beyondHistory' | 'ambiguousClient';
 
+export interface RepeatedDelivery {
+  readonly reason: RepeatReason;
+  readonly at: number;
+  /** True if the consumer has also moved back in another partition, whose message can be the failing one. */
+  readonly isShared?: true | undefined;
+}
+
 /** Times are in milliseconds since the epoch. */
 export interface GroupDelivery {
   readonly group: string;
   readonly state: DeliveryState;
   /**
-   * The number of deliveries. A fetch that only repeats the message behind a retried one does not count.
-   * Undefined if there is a `gap`.
+   * The number of deliveries since the cluster started. A fetch that only repeats the message behind a
+   * retried one does not count. Undefined if there is a `gap`.
    */
   readonly count: number | undefined;
   /** The time of the first delivery. */
   readonly receivedAt?: number | undefined;
   readonly committedAt?: number | undefined;
   /** The latest repeated delivery. */
-  readonly repeat?: { readonly reason: RepeatReason; readonly at: number } | undefined;
-  /** True if the views mark the message. The normal wait on a retry topic is not exceptional. */
+  readonly repeat?: RepeatedDelivery | undefined;
+  /** True if the views mark the message. A single seek, a backoff and an offset reset are normal. */
   readonly isExceptional: boolean;
   readonly gap?: HistoryGap | undefined;
 }

@@ -5,10 +5,12 @@ import {
   type DepartureFact,
   findIdleReason,
   type GroupProgress,
+  isTimeout,
   type PlainFactType,
   type Progress,
   type ProgressFact,
   type ProgressStatus,
+  type Redelivery,
 } from './groupProgress.ts';
 
 /** A `FormattingLocalizer`, which this pure folder cannot import. */
@@ -32,7 +34,10 @@ export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Loc
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
   if (fact?.type === 'noLeader') return l10n.t('no leader');
-  if (fact?.type === 'redeliveredAndCommitted') return l10n.t('committed after retries');
+  if (fact?.type === 'redeliveredAndCommitted')
+    return isTimeout(fact.reason)
+      ? l10n.t('received again after a timeout')
+      : l10n.t('committed after retries');
   return fact?.type === 'redelivered' ? l10n.t('received again') : undefined;
 }
 
@@ -92,10 +97,12 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
         l10n.count(fact.count),
       );
     case 'redeliveredAndCommitted':
+      return describePassedRepeat(fact, l10n);
+    case 'backoff':
       return l10n.t(
-        'Received offset {0} repeatedly ({1} times), then committed past it.',
+        'Received offset {0} at {1}. A wait is normal on a retry topic.',
         fact.offset,
-        l10n.count(fact.count),
+        l10n.time(fact.at),
       );
     case 'transaction':
       return describeTransaction(fact.transactionalId, l10n.time(fact.at), l10n);
@@ -164,6 +171,24 @@ function describeCause(cause: DepartureFact['cause'], time: string, l10n: Locali
     case 'removed':
       return l10n.t('Was removed from the group at {0} by another client.', time);
   }
+}
+
+function describePassedRepeat({ offset, count, reason }: Redelivery, l10n: ProgressLocalizer): string {
+  if (reason === 'sessionTimeout')
+    return l10n.t(
+      'Received offset {0} again after a session timeout, so it may have processed it twice.',
+      offset,
+    );
+  if (reason === 'pollTimeout')
+    return l10n.t(
+      'Received offset {0} again after exceeding max.poll.interval.ms, so it may have processed it twice.',
+      offset,
+    );
+  return l10n.t(
+    'Received offset {0} repeatedly ({1} times), then committed past it.',
+    offset,
+    l10n.count(count),
+  );
 }
 
 function describePlainFact(type: PlainFactType, l10n: Localizer): string {

@@ -1,5 +1,6 @@
 /** The progress of a consumer group, as JSON data. Every front end formats it, and none judges it again. */
 import type { TopicPartition } from '../clusterState.ts';
+import type { RepeatReason } from '../history/messageHistory.ts';
 
 /** The statuses, from the one that needs the most attention to the one that needs none. */
 export const progressStatuses = [
@@ -21,6 +22,12 @@ export interface Redelivery {
   readonly count: number;
   /** The time of the latest delivery. */
   readonly at: number;
+  /** The reason for the latest delivery. Older versions of Eddy omit it. */
+  readonly reason?: RepeatReason | undefined;
+}
+
+export function isTimeout(reason: RepeatReason | undefined): boolean {
+  return reason === 'sessionTimeout' || reason === 'pollTimeout';
 }
 
 export interface Skip {
@@ -74,6 +81,8 @@ export type ProgressFact =
    */
   | { readonly type: 'notCommitted'; readonly offset: number; readonly at: number }
   | ({ readonly type: 'redelivered' | 'redeliveredAndCommitted' } & Redelivery)
+  /** The consumer has received a message of a retry topic, where it normally waits until that is due. */
+  | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
   | { readonly type: 'transaction'; readonly transactionalId: string | undefined; readonly at: number }
   /** A consumer without a commit has started after `count` messages. */
   | { readonly type: 'startedLate'; readonly offset: number; readonly count: number }
@@ -216,7 +225,9 @@ export function summarizeProgress(
 /** Normal reading in one partition must not hide a retry or a skip in a partition that has caught up. */
 function findNotedPartition(sorted: readonly PartitionProgress[]): PartitionProgress | undefined {
   const noted = sorted.filter(({ fact }) => fact !== undefined);
-  const unusual = noted.find(({ isFine, fact }) => !isFine && fact?.type !== 'received');
+  const unusual = noted.find(
+    ({ isFine, fact }) => !isFine && fact?.type !== 'received' && fact?.type !== 'backoff',
+  );
   return noted.find(({ fact }) => fact?.type === 'noLeader') ?? unusual ?? noted[0];
 }
 

@@ -1,7 +1,10 @@
 /** Decides the status of a group in one partition, and selects the fact that explains it. */
+
+import { isRetryName } from '../../flow/derivedTopics.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import { findSkip } from './findSkip.ts';
-import type { Progress, ProgressFact } from './groupProgress.ts';
+import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
+import { findTimeoutRepeat } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
 
 export type Verdict = Pick<Progress, 'status' | 'isFine' | 'fact'>;
@@ -16,6 +19,8 @@ const minBlockedMs = 10_000;
 const maxRetryAgeMs = 20_000;
 /** The time for which a group's note reports messages that it may have lost. */
 const lossNoteMs = 5 * 60_000;
+/** A message that waits longer on a retry topic is overdue. */
+const maxBackoffMs = 5 * 60_000;
 
 /** Judges a partition that has a running consumer. */
 export function judgePartition(view: PartitionView, measurement: Measurement): Verdict {
@@ -30,10 +35,7 @@ export function judgePartition(view: PartitionView, measurement: Measurement): V
   if (trouble !== undefined) return trouble;
   const { source, group, history } = view;
   const status = waiting.count === 0 && range.lastStable >= range.end ? 'caught-up' : 'reading';
-  const passed = measurement.redeliveries.findLast(
-    ({ offset, at }) => offset < (history.committed ?? 0) && source.now - at <= lossNoteMs,
-  );
-  // The consumer may have dropped the message.
+  const passed = findPassedRepeat(view, measurement);
   if (passed !== undefined)
     return { status, isFine: false, fact: { type: 'redeliveredAndCommitted', ...passed } };
   if (skipFact !== undefined && source.now - skipFact.at <= lossNoteMs)
@@ -55,6 +57,19 @@ function judgeOfflinePartition({ group, history: { wait, committed = 0 } }: Part
   const isWaiting = wait !== undefined && committed <= wait.from && group.kind !== 'share';
   const isOverdue = isWaiting && wait.ownedMs >= getMaxCommitDelayMs(group);
   return { status: isOverdue ? 'not-committing' : 'reading', isFine: false, fact: { type: 'noLeader' } };
+}
+
+/** The consumer may have dropped a retried message, or processed one twice after a timeout. */
+function findPassedRepeat(
+  { source, history, readers }: PartitionView,
+  { redeliveries }: Measurement,
+): Redelivery | undefined {
+  return [findTimeoutRepeat(readers), ...redeliveries].findLast(
+    (repeat) =>
+      repeat !== undefined &&
+      repeat.offset < (history.committed ?? 0) &&
+      source.now - repeat.at <= lossNoteMs,
+  );
 }
 
 interface GroupClients {
@@ -87,7 +102,10 @@ function checkCommits(view: PartitionView, measurement: Measurement): Verdict | 
   }
   // Offsets that could not be read can be transaction markers, which many clients never commit.
   const offset = measurement.waiting?.first?.offset;
-  if (!isOverdue || offset === undefined) return undefined;
+  if (offset === undefined) return undefined;
+  if (wait.receivedAt !== undefined && wait.ownedMs < maxBackoffMs && isRetryName(history.topic))
+    return { status: 'reading', isFine: false, fact: { type: 'backoff', offset, at: wait.receivedAt } };
+  if (!isOverdue) return undefined;
   const type = source.reportsFetches && !measurement.isAmbiguous ? 'notReceived' : 'notCommitted';
   const fact = findDelivery(view, measurement) ?? { type, offset, at: wait.since };
   return { status: 'not-committing', isFine: false, fact };

@@ -7,8 +7,9 @@ import type {
   ProgressSource,
 } from '../clusterState.ts';
 import type { Redelivery } from './groupProgress.ts';
+import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
-import { type Deliveries, listRedeliveries, readDeliveries } from './readDeliveries.ts';
+import { type Deliveries, readDeliveries } from './readDeliveries.ts';
 import type { Reader } from './reader.ts';
 
 /** One group in one partition, at the time of an update. */
@@ -51,9 +52,11 @@ export function measurePartition(view: PartitionView): Measurement {
   advanceWait(view, from, waiting);
   const next = waiting?.first?.offset;
   // With a shared client ID, a retry of any other message can belong to another group.
-  const redeliveries = listRedeliveries(readers, history, deliveries.isAmbiguous ? undefined : next).filter(
-    ({ offset }) => !deliveries.isAmbiguous || offset === next,
-  );
+  const redeliveries = listRedeliveries(
+    readers,
+    history.rewoundAt,
+    deliveries.isAmbiguous ? undefined : next,
+  ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
   return { ...deliveries, range, from, waiting, redeliveries };
 }
 
@@ -93,8 +96,7 @@ function advanceWait(
   if (history.wait?.from !== from || !waiting?.count) history.wait = undefined;
   if (from === undefined || !waiting?.count) return;
   const next = waiting.first?.offset;
-  const deliveryTimes = readers.flatMap((reader) => reader.findDeliveryTime(next ?? from) ?? []);
-  const receivedAt = deliveryTimes.find((at) => at >= history.rewoundAt);
+  const receivedAt = findDeliveryTime(readers, next ?? from);
   if (history.wait === undefined && owner === undefined && receivedAt === undefined) return;
   history.wait ??= { from, since: now, initialMembers: group.members, ownedMs: 0, ownedAt: now, restarts: 0 };
   const { wait } = history;

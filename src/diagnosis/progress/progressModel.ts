@@ -12,6 +12,7 @@ import {
   type TopicPartition,
 } from '../clusterState.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
+import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import {
   type GroupProgress,
   isUnsubscribed,
@@ -63,10 +64,17 @@ export function isRebalancing(state: string): boolean {
 
 export class ProgressModel {
   readonly members = new MemberIndex();
-  readonly readers = new ReaderIndex();
+  readonly readers: ReaderIndex;
+  readonly deliveries: DeliveryHistory;
   readonly #groups = new BoundedMap<string, GroupHistory>(maxGroups);
 
+  constructor(deliveries = new DeliveryHistory()) {
+    this.deliveries = deliveries;
+    this.readers = new ReaderIndex(deliveries);
+  }
+
   observe(activity: ClientActivity): void {
+    this.deliveries.observe(activity);
     this.members.observe(activity);
     if (activity.type === 'offsetRead') {
       this.#addOffsetRead(activity);
@@ -118,6 +126,7 @@ export class ProgressModel {
     // Eddy's views read the offsets of all groups.
     if (memberId === undefined && client.family === 'eddy') return;
     this.readers.observe(activity);
+    this.deliveries.addOffsetRead(activity, memberId);
     if (memberId === undefined) {
       const known = this.#groups.get(groupId)?.partitions.get(formatPartition(activity));
       if (known !== undefined) known.nonMemberRead = { clientId: client.clientId, at };

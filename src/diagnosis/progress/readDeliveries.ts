@@ -1,6 +1,5 @@
 /** Combines the readers of one group in one partition into what the broker has delivered to the group. */
 
-import type { Redelivery } from './groupProgress.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
 import type { Reader } from './reader.ts';
 
@@ -11,10 +10,6 @@ export interface Deliveries {
   /** True if a reader can belong to another group with the same client ID. */
   readonly isAmbiguous: boolean;
 }
-
-/** Pausing and rebalancing make a healthy consumer fetch the same messages twice. */
-const minRedeliveryCount = 3;
-const maxRedeliveries = 10;
 
 /** @param readers oldest first */
 export function readDeliveries(readers: readonly Reader[], { takeover }: PartitionHistory): Deliveries {
@@ -33,39 +28,6 @@ export function readDeliveries(readers: readonly Reader[], { takeover }: Partiti
   const candidates = active.length > 0 ? active : current;
   const latest = candidates.toSorted((a, b) => a.activeAt - b.activeAt).at(-1);
   return { start: candidates[0]?.firstOffset, position: latest?.position, isAmbiguous };
-}
-
-/**
- * Returns the messages that the group has received several times, oldest first. Deliveries to a consumer that
- * has restarted count too.
- * @param next the offset of the oldest waiting message
- */
-export function listRedeliveries(
-  readers: readonly Reader[],
-  { rewoundAt }: PartitionHistory,
-  next: number | undefined,
-): readonly Redelivery[] {
-  const recent = readers.filter(({ delivery }) => delivery !== undefined && delivery.at >= rewoundAt);
-  const repeated = recent.flatMap(({ redeliveries }) => redeliveries).filter(({ at }) => at >= rewoundAt);
-  const offsets = new Set(repeated.map(({ offset }) => offset));
-  if (next !== undefined && recent.length >= minRedeliveryCount) offsets.add(next);
-  return [...offsets]
-    .map((offset) => countDeliveries(recent, offset))
-    .filter(({ count }) => count >= minRedeliveryCount)
-    .sort((a, b) => a.at - b.at)
-    .slice(-maxRedeliveries);
-}
-
-function countDeliveries(readers: readonly Reader[], offset: number): Redelivery {
-  const total = { offset, count: 0, at: 0 };
-  for (const reader of readers) {
-    const redelivery = reader.redeliveries.find((item) => item.offset === offset);
-    const at = redelivery?.at ?? reader.findDeliveryTime(offset);
-    if (at === undefined) continue;
-    total.count += redelivery?.count ?? 1;
-    total.at = Math.max(total.at, at);
-  }
-  return total;
 }
 
 function findCommonValue(values: readonly number[]): number | undefined {

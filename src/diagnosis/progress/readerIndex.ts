@@ -1,11 +1,12 @@
 /**
- * Tracks where each connection reads a partition, and whether it receives the same messages again. A fetch
+ * Tracks where each connection reads a partition, and reports its deliveries to the history. A fetch
  * does not name its group, and many applications keep their library's default client ID. The group therefore
  * follows from the OffsetFetch request that a consumer sends just before its first fetch.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import { formatPartition, type TopicPartition } from '../clusterState.ts';
-import type { ClientActivity, Fetched, ObservedClient, OffsetRead } from '../events.ts';
+import type { ClientActivity, FetchCompleted, Fetched, ObservedClient, OffsetRead } from '../events.ts';
+import type { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { type Connection, Reader } from './reader.ts';
 
 /** The consumers of one partition that have the same client ID. */
@@ -29,29 +30,35 @@ export class ReaderIndex {
    * The entries of `#consumers` by connection, topic and partition. Building their keys costs 2 % of a fetch.
    */
   #lookups = new WeakMap<ObservedClient, Map<string, Map<number, Consumers>>>();
+  /** The groups of Java consumers by their default client ID, which contains the group's ID. */
+  readonly #namedGroups = new BoundedMap<string, string>(maxConnections);
+  readonly #history: DeliveryHistory;
+
+  constructor(history: DeliveryHistory) {
+    this.#history = history;
+  }
 
   observe(activity: ClientActivity): void {
     switch (activity.type) {
       case 'fetched':
         this.#addFetch(activity);
         break;
-      case 'fetchCompleted': {
-        const { at, client, delivered } = activity;
-        const connection = this.#connections.get(client.connectionId);
-        if (connection !== undefined) connection.fetchedAt = at;
-        for (const partition of delivered)
-          this.#getConsumers(partition, client).readers.get(client.connectionId)?.deliver(partition, at);
+      case 'fetchCompleted':
+        this.#addResponse(activity);
         break;
-      }
       case 'memberActive':
         this.#getConnection(activity.client, activity.at).groupIds = [activity.groupId];
+        if (activity.client.clientId.startsWith(`consumer-${activity.groupId}-`))
+          this.#namedGroups.set(activity.client.clientId, activity.groupId);
         break;
       case 'offsetRead':
         this.#getConsumers(activity, activity.client).expected.set(activity.groupId, activity);
         break;
       case 'disconnected': {
         const connection = this.#connections.get(activity.client.connectionId);
-        if (connection !== undefined) connection.isClosed = true;
+        if (connection === undefined) break;
+        connection.isClosed = true;
+        connection.closedAt = activity.at;
         this.#connections.delete(activity.client.connectionId);
         break;
       }
@@ -81,13 +88,31 @@ export class ReaderIndex {
     let reader = consumers.readers.get(client.connectionId);
     if (reader === undefined) {
       const connection = this.#getConnection(client, at);
-      identifyGroup(connection, consumers, fetch);
+      const named = this.#namedGroups.get(client.clientId);
+      if (named === undefined) identifyGroup(connection, consumers, fetch);
+      else connection.groupIds = [named];
       reader = new Reader(client, connection, offset, at);
+      removeClosedReader(consumers);
       consumers.readers.set(client.connectionId, reader);
     }
     reader.fetch(offset, at);
+    reader.readsCommitted = fetch.readsCommitted ?? false;
+    this.#history.addFetch(reader, fetch);
     const { groupIds } = reader.connection;
     if (groupIds.length === 1) consumers.expected.delete(groupIds[0] as string);
+  }
+
+  #addResponse({ at, client, delivered }: FetchCompleted): void {
+    const connection = this.#connections.get(client.connectionId);
+    if (connection !== undefined) connection.fetchedAt = at;
+    for (const range of delivered) {
+      const reader = this.#getConsumers(range, client).readers.get(client.connectionId);
+      if (reader === undefined) this.#history.addUntracked(range);
+      // A waiting fetch can complete after its connection has closed.
+      if (reader === undefined || reader.connection.isClosed) continue;
+      this.#history.addDelivery(reader, range, at);
+      reader.deliver(range, at);
+    }
   }
 
   #find(partition: TopicPartition, clientId: string): Consumers | undefined {
@@ -119,9 +144,17 @@ export class ReaderIndex {
     return this.#connections.getOrCreate(connectionId, () => ({
       fetchedAt: at,
       isClosed: false,
+      closedAt: undefined,
       groupIds: [],
     }));
   }
+}
+
+/** Makes room for a reader, so that short connections do not displace a consumer that is still running. */
+function removeClosedReader({ readers }: Consumers): void {
+  if (readers.size < maxReadersPerPartition) return;
+  const closed = [...readers.values()].find(({ connection }) => connection.isClosed);
+  if (closed !== undefined) readers.delete(closed.client.connectionId);
 }
 
 /** Narrows down the groups of a connection, from its first fetch of a partition. */
@@ -129,7 +162,9 @@ function identifyGroup(connection: Connection, { readers, expected }: Consumers,
   const starting = [...expected.values()].filter(({ at }) => fetch.at - at <= maxStartDelayMs);
   const atOffset = starting.filter(({ offset = fetch.offset }) => offset === fetch.offset);
   // After a leader change, a consumer continues on another connection.
-  const continued = [...readers.values()].filter(({ position }) => position === fetch.offset);
+  const continued = [...readers.values()].filter(
+    ({ position, recorder }) => position === fetch.offset && !recorder?.isAbandoned,
+  );
   const evidence = [
     atOffset.map(({ groupId }) => groupId),
     starting.map(({ groupId }) => groupId),

@@ -5,7 +5,9 @@
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { keepOnePerGroup, type Stall, toKey } from '../consumers/stalls.ts';
+import { minRetryAttempts } from '../history/deliveryLog.ts';
 import { findLibraryTerm } from '../libraryTerms.ts';
+import { listSeeks } from '../progress/listRedeliveries.ts';
 import type { Rule, Subject } from '../rule.ts';
 import { findSymptom } from './stuckConsumer.ts';
 
@@ -23,8 +25,6 @@ interface Commit {
 const maxPartitions = 10_000;
 /** Just above the default commit interval. A slow consumer needs longer from one commit to the next. */
 const maxCommitDelayMs = 6_000;
-/** A rebalance can cause a second delivery. */
-const minRetryDeliveries = 3;
 
 export const commitOffByOne: Rule<Evidence> = {
   id: 'commit-off-by-one',
@@ -98,11 +98,7 @@ function isOneBehind(
     return false;
   const open = readers.filter(({ connection }) => !connection.isClosed);
   // A consumer that retries the message is right to commit its offset.
-  if (
-    open.some(({ redeliveries }) =>
-      redeliveries.some(({ offset, count }) => offset === committed && count >= minRetryDeliveries),
-    )
-  )
+  if (listSeeks(open).some(({ offset, count }) => offset === committed && count >= minRetryAttempts))
     return false;
   const hasPassed = open.every((reader) => reader.fetchOffset > committed && reader.isFetching(now));
   // A commit before the delivery is correct, and the next one may be due much later.

@@ -3,12 +3,14 @@
  * evidence: retries, restarts, or a message that differs from its neighbours. It advises skipping a message
  * only with evidence against it, because a consumer also retries while its database is down.
  */
+
 import type { Localizer } from '../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
 import { type Difference, type Outlier, typeHeader } from '../consumers/outlier.ts';
 import { type Consumers, keepOnePerGroup, type Stall } from '../consumers/stalls.ts';
 import { describePayload, describePayloads } from '../payloadKind.ts';
 import { getMaxCommitDelayMs, isStreamsApplication, maxCommitDelayMs } from '../progress/judgePartition.ts';
+import { listSeeks } from '../progress/listRedeliveries.ts';
 import type { Reader } from '../progress/reader.ts';
 import type { Problem, Rule, Subject } from '../rule.ts';
 
@@ -93,16 +95,14 @@ export function findSymptom(stall: Stall, consumers: Consumers, now: number): Sy
   const [outlier] = backlog.outliers;
   // Another group with the same client ID can retry a later offset, or retry after this member has stopped.
   const lastSuspect = outlier?.offset ?? backlog.firstOffset;
-  const retry = readers
-    .flatMap((reader) => reader.redeliveries)
-    .findLast(
-      ({ offset, count, at }) =>
-        count >= minDeliveries &&
-        now - at <= maxRetryAgeMs &&
-        offset >= (stall.committed ?? 0) &&
-        offset <= lastSuspect &&
-        !consumers.members.hadStopped(client.memberId, at),
-    );
+  const retry = listSeeks(readers).findLast(
+    ({ offset, count, at }) =>
+      count >= minDeliveries &&
+      now - at <= maxRetryAgeMs &&
+      offset >= (stall.committed ?? 0) &&
+      offset <= lastSuspect &&
+      !consumers.members.hadStopped(client.memberId, at),
+  );
   if (retry !== undefined && !mayBeBounded(stall, retry.count))
     return { symptom: 'retries', count: retry.count, outlier };
   if (restarts >= minRestarts && now - restartedAt <= maxRestartAgeMs && !isReplaying(stall, now))

@@ -13,7 +13,7 @@ import type {
   ClientRequest,
   ResponseListener,
 } from '../../broker/clusterObserver.ts';
-import type { GroupEvent } from '../../broker/group/groupEvents.ts';
+import type { GroupEvent, OffsetChange } from '../../broker/group/groupEvents.ts';
 import { type ClientFamily, getClientFamily, isEddyClientId } from '../../diagnosis/clientFamily.ts';
 import type { ClientList, TopicPublisher } from '../../diagnosis/clientList.ts';
 import type { ClusterState } from '../../diagnosis/clusterState.ts';
@@ -24,6 +24,11 @@ import type {
   RequestSent,
   RequestUnsupported,
 } from '../../diagnosis/events.ts';
+import type {
+  MessageHistory,
+  PartitionExceptions,
+  PartitionSpans,
+} from '../../diagnosis/history/messageHistory.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Finding, Rule } from '../../diagnosis/rule.ts';
 import { explainFinding, rules } from '../../diagnosis/ruleTable.ts';
@@ -47,6 +52,7 @@ import {
   toRequestSent,
 } from './readActivity.ts';
 import { readClusterState } from './readClusterState.ts';
+import { listExceptions, readHistory } from './readHistory.ts';
 
 const evaluationIntervalMs = 1_000;
 /** The time that clients get to recover after a fault or a broker failure. */
@@ -127,6 +133,17 @@ export class ClusterMonitor {
     return this.#publishers.find(position);
   }
 
+  readHistory(partitions: readonly PartitionSpans[]): readonly MessageHistory[] {
+    return readHistory(this.groups.readHistorySource(), partitions, (position, deliveries) => ({
+      publisher: this.findPublisher(position),
+      deliveries,
+    }));
+  }
+
+  listExceptions(topics: readonly string[]): readonly PartitionExceptions[] {
+    return listExceptions(this.groups.readHistorySource(), topics);
+  }
+
   listOwnRanges(topic: string): readonly PublishedRange[] {
     return this.#publishers.listRanges(topic, isEddyClientId);
   }
@@ -176,9 +193,16 @@ export class ClusterMonitor {
 
   onBatchAppended(batch: AppendedBatch): void {
     this.#publishers.add(batch);
+    this.groups.deliveries.addAppend(batch);
+  }
+
+  onOffsetChanged(change: OffsetChange): void {
+    this.groups.deliveries.addCommit(change, change.groupId, change.offset, change.at);
   }
 
   onGroupEvent(event: GroupEvent): void {
+    if (event.type === 'generation') this.groups.deliveries.handovers.addRebalance(event.groupId);
+    else if (event.type === 'removed') this.groups.deliveries.removeGroup(event.groupId);
     this.#fetches.addGroupEvent(event);
     for (const removal of listRemovedMembers(event)) this.#emit(removal);
   }

@@ -3,8 +3,14 @@
  */
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
-import type { GroupState, PartitionMessageCount, ProgressSource } from '../../diagnosis/clusterState.ts';
+import type {
+  GroupState,
+  PartitionMessageCount,
+  ProgressSource,
+  TopicPartition,
+} from '../../diagnosis/clusterState.ts';
 import type { ClientActivity } from '../../diagnosis/events.ts';
+import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
 import type { GroupProgress, Progress } from '../../diagnosis/progress/groupProgress.ts';
 import { type ConsumerState, ProgressModel } from '../../diagnosis/progress/progressModel.ts';
 import type { GroupCondition } from '../control.ts';
@@ -13,6 +19,7 @@ import { findGroupObstacle } from './groupReadiness.ts';
 import { LagMonitor } from './lagMonitor.ts';
 import { MessageCounter } from './messageCounter.ts';
 import { readProgressSource } from './readClusterState.ts';
+import type { HistorySource } from './readHistory.ts';
 
 interface GroupMonitorHost {
   readonly inspector: ClusterInspector;
@@ -40,7 +47,8 @@ const changingActivities: ReadonlySet<ClientActivity['type']> = new Set([
 export class GroupMonitor {
   readonly lag: LagMonitor;
   readonly #host: GroupMonitorHost;
-  readonly #model = new ProgressModel();
+  readonly deliveries = new DeliveryHistory((partition, offset) => this.#findMessage(partition, offset));
+  readonly #model = new ProgressModel(this.deliveries);
   readonly #counter = new MessageCounter();
   /** The latest update, if there are many groups and nothing has changed since. */
   #reusable: { readonly at: number; readonly groups: readonly GroupProgress[] } | undefined;
@@ -128,6 +136,22 @@ export class GroupMonitor {
         if (leader === undefined) return [];
         return { ...partition, count: this.#counter.count(leader, 0).count, isApproximate: false };
       });
+  }
+
+  readHistorySource(): HistorySource {
+    const { inspector } = this.#host;
+    return {
+      inspector,
+      deliveries: this.deliveries,
+      groups: this.#listGroups(),
+      aheadMs: this.#getAheadMs(),
+    };
+  }
+
+  #findMessage(partition: TopicPartition, offset: number): number {
+    const leader = this.#host.inspector.findLeader(partition);
+    if (leader === undefined) return offset;
+    return this.#counter.count(leader, offset).first?.offset ?? Math.max(offset, leader.lastStableOffset);
   }
 
   #measure(groups: readonly GroupState[]): readonly GroupProgress[] {

@@ -80,10 +80,12 @@ export function readRequest(request: ClientRequest, client: ObservedClient, sink
       }
     }
   } else if (api === fetchApi) {
-    for (const { topic: name, topicId, partitions } of (body as Decoded<typeof fetchApi.request>).topics) {
+    const { topics, isolationLevel } = body as Decoded<typeof fetchApi.request>;
+    const readsCommitted = isolationLevel === 1;
+    for (const { topic: name, topicId, partitions } of topics) {
       const topic = sink.getTopicName(name, topicId);
       for (const { partition, fetchOffset: offset } of partitions)
-        sink.emit({ type: 'fetched', at, client, topic, partition, offset });
+        sink.emit({ type: 'fetched', at, client, topic, partition, offset, readsCommitted });
     }
   } else if (api === offsetCommitApi || api === txnOffsetCommitApi) {
     const { groupId, topics } = body as Decoded<typeof offsetCommitApi.request>;

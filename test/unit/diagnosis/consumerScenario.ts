@@ -117,6 +117,7 @@ export class ConsumerScenario {
   commit(offset: number): this {
     this.#committed = offset;
     this.#observe({ type: 'commitSent', ...this.#identity, ...orders, offset });
+    if (!this.isRemote) this.cluster.progress.deliveries.addCommit(orders, groupId, offset, this.cluster.now);
     return this;
   }
 

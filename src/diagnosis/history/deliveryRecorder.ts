@@ -1,0 +1,158 @@
+/**
+ * Decides which messages of a fetch response count as delivered again, and why. After a handover, all of them
+ * count. After a seek, only the first one and those that the group had committed do, because the consumer has
+ * probably not processed the others.
+ */
+
+import { isRetryName } from '../../flow/derivedTopics.ts';
+import type { TopicPartition } from '../clusterState.ts';
+import type { Reader } from '../progress/reader.ts';
+import type { DeliveryLog, Repeat } from './deliveryLog.ts';
+import { type Claim, explainHandover } from './handovers.ts';
+import type { RepeatReason } from './messageHistory.ts';
+import { Seek } from './seek.ts';
+import { findSpan } from './spans.ts';
+
+/** Returns the first offset from `offset` that is not a marker, aborted or compacted. */
+export type MessageFinder = (partition: TopicPartition, offset: number) => number;
+
+export class DeliveryRecorder {
+  readonly log: DeliveryLog;
+  /** The group, or the ID of a connection whose group is not known. */
+  readonly owner: string | number;
+  /** The reader of the latest fetch. */
+  reader: Reader | undefined;
+  activeAt = 0;
+  /** True after its removal from the history. */
+  isRemoved = false;
+  readonly #partition: TopicPartition;
+  readonly #findMessage: MessageFinder;
+  /** The reader of the latest delivery, and its claim. */
+  #receiver: Reader | undefined;
+  #claim: Claim | undefined;
+  #nextClaim: Claim | undefined;
+  #seek: Seek | undefined;
+  /** The offsets that count as repeated when they arrive. They can take several responses. */
+  #replay: { start: number; readonly end: number; readonly reason: RepeatReason } | undefined;
+  /** The highest commit since the consumer last moved back. */
+  #passedUntil = 0;
+  #wasRewound = false;
+
+  constructor(
+    log: DeliveryLog,
+    owner: string | number,
+    partition: TopicPartition,
+    findMessage: MessageFinder,
+  ) {
+    this.log = log;
+    this.owner = owner;
+    this.#partition = partition;
+    this.#findMessage = findMessage;
+  }
+
+  /** True if the latest member that had the partition is no longer in the group. */
+  get isAbandoned(): boolean {
+    return (this.#nextClaim ?? this.#claim)?.member?.removal !== undefined;
+  }
+
+  /** The repeats of the message to which the consumer has last moved back. */
+  get currentRepeat(): Repeat | undefined {
+    return this.#seek && findSpan(this.log.repeats, this.#seek.offset);
+  }
+
+  addClaim(claim: Claim): void {
+    // Monitoring tools read offsets too.
+    if (claim.member !== undefined || this.#nextClaim?.member === undefined || this.isAbandoned)
+      this.#nextClaim = claim;
+    this.log.committed ??= claim.offset;
+    this.log.origin = Math.min(this.log.origin, claim.offset ?? this.log.origin);
+  }
+
+  addCommit(offset: number | undefined, at: number): void {
+    const next = offset ?? 0;
+    this.#wasRewound ||= next < (this.log.committed ?? 0);
+    this.#passedUntil = Math.max(this.#passedUntil, next);
+    if (this.#seek !== undefined && next > this.#seek.offset) this.#seek.finish();
+    this.log.addCommit(offset, at);
+    this.activeAt = at;
+  }
+
+  /** Call it before the reader is updated. Returns the seek, if its message has counted as repeated. */
+  addDelivery(reader: Reader, until: number, at: number): Seek | undefined {
+    const from = reader.fetchOffset;
+    const hasMovedBack = from < (reader.delivery?.until ?? 0);
+    const handover = this.#takeClaim(reader, hasMovedBack) ?? this.#checkReconnect(reader);
+    let seek: Seek | undefined;
+    if (handover !== undefined) this.#addHandover(from, handover);
+    else if (hasMovedBack) seek = this.#addSeek(from, until, at);
+    this.#continueReplay(from, until, at);
+    this.log.addDelivery(from, until, at);
+    this.#receiver = reader;
+    // A fetch that was already waiting can complete after an offset reset.
+    if (from <= (this.log.committed ?? from)) this.#wasRewound = false;
+    this.activeAt = at;
+    return seek;
+  }
+
+  #takeClaim(reader: Reader, hasMovedBack: boolean): RepeatReason | undefined {
+    const [previous, next] = [this.#claim, this.#nextClaim];
+    if (next?.clientId !== reader.client.clientId) return undefined;
+    const isContinuing = reader === this.#receiver && !hasMovedBack;
+    // The previous owner can still be fetching.
+    if (isContinuing && reader.fetchOffset !== next.offset) return undefined;
+    this.#claim = next;
+    this.#nextClaim = undefined;
+    return explainHandover(previous, next, this.#receiver?.connection.closedAt);
+  }
+
+  /** A response can be lost with its connection. Only the next fetch proves that it has arrived. */
+  #checkReconnect({ fetchOffset }: Reader): RepeatReason | undefined {
+    const previous = this.#receiver;
+    return previous?.connection.isClosed && fetchOffset < previous.fetchOffset ? 'unknown' : undefined;
+  }
+
+  #addHandover(from: number, cause: RepeatReason): void {
+    const seek = this.#seek;
+    const reason = this.#wasRewound ? 'offsetReset' : cause;
+    // KafkaJS restarts its consumer after the last retry. It has not reached the later messages.
+    const isFailing =
+      seek !== undefined && seek.count > 1 && seek.offset >= Math.max(from, this.#passedUntil);
+    this.#replay = { start: from, end: isFailing ? seek.offset + 1 : this.log.end, reason };
+    this.#passedUntil = 0;
+    seek?.finish();
+    if (!isFailing) this.#seek = undefined;
+  }
+
+  #addSeek(from: number, until: number, at: number): Seek | undefined {
+    const previous = this.#seek;
+    const offset =
+      previous?.fetchOffset === from ? previous.offset : this.#findMessage(this.#partition, from);
+    const seek = previous?.offset === offset ? previous : new Seek(this.log, from, offset);
+    if (seek !== previous) previous?.finish();
+    const passedUntil = this.#passedUntil;
+    this.#passedUntil = 0;
+    this.#seek = seek;
+    seek.until = until;
+    if (offset >= until || (offset >= passedUntil && this.#isBehind(previous, offset))) return undefined;
+    const reason = isRetryName(this.#partition.topic) ? 'backoff' : 'seek';
+    this.log.addRepeat({ start: offset, end: offset + 1 }, reason, at);
+    if (passedUntil > offset + 1) this.#replay = { start: offset + 1, end: passedUntil, reason };
+    seek.count++;
+    return seek;
+  }
+
+  /** A consumer that gives up on a message seeks to the next one, which it has not processed yet. */
+  #isBehind(retried: Seek | undefined, offset: number): boolean {
+    if (!retried?.count || offset <= retried.offset || offset >= retried.until) return false;
+    return offset === this.#findMessage(this.#partition, retried.offset + 1);
+  }
+
+  #continueReplay(from: number, until: number, at: number): void {
+    const replay = this.#replay;
+    if (replay === undefined) return;
+    const range = { start: Math.max(from, replay.start), end: Math.min(until, replay.end) };
+    this.log.addRepeat(range, replay.reason, at);
+    replay.start = Math.max(replay.start, until);
+    if (until >= replay.end) this.#replay = undefined;
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * The consecutive seeks of a consumer to one message. After a failure, Spring Kafka moves back in every
+ * partition of the poll, so the first messages of the other partitions arrive again without having failed.
+ * They can be recognized only afterwards: they arrive once more when the failing message no longer does.
+ */
+import type { DeliveryLog } from './deliveryLog.ts';
+
+/** The seeks whose messages one consumer has received at the same time. */
+export interface SeekRound {
+  readonly at: number;
+  readonly connectionId: number;
+  /** The partitions of one response are in the same poll. Those of several brokers may not be. */
+  isOneResponse: boolean;
+  readonly seeks: Seek[];
+}
+
+export class Seek {
+  readonly fetchOffset: number;
+  /** The first message from `fetchOffset`, which can be a transaction marker. */
+  readonly offset: number;
+  /** The end of the latest response that has started at the message. */
+  until = 0;
+  /** The number of seeks that have counted as a delivery. */
+  count = 0;
+  readonly #log: DeliveryLog;
+  #round: SeekRound | undefined;
+  #previousRound: SeekRound | undefined;
+  /** The time of the latest round. */
+  #roundAt = 0;
+  /** The number of consecutive rounds with other partitions, before the latest round. */
+  #sharedCount = 0;
+
+  constructor(log: DeliveryLog, fetchOffset: number, offset: number) {
+    this.#log = log;
+    this.fetchOffset = fetchOffset;
+    this.offset = offset;
+  }
+
+  join(round: SeekRound): void {
+    const wasBehind = this.#previousRound?.isOneResponse === true && this.#discountIfBehind();
+    const wasShared = !wasBehind && (this.#round?.seeks.length ?? 0) > 1;
+    this.#sharedCount = wasShared ? this.#sharedCount + 1 : 0;
+    this.#previousRound = this.#round;
+    this.#round = round;
+    this.#roundAt = round.at;
+    if (round.seeks.push(this) === 1) return;
+    for (const seek of [round.seeks[0] as Seek, this]) seek.#log.reviseRepeat(seek.offset, true);
+  }
+
+  /** Called when the consumer has moved on. It releases the rounds, which refer to other seeks. */
+  finish(): void {
+    this.#discountIfBehind();
+    this.#round = undefined;
+    this.#previousRound = undefined;
+  }
+
+  #discountIfBehind(): boolean {
+    const failed = this.#previousRound?.seeks.find(
+      (seek) => seek.count > 1 && !this.#round?.seeks.includes(seek) && seek.#roundAt === this.#previousRound?.at,
+    );
+    if (failed === undefined) return false;
+    failed.#log.reviseRepeat(failed.offset, false);
+    this.#log.reviseRepeat(this.offset, false, this.#sharedCount + 1);
+    this.count -= this.#sharedCount + 1;
+    return true;
+  }
+}

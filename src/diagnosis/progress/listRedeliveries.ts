@@ -1,0 +1,80 @@
+/** Reads the repeats and delivery times of a group's readers from the history. */
+import { type DeliveryLog, minRetryAttempts, type Repeat } from '../history/deliveryLog.ts';
+import { findSpan } from '../history/spans.ts';
+import { isTimeout, type Redelivery } from './groupProgress.ts';
+import type { Reader } from './reader.ts';
+
+const maxRedeliveries = 10;
+/** Every update reads the repeats, so it reads only those with the highest offsets and the current one. */
+const maxRepeatsPerLog = 32;
+
+/**
+ * Returns the messages that the group has received at least three times, oldest first. Deliveries to a
+ * consumer that has restarted count too, but the wait on a retry topic does not.
+ * @param rewoundAt the time of the latest offset reset
+ * @param next the offset of the oldest waiting message
+ */
+export function listRedeliveries(
+  readers: readonly Reader[],
+  rewoundAt: number,
+  next: number | undefined,
+): readonly Redelivery[] {
+  const offsets = new Set(listSeeks(readers).map(({ offset }) => offset));
+  if (next !== undefined) offsets.add(next);
+  return [...offsets]
+    .map((offset) => countDeliveries(listLogs(readers), offset, rewoundAt))
+    .filter(({ count, reason }) => count >= minRetryAttempts && reason !== 'backoff')
+    .sort((a, b) => a.at - b.at)
+    .slice(-maxRedeliveries);
+}
+
+/** Returns the latest messages to which a consumer has moved back, oldest first. */
+export function listSeeks(readers: readonly Reader[]): readonly Redelivery[] {
+  return listRepeats(readers)
+    .filter(({ hasSeek }) => hasSeek)
+    .map(toRedelivery);
+}
+
+/** Returns the first message that the group has received again after its latest timeout. */
+export function findTimeoutRepeat(readers: readonly Reader[]): Redelivery | undefined {
+  const repeats = listRepeats(readers).filter(({ reason }) => isTimeout(reason));
+  const first = repeats.find(({ at }) => at === repeats.at(-1)?.at);
+  return first && toRedelivery(first);
+}
+
+/** Returns the time of the first delivery, or of the one after an offset reset. It can be an upper bound. */
+export function findDeliveryTime(readers: readonly Reader[], offset: number): number | undefined {
+  const log = listLogs(readers).find((item) => !item.isAwaited(offset) && findSpan(item.received, offset));
+  if (log === undefined) return undefined;
+  const repeat = findSpan(log.repeats, offset);
+  const wasReset = repeat !== undefined && repeat.attempts < repeat.count;
+  return wasReset ? repeat.at : findSpan(log.received, offset)?.at;
+}
+
+/** The readers share one log, unless their group is unknown. */
+function listLogs(readers: readonly Reader[]): readonly DeliveryLog[] {
+  return [...new Set(readers.flatMap(({ recorder }) => recorder?.log ?? []))];
+}
+
+function listRepeats(readers: readonly Reader[]): readonly Repeat[] {
+  if (!readers.some(({ recorder }) => recorder?.log.repeats.length)) return [];
+  const current = readers.flatMap(({ recorder }) => recorder?.currentRepeat ?? []);
+  const highest = listLogs(readers).flatMap(({ repeats }) => repeats.slice(-maxRepeatsPerLog));
+  return [...new Set([...highest, ...current])].sort((a, b) => a.at - b.at);
+}
+
+function countDeliveries(logs: readonly DeliveryLog[], offset: number, rewoundAt: number): Redelivery {
+  let total: Redelivery = { offset, count: 0, at: 0 };
+  for (const log of logs) {
+    const repeat = findSpan(log.repeats, offset);
+    const at = (repeat ?? findSpan(log.received, offset))?.at;
+    if (at === undefined || at < rewoundAt) continue;
+    const count = total.count + (repeat?.attempts ?? 1);
+    total = { offset, count, at: Math.max(total.at, at), reason: repeat?.reason };
+  }
+  return total;
+}
+
+function toRedelivery({ start, attempts, at, reason }: Repeat): Redelivery {
+  return { offset: start, count: attempts, at, reason };
+}
