@@ -26,8 +26,7 @@ const allowedImports: Readonly<Record<string, string>> = {
   scan: 'naming messages kafkaFile',
   workspace: 'scan naming messages schema',
   lint: 'workspace scan naming messages host',
-  server:
-    'flow/derivedTopics.ts messages faults diagnosis broker registry protocol compression naming kafkaFile schema',
+  server: 'messages faults diagnosis broker registry protocol compression naming kafkaFile schema',
   package: 'diagnosis project server client host',
   client: 'flow diagnosis protocol compression messages kafkaFile schema',
   connection: 'workspace/settings client',

@@ -1,8 +1,13 @@
 /** Joins the code of the workspace with the cluster's traffic into one graph of services and topics. */
 
 import { addTo } from '../base/multimap.ts';
+import {
+  type DerivedTopic,
+  findDerivedTopics,
+  isDeadLetterName,
+  isHiddenTopic,
+} from '../naming/derivedTopics.ts';
 import { CodeIndex, type Direction } from './codeIndex.ts';
-import { type DerivedTopic, findDerivedTopics, isDeadLetterName, isHiddenTopic } from './derivedTopics.ts';
 import { findMismatches, pairDeadLetterTopics } from './findMismatches.ts';
 import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';

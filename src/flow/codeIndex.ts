@@ -1,10 +1,10 @@
 /** Indexes how the services of the workspace use topics, and which IDs they declare. */
 
 import { addTo } from '../base/multimap.ts';
+import { isHiddenTopic } from '../naming/derivedTopics.ts';
 import { type Assignment, type AssignmentTarget, findAssignment } from '../workspace/model/assignment.ts';
 import { splitIdWords } from '../workspace/model/idWords.ts';
 import { serviceTopics } from '../workspace/model/topicMap.ts';
-import { isHiddenTopic } from './derivedTopics.ts';
 import type { FlowEdge } from './flowGraph.ts';
 import type { FlowInput, ServiceIds } from './flowInput.ts';
 

@@ -1,7 +1,7 @@
 /** Selects the mismatched topics that Flow marks. */
 import { addTo } from '../base/multimap.ts';
+import { isDeadLetterName, removeFailureSuffix } from '../naming/derivedTopics.ts';
 import type { CodeIndex } from './codeIndex.ts';
-import { isDeadLetterName, removeFailureSuffix } from './derivedTopics.ts';
 import type { FlowEdge, ServiceNode } from './flowGraph.ts';
 import { toTopicNodeId } from './flowIds.ts';
 import type { FlowCluster, FlowInput } from './flowInput.ts';

@@ -1,8 +1,8 @@
 /** Assigns each subscription to a service of the workspace, or to a node with the group's own name. */
 import { addTo } from '../base/multimap.ts';
 import { isEddyClientId, removeNestJsPostfix } from '../diagnosis/clientFamily.ts';
+import { removeFailureSuffix } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
-import { removeFailureSuffix } from './derivedTopics.ts';
 import type { FlowGroup } from './flowInput.ts';
 import { findDeclaringClient } from './matchPublishers.ts';
 import { findOnly, findSimilarName, isToolId, type Owner, selectDeclaring, toOwner } from './owner.ts';

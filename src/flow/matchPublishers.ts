@@ -1,8 +1,8 @@
 /** Assigns each publisher to a service of the workspace, to its group's node, or to a node of its own. */
 import { addTo } from '../base/multimap.ts';
 import { isDefaultClientId, isEddyClientId, removeNestJsPostfix } from '../diagnosis/clientFamily.ts';
+import type { DerivedTopic } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
-import type { DerivedTopic } from './derivedTopics.ts';
 import { eddyNodeId } from './flowIds.ts';
 import type { FlowPublisher } from './flowInput.ts';
 import { findOnly, findSimilarName, isToolId, type Owner, selectDeclaring, toOwner } from './owner.ts';

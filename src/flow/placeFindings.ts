@@ -1,6 +1,6 @@
 /** Decides which readings show the findings of the diagnosis. */
 import { addTo } from '../base/multimap.ts';
-import type { DerivedTopic } from './derivedTopics.ts';
+import type { DerivedTopic } from '../naming/derivedTopics.ts';
 import type { FlowProblem, FlowReading } from './flowGraph.ts';
 import type { FlowFinding } from './flowInput.ts';
 

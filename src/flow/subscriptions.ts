@@ -1,7 +1,7 @@
 /** Splits the groups by topic, and folds the retry and dead-letter groups into their main group. */
 import { isEddyClientId } from '../diagnosis/clientFamily.ts';
 import type { PartitionProgress } from '../diagnosis/progress/groupProgress.ts';
-import { type DerivedTopic, isHiddenTopic, removeFailureSuffix } from './derivedTopics.ts';
+import { type DerivedTopic, isHiddenTopic, removeFailureSuffix } from '../naming/derivedTopics.ts';
 import { compareIds } from './flowIds.ts';
 import type { FlowGroup } from './flowInput.ts';
 

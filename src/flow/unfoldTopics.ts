@@ -2,8 +2,8 @@
 import { addTo } from '../base/multimap.ts';
 import { summarizeProgress } from '../diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
+import type { DerivedTopic } from '../naming/derivedTopics.ts';
 import type { CodeIndex } from './codeIndex.ts';
-import type { DerivedTopic } from './derivedTopics.ts';
 import { type Owner, toOwner } from './owner.ts';
 import { listGroupTopics, type Subscription } from './subscriptions.ts';
 

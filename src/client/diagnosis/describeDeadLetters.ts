@@ -1,8 +1,8 @@
 /** Formats the count and the latest reason of each dead-letter topic, for the command line and agents. */
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
-import { isDeadLetterName, removeFailureSuffix } from '../../flow/derivedTopics.ts';
 import type { LatestDeadLetter } from '../../flow/flowGraph.ts';
+import { isDeadLetterName, removeFailureSuffix } from '../../naming/derivedTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
 import { listDeadLetterTopics, maxDeadLetterTopics, readLatestDeadLetter } from './latestDeadLetter.ts';

@@ -1,7 +1,8 @@
 /** Finds the dead-letter topics of any Kafka by their names, and reads the reason of the newest message. */
-import { findDerivedTopics, isDeadLetterName } from '../../flow/derivedTopics.ts';
+
 import type { LatestDeadLetter } from '../../flow/flowGraph.ts';
 import { readFailureReason } from '../../messages/readFailure.ts';
+import { findDerivedTopics, isDeadLetterName } from '../../naming/derivedTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';
 

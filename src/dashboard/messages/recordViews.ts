@@ -1,6 +1,5 @@
 /** Converts a record for the webview, either into a table row or into its full details. */
 
-import { isDeadLetterName } from '../../flow/derivedTopics.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
 import { findOriginalTopic } from '../../messages/deadLetter.ts';
 import { type DecodedPayload, decodedSummary, decodedText } from '../../messages/decoded.ts';
@@ -11,6 +10,7 @@ import {
   readFailureOrigin,
   readFailureReason,
 } from '../../messages/readFailure.ts';
+import { isDeadLetterName } from '../../naming/derivedTopics.ts';
 import type { InspectedSides } from './messagesDecoder.ts';
 import type {
   FailureDetail,

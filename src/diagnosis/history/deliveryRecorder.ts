@@ -4,7 +4,7 @@
  * probably not processed the others.
  */
 
-import { isRetryName } from '../../flow/derivedTopics.ts';
+import { isRetryName } from '../../naming/derivedTopics.ts';
 import type { TopicPartition } from '../clusterState.ts';
 import type { Reader } from '../progress/reader.ts';
 import type { DeliveryLog, Repeat } from './deliveryLog.ts';

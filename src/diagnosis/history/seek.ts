@@ -56,7 +56,8 @@ export class Seek {
 
   #discountIfBehind(): boolean {
     const failed = this.#previousRound?.seeks.find(
-      (seek) => seek.count > 1 && !this.#round?.seeks.includes(seek) && seek.#roundAt === this.#previousRound?.at,
+      (seek) =>
+        seek.count > 1 && !this.#round?.seeks.includes(seek) && seek.#roundAt === this.#previousRound?.at,
     );
     if (failed === undefined) return false;
     failed.#log.reviseRepeat(failed.offset, false);

@@ -1,6 +1,6 @@
 /** Decides the status of a group in one partition, and selects the fact that explains it. */
 
-import { isRetryName } from '../../flow/derivedTopics.ts';
+import { isRetryName } from '../../naming/derivedTopics.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';

@@ -3,7 +3,7 @@
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import { addTo } from '../../base/multimap.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
-import { isHiddenTopic, isStreamsTopic } from '../../flow/derivedTopics.ts';
+import { isHiddenTopic, isStreamsTopic } from '../../naming/derivedTopics.ts';
 import { findCollidingName } from '../../naming/validity.ts';
 import type { DeclaredTopic } from '../../workspace/model/declaredTopic.ts';
 import { planTopicCreation } from '../../workspace/model/planTopicCreation.ts';
