@@ -36,9 +36,12 @@ export async function joinGroups(
   groupIds: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
-  const brokers = servers.split(',').map(connectRaw);
+  const brokers = servers.split(',').map((address) => connectRaw(address));
   const heartbeats: (() => Promise<unknown>)[] = [];
-  for (const groupId of groupIds) heartbeats.push(await join(brokers, groupId));
+  for (const groupId of groupIds) {
+    const { broker, member } = await joinGroup(brokers, groupId);
+    heartbeats.push(() => broker.request(heartbeatApi, 2, member));
+  }
   const sendHeartbeats = async (): Promise<void> => {
     for (let slice = 0; !signal.aborted; slice = (slice + 1) % heartbeatSlices) {
       const pause = sleep(heartbeatIntervalMs / heartbeatSlices);
@@ -51,7 +54,8 @@ export async function joinGroups(
   void sendHeartbeats();
 }
 
-async function join(brokers: readonly RawConnection[], groupId: string): Promise<() => Promise<unknown>> {
+/** Returns the connection to the coordinator, and the fields that identify the member in a request. */
+export async function joinGroup(brokers: readonly RawConnection[], groupId: string) {
   const found = await brokers[0]?.request(findCoordinatorApi, 2, { key: groupId, keyType: 0 });
   const broker = brokers[(found?.nodeId ?? 0) - 1];
   assert.ok(broker !== undefined, `${groupId} has no coordinator`);
@@ -64,5 +68,5 @@ async function join(brokers: readonly RawConnection[], groupId: string): Promise
     { memberId: joined.memberId, assignment: encodeAssignment([{ topic, partitions: [0] }]) },
   ];
   assert.equal((await broker.request(syncGroupApi, 2, { ...member, assignments }))?.errorCode, 0);
-  return () => broker.request(heartbeatApi, 2, member);
+  return { broker, member };
 }

@@ -21,7 +21,7 @@ export interface RawConnection {
 }
 
 /** Connects to the broker at `host:port`. */
-export function connectRaw(address: string): RawConnection {
+export function connectRaw(address: string, clientId = 'bench'): RawConnection {
   const [host = '', port] = address.split(':');
   const socket = connect({ host, port: Number(port), noDelay: true });
   const frames = new FrameReader(maxFrameBytes);
@@ -41,7 +41,7 @@ export function connectRaw(address: string): RawConnection {
         onFrame = resolve;
       });
       socket.cork();
-      const header = { correlationId: 1, clientId: 'bench' };
+      const header = { correlationId: 1, clientId };
       for (const part of encodeRequestFrame(api, version, header, body)) socket.write(part);
       socket.uncork();
       const frame = await response;

@@ -16,6 +16,7 @@ const otherTables = [
   'socket',
   'diagnosis',
   'progress',
+  'history',
   'failover',
   'partitions',
   'gcPauses',

@@ -6,6 +6,7 @@ import { startCluster } from '../../src/server/startCluster.ts';
 /** Resolves after the topics have been created. */
 export function startInProcessCluster(
   topics: readonly { readonly name: string; readonly partitions: number }[] = [],
+  configs: Readonly<Record<string, string>> = {},
 ): Promise<KafkaServer> {
   const options = {
     ports: [0, 0, 0],
@@ -15,6 +16,7 @@ export function startInProcessCluster(
     // The limit is high, so that the cluster retains every record.
     memoryLimitMebibytes: 16_384,
     topics,
+    configs,
   };
   const onFailure = (error: unknown): never => {
     throw error;
