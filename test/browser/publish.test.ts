@@ -96,7 +96,7 @@ describe('the Publish view', function () {
     await page.getByRole('textbox', { name: 'Value', exact: true }).fill('refund');
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
     const progress = page.locator('.group-row', { hasText: 'refunds' }).first();
-    await progress.getByText('times), then committed past it').waitFor();
+    await progress.getByText(/committed after \d+ deliveries.*after a seek/).waitFor();
     await page.locator('.result').getByText('refunds may have dropped a message').waitFor();
     await consumer.disconnect();
   });

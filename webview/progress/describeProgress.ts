@@ -12,16 +12,17 @@ export function describeProgress(
   const { state, elapsedMs, note } = progress;
   if (state === 'skipped') return { text: l10n.t('skipped it'), note: '' };
   if (state === 'stopped') return { text: l10n.t('has no running consumers'), note };
-  if (state === 'missed') return { text: l10n.t('started reading at a later offset'), note };
+  if (state === 'missed')
+    return {
+      text: isSingleMessage ? l10n.t('did not receive it') : l10n.t('did not receive all of them'),
+      note,
+    };
   // The time of a commit is an upper bound, so it is rounded up. The time without a commit is rounded down.
-  if (state === 'committed' || state === 'retried') {
+  if (['committed', 'retried', 'repeated', 'forwarded'].includes(state)) {
     const time =
       elapsedMs < 1_000 ? numbers.elapsed(elapsedMs) : numbers.seconds(Math.ceil(elapsedMs / 1_000));
     const text = describeCommitted(progress, isSingleMessage, time);
-    return {
-      text,
-      note: state === 'retried' ? `${note} ${l10n.t('It may have dropped the message. Check its log.')}` : '',
-    };
+    return { text, note: explainCommit(progress) };
   }
   const text = describeWaiting(progress, isSingleMessage, numbers.seconds(Math.floor(elapsedMs / 1_000)));
   return { text, note: explainWait(progress) };
@@ -32,6 +33,12 @@ function describeCommitted({ kind }: MessageProgress, isSingleMessage: boolean, 
   return isSingleMessage
     ? l10n.t('committed it within {0}', time)
     : l10n.t('committed them within {0}', time);
+}
+
+function explainCommit({ state, note }: MessageProgress): string {
+  if (state === 'retried') return `${note} ${l10n.t('It may have dropped the message. Check its log.')}`;
+  if (state === 'repeated') return `${note} ${l10n.t('It may have processed the message more than once.')}`;
+  return note;
 }
 
 function describeWaiting({ kind }: MessageProgress, isSingleMessage: boolean, time: string): string {

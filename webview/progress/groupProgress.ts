@@ -14,6 +14,8 @@ const stateIcons: Readonly<Record<MessageProgress['state'], readonly [IconName, 
   skipped: ['debug-step-over', 'muted'],
   waiting: ['history', 'muted'],
   retried: ['warning', 'warn'],
+  repeated: ['warning', 'warn'],
+  forwarded: ['warning', 'warn'],
   missed: ['info', 'muted'],
   stopped: ['circle-slash', 'muted'],
   stuck: ['warning', 'warn'],
@@ -26,8 +28,10 @@ export function renderGroupProgress(
 ): TemplateResult | typeof nothing {
   const followed = progress.value.sends.find(({ id }) => id === send.id);
   if (followed === undefined) return nothing;
-  const { groups, omittedGroups, isFollowed } = followed;
-  const isPending = groups.some(({ state }) => !['committed', 'retried', 'skipped'].includes(state));
+  const { groups, omittedGroups, isFollowed, deadLetterNote } = followed;
+  const isPending = groups.some(({ state }) =>
+    ['waiting', 'stopped', 'stuck', 'stuckEarlier'].includes(state),
+  );
   const notes = [
     ...(groups.length === 0 && isFollowed ? [l10n.t('No consumer group reads this topic.')] : []),
     ...(omittedGroups > 0 ? [l10n.t('Groups not shown: {0}', numbers.count(omittedGroups))] : []),
@@ -37,6 +41,7 @@ export function renderGroupProgress(
     ${groups
       .toSorted((a, b) => a.groupId.localeCompare(b.groupId))
       .map((group) => renderGroup(send, group, numbers))}
+    ${deadLetterNote === undefined ? nothing : html`<p class="warn">${deadLetterNote}</p>`}
     ${notes.map((note) => html`<p class="muted">${note}</p>`)}
   </div>`;
 }
@@ -51,7 +56,7 @@ function renderGroup(
   return html`<div class="group-row">
     ${icon(...stateIcons[group.state])}
     <div>
-      <span title=${group.state === 'committed' ? l10n.t('Eddy polls the offsets, so the time is an upper bound. A commit does not prove that processing succeeded.') : nothing}><b>${group.groupId}</b> ${text}</span>
+      <span title=${group.state === 'committed' ? l10n.t('The time is an upper bound. A commit does not prove that processing succeeded.') : nothing}><b>${group.groupId}</b> ${text}</span>
       ${note === '' || skip?.state === 'waiting' ? nothing : html`<p class="muted">${note}</p>`}
       ${skip === undefined ? nothing : html`<p role="status" class=${skip.state === 'waiting' ? '' : 'warn'}>${describeSkip(skip)}</p>`}
       ${renderSkipButton(id, group, skip)}

@@ -14,6 +14,10 @@ export function listGroups(sendId: string, wanted: MessageProgress['state']): re
   return groups.filter(({ state }) => state === wanted).map(({ groupId }) => groupId);
 }
 
+export function hasDeadLetter(sendId: string): boolean {
+  return progress.value.sends.some(({ id, deadLetterNote }) => id === sendId && deadLetterNote !== undefined);
+}
+
 export function receive(message: DashboardUpdate): void {
   if (message.type === 'groupProgress') progress.value = message;
 }

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import type { PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import type { IconName } from '../icons.ts';
-import { listGroups } from '../progress/progressState.ts';
+import { hasDeadLetter, listGroups } from '../progress/progressState.ts';
 
 /**
  * Returns the colour and icon. A send with retries, warnings, or a stuck or retrying group is a warning, and
@@ -14,7 +14,7 @@ export function getResultStyle(result: PublishResult): {
   readonly iconName: IconName;
 } {
   if (result.error !== null) return { className: 'bad', iconName: 'error' };
-  const hasTrouble = listGroups(result.id, 'stuck').length + listGroups(result.id, 'retried').length > 0;
+  const hasTrouble = describeTrouble(result.id) !== undefined;
   if (result.retries.count > 0 || result.warnings !== undefined || hasTrouble)
     return { className: 'warn', iconName: 'warning' };
   return result.acks === '0'
@@ -42,19 +42,25 @@ export function describePublishResult(result: PublishResult, numbers: NumberForm
   if (result.acks === '0')
     return l10n.t('Messages sent: {0}. With acks=0, delivery is not confirmed.', numbers.count(sent));
   // In a narrow window, the history is below the visible area.
-  const stuckGroups = listGroups(result.id, 'stuck');
-  if (stuckGroups.length > 0)
-    return l10n.t('Published, but {0} may be stuck. See the publish history.', stuckGroups.join(', '));
-  const retriedGroups = listGroups(result.id, 'retried');
-  if (retriedGroups.length > 0)
-    return l10n.t(
-      'Published, but {0} may have dropped a message. See the publish history.',
-      retriedGroups.join(', '),
-    );
+  const trouble = describeTrouble(result.id);
+  if (trouble !== undefined) return trouble;
   const success = describeSuccess(result, sent, numbers);
   const line = result.retries.count === 0 ? success : `${success}, ${describeRetries(result, numbers)}`;
   const committed = listGroups(result.id, 'committed');
   return committed.length === 0 ? line : l10n.t('{0}. Committed by {1}', line, committed.join(', '));
+}
+
+function describeTrouble(sendId: string): string | undefined {
+  const stuck = listGroups(sendId, 'stuck').join(', ');
+  if (stuck !== '') return l10n.t('Published, but {0} may be stuck. See the publish history.', stuck);
+  if (hasDeadLetter(sendId))
+    return l10n.t('Published, but a consumer could not process a message. See the publish history.');
+  const retried = listGroups(sendId, 'retried').join(', ');
+  if (retried !== '')
+    return l10n.t('Published, but {0} may have dropped a message. See the publish history.', retried);
+  const repeated = listGroups(sendId, 'repeated').join(', ');
+  if (repeated === '') return undefined;
+  return l10n.t('Published, but {0} received a message more than once. See the publish history.', repeated);
 }
 
 /**

@@ -1,9 +1,12 @@
-/** Relates a group's progress to the messages of one send. It sends no requests. */
+/** Summarizes a group's progress and the cluster's history for one send. It sends no requests. */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { GroupDetail } from '../../client/model.ts';
+import { findCommittedOffset } from '../../client/history/inferHistories.ts';
+import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
 import { isSamePartition } from '../../diagnosis/clusterState.ts';
+import { describeDelivery, describeDeliveryState } from '../../diagnosis/history/describeDelivery.ts';
+import type { GroupDelivery, MessageHistory } from '../../diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../diagnosis/progress/describeProgress.ts';
-import type { ProgressFact, Redelivery } from '../../diagnosis/progress/groupProgress.ts';
+import type { ProgressFact } from '../../diagnosis/progress/groupProgress.ts';
 import { isStreamsApplication } from '../../diagnosis/progress/judgePartition.ts';
 import type { MessageProgress } from './progressProtocol.ts';
 
@@ -20,10 +23,19 @@ export interface PublishedMessages {
   readonly at: number;
 }
 
+export interface SampledMessage extends PartitionOffset {
+  readonly history: MessageHistory;
+}
+
 export interface FollowContext {
   readonly now: number;
   readonly l10n: FormattingLocalizer;
   readonly previous: MessageProgress | undefined;
+  readonly samples: readonly SampledMessage[];
+}
+
+interface SampledDelivery extends SampledMessage {
+  readonly delivery: GroupDelivery;
 }
 
 type SentRange = ReturnType<typeof listRanges>[number];
@@ -32,57 +44,102 @@ type Outcome = Pick<MessageProgress, 'state' | 'next'> & { readonly fact?: Progr
 export function followMessages(
   group: GroupDetail,
   messages: PublishedMessages,
-  { now, l10n, previous }: FollowContext,
+  { now, l10n, previous, samples }: FollowContext,
 ): MessageProgress {
-  if (previous?.state === 'skipped' || previous?.state === 'retried') return previous;
-  const ranges = listRanges(group, messages);
-  const pending = ranges.filter((range) => !hasPassed(range));
-  const wasCommitted = previous?.state === 'committed';
-  const isPassed = wasCommitted || pending.length === 0;
-  // The first commit of a consumer that started later also passes the messages.
-  if (isPassed && previous?.state === 'missed') return previous;
-  const retry = findRetry(ranges) ?? previous?.retry;
-  const { state, next, fact } = isPassed ? describeCommit(retry) : describeWait(group, pending);
-  return {
-    groupId: group.groupId,
-    kind: getKind(group),
-    state,
-    elapsedMs: wasCommitted ? previous.elapsedMs : now - messages.at,
-    next,
-    retry,
-    note: describeNote({ fact }, l10n) ?? '',
-  };
+  if (previous?.state === 'skipped') return previous;
+  const deliveries = listDeliveries(group.groupId, samples);
+  const final = previous !== undefined && isFinal(previous) ? previous : undefined;
+  const ranges = listRanges(group, messages, deliveries);
+  const pending = ranges.filter((range) => !hasPassed(group, range));
+  // The result remains after an offset reset, and after the history has discarded the messages.
+  if (final !== undefined && (pending.length > 0 || deliveries.length === 0)) return final;
+  const common = { groupId: group.groupId, kind: getKind(group), elapsedMs: now - messages.at };
+  if (pending.length > 0) {
+    const { state, next, fact } = describeWait(group, pending);
+    return { ...common, state, next, note: describeNote({ fact }, l10n) ?? '' };
+  }
+  const recordedMs =
+    Math.max(...ranges.map(({ lastDelivery }) => lastDelivery?.committedAt ?? now)) - messages.at;
+  const observedMs = final?.elapsedMs ?? common.elapsedMs;
+  // The broker's clock can differ from this one.
+  const elapsedMs = recordedMs > 0 ? Math.min(recordedMs, observedMs) : observedMs;
+  return { ...common, elapsedMs, ...describePassed(deliveries, l10n) };
 }
 
-function listRanges(group: GroupDetail, { topic, partitions }: PublishedMessages) {
+/** Describes the latest dead letter of the messages, or else their latest copy in a retry topic. */
+export function describeCopy(
+  samples: readonly SampledMessage[],
+  l10n: FormattingLocalizer,
+): string | undefined {
+  const copies = samples.flatMap((sample) =>
+    (sample.history.deadLetters ?? []).map((link) => ({ ...sample, link })),
+  );
+  const copy = copies.findLast(({ link }) => link.kind === 'deadLetter') ?? copies.at(-1);
+  if (copy === undefined) return undefined;
+  const { offset, partition, link } = copy;
+  const sentence = l10n.t('Offset {0} of partition {1} was forwarded to {2}.', offset, partition, link.topic);
+  return link.reason === undefined ? sentence : `${sentence} ${link.reason}`;
+}
+
+/** Returns true if the group is past the messages. */
+export function isFinal({ state }: MessageProgress): boolean {
+  return !['waiting', 'stopped', 'stuck', 'stuckEarlier'].includes(state);
+}
+
+/** Returns the deliveries to the group that the cluster has recorded. */
+function listDeliveries(groupId: string, samples: readonly SampledMessage[]): readonly SampledDelivery[] {
+  return samples.flatMap((sample) => {
+    const delivery = sample.history.deliveries.find(({ group }) => group === groupId);
+    return delivery === undefined || delivery.gap !== undefined ? [] : { ...sample, delivery };
+  });
+}
+
+function listRanges(
+  group: GroupDetail,
+  { topic, partitions }: PublishedMessages,
+  deliveries: readonly SampledDelivery[],
+) {
   return partitions.map((sent) => {
     const range = { ...sent, topic };
     const offsets = group.partitions.find((item) => isSamePartition(item, range));
     const progress = group.progress?.partitions.find((item) => isSamePartition(item, range));
-    return { ...range, offsets, progress };
+    const last = deliveries.find((item) => isSamePartition(item, range) && item.offset === range.last);
+    return { ...range, offsets, progress, lastDelivery: last?.delivery };
   });
 }
 
-/** A commit beyond the end belongs to an earlier log. */
-function hasPassed({ offsets, last }: SentRange): boolean {
-  const offset = offsets?.committed ?? offsets?.startOffset ?? 0;
-  return offset > last && offset <= (offsets?.end ?? offset);
+function hasPassed(group: GroupDetail, range: SentRange): boolean {
+  const state = range.lastDelivery?.state;
+  if (state !== undefined) return state === 'committed' || state === 'skipped';
+  return (findCommittedOffset(group, range) ?? 0) > range.last;
 }
 
-/** Before the commit, only the status shows that the deliveries went to this group and not to another one. */
-function findRetry(ranges: readonly SentRange[]): Redelivery | undefined {
-  return ranges
-    .filter((range) => hasPassed(range) || range.progress?.status === 'retrying')
-    .flatMap(
-      ({ progress, first, last }) =>
-        progress?.redeliveries.filter(({ offset }) => offset >= first && offset <= last) ?? [],
-    )
-    .at(-1);
+/** Describes the most serious exception among the messages. */
+function describePassed(
+  deliveries: readonly SampledDelivery[],
+  l10n: FormattingLocalizer,
+): Pick<MessageProgress, 'state' | 'note'> {
+  for (const state of ['forwarded', 'retried', 'repeated', 'missed'] as const) {
+    const sample = deliveries.findLast((item) => classify(item) === state);
+    if (sample === undefined) continue;
+    const { offset, partition, delivery } = sample;
+    const summary = l10n.t(
+      'Offset {0} of partition {1}: {2}.',
+      offset,
+      partition,
+      describeDeliveryState(delivery, l10n),
+    );
+    return { state, note: `${summary} ${describeDelivery(delivery, l10n)}`.trimEnd() };
+  }
+  return { state: 'committed', note: '' };
 }
 
-function describeCommit(retry: Redelivery | undefined): Outcome {
-  if (retry === undefined) return { state: 'committed' };
-  return { state: 'retried', fact: { type: 'redeliveredAndCommitted', ...retry } };
+function classify({ delivery, history }: SampledDelivery): MessageProgress['state'] {
+  const { group, state, isExceptional, repeat } = delivery;
+  if (history.deadLetters?.some((link) => link.group === group)) return 'forwarded';
+  if (state === 'skipped') return 'missed';
+  if (!isExceptional || repeat === undefined) return 'committed';
+  return repeat.reason === 'seek' ? 'retried' : 'repeated';
 }
 
 function describeWait(group: GroupDetail, pending: readonly SentRange[]): Outcome {
@@ -99,16 +156,10 @@ function describeWait(group: GroupDetail, pending: readonly SentRange[]): Outcom
     const next = group.type === 'share' ? undefined : findNextSent(pending);
     return { state: 'stopped', next, fact: hasTime ? fact : undefined };
   }
-  if (pending.every(isBeforeStart)) return { state: 'missed', fact: progress?.fact };
   // The other facts of the group are about other partitions, or about messages that it has passed.
   const isRelevant =
     progress === undefined ? fact?.type === 'noPartitions' : fact?.type !== 'redeliveredAndCommitted';
   return { state: 'waiting', fact: isRelevant ? fact : undefined };
-}
-
-/** Returns true if a consumer without a commit is known to have started after the messages. */
-function isBeforeStart({ progress, last }: SentRange): boolean {
-  return progress?.fact?.type === 'startedLate' && progress.fact.offset > last;
 }
 
 /** Returns the group's next message, if the send contains it. */

@@ -2,7 +2,6 @@
 
 import type { SkipOutcome } from '../../client/groups/skipMessage.ts';
 import type { PartitionOffset } from '../../client/model.ts';
-import type { Redelivery } from '../../diagnosis/progress/groupProgress.ts';
 import { type Infer, request, resourceName } from '../requestSchema.ts';
 
 export interface SendProgress {
@@ -10,6 +9,8 @@ export interface SendProgress {
   readonly groups: readonly MessageProgress[];
   /** The number of further groups that read the topic and are not followed. */
   readonly omittedGroups: number;
+  /** Names a dead letter of the messages. Its headers do not always name the group that failed. */
+  readonly deadLetterNote?: string | undefined;
   /** False after the time limit. The groups then show their last observed state. */
   readonly isFollowed: boolean;
 }
@@ -20,12 +21,15 @@ export interface MessageProgress {
   /** Determines the normal commit interval, and whether the group commits offsets at all. */
   readonly kind: 'consumer' | 'streams' | 'share';
   /**
-   * `retried` has committed a message after receiving it several times. `missed` has started reading after
-   * the messages. `stuck` is on one of the messages, and `stuckEarlier` is on a message before them.
+   * `retried` has committed a message after seeking back to it, and `repeated` after receiving it again for
+   * another reason. `missed` is past a message without having received it. `stuck` is on one of the messages,
+   * and `stuckEarlier` is on a message before them. `forwarded` has published a dead letter or a retry.
    */
   readonly state:
     | 'committed'
     | 'retried'
+    | 'repeated'
+    | 'forwarded'
     | 'skipped'
     | 'missed'
     | 'waiting'
@@ -39,9 +43,7 @@ export interface MessageProgress {
   readonly elapsedMs: number;
   /** The message that a stuck group is on, or the published message that a stopped group reads next. */
   readonly next?: PartitionOffset | undefined;
-  /** The latest published message that the group has received several times. */
-  readonly retry?: Redelivery | undefined;
-  /** The localized note of the progress model. Empty if there is none. */
+  /** The localized note of the progress model or the history. Empty if there is none. */
   readonly note: string;
 }
 

@@ -7,6 +7,7 @@
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { skipMessage } from '../../client/groups/skipMessage.ts';
+import { HistoryReader } from '../../client/history/historyReader.ts';
 import type { GroupDetail } from '../../client/model.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { DashboardViewId, PublishResult } from '../dashboardProtocol.ts';
@@ -82,7 +83,7 @@ export class ProgressSession implements ViewSession {
     for (const [id, topic] of this.#topics) {
       if (this.#findTopicId(topic.name) !== topic.id) this.#remove(id);
     }
-    if (this.#deps.live.snapshot?.groups !== this.#appliedGroups) this.#update();
+    if (this.#deps.live.snapshot?.groups !== this.#appliedGroups) void this.#update();
   }
 
   reconnect(): void {
@@ -109,6 +110,7 @@ export class ProgressSession implements ViewSession {
     const tracker =
       this.#tracker ??
       new SendTracker({
+        history: new HistoryReader(connection.service),
         l10n: this.#deps.l10n,
         describeGroup: (groupId) => this.#deps.live.describeGroup(groupId),
         now: () => this.#frame.now(),
@@ -116,19 +118,19 @@ export class ProgressSession implements ViewSession {
     this.#tracker = tracker;
     tracker.add(id, { topic, partitions, at: this.#acknowledgedAt.get(send) ?? send.at });
     this.#topics.set(id, { name: topic, id: this.#findTopicId(topic) });
-    this.#update();
-    if (!this.#isVisible) return;
+    await this.#update();
+    if (!this.#isVisible || this.#tracker !== tracker) return;
     this.#sampling.abort();
     this.#sampling = new AbortController();
     await tracker.sample(id, this.#polling.sampleDelaysMs, this.#sampling.signal, () => this.#post());
   }
 
-  #update(): void {
+  async #update(): Promise<void> {
     const { snapshot, failure } = this.#deps.live;
     if (this.#tracker === undefined || snapshot === undefined || failure !== undefined || !this.#isVisible)
       return;
     this.#appliedGroups = snapshot.groups;
-    this.#tracker.update(snapshot.groups);
+    await this.#tracker.update(snapshot.groups);
     this.#post();
   }
 
@@ -196,7 +198,7 @@ export class ProgressSession implements ViewSession {
     const sends = this.#tracker?.progress ?? [];
     // A skip must not continue after its send has left the tracker, because it could not be cancelled.
     for (const id of this.#topics.keys()) {
-      if (!sends.some((send) => send.id === id)) this.#remove(id);
+      if (!this.#tracker?.has(id)) this.#remove(id);
     }
     this.#frame.postIfChanged({
       type: 'groupProgress',

@@ -1,15 +1,23 @@
 /**
- * Follows published messages until each consumer group has committed them. The caller passes in the group
- * descriptions, so a front end that already polls the groups causes no additional polling.
+ * Follows published messages until each consumer group has committed them. The caller passes in the groups
+ * that it polls anyway. Deliveries come from the cluster's history.
  */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { pause } from '../../base/retry.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
-import { followMessages, type PublishedMessages } from './followMessages.ts';
+import {
+  describeCopy,
+  followMessages,
+  isFinal,
+  type PublishedMessages,
+  type SampledMessage,
+} from './followMessages.ts';
 import type { MessageProgress, SendProgress } from './progressProtocol.ts';
+import { type HistorySource, sampleSends } from './sampleSends.ts';
 
 interface TrackerHost {
+  readonly history: HistorySource;
   readonly l10n: FormattingLocalizer;
   /** Describes a group with its progress. */
   describeGroup(groupId: string): Promise<GroupDetail>;
@@ -19,7 +27,10 @@ interface TrackerHost {
 interface TrackedSend {
   readonly messages: PublishedMessages;
   readonly groups: Map<string, MessageProgress>;
+  samples: readonly SampledMessage[];
   omittedGroups: number;
+  /** False until the first update. An empty list of groups would mean that no group reads the topic. */
+  isKnown: boolean;
 }
 
 const maxSends = 20;
@@ -35,18 +46,25 @@ export class SendTracker {
   }
 
   get progress(): readonly SendProgress[] {
-    return [...this.#sends].map(([id, send]) => ({
-      id,
-      groups: [...send.groups.values()],
-      omittedGroups: send.omittedGroups,
-      isFollowed: this.#isFollowed(send),
-    }));
+    return [...this.#sends]
+      .filter(([, send]) => send.isKnown)
+      .map(([id, send]) => ({
+        id,
+        groups: [...send.groups.values()],
+        omittedGroups: send.omittedGroups,
+        deadLetterNote: describeCopy(send.samples, this.#host.l10n),
+        isFollowed: this.#isFollowed(send),
+      }));
   }
 
   /** Starts to follow a send. Above the limit, the oldest send is removed. */
   add(id: string, messages: PublishedMessages): void {
-    this.#sends.set(id, { messages, groups: new Map(), omittedGroups: 0 });
+    this.#sends.set(id, { messages, groups: new Map(), samples: [], omittedGroups: 0, isKnown: false });
     for (const oldest of [...this.#sends.keys()].slice(0, -maxSends)) this.remove(oldest);
+  }
+
+  has(id: string): boolean {
+    return this.#sends.has(id);
   }
 
   remove(id: string): void {
@@ -67,8 +85,9 @@ export class SendTracker {
     }
   }
 
-  /** Applies the descriptions of all groups. */
-  update(allGroups: readonly GroupDetail[]): void {
+  /** Applies the descriptions of all groups. Never rejects. */
+  async update(allGroups: readonly GroupDetail[]): Promise<void> {
+    await this.#readHistory();
     const existing = new Set(allGroups.map(({ groupId }) => groupId));
     const groups = allGroups.filter(({ failure }) => failure === undefined);
     for (const send of this.#followedSends) {
@@ -76,6 +95,7 @@ export class SendTracker {
         if (!isFinal(progress) && !existing.has(progress.groupId)) send.groups.delete(progress.groupId);
       }
       send.omittedGroups = 0;
+      send.isKnown = true;
     }
     // Active groups come first, so that abandoned groups do not use up the limit.
     this.#apply(groups.toSorted((a, b) => Math.sign(b.members.length) - Math.sign(a.members.length)));
@@ -98,8 +118,10 @@ export class SendTracker {
       );
       if (signal.aborted || pending.length === 0) return;
       const results = await Promise.allSettled(
-        pending.map(async ({ groupId }) => this.#apply([await this.#host.describeGroup(groupId)])),
+        pending.map(({ groupId }) => this.#host.describeGroup(groupId)),
       );
+      await this.#readHistory();
+      this.#apply(results.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])));
       onSample();
       if (results.some(({ status }) => status === 'rejected')) return;
     }
@@ -113,6 +135,15 @@ export class SendTracker {
     return this.#host.now() - messages.at < maxFollowMs;
   }
 
+  /** Runs after the groups were described, so that a commit never appears without its retries. */
+  async #readHistory(): Promise<void> {
+    const sends = this.#followedSends;
+    const messages = sends.map((send) => send.messages);
+    // The dashboard reports an unreachable cluster. Until the next update, only the offsets are used.
+    const samples = await sampleSends(this.#host.history, messages).catch(() => []);
+    for (const [index, send] of sends.entries()) send.samples = samples[index] ?? [];
+  }
+
   #apply(groups: readonly GroupDetail[]): void {
     const [now, l10n] = [this.#host.now(), this.#host.l10n];
     for (const send of this.#followedSends) {
@@ -120,7 +151,11 @@ export class SendTracker {
         const previous = send.groups.get(group.groupId);
         if (previous === undefined && !readsTopic(group, send.messages.topic)) continue;
         if (previous === undefined && send.groups.size >= maxGroupsPerSend) send.omittedGroups++;
-        else send.groups.set(group.groupId, followMessages(group, send.messages, { now, l10n, previous }));
+        else
+          send.groups.set(
+            group.groupId,
+            followMessages(group, send.messages, { now, l10n, previous, samples: send.samples }),
+          );
       }
     }
   }
@@ -134,8 +169,4 @@ function readsTopic({ partitions, members, progress }: GroupDetail, topic: strin
     // A consumer that has left without a commit appears only here.
     (progress?.partitions.some((item) => item.topic === topic) ?? false)
   );
-}
-
-function isFinal({ state }: MessageProgress): boolean {
-  return state === 'committed' || state === 'retried' || state === 'skipped';
 }

@@ -58,6 +58,10 @@ export class FakeGroupService {
     return this.group;
   }
 
+  async eddy(): Promise<undefined> {
+    return undefined;
+  }
+
   async offsets() {
     return [{ topic, partition: 0, low: 0, high: Math.min(this.end, this.openFrom) }];
   }
