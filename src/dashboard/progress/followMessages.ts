@@ -3,6 +3,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { findCommittedOffset } from '../../client/history/inferHistories.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
 import { isSamePartition } from '../../diagnosis/clusterState.ts';
+import { historyResolutionMs } from '../../diagnosis/history/deliveryLog.ts';
 import { describeDelivery, describeDeliveryState } from '../../diagnosis/history/describeDelivery.ts';
 import type { GroupDelivery, MessageHistory } from '../../diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../diagnosis/progress/describeProgress.ts';
@@ -61,8 +62,8 @@ export function followMessages(
   const recordedMs =
     Math.max(...ranges.map(({ lastDelivery }) => lastDelivery?.committedAt ?? now)) - messages.at;
   const observedMs = final?.elapsedMs ?? common.elapsedMs;
-  // The broker's clock can differ from this one.
-  const elapsedMs = recordedMs > 0 ? Math.min(recordedMs, observedMs) : observedMs;
+  // The broker's clock can differ from this one, and it records one time for commits that are close together.
+  const elapsedMs = recordedMs > 0 ? Math.min(recordedMs + historyResolutionMs, observedMs) : observedMs;
   return { ...common, elapsedMs, ...describePassed(deliveries, l10n) };
 }
 

@@ -5,7 +5,8 @@
 import type { HistoryReader } from '../../client/history/historyReader.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { isSamePartition } from '../../diagnosis/clusterState.ts';
-import type { PartitionExceptions } from '../../diagnosis/history/messageHistory.ts';
+import type { OffsetSpan, PartitionExceptions } from '../../diagnosis/history/messageHistory.ts';
+import { clipSpans } from '../../diagnosis/history/spans.ts';
 import type { PublishedMessages, SampledMessage } from './followMessages.ts';
 
 export type HistorySource = Pick<HistoryReader, 'listExceptions' | 'readRecorded'>;
@@ -42,15 +43,13 @@ function selectPositions(
   );
   const exceptional = partitions.flatMap(({ partition, first, last }) => {
     const spans = exceptions.find((item) => isSamePartition(item, { topic, partition }))?.spans ?? [];
-    return spans.flatMap(({ start, end }) => {
-      const until = Math.min(end, last + 1);
-      const from = Math.max(start, first, until - maxSamples);
-      return Array.from({ length: Math.max(0, until - from) }, (_, index) => ({
-        topic,
-        partition,
-        offset: from + index,
-      }));
-    });
+    const newest = clipSpans(spans, { start: first, end: last + 1 }).slice(-maxSamples);
+    return newest.flatMap(listNewestOffsets).map((offset) => ({ topic, partition, offset }));
   });
   return [...ordinary.slice(-maxSamples), ...exceptional.slice(-maxSamples)];
+}
+
+function listNewestOffsets({ start, end }: OffsetSpan): readonly number[] {
+  const length = Math.min(end - start, maxSamples);
+  return Array.from({ length }, (_, index) => end - length + index);
 }

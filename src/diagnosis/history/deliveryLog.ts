@@ -32,7 +32,7 @@ export const minRetryAttempts = 3;
 /** A wait takes two or three deliveries. The default retries of KafkaJS take 6, and those of Spring 10. */
 const maxBackoffAttempts = 5;
 /** Deliveries or commits that follow each other this closely share one span. */
-const resolutionMs = 500;
+export const historyResolutionMs = 500;
 
 export function isExceptionalRepeat({ reason, attempts }: Repeat): boolean {
   if (reason === 'backoff' || reason === 'offsetReset') return false;
@@ -164,7 +164,7 @@ export class DeliveryLog {
 
   #append(spans: TimedSpan[], start: number, end: number, at: number): void {
     const last = spans.at(-1);
-    if (last?.end === start && at - last.at < resolutionMs) {
+    if (last?.end === start && at - last.at < historyResolutionMs) {
       last.end = end;
       return;
     }

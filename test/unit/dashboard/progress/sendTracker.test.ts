@@ -136,7 +136,7 @@ describe('SendTracker with the history of an Eddy cluster', () => {
   });
 
   const cases: readonly (readonly [string, GroupDelivery, RegExp])[] = [
-    ['the recorded time of a commit', { ...committed, committedAt: 40 }, /^committed,40,,$/],
+    ['an upper bound of the recorded commit time', { ...committed, committedAt: 40 }, /^committed,540,,$/],
     ['its own time if the clocks differ', { ...committed, committedAt: -40 }, /^committed,7000,,$/],
     ['a retry', retried, /^retried,.*after 10 deliveries.*after a seek/],
     ['a timeout', { ...retried, repeat: { reason: 'sessionTimeout', at: 0 } }, /^repeated,.*session timeout/],
