@@ -8,6 +8,7 @@ import { describeDeadLetters } from '../client/diagnosis/describeDeadLetters.ts'
 import { describeGaps } from '../client/diagnosis/describeGaps.ts';
 import { describeGroupFacts } from '../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../client/diagnosis/describeLateStarts.ts';
+import { describeOfflineTopics } from '../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReader, FindingsReport } from '../client/diagnosis/findingsReader.ts';
 import { probeConnection } from '../client/probeConnection.ts';
 import { formatFinding } from '../connection/formatFinding.ts';
@@ -49,6 +50,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
       readCode: () => code.read(),
     });
     const report = await observe(reader, durationMs);
+    for (const note of describeOfflineTopics(await service.metadata())) printError(note);
     for (const note of describeGaps(report, 'Heal the cluster')) printError(note);
     // A fact is not a finding. Standard output and the exit code contain only the findings.
     const groups = await reader.readProgress();

@@ -131,15 +131,15 @@ function problemsNodes(
 
 /** A finding needs a certain cause. Without this row, a cluster with a failing group would look healthy. */
 function groupsToCheckNodes(
-  { findings }: FindingsState,
+  { findings, isPaused }: FindingsState,
   groups: readonly PolledGroup[],
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   const explainedIds = new Set(findings.map(({ subject }) => subject.groupId));
   const unexplained = groups.filter(({ groupId, lastWarning, progress = lastWarning }) => {
-    // The row of the topic shows this cause.
-    const isOnlyOffline = progress?.status === 'reading' && progress.fact?.type === 'noLeader';
-    return needsAttention(progress) && !isOnlyOffline && !explainedIds.has(groupId);
+    // A leader election ends within the pause, and must not move the rows below.
+    const mayBeElection = isPaused && progress?.status === 'reading' && progress.fact?.type === 'noLeader';
+    return needsAttention(progress) && !mayBeElection && !explainedIds.has(groupId);
   });
   if (unexplained.length === 0) return [];
   const row = noticeNode('groups to check', {

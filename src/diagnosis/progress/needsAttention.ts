@@ -16,8 +16,8 @@ import {
 export function needsAttention(progress: Progress | undefined): boolean {
   if (progress === undefined || progress.isFine || isUnsubscribed(progress)) return false;
   const { status, fact, waiting } = progress;
-  // Many applications end without leaving. After the session timeout, that matters only if messages wait.
-  if (fact?.type === 'departed' && fact.cause === 'disconnected') return (waiting ?? 0) > 0;
+  // Many applications end without leaving. After the session timeout, that matters if messages may wait.
+  if (fact?.type === 'departed' && fact.cause === 'disconnected') return waiting !== 0;
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
   if (fact?.type === 'noLeader') return true;
   if (status === 'stopped') return fact?.type === 'disconnected';

@@ -7,6 +7,7 @@ import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
 import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
+import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toPlainFinding } from '../../diagnosis/plainFinding.ts';
 import { checkAssignments, getFolderIndex } from '../../lint/folderIndexes.ts';
@@ -37,7 +38,8 @@ Keep the application running and publish messages first. A finding needs up to 3
       getFolderIndex(root).read(),
     );
     const untrustedDeadLetters = letters.length === 0 ? undefined : letters;
-    return { ...result, untrustedDeadLetters, notes: [...result.notes, ...problems] };
+    const offline = describeOfflineTopics(await cluster.service.metadata());
+    return { ...result, untrustedDeadLetters, notes: [...offline, ...result.notes, ...problems] };
   },
 });
 

@@ -72,6 +72,12 @@ describe('findings in the tree', () => {
     }
   });
 
+  it('lists a group without a leader once the outage has outlasted the pause', () => {
+    const groups = createGroups({ status: 'reading', isFine: false, fact: { type: 'noLeader' } });
+    assert.equal(childLabels(buildCluster({ isPaused: true }, groups))[0], orders);
+    assert.equal(childLabels(buildCluster({}, groups))[0], 'Groups to Check');
+  });
+
   it('mentions unavailable rules and a failure only in the tooltip of the cluster', () => {
     for (const [change, note] of [
       [{ unavailableRules: ['poll-timeout'] }, /cannot run on this cluster: poll-timeout/],
