@@ -101,7 +101,29 @@ describe('the progress of a group on the command line', () => {
     const { stdout } = await run(['group', 'describe', groupId]);
     assert.ok(stdout.endsWith(`${topic}\t0\t-\t-\t1\t-\n`), stdout);
     const { offsets } = JSON.parse((await run(['group', 'describe', groupId, '--format', 'json'])).stdout);
-    assert.partialDeepStrictEqual(offsets, [{ topic, lag: null, waiting: 1 }]);
+    assert.partialDeepStrictEqual(offsets, [{ topic, lag: null, waiting: 1, status: 'stopped' }]);
+  }).timeout(120_000);
+
+  it('lists the offsets of a topic that the group no longer reads, without counting them', async () => {
+    const [topic, oldTopic, groupId] = [
+      await createTopic(clean),
+      await createTopic(clean),
+      unique('billing'),
+    ];
+    const client = openClient(clean);
+    await client.produce([{ topic: oldTopic, value: bytes('a') }]);
+    await client.admin.alterGroupOffsets(groupId, [{ topic: oldTopic, partition: 0, offset: 0 }]);
+    const consumer = await connectConsumer(clean, { groupId });
+    await consumer.subscribe({ topic });
+    await consumer.run({ eachMessage: async () => {} });
+    assert.equal((await run(['wait', groupId, '--caught-up'])).code, 0);
+
+    const { stdout } = await run(['group', 'describe', groupId, '--format', 'json']);
+    assert.partialDeepStrictEqual(JSON.parse(stdout), {
+      status: 'caught-up',
+      waiting: 0,
+      offsets: [{ topic: oldTopic, lag: 1, status: 'unassigned', reason: 'unsubscribed' }],
+    });
   }).timeout(120_000);
 
   it('is stopped for a member that has ended while the cluster was down', async () => {

@@ -149,6 +149,21 @@ describe('groups tree', () => {
     );
   });
 
+  it('lists the offsets of a topic that the group no longer reads apart', () => {
+    const old = { topic: 'legacy', partition: 1 };
+    const offsets = { ...old, start: 5, end: 9, committed: 0, lag: 4, removed: 5, memberId: undefined };
+    const fact = { type: 'unsubscribed', topic: old.topic } as const;
+    const groups = createGroups({ ...old, status: 'unassigned', isFine: false, waiting: 4, fact }).map(
+      (group) => ({ ...group, partitions: [...group.partitions, offsets] }),
+    );
+    const { view, children } = node('group billing', { groups });
+    assert.deepEqual([view.icon, view.description], ['pass', 'lag 2 · 1 idle']);
+    assert.deepEqual(
+      children.at(-1)?.children.map((child) => child.view.description),
+      ['not subscribed · lag 4 · 0 of 9 · legacy'],
+    );
+  });
+
   it('shows the last known state of a group whose coordinator is unavailable', () => {
     const groups = (overrides: object = {}) =>
       createSnapshot().groups.map((group) => ({
