@@ -23,7 +23,7 @@ type WithoutTime<Activity> = Activity extends unknown ? Omit<Activity, 'at'> : n
 
 export class FakeCluster<Evidence> implements ClusterState, ProgressSource {
   reportsFetches = true;
-  readonly progress = new ProgressModel();
+  readonly progress: ProgressModel;
   readonly #sampler = new StallSampler();
   now = 1_700_000_000_000;
   groups: GroupState[] = [];
@@ -35,7 +35,8 @@ export class FakeCluster<Evidence> implements ClusterState, ProgressSource {
   readonly #rule: Rule<Evidence>;
   readonly #check: Check<Evidence>;
 
-  constructor(rule: Rule<Evidence>) {
+  constructor(rule: Rule<Evidence>, progress = new ProgressModel()) {
+    this.progress = progress;
     this.#rule = rule;
     this.#check = rule.createCheck();
   }

@@ -1,0 +1,199 @@
+/** Replays the request patterns of real consumers, and checks the history of each message. */
+import assert from 'node:assert/strict';
+import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
+import { describeNote, describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
+import { needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
+import { HistoryScenario } from './historyScenario.ts';
+
+function repeat(count: number, action: (index: number) => unknown): void {
+  for (let index = 0; index < count; index++) action(index);
+}
+
+describe('DeliveryHistory', () => {
+  let scenario: HistoryScenario;
+  beforeEach(() => {
+    scenario = new HistoryScenario();
+  });
+  const expectStates = (expected: string, partition = 0, groupId = 'billing'): void =>
+    assert.equal(scenario.summarize(expected.split(', ').length, partition, groupId), expected);
+
+  it('distinguishes the states, and marks only a skip after the start', () => {
+    scenario.start().fetch(1, 2).commit(2).fetch(3, 5).commit(4);
+    expectStates('skipped 0, committed 1, skipped 0 !, committed 1, received 1, waiting 0');
+  });
+
+  it('counts consecutive dropped messages, but not those behind them', () => {
+    const consumer = scenario.start().fetch(0, 4).commit(1);
+    repeat(9, () => consumer.fetch(4, 5).fetch(1, 4));
+    consumer.commit(2);
+    repeat(10, () => consumer.fetch(2, 5));
+    consumer.commit(3).fetch(3, 5).commit(5);
+    expectStates('committed 1, committed 10 seek !, committed 10 seek !, committed 1, committed 1');
+  });
+
+  it('counts the first attempt at a later message of a repeated batch', () => {
+    scenario.start().fetch(0, 3).fetch(0, 3).fetch(2, 3).fetch(2, 3);
+    expectStates('received 2 seek, received 1, received 3 seek !');
+  });
+
+  it('attributes a seek to a transaction marker to the next message', () => {
+    scenario.markers = [0, 2];
+    scenario.start().fetch(0, 4).fetch(0, 4).fetch(0, 4).fetch(3, 4);
+    expectStates('skipped 0, received 3 seek !, skipped 0, received 1');
+  });
+
+  it('counts all committed messages of a replay', () => {
+    scenario.start().fetch(0, 3).commit(2).fetch(0, 1).fetch(1, 3);
+    expectStates('committed 2 seek, committed 2 seek, received 1');
+  });
+
+  for (const [ownAttempts, expected] of [
+    [1, 'committed 1'],
+    [10, 'committed 10 seek !'],
+  ] as const) {
+    it(`finds ${ownAttempts} attempts at a message that waited behind another partition`, () => {
+      const consumer = scenario.start();
+      repeat(10, () => consumer.fetch(0, 1, [0, 1]));
+      expectStates('received 10 seek shared !', 1);
+      consumer.commit(1);
+      repeat(ownAttempts, () => consumer.fetch(0, 1, [1]));
+      consumer.commit(1, 1);
+      expectStates('committed 10 seek !');
+      expectStates(expected, 1);
+    });
+  }
+
+  it('does not count the messages behind one that makes the consumer restart', () => {
+    repeat(2, () => scenario.start().fetch(0, 2).fetch(0, 2).fetch(0, 2).remove('left').disconnect());
+    expectStates('received 6 seek !, received 1');
+  });
+
+  it('reports a restart, although the killed member has also timed out', () => {
+    scenario.start().fetch(0, 3).commit(1).disconnect().remove('sessionTimeout');
+    scenario.start().fetch(1, 2).fetch(2, 4);
+    expectStates('committed 1, received 2 restart !, received 2 restart !, received 1');
+  });
+
+  for (const [cause, reason] of [
+    ['left', 'rebalance'],
+    ['sessionTimeout', 'sessionTimeout'],
+  ] as const) {
+    it(`reports the reason ${reason} if a running member takes over`, () => {
+      const other = scenario.start();
+      scenario.start().fetch(0, 1).disconnect().remove(cause);
+      other.readOffsets().fetch(0, 1);
+      expectStates(`received 2 ${reason} !`);
+    });
+  }
+
+  it('does not take an offset request alone for a rebalance', () => {
+    scenario.start().fetch(0, 2).readOffsets().fetch(0, 2);
+    expectStates('received 2 seek, received 1');
+  });
+
+  it('lets messages wait again after an offset reset, and does not mark them', () => {
+    scenario.start().fetch(0, 2).commit(2).remove('left').disconnect().commit(0);
+    scenario.start().fetch(0, 1);
+    expectStates('received 2 offsetReset, waiting 1');
+  });
+
+  it('continues on the connection to a new leader', () => {
+    scenario.start().fetch(0, 1).disconnect().reconnect().fetch(1, 2);
+    expectStates('received 1, received 1');
+  });
+
+  it('does not attribute a later reader with the same client ID to a stopped group', () => {
+    scenario.start().fetch(0, 1).commit(1).remove('left').disconnect().reconnect().fetch(1, 2);
+    expectStates('committed 1, waiting 0');
+  });
+
+  it('reports for groups with one client ID only what holds for all of them', () => {
+    const [first, second] = [scenario.start(), scenario.start('audit')];
+    first.fetch(0, 3).fetch(1, 3).fetch(1, 3);
+    second.fetch(0, 2).commit(2);
+    expectStates('committed 1, committed ambiguousClient, waiting ambiguousClient, waiting 0', 0, 'audit');
+  });
+
+  it('forgets offsets that a new leader overwrites, and those of a deleted topic', () => {
+    scenario.start().fetch(0, 2);
+    scenario.history.addAppend({ topic: 'orders', partition: 0, leaderEpoch: 1, firstOffset: 1 });
+    expectStates('received 1, waiting 0');
+    scenario.cluster.observe({ type: 'topicDeleted', topic: 'orders' });
+    scenario.history.addAppend({ topic: 'orders', partition: 0, leaderEpoch: 0, firstOffset: 0 });
+    expectStates('waiting 0');
+  });
+
+  it('does not call a message from before the start of the cluster skipped', () => {
+    scenario = new HistoryScenario({ firstOffset: 1 });
+    scenario.start().commit(2);
+    expectStates('committed beyondHistory, skipped 0');
+  });
+
+  it('drops the times of ordinary messages at its limit, and keeps the exceptions', () => {
+    scenario = new HistoryScenario({ maxSpans: 60 });
+    const consumer = scenario.start().fetch(0, 1).fetch(0, 1);
+    repeat(500, (offset) => consumer.fetch(offset, offset + 1).commit(offset + 1));
+    expectStates('committed 3 seek !, committed 1');
+    assert.equal(scenario.findRecord().read(1, false)?.receivedAt, undefined);
+    assert.ok(scenario.findRecord().read(499, false)?.receivedAt);
+  });
+
+  it('reports a gap after it has dropped exceptions', () => {
+    scenario = new HistoryScenario({ maxSpans: 60 });
+    const consumer = scenario.start();
+    repeat(100, (offset) => repeat(3, () => consumer.fetch(offset, offset + 1)));
+    consumer.commit(100);
+    expectStates('committed beyondHistory');
+    const { spans, completeFrom } = scenario.findRecord().listExceptions();
+    assert.deepEqual([spans[0]?.start, spans.at(-1)?.end], [completeFrom, 100]);
+  });
+
+  it('reports a gap after it has dropped a whole group', () => {
+    scenario = new HistoryScenario({ maxSpans: 60 });
+    scenario.start().fetch(0, 1).commit(1);
+    repeat(10, (index) => scenario.start(`group-${index}`).fetch(0, 1));
+    expectStates('committed beyondHistory');
+    expectStates('received 1', 0, 'group-9');
+  });
+});
+
+describe('the progress of a group after a repeat', () => {
+  function describeGroup({ cluster }: HistoryScenario): string {
+    cluster.sendHeartbeats();
+    const [progress] = cluster.progress.update(cluster, cluster.groups).groups;
+    assert.ok(progress);
+    const status = `${needsAttention(progress) ? '! ' : ''}${describeStatus(progress, englishFormatter)}`;
+    return [status, describeNote(progress, englishFormatter)].filter(Boolean).join(': ');
+  }
+
+  it('does not warn of the wait on a retry topic', () => {
+    const scenario = new HistoryScenario({ topic: 'orders-retry-0' });
+    const consumer = scenario.start().fetch(0, 1).fetch(0, 1).fetch(0, 1);
+    scenario.cluster.run(30);
+    assert.match(describeGroup(scenario), /^reading: .*A wait is normal on a retry topic\.$/);
+    consumer.commit(1);
+    assert.deepEqual([describeGroup(scenario), scenario.summarize(1)], ['caught up', 'committed 3 backoff']);
+  });
+
+  it('warns of a drop, also on a retry topic', () => {
+    const scenario = new HistoryScenario({ topic: 'orders-retry-0' });
+    const consumer = scenario.start();
+    repeat(10, () => consumer.fetch(0, 1));
+    consumer.commit(1);
+    assert.match(describeGroup(scenario), /^! committed after retries: .*\(10 times\)/);
+  });
+
+  for (const [cause, clientReason, text] of [
+    ['sessionTimeout', undefined, 'a session timeout'],
+    ['left', 'consumer poll timeout has expired.', 'exceeding max.poll.interval.ms'],
+  ] as const) {
+    it(`warns of a duplicate after ${text}`, () => {
+      const scenario = new HistoryScenario();
+      scenario.start().fetch(0, 1).remove(cause, clientReason).join().fetch(0, 1).commit(1);
+      assert.equal(
+        describeGroup(scenario),
+        `! received again after a timeout: orders-0: Received offset 0 again after ${text}, so it may have processed it twice.`,
+      );
+    });
+  }
+});
