@@ -316,6 +316,7 @@ export class KafkaServer {
    */
   advance(by: string | number): void {
     const ms = parseClockAdvance(by);
+    this.monitor.groups.clock.addJump(ms);
     this.#run(() => {
       this.#clock.jumpForward(ms);
       this.#cluster.leap(ms);

@@ -3,10 +3,10 @@
  * stall alone is not a mistake, because the consumer can be slow, paused or waiting for its next commit.
  */
 import { type ClusterState, formatPartition, type GroupState, type TopicPartition } from '../clusterState.ts';
+import type { Reader } from '../history/reader.ts';
 import { maxCommitDelayMs } from '../progress/judgePartition.ts';
 import type { Consumer, PartitionHistory, Wait } from '../progress/partitionHistory.ts';
 import type { ConsumerState, WaitingPartition } from '../progress/progressModel.ts';
-import type { Reader } from '../progress/reader.ts';
 import { findOutliers, type Outlier, readNeighbourhood } from './outlier.ts';
 
 /** The uncommitted messages of a stall. */

@@ -5,10 +5,10 @@
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { TopicPartition } from '../clusterState.ts';
 import type { ClientActivity, DeliveredRange, Fetched, ObservedClient, OffsetRead } from '../events.ts';
-import type { Reader } from '../progress/reader.ts';
 import { DeliveryLog, type Usage } from './deliveryLog.ts';
 import { DeliveryRecorder, type MessageFinder } from './deliveryRecorder.ts';
 import { Handovers } from './handovers.ts';
+import type { Reader } from './reader.ts';
 import type { Seek, SeekRound } from './seek.ts';
 
 export interface RecordedPartition extends TopicPartition {
@@ -83,8 +83,7 @@ export class DeliveryHistory {
   }
 
   addFetch(reader: Reader, fetch: Fetched): void {
-    const recorder = this.#attach(reader, fetch, fetch.at);
-    if (recorder !== undefined) recorder.log.origin = Math.min(recorder.log.origin, fetch.offset);
+    this.#attach(reader, fetch, fetch.at)?.addFetch(fetch.offset);
     this.#enforceLimit();
   }
 
@@ -178,7 +177,7 @@ export class DeliveryHistory {
     if (this.#usage.spanCount > this.#maxSpans) this.#evict();
   }
 
-  /** Shrinks the largest logs, so that quiet groups keep their history. Then removes the least recent logs. */
+  /** Shrinks the largest logs, so that quiet groups keep their history. Then removes idle logs. */
   #evict(): void {
     const target = 0.8 * this.#maxSpans;
     const all = this.#listPartitions().flatMap((partition) =>

@@ -27,7 +27,7 @@ export interface Usage {
   spanCount: number;
 }
 
-/** A healthy consumer also fetches a message twice: after a pause, or after it has dropped the previous one. */
+/** A consumer also fetches a message twice after a pause, or after it has dropped the previous one. */
 export const minRetryAttempts = 3;
 /** A wait takes two or three deliveries. The default retries of KafkaJS take 6, and those of Spring 10. */
 const maxBackoffAttempts = 5;

@@ -6,10 +6,10 @@
 
 import { isRetryName } from '../../naming/derivedTopics.ts';
 import type { TopicPartition } from '../clusterState.ts';
-import type { Reader } from '../progress/reader.ts';
 import type { DeliveryLog, Repeat } from './deliveryLog.ts';
 import { type Claim, explainHandover } from './handovers.ts';
 import type { RepeatReason } from './messageHistory.ts';
+import type { Reader } from './reader.ts';
 import { Seek } from './seek.ts';
 import { findSpan } from './spans.ts';
 
@@ -77,6 +77,11 @@ export class DeliveryRecorder {
     this.activeAt = at;
   }
 
+  addFetch(offset: number): void {
+    this.log.origin = Math.min(this.log.origin, offset);
+    this.#seek?.addFetch(offset);
+  }
+
   /** Call it before the reader is updated. Returns the seek, if its message has counted as repeated. */
   addDelivery(reader: Reader, until: number, at: number): Seek | undefined {
     const from = reader.fetchOffset;
@@ -115,8 +120,7 @@ export class DeliveryRecorder {
     const seek = this.#seek;
     const reason = this.#wasRewound ? 'offsetReset' : cause;
     // KafkaJS restarts its consumer after the last retry. It has not reached the later messages.
-    const isFailing =
-      seek !== undefined && seek.count > 1 && seek.offset >= Math.max(from, this.#passedUntil);
+    const isFailing = seek?.isFailing === true && seek.offset >= Math.max(from, this.#passedUntil);
     this.#replay = { start: from, end: isFailing ? seek.offset + 1 : this.log.end, reason };
     this.#passedUntil = 0;
     seek?.finish();
@@ -132,7 +136,7 @@ export class DeliveryRecorder {
     const passedUntil = this.#passedUntil;
     this.#passedUntil = 0;
     this.#seek = seek;
-    seek.until = until;
+    seek.addDelivery(until);
     if (offset >= until || (offset >= passedUntil && this.#isBehind(previous, offset))) return undefined;
     const reason = isRetryName(this.#partition.topic) ? 'backoff' : 'seek';
     this.log.addRepeat({ start: offset, end: offset + 1 }, reason, at);

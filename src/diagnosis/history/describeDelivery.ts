@@ -1,7 +1,7 @@
 /** Turns the delivery of a message to a group into text. No text calls a commit a success. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import type { ProgressLocalizer } from '../progress/describeProgress.ts';
+import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import type { DeadLetterLink } from './deadLetterLinks.ts';
 import type { GroupDelivery, HistoryGap, RepeatReason } from './messageHistory.ts';
 
@@ -30,6 +30,8 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   if (receivedAt !== undefined) sentences.push(l10n.t('Received at {0}.', l10n.time(receivedAt)));
   if (repeat !== undefined) sentences.push(describeRepeat(repeat.reason, l10n.time(repeat.at), l10n));
   if (repeat?.isShared) sentences.push(l10n.t('A message in another partition may have caused the repeat.'));
+  if (repeat?.reason === 'seek' && !delivery.isExceptional)
+    sentences.push(l10n.t('A single seek can also follow a pause, or the failure of an earlier message.'));
   if (committedAt !== undefined) sentences.push(l10n.t('Committed past it at {0}.', l10n.time(committedAt)));
   if (gap !== undefined) sentences.push(describeHistoryGap(gap, l10n));
   return sentences.join(' ');

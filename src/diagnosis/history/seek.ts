@@ -29,11 +29,29 @@ export class Seek {
   #roundAt = 0;
   /** The number of consecutive rounds with other partitions, before the latest round. */
   #sharedCount = 0;
+  #hasFetchedBeyond = false;
+  /** True if the consumer has also fetched later messages between two attempts. */
+  #isPrefetching = false;
 
   constructor(log: DeliveryLog, fetchOffset: number, offset: number) {
     this.#log = log;
     this.fetchOffset = fetchOffset;
     this.offset = offset;
+  }
+
+  /** True if the consumer has retried the message, and its fetches do not show that it has moved on. */
+  get isFailing(): boolean {
+    return this.count > 1 && (this.#isPrefetching || !this.#hasFetchedBeyond);
+  }
+
+  addFetch(offset: number): void {
+    this.#hasFetchedBeyond ||= offset >= this.until;
+  }
+
+  addDelivery(until: number): void {
+    this.until = until;
+    this.#isPrefetching = this.#hasFetchedBeyond;
+    this.#hasFetchedBeyond = false;
   }
 
   join(round: SeekRound): void {

@@ -1,4 +1,4 @@
-/** Operations on lists of offset spans. Except for the input of `mergeSpans`, they are sorted and disjoint. */
+/** Operations on offset spans. Except for the input of `mergeSpans`, they are sorted and disjoint. */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { OffsetSpan } from './messageHistory.ts';
 

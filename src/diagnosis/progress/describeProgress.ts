@@ -1,6 +1,7 @@
 /** Turns the status and the fact of a group's progress into text. */
 import type { Localizer } from '../../base/localizer.ts';
 import { formatPartition } from '../clusterState.ts';
+import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import {
   type DepartureFact,
   findIdleReason,
@@ -12,12 +13,6 @@ import {
   type ProgressStatus,
   type Redelivery,
 } from './groupProgress.ts';
-
-/** A `FormattingLocalizer`, which this pure folder cannot import. */
-export interface ProgressLocalizer extends Localizer {
-  count(value: number): string;
-  time(timestampMs: number): string;
-}
 
 const maxListedTopics = 3;
 

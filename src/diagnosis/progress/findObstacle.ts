@@ -1,6 +1,7 @@
 /** Explains why a group does not yet meet the condition that a test or an agent waits for. */
 import { formatPartition, type GroupState, listSubscribedTopics } from '../clusterState.ts';
-import { describeNote, type ProgressLocalizer } from './describeProgress.ts';
+import type { ProgressLocalizer } from '../progressLocalizer.ts';
+import { describeNote } from './describeProgress.ts';
 import { type GroupProgress, type PartitionProgress, summarizeProgress } from './groupProgress.ts';
 
 const maxListedPartitions = 10;

@@ -1,8 +1,8 @@
 /** Reads the repeats and delivery times of a group's readers from the history. */
 import { type DeliveryLog, minRetryAttempts, type Repeat } from '../history/deliveryLog.ts';
+import type { Reader } from '../history/reader.ts';
 import { findSpan } from '../history/spans.ts';
 import { isTimeout, type Redelivery } from './groupProgress.ts';
-import type { Reader } from './reader.ts';
 
 const maxRedeliveries = 10;
 /** Every update reads the repeats, so it reads only those with the highest offsets and the current one. */

@@ -1,8 +1,8 @@
 /** Recognizes a consumer that assigns its partitions itself, and commits without being a member. */
 import type { ProgressSource } from '../clusterState.ts';
+import type { Reader } from '../history/reader.ts';
 import type { PartitionView } from './measurePartition.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
-import type { Reader } from './reader.ts';
 import type { ReaderIndex } from './readerIndex.ts';
 
 interface EmptyGroup {

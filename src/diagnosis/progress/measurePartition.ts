@@ -6,11 +6,11 @@ import type {
   PartitionRange,
   ProgressSource,
 } from '../clusterState.ts';
+import type { Reader } from '../history/reader.ts';
 import type { Redelivery } from './groupProgress.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
 import { type Deliveries, readDeliveries } from './readDeliveries.ts';
-import type { Reader } from './reader.ts';
 
 /** One group in one partition, at the time of an update. */
 export interface PartitionView {

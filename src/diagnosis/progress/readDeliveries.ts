@@ -1,7 +1,7 @@
 /** Combines the readers of one group in one partition into what the broker has delivered to the group. */
 
+import type { Reader } from '../history/reader.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
-import type { Reader } from './reader.ts';
 
 export interface Deliveries {
   /** The offset at which the current consumer started. */

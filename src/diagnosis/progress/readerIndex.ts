@@ -7,7 +7,7 @@ import { BoundedMap } from '../../base/boundedMap.ts';
 import { formatPartition, type TopicPartition } from '../clusterState.ts';
 import type { ClientActivity, FetchCompleted, Fetched, ObservedClient, OffsetRead } from '../events.ts';
 import type { DeliveryHistory } from '../history/deliveryHistory.ts';
-import { type Connection, Reader } from './reader.ts';
+import { type Connection, Reader } from '../history/reader.ts';
 
 /** The consumers of one partition that have the same client ID. */
 interface Consumers {

@@ -4,8 +4,8 @@
  */
 import type { Localizer } from '../../base/localizer.ts';
 import { type Consumers, keepOnePerGroup, type Stall } from '../consumers/stalls.ts';
+import type { Reader } from '../history/reader.ts';
 import { findLibraryTerm } from '../libraryTerms.ts';
-import type { Reader } from '../progress/reader.ts';
 import type { Rule, Subject } from '../rule.ts';
 import { findSymptom, isReplaying } from './stuckConsumer.ts';
 

@@ -8,10 +8,10 @@ import type { Localizer } from '../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
 import { type Difference, type Outlier, typeHeader } from '../consumers/outlier.ts';
 import { type Consumers, keepOnePerGroup, type Stall } from '../consumers/stalls.ts';
+import type { Reader } from '../history/reader.ts';
 import { describePayload, describePayloads } from '../payloadKind.ts';
 import { getMaxCommitDelayMs, isStreamsApplication, maxCommitDelayMs } from '../progress/judgePartition.ts';
 import { listSeeks } from '../progress/listRedeliveries.ts';
-import type { Reader } from '../progress/reader.ts';
 import type { Problem, Rule, Subject } from '../rule.ts';
 
 interface Symptom {

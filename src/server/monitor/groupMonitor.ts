@@ -20,6 +20,7 @@ import { LagMonitor } from './lagMonitor.ts';
 import { MessageCounter } from './messageCounter.ts';
 import { readProgressSource } from './readClusterState.ts';
 import type { HistorySource } from './readHistory.ts';
+import { WallClock } from './wallClock.ts';
 
 interface GroupMonitorHost {
   readonly inspector: ClusterInspector;
@@ -45,6 +46,7 @@ const changingActivities: ReadonlySet<ClientActivity['type']> = new Set([
 ]);
 
 export class GroupMonitor {
+  readonly clock = new WallClock(() => this.#host.now());
   readonly lag: LagMonitor;
   readonly #host: GroupMonitorHost;
   readonly deliveries = new DeliveryHistory((partition, offset) => this.#findMessage(partition, offset));
@@ -81,7 +83,7 @@ export class GroupMonitor {
     const consumers = this.#model.update(source, measurable);
     this.#reusable =
       groups.length < minGroupsForReuse ? undefined : { at: source.now, groups: consumers.groups };
-    this.lag.onMeasured({ source, groups, progress: consumers.groups, aheadMs: this.#getAheadMs() });
+    this.lag.onMeasured({ source, groups, progress: consumers.groups, aheadMs: this.clock.aheadMs });
     return { source, groups, consumers };
   }
 
@@ -144,7 +146,7 @@ export class GroupMonitor {
       inspector,
       deliveries: this.deliveries,
       groups: this.#listGroups(),
-      aheadMs: this.#getAheadMs(),
+      clock: this.clock,
     };
   }
 
@@ -169,18 +171,13 @@ export class GroupMonitor {
     }));
   }
 
-  #getAheadMs(): number {
-    return Math.round((this.#host.now() - Date.now()) / 1_000) * 1_000;
-  }
-
   /** The user can advance the cluster's clock, and compares the time in a note with the application's log. */
   #toWallClock(groups: readonly GroupProgress[]): readonly GroupProgress[] {
-    const aheadMs = this.#getAheadMs();
-    if (aheadMs === 0) return groups;
+    if (this.clock.aheadMs === 0) return groups;
     const convert = <Item extends Progress>(item: Item): Item => {
       const { fact } = item;
       if (fact === undefined || !('at' in fact) || fact.at === undefined) return item;
-      return { ...item, fact: { ...fact, at: fact.at - aheadMs } };
+      return { ...item, fact: { ...fact, at: this.clock.convert(fact.at) } };
     };
     return groups.map((group) => ({ ...convert(group), partitions: group.partitions.map(convert) }));
   }

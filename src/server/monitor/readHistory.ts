@@ -13,13 +13,13 @@ import {
 } from '../../diagnosis/history/messageHistory.ts';
 import { clipSpans, mergeSpans } from '../../diagnosis/history/spans.ts';
 import type { MessagePosition } from '../control.ts';
+import type { WallClock } from './wallClock.ts';
 
 export interface HistorySource {
   readonly inspector: ClusterInspector;
   readonly deliveries: DeliveryHistory;
   readonly groups: readonly GroupState[];
-  /** The time by which the user has advanced the cluster's clock. */
-  readonly aheadMs: number;
+  readonly clock: WallClock;
 }
 
 /** A response is built on the brokers' thread. */
@@ -28,7 +28,7 @@ const maxSpansPerPartition = 5_000;
 
 /** @throws RangeError if a span is invalid, or if there are too many offsets */
 export function readHistory(
-  { inspector, deliveries, groups, aheadMs }: HistorySource,
+  { inspector, deliveries, groups, clock }: HistorySource,
   partitions: readonly PartitionSpans[],
   toHistory: (position: MessagePosition, deliveries: readonly GroupDelivery[]) => MessageHistory,
 ): readonly MessageHistory[] {
@@ -47,7 +47,7 @@ export function readHistory(
       histories.push(
         toHistory(
           { ...partition, offset },
-          found.map((delivery) => toWallClock(delivery, aheadMs)),
+          found.map((delivery) => toWallClock(delivery, clock)),
         ),
       );
       deliveryCount += records.length;
@@ -107,13 +107,12 @@ function isAbortedOffset({ log, lastStableOffset }: Partition, offset: number): 
   return batch !== undefined && !isMessageBatch(log, batch, 0);
 }
 
-function toWallClock(delivery: GroupDelivery, aheadMs: number): GroupDelivery {
-  if (aheadMs === 0) return delivery;
+function toWallClock(delivery: GroupDelivery, clock: WallClock): GroupDelivery {
   const { receivedAt, committedAt, repeat } = delivery;
   return {
     ...delivery,
-    receivedAt: receivedAt && receivedAt - aheadMs,
-    committedAt: committedAt && committedAt - aheadMs,
-    repeat: repeat && { ...repeat, at: repeat.at - aheadMs },
+    receivedAt: receivedAt && clock.convert(receivedAt),
+    committedAt: committedAt && clock.convert(committedAt),
+    repeat: repeat && { ...repeat, at: clock.convert(repeat.at) },
   };
 }

@@ -142,6 +142,17 @@ describe('EddyControl', () => {
     const pool = openPool(controlClientId);
     for (const [requestType, json, reason] of [
       ['findPublishers', '{"positions":[null]}', /positions of findPublishers is missing or invalid/],
+      ['readHistory', '{"partitions":[{"topic":"a","partition":0}]}', /partitions of readHistory is missing/],
+      [
+        'readHistory',
+        '{"partitions":[{"topic":"a","partition":0,"spans":[{"start":0,"end":1001}]}]}',
+        /more than 1000 offsets/,
+      ],
+      [
+        'readHistory',
+        '{"partitions":[{"topic":"a","partition":0,"spans":[{"start":1,"end":0}]}]}',
+        /must not end before its start/,
+      ],
       ['saveSnapshot', '{"path":"x"}', /Unknown request: saveSnapshot/],
       ['status', '{', /must be a JSON object/],
       ['status', `{"a":"${'x'.repeat(5_000)}"}`, /larger than 4096 bytes/],

@@ -68,6 +68,12 @@ describe('DeliveryHistory', () => {
     expectStates('received 6 seek !, received 1');
   });
 
+  it('counts the later messages again if the consumer had moved on before its restart', () => {
+    scenario.start().fetch(0, 2).fetch(0, 2).fetch(0, 2).fetch(2, 3).disconnect();
+    scenario.start().fetch(0, 3);
+    expectStates('received 4 restart !, received 2 restart !, received 2 restart !');
+  });
+
   it('reports a restart, although the killed member has also timed out', () => {
     scenario.start().fetch(0, 3).commit(1).disconnect().remove('sessionTimeout');
     scenario.start().fetch(1, 2).fetch(2, 4);

@@ -1,6 +1,6 @@
 /** One connection's fetches in one partition, and its latest delivery. The history has the earlier ones. */
 import type { DeliveredRange, ObservedClient } from '../events.ts';
-import type { DeliveryRecorder } from '../history/deliveryRecorder.ts';
+import type { DeliveryRecorder } from './deliveryRecorder.ts';
 
 export interface Connection {
   /** The time of the latest fetch response. */
