@@ -1,9 +1,15 @@
 /** Formats the history of a message for `--deliveries`. */
+
 import { styleText } from 'node:util';
 import { englishFormatter } from '../base/formattingLocalizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { type RecordWithHistory, toHistoryJson } from '../client/history/historyJson.ts';
-import { describeDelivery, describeDeliveryState } from '../diagnosis/history/describeDelivery.ts';
+import type { PartitionOffset } from '../client/model.ts';
+import {
+  describeDeadLetterLink,
+  describeDelivery,
+  describeDeliveryState,
+} from '../diagnosis/history/describeDelivery.ts';
 import type { GroupDelivery, MessageHistory } from '../diagnosis/history/messageHistory.ts';
 import { escapeUnsafeCharacters, writeJsonLine } from '../messages/jsonLine.ts';
 import type { TerminalInfo } from './output.ts';
@@ -54,7 +60,21 @@ function listLines(
     isExceptional: delivery.isExceptional,
   }));
   if (lines.length === 0) lines.push({ text: 'no group is known to read it' });
-  return lines;
+  return [...listLinkLines(history), ...lines];
+}
+
+function listLinkLines({ deadLetters = [], original }: MessageHistory): readonly HistoryLine[] {
+  const lines = deadLetters.map((link): HistoryLine => {
+    const place = `${describeDeadLetterLink(link, englishFormatter).toLowerCase()} at ${formatPosition(link)}`;
+    return { text: link.reason === undefined ? place : `${place}: ${link.reason}`, isExceptional: true };
+  });
+  if (original === undefined) return lines;
+  const note = original.isDeleted ? ' (not in this cluster)' : '';
+  return [{ text: `original at ${formatPosition(original)}${note}` }, ...lines];
+}
+
+function formatPosition({ topic, partition, offset }: PartitionOffset): string {
+  return `offset ${offset} of ${topic}-${partition}`;
 }
 
 function summarizeDelivery(delivery: GroupDelivery): string {

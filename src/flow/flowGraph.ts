@@ -2,6 +2,7 @@
  * The services and topics of an application, joined from its code and the cluster's traffic, as JSON data.
  */
 
+import type { LatestDeadLetter } from '../diagnosis/history/deadLetterLinks.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { InferenceReason } from '../workspace/model/fact.ts';
 
@@ -89,14 +90,6 @@ export interface FoldedTopic {
   readonly messageCount: number | undefined;
   /** True if the code uses the topic, and the cluster lacks it. */
   readonly isMissing?: boolean;
-}
-
-/** The newest message of a dead-letter topic. */
-export interface LatestDeadLetter {
-  readonly topic: string;
-  readonly timestamp: number;
-  /** Undefined if no known header contains it. */
-  readonly reason: string | undefined;
 }
 
 export type FlowNode = ServiceNode | TopicNode;

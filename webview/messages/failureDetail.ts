@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { DeadLetterLinks, RecordDetail, RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeDeadLetterLink } from '../../src/diagnosis/history/describeDelivery.ts';
 import { icon } from '../icons.ts';
+import { changeFilter } from './messagesActions.ts';
 import { openMessage } from './openMessage.ts';
 
 type Part = TemplateResult | typeof nothing;
@@ -51,7 +52,12 @@ function renderStackTrace(trace: string | undefined): Part {
 }
 
 function renderLink(position: RecordPosition): TemplateResult {
-  return html`<button type="button" class="link" @click=${() => openMessage(position.topic, position)}>${formatPosition(position)}</button>`;
+  const open = (): void => {
+    // The filter could hide the other message.
+    changeFilter({ text: '' });
+    openMessage(position.topic, position);
+  };
+  return html`<button type="button" class="link" @click=${open}>${formatPosition(position)}</button>`;
 }
 
 function formatPosition({ topic, partition, offset }: RecordPosition): string {

@@ -23,7 +23,7 @@ import {
   sendBack,
   showAll,
 } from './messagesActions.ts';
-import { hasTopicList, selectedStep, trace, type ValueFormat } from './messagesState.ts';
+import { hasTopicList, selectedHistory, selectedStep, trace, type ValueFormat } from './messagesState.ts';
 import { renderUncommittedTag, scrollToRow } from './recordTable.ts';
 import { renderDecodeAs, renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
 import { selectStep, startTrace } from './traceActions.ts';
@@ -58,7 +58,7 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
       ${renderNavigation(input)}
       ${iconButton({ icon: 'close', label: l10n.t('Close (Esc)'), onPress: clearSelection })}
     </div>
-    ${renderFailure(detail)}
+    ${renderFailure(detail, selectedHistory.value)}
     <div class="acts">
       ${button({ label: l10n.t('Edit and resend'), icon: 'edit', appearance: 'primary', onPress: editAndResend, tooltip: 'E' })}
       ${detail.originalTopic === null ? nothing : button({ label: l10n.t('Send back…'), icon: 'reply', onPress: sendBack, tooltip: l10n.t('Send back to the original topic: {0}', detail.originalTopic) })}

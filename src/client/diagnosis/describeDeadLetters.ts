@@ -1,7 +1,7 @@
 /** Formats the count and the latest reason of each dead-letter topic, for the command line and agents. */
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
-import type { LatestDeadLetter } from '../../flow/flowGraph.ts';
 import { isDeadLetterName, removeFailureSuffix } from '../../naming/derivedTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';

@@ -1,6 +1,6 @@
 /** Finds the dead-letter topics of any Kafka by their names, and reads the reason of the newest message. */
 
-import type { LatestDeadLetter } from '../../flow/flowGraph.ts';
+import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
 import { readFailureReason } from '../../messages/readFailure.ts';
 import { findDerivedTopics, isDeadLetterName } from '../../naming/derivedTopics.ts';
 import type { ClusterService } from '../clusterService.ts';

@@ -32,5 +32,8 @@ export function toHistoryJson(history: MessageHistory | null): object {
 /** Returns one sentence for each reason why some deliveries of the messages are unknown. */
 export function listGapNotes(records: readonly RecordWithHistory[]): readonly string[] {
   const gaps = records.flatMap(({ history }) => history?.deliveries ?? []).flatMap(({ gap }) => gap ?? []);
-  return [...new Set(gaps)].map((gap) => describeHistoryGap(gap, englishLocalizer));
+  const notes = [...new Set(gaps)].map((gap) => describeHistoryGap(gap, englishLocalizer));
+  if (records.some(({ history }) => history?.hasDeadLetterGap))
+    notes.push('Not all dead letters were searched, so links to them can be missing.');
+  return notes;
 }

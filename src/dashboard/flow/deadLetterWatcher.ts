@@ -5,8 +5,8 @@ import {
   readLatestDeadLetter,
 } from '../../client/diagnosis/latestDeadLetter.ts';
 import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
+import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
 import type { SessionConnection } from '../viewSession.ts';
-import type { LatestDeadLetter } from './flowProtocol.ts';
 
 interface Entry {
   /** The topic's ID and offsets at the time of the read. */

@@ -20,3 +20,11 @@ export interface DeadLetterLinks {
   /** The message of which this one is a copy. */
   readonly original?: (TopicPartition & { readonly offset: number; readonly isDeleted: boolean }) | undefined;
 }
+
+/** The newest message of a dead-letter topic. */
+export interface LatestDeadLetter {
+  readonly topic: string;
+  readonly timestamp: number;
+  /** Undefined if no known header contains it. */
+  readonly reason: string | undefined;
+}

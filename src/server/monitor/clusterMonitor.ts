@@ -39,6 +39,7 @@ import type { PublishedRange } from '../../protocol/publishedRange.ts';
 import type { Api } from '../../protocol/schema.ts';
 import type { MessagePosition } from '../control.ts';
 import { ClientRegistry } from './clientRegistry.ts';
+import { DeadLetterIndex } from './deadLetterIndex.ts';
 import { FetchIndex } from './fetchIndex.ts';
 import { FindingHistory } from './findingHistory.ts';
 import { GroupMonitor } from './groupMonitor.ts';
@@ -74,6 +75,7 @@ export class ClusterMonitor {
   readonly history = new FindingHistory();
   readonly #host: MonitorHost;
   readonly #rules: readonly Rule[];
+  readonly #deadLetters: DeadLetterIndex;
   readonly #fetches = new FetchIndex();
   readonly #publishers = new PublisherIndex();
   /** The open connections that have sent a request after ApiVersions. */
@@ -103,6 +105,7 @@ export class ClusterMonitor {
 
   constructor(host: MonitorHost) {
     this.#host = host;
+    this.#deadLetters = new DeadLetterIndex(host.inspector);
     this.#rules = rules.filter(({ id }) => !host.disabledRules.includes(id));
     this.groups = new GroupMonitor({
       inspector: host.inspector,
@@ -134,14 +137,16 @@ export class ClusterMonitor {
   }
 
   readHistory(partitions: readonly PartitionSpans[]): readonly MessageHistory[] {
+    const deadLetters = this.#deadLetters.read();
     return readHistory(this.groups.readHistorySource(), partitions, (position, deliveries) => ({
       publisher: this.findPublisher(position),
       deliveries,
+      ...deadLetters.findLinks(position),
     }));
   }
 
   listExceptions(topics: readonly string[]): readonly PartitionExceptions[] {
-    return listExceptions(this.groups.readHistorySource(), topics);
+    return listExceptions(this.groups.readHistorySource(), topics, this.#deadLetters.read());
   }
 
   listOwnRanges(topic: string): readonly PublishedRange[] {

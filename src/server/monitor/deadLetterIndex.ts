@@ -106,9 +106,12 @@ export class DeadLetterIndex {
       for (let partition = 0; partition < partitionCount; partition++) {
         const name = formatPartition({ topic, partition });
         const leader = this.#inspector.findLeader({ topic, partition });
-        isComplete &&= leader !== undefined;
+        const known = previous.get(name);
+        // The links of an offline partition stay.
+        if (leader === undefined && known !== undefined) this.#scans.set(name, known);
+        if (leader === undefined && (hasFailureName || known?.hasFailures)) isComplete = false;
         if (leader === undefined || leader.lastStableOffset === 0) continue;
-        const scan = resumeScan(previous.get(name), leader);
+        const scan = resumeScan(known, leader);
         scan.hasFailures ||= hasFailureName;
         this.#scans.set(name, scan);
         this.#scan(scan, leader, { topic, partition });

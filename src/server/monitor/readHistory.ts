@@ -13,6 +13,7 @@ import {
 } from '../../diagnosis/history/messageHistory.ts';
 import { clipSpans, mergeSpans } from '../../diagnosis/history/spans.ts';
 import type { MessagePosition } from '../control.ts';
+import type { DeadLetterView } from './deadLetterIndex.ts';
 import type { WallClock } from './wallClock.ts';
 
 export interface HistorySource {
@@ -60,11 +61,12 @@ export function readHistory(
 export function listExceptions(
   source: HistorySource,
   topics: readonly string[],
+  deadLetters: DeadLetterView,
 ): readonly PartitionExceptions[] {
   return [...new Set(topics)]
     .flatMap((topic) =>
       Array.from({ length: source.inspector.countPartitions(topic) }, (_, partition) =>
-        findExceptions(source, { topic, partition }),
+        findExceptions(source, { topic, partition }, deadLetters),
       ),
     )
     .filter(({ spans, completeFrom }) => spans.length > 0 || completeFrom > 0);
@@ -73,6 +75,7 @@ export function listExceptions(
 function findExceptions(
   { inspector, deliveries, groups }: HistorySource,
   partition: TopicPartition,
+  deadLetters: DeadLetterView,
 ): PartitionExceptions {
   const leader = inspector.findLeader(partition);
   const range = {
@@ -82,6 +85,10 @@ function findExceptions(
   const lists = listGroupRecords(partition, deliveries.find(partition), groups).map((record) =>
     record.listExceptions(),
   );
+  lists.push({
+    spans: deadLetters.listOriginals(partition).map((start) => ({ start, end: start + 1 })),
+    completeFrom: deadLetters.hasGap ? range.end : 0,
+  });
   const all = clipSpans(mergeSpans(lists.flatMap(({ spans }) => spans)), range);
   const omittedUntil = all.at(-maxSpansPerPartition - 1)?.end ?? 0;
   const unknownUntil = lists.reduce((max, { completeFrom }) => Math.max(max, completeFrom), omittedUntil);

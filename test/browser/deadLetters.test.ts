@@ -1,0 +1,47 @@
+/** Tests the way from Flow to a dead letter, to its original, and back. */
+import { assertAccessible } from '../e2e/accessibility.ts';
+import { button, capture, messageRows } from './controls.ts';
+import { TestBed } from './testBed.ts';
+
+describe('dead letters in the dashboard', () => {
+  const bed = new TestBed();
+
+  it('shows the latest reason in Flow, and links a dead letter and its original', async () => {
+    const { page, client } = await bed.startCluster('--topic', 'pots:1', '--topic', 'pots-dlt:1');
+    const value = Buffer.from('{"potId":7}');
+    const publishLetter = (offset: string, message: string) => {
+      const headers = Object.entries({
+        'original-topic': 'pots',
+        'original-partition': '0',
+        'original-offset': offset,
+        'original-consumer-group': 'kiln',
+        'exception-stacktrace': `a.Wrapper\nCaused by: com.kiln.CrackException: ${message}\n\tat Kiln.fire`,
+      }).map(([name, text]) => ({ key: `kafka_dlt-${name}`, value: Buffer.from(text) }));
+      return client.produce([{ topic: 'pots-dlt', value, headers }]);
+    };
+    await client.produce([0, 1, 2].map(() => ({ topic: 'pots', value })));
+    await publishLetter('0', 'too cold');
+    await page.goto(new URL('#/flow', page.url()).href);
+    await page.getByText('Latest reason: CrackException: too cold.').first().waitFor();
+    await publishLetter('2', 'too hot');
+    await page.getByText('Dead letters: 2. Latest reason: CrackException: too hot.').first().waitFor();
+    await capture(page, 'dead-letter-flow');
+
+    await page.goto(new URL('#/messages?topic=pots-dlt', page.url()).href);
+    await messageRows(page).nth(1).waitFor();
+    await messageRows(page).first().click();
+    const failure = page.locator('.message-failure');
+    await failure.getByText('Stack trace').click();
+    await failure.getByText('at Kiln.fire').waitFor();
+    await capture(page, 'dead-letter');
+    await assertAccessible(page, 'Dead letter');
+    await button(failure, 'pots, partition 0, offset 2').click();
+    const back = button(failure, 'pots-dlt, partition 0, offset 1');
+    await back.waitFor();
+    await failure.getByText('CrackException: too hot', { exact: true }).waitFor();
+    await messageRows(page).getByText('dead-lettered').first().waitFor();
+    await capture(page, 'dead-letter-original');
+    await back.click();
+    await failure.getByText('Original message').waitFor();
+  });
+});

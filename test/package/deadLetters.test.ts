@@ -1,0 +1,139 @@
+/** Tests the links between dead letters and their originals, and their lines in the command line. */
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { Kafka, logLevel } from 'kafkajs';
+import { ClusterClient } from '../../src/client/clusterClient.ts';
+import { HistoryReader } from '../../src/client/history/historyReader.ts';
+import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
+import { maxDeadLetters } from '../../src/server/monitor/deadLetterIndex.ts';
+
+const dist = join(import.meta.dirname, '..', '..', 'dist');
+const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(
+  join(dist, 'package', 'index.cjs'),
+);
+const value = Buffer.from('{}');
+
+function toLetter(topic: string, offset: number, reason = 'too hot') {
+  const headers = Object.entries({ topic: 'pots', partition: 0, offset, reason }).map(([name, text]) => ({
+    key: `dead-letter-${name}`,
+    value: Buffer.from(String(text)),
+  }));
+  return { topic, value, headers };
+}
+
+describe('dead letters', () => {
+  let cluster: Cluster;
+  let client: ClusterClient;
+  let folder: string;
+
+  async function start(options: Parameters<typeof startCluster>[0] = {}): Promise<void> {
+    const names = ['pots', 'pots-retry-0', 'pots-dlt', 'pots.DLT', 'shards'];
+    cluster = await startCluster({
+      ...options,
+      topics: Object.fromEntries(names.map((name) => [name, { partitions: 1 }])),
+    });
+    client = new ClusterClient({ profile: { id: 'test', name: 'Test', bootstrapServers: cluster.brokers } });
+    await client.produce([0, 1, 2, 3].map(() => ({ topic: 'pots', value })));
+  }
+
+  async function readHistory(topic: string, offset: number) {
+    const [history] = await new HistoryReader(client).readHistories([{ topic, partition: 0, offset }]);
+    return history ?? assert.fail('no history');
+  }
+
+  /** Rejects unless the exit code is 0. */
+  const runEddy = (...args: readonly string[]) =>
+    promisify(execFile)(
+      process.execPath,
+      [join(dist, 'cli.cjs'), ...args, '--bootstrap-servers', cluster.brokers.join()],
+      { cwd: folder },
+    );
+  const connect = () => new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING });
+
+  before(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'eddy-dead-letters-'));
+  });
+  afterEach(async () => {
+    await client.close();
+    await cluster.stop();
+  });
+  after(() => rm(folder, { recursive: true }));
+
+  it('links both directions, whatever the name of the topic, and marks the originals', async () => {
+    await start();
+    await client.produce([toLetter('pots-retry-0', 1), toLetter('shards', 3)]);
+    assert.equal((await readHistory('pots', 0)).deadLetters, undefined);
+    await client.produce([toLetter('pots-dlt', 1, 'cracked')]);
+    assert.deepEqual((await readHistory('pots', 1)).deadLetters, [
+      { topic: 'pots-dlt', partition: 0, offset: 0, kind: 'deadLetter', reason: 'cracked' },
+      { topic: 'pots-retry-0', partition: 0, offset: 0, kind: 'retry', reason: 'too hot' },
+    ]);
+    assert.deepEqual((await readHistory('shards', 0)).original, {
+      topic: 'pots',
+      partition: 0,
+      offset: 3,
+      isDeleted: false,
+    });
+    const exceptions = await new HistoryReader(client).listExceptions(['pots']);
+    assert.deepEqual(exceptions?.[0]?.spans, [
+      { start: 1, end: 2 },
+      { start: 3, end: 4 },
+    ]);
+    assert.match((await runEddy('read', 'pots', '--deliveries')).stdout, /pots-dlt.*cracked/);
+  });
+
+  it('links neither a deleted dead letter nor a message of a recreated topic', async () => {
+    await start();
+    await client.produce([toLetter('pots-dlt', 0), toLetter('shards', 0)]);
+    assert.equal((await readHistory('pots', 0)).deadLetters?.length, 2);
+    await client.deleteTopics(['shards']);
+    assert.equal((await readHistory('pots', 0)).deadLetters?.length, 1);
+    await client.deleteTopics(['pots']);
+    await client.createTopic({ name: 'pots', partitions: 1, replicationFactor: 1 });
+    await client.produce([{ topic: 'pots', value, timestamp: Date.now() + 60_000 }]);
+    assert.equal((await readHistory('pots', 0)).deadLetters, undefined);
+    assert.equal((await readHistory('pots-dlt', 0)).original?.isDeleted, true);
+  });
+
+  it('keeps the newest links, and reports the gap until a reset', async () => {
+    await start();
+    const flood = Array.from({ length: maxDeadLetters }, () => toLetter('pots-dlt', 1));
+    await client.produce([toLetter('shards', 2), toLetter('pots-dlt', 0), ...flood]);
+    const { deadLetters, hasDeadLetterGap } = await readHistory('pots', 0);
+    assert.deepEqual([deadLetters, hasDeadLetterGap], [undefined, true]);
+    assert.equal((await readHistory('pots', 1)).deadLetters?.length, 10);
+    assert.equal((await readHistory('pots', 2)).deadLetters?.length, 1);
+    await cluster.reset();
+    await client.produce([{ topic: 'pots', value }]);
+    assert.equal((await readHistory('pots', 4)).hasDeadLetterGap, undefined);
+  });
+
+  it('omits the reason from a link if the cluster has ACLs', async () => {
+    await start({ authorizer: { allowEveryoneIfNoAclFound: true } });
+    await client.produce([toLetter('pots-dlt', 0)]);
+    assert.deepEqual((await readHistory('pots', 0)).deadLetters, [
+      { topic: 'pots-dlt', partition: 0, offset: 0, kind: 'deadLetter' },
+    ]);
+  });
+
+  it('doctor prints the count, the latest reason and a mismatched listener, and exits with 0', async () => {
+    await start();
+    await client.produce([toLetter('pots-dlt', 0), toLetter('pots-dlt', 1, 'cracked')]);
+    const admin = connect().admin();
+    await admin.setOffsets({
+      groupId: 'repair',
+      topic: 'pots.DLT',
+      partitions: [{ partition: 0, offset: '0' }],
+    });
+    await admin.disconnect();
+    const { stdout, stderr } = await runEddy('doctor');
+    assert.equal(stdout, 'No findings.\n');
+    assert.match(stderr, /Dead letters in "pots-dlt": 2\. Latest reason: cracked\n/);
+    assert.match(stderr, /dead letters go to "pots-dlt", but group "repair" reads "pots.DLT"/);
+  });
+});
