@@ -33,11 +33,14 @@ const minSpansPerList = 2;
 /** The responses of several brokers can be in one poll if they are this close. */
 const maxRoundMs = 3;
 const maxRounds = 1_000;
+const maxEvictedOwners = 20_000;
 
 export class DeliveryHistory {
   readonly handovers = new Handovers();
   readonly #topics = new Map<string, Map<number, RecordedPartition>>();
   readonly #rounds = new BoundedMap<string, SeekRound>(maxRounds);
+  /** Once it is full, any owner can have lost a log. */
+  readonly #evictedOwners = new Set<DeliveryRecorder['owner']>();
   /** An upper bound between evictions. */
   readonly #usage: Usage = { spanCount: 0 };
   readonly #findMessage: MessageFinder;
@@ -161,7 +164,8 @@ export class DeliveryHistory {
     const partition = this.#getPartition(name);
     const existing = partition.recorders.get(owner);
     if (existing !== undefined) return existing;
-    const log = new DeliveryLog(this.#usage, partition.evictedUntil);
+    const wasEvicted = this.#evictedOwners.has(owner) || this.#evictedOwners.size >= maxEvictedOwners;
+    const log = new DeliveryLog(this.#usage, wasEvicted ? partition.evictedUntil : 0);
     const created = new DeliveryRecorder(log, owner, partition, this.#findMessage);
     created.activeAt = at;
     partition.recorders.set(owner, created);
@@ -198,6 +202,7 @@ export class DeliveryHistory {
       partition.evictedUntil = Math.max(partition.evictedUntil, log.end);
       removeRecorder(partition, recorder.owner);
       this.#removeIfUnused(partition);
+      if (this.#evictedOwners.size < maxEvictedOwners) this.#evictedOwners.add(recorder.owner);
     }
   }
 
