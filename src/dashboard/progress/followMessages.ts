@@ -7,7 +7,7 @@ import { historyResolutionMs } from '../../diagnosis/history/deliveryLog.ts';
 import { describeDelivery, describeDeliveryState } from '../../diagnosis/history/describeDelivery.ts';
 import type { GroupDelivery, MessageHistory } from '../../diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../diagnosis/progress/describeProgress.ts';
-import type { ProgressFact } from '../../diagnosis/progress/groupProgress.ts';
+import { findIdleReason, type ProgressFact } from '../../diagnosis/progress/groupProgress.ts';
 import { isStreamsApplication } from '../../diagnosis/progress/judgePartition.ts';
 import type { MessageProgress } from './progressProtocol.ts';
 
@@ -153,9 +153,9 @@ function describeWait(group: GroupDetail, pending: readonly SentRange[]): Outcom
   const progress = pending.find((range) => range.progress?.fact !== undefined)?.progress;
   const { status = 'stopped', fact } = progress ?? group.progress ?? {};
   if (group.members.length === 0 && status === 'stopped') {
-    const hasTime = fact?.type === 'noMembers' && fact.at !== undefined;
+    const hasReason = findIdleReason(fact) !== undefined;
     const next = group.type === 'share' ? undefined : findNextSent(pending);
-    return { state: 'stopped', next, fact: hasTime ? fact : undefined };
+    return { state: 'stopped', next, fact: hasReason ? fact : undefined };
   }
   // The other facts of the group are about other partitions, or about messages that it has passed.
   const isRelevant =

@@ -5,6 +5,7 @@
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { pause } from '../../base/retry.ts';
+import { listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
 import {
   describeCopy,
@@ -161,8 +162,9 @@ export class SendTracker {
   }
 }
 
-/** Returns true if the group has an offset, an assignment or a subscription for the topic. */
+/** Returns true if the group has a current offset, an assignment or a subscription for the topic. */
 function readsTopic({ partitions, members, progress }: GroupDetail, topic: string): boolean {
+  if (listUnsubscribedTopics({ progress }).includes(topic)) return false;
   return (
     partitions.some((item) => item.topic === topic) ||
     members.some(({ subscribedTopics }) => subscribedTopics?.includes(topic)) ||

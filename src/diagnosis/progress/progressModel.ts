@@ -147,9 +147,11 @@ export class ProgressModel {
   ): GroupProgress {
     const { groupId, members } = group;
     const history = this.#getGroup(groupId);
-    history.rebalancingSince = isRebalancing(group.state)
-      ? (history.rebalancingSince ?? source.now)
-      : undefined;
+    // Static members that have left keep their group in the state Reconciling (KIP-848).
+    const haveAllLeft =
+      members.length > 0 && members.every(({ memberId }) => this.members.findLeave(memberId) !== undefined);
+    history.rebalancingSince =
+      isRebalancing(group.state) && !haveAllLeft ? (history.rebalancingSince ?? source.now) : undefined;
     history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
     this.#adoptManualConsumers(source, history);
     const views = this.#listViews(source, group);

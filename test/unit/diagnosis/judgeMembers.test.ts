@@ -106,6 +106,8 @@ describe('The departure of a consumer', () => {
     const scenario = createCaughtUp();
     scenario.cluster.observe({ type: 'leaveSent', ...member });
     assert.equal(showAfter(scenario.kill(), 20), 'stopped 0 Left the group at 1 s.');
+    scenario.cluster.groups = scenario.cluster.groups.map((group) => ({ ...group, state: 'Reconciling' }));
+    assert.equal(show(scenario), 'stopped 0 Left the group at 1 s.');
     assert.equal(showAfter(scenario.remove('sessionTimeout'), 1), 'stopped 0 Its last member left at 1 s.');
   });
 });

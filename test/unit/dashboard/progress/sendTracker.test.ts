@@ -86,6 +86,17 @@ describe('SendTracker', () => {
     assert.equal((await progressAt(61_000))[0], 'skipped');
   });
 
+  it('shows how a stopped group ended', async () => {
+    service.clientId = undefined;
+    const fact = { type: 'departed', cause: 'left-uncommitted', offset: 2, at: 0 } as const;
+    assert.match((await progressAt(1, { status: 'stopped', fact })).join(), /^stopped.*Left just after/);
+  });
+
+  it('omits a group that no longer subscribes to the topic', async () => {
+    await progressAt(1, { status: 'unassigned', fact: { type: 'unsubscribed', topic } });
+    assert.deepEqual(tracker.progress[0]?.groups, []);
+  });
+
   it('shows what a consumer without a commit has received', async () => {
     service.committed = undefined;
     const fact = { type: 'received', offset: 2, at: 0, hasCommitted: false } as const;
