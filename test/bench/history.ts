@@ -6,13 +6,9 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
-import { LagRecorder } from '../../src/diagnosis/lag/lagRecorder.ts';
-import { historySpanMs } from '../../src/diagnosis/lag/lagSeries.ts';
-import type { PartitionProgress } from '../../src/diagnosis/progress/groupProgress.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { eventually } from '../conformance/support.ts';
+import { measureDeliveryPeak, measureLagPeak } from './historyPeaks.ts';
 import { options } from './options.ts';
 import { type ServerProcess, startProcess, threadCpuSeconds } from './processes.ts';
 import { connectMember, type RawMember } from './rawMember.ts';
@@ -45,7 +41,9 @@ await measureHeap(`${groupCount} groups that receive 10 messages twice`, groupCo
 );
 await measureHeap('one message that fails 30,000 times', 1, (members) => repeat(members, 1, 30_000));
 await measureHeap('10,000 messages that fail once', 1, (members) => repeat(members, 10_000, 2));
-measureLag();
+printHeading(`Peak heap of ${groupCount} groups, with a simulated clock`, 'this build');
+printRow('lag that changes every second', formatBytes(measureLagPeak(groupCount)));
+printRow('deliveries, if every message fails once', formatBytes(measureDeliveryPeak(groupCount)));
 
 function startCluster(cli: string, brokerCount: number): Promise<ServerProcess> {
   const probe = ['--expose-gc', '--import', `data:text/javascript,${encodeURIComponent(heapProbe)}`];
@@ -133,38 +131,6 @@ function readHeapBytes({ processIds: [processId = assert.fail()] }: ServerProces
   rmSync(file, { force: true });
   process.kill(processId, 'SIGUSR2');
   return eventually('the size of the heap', () => Number(readFileSync(file, 'utf8')) || undefined);
-}
-
-/** Uses a simulated clock. The lag of three partitions changes in every second. */
-function measureLag(): void {
-  setFlagsFromString('--expose-gc');
-  const collectGarbage: () => void = runInNewContext('gc');
-  const groups = Array.from({ length: groupCount }, (_, index) => ({
-    groupId: `group-${index}`,
-    offsets: [],
-  }));
-  collectGarbage();
-  const before = process.memoryUsage().heapUsed;
-  const recorder = new LagRecorder();
-  for (let at = 0; at <= historySpanMs; at += 1_000) {
-    const partitions = [0, 1, 2].map((partition) => ({ topic, partition, waiting: at }) as PartitionProgress);
-    const source = {
-      now: at,
-      countPartitions: () => 3,
-      getRange: () => ({ start: 0, end: at, lastStable: at }),
-    };
-    recorder.record({
-      at,
-      aheadMs: 0,
-      source,
-      groups,
-      progress: groups.map(({ groupId }) => ({ groupId, partitions })),
-    });
-  }
-  collectGarbage();
-  const sizeBytes = process.memoryUsage().heapUsed - before;
-  const { length } = recorder.read('group-0', topic, historySpanMs, historySpanMs);
-  printRow(`15 minutes of lag of ${groupCount} busy groups, ${length} samples each`, formatBytes(sizeBytes));
 }
 
 function formatBytes(bytes: number): string {
