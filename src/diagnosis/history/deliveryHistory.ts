@@ -136,7 +136,7 @@ export class DeliveryHistory {
     const key = `${owner} ${clientId}`;
     let round = this.#rounds.get(key);
     if (round === undefined || at - round.at > maxRoundMs || round.seeks.includes(seek)) {
-      round = { at, connectionId, isOneResponse: true, seeks: [] };
+      round = { at, connectionId, isOneResponse: true, seeks: [], recent: round?.recent ?? [] };
       this.#rounds.set(key, round);
     }
     round.isOneResponse &&= round.connectionId === connectionId && round.at === at;

@@ -12,7 +12,7 @@ export interface TimedSpan extends OffsetSpan {
 export interface Repeat extends OffsetSpan {
   /** The number of deliveries, including the first one. */
   readonly count: number;
-  /** The number of deliveries since the latest offset reset. */
+  /** The number of deliveries since the latest offset reset that can be attempts to process it. */
   readonly attempts: number;
   readonly at: number;
   readonly reason: RepeatReason;
@@ -128,6 +128,13 @@ export class DeliveryLog {
     const [count, attempts] = [repeat.count - excessCount, repeat.attempts - excessCount];
     if (count <= 1) replaceSpan(this.repeats, range);
     else this.#put(this.repeats, { ...repeat, ...range, count, attempts, isShared });
+  }
+
+  /** Keeps the number of deliveries of a message, but no longer reports it as retried. */
+  clearAttempts(offset: number): void {
+    const repeat = findSpan(this.repeats, offset);
+    if (repeat !== undefined)
+      this.#put(this.repeats, { ...repeat, start: offset, end: offset + 1, attempts: 1 });
   }
 
   /** Copies the deliveries of a connection that is now known to belong to this group. */

@@ -30,7 +30,7 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   if (receivedAt !== undefined) sentences.push(l10n.t('Received at {0}.', l10n.time(receivedAt)));
   if (repeat !== undefined) sentences.push(describeRepeat(repeat.reason, l10n.time(repeat.at), l10n));
   if (repeat?.isShared) sentences.push(l10n.t('A message in another partition may have caused the repeat.'));
-  if (repeat?.reason === 'seek' && !delivery.isExceptional)
+  if (repeat?.reason === 'seek' && delivery.count === 2)
     sentences.push(l10n.t('A single seek can also follow a pause, or the failure of an earlier message.'));
   if (committedAt !== undefined) sentences.push(l10n.t('Committed past it at {0}.', l10n.time(committedAt)));
   if (gap !== undefined) sentences.push(describeHistoryGap(gap, l10n));

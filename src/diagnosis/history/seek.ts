@@ -12,7 +12,13 @@ export interface SeekRound {
   /** The partitions of one response are in the same poll. Those of several brokers may not be. */
   isOneResponse: boolean;
   readonly seeks: Seek[];
+  /** The consumer's latest seeks. All its rounds share this list. */
+  readonly recent: Seek[];
 }
+
+const maxRecentSeeks = 16;
+/** The longest time between the repeated fetches from several brokers that one failure causes. */
+const maxSkewMs = 500;
 
 export class Seek {
   readonly fetchOffset: number;
@@ -25,7 +31,8 @@ export class Seek {
   readonly #log: DeliveryLog;
   #round: SeekRound | undefined;
   #previousRound: SeekRound | undefined;
-  /** The time of the latest round. */
+  /** The times of the first round and of the latest one. */
+  #firstRoundAt = 0;
   #roundAt = 0;
   /** The number of consecutive rounds with other partitions, before the latest round. */
   #sharedCount = 0;
@@ -61,6 +68,8 @@ export class Seek {
     this.#previousRound = this.#round;
     this.#round = round;
     this.#roundAt = round.at;
+    this.#firstRoundAt ||= round.at;
+    if (!round.recent.includes(this) && round.recent.push(this) > maxRecentSeeks) round.recent.shift();
     if (round.seeks.push(this) === 1) return;
     for (const seek of [round.seeks[0] as Seek, this]) seek.#log.reviseRepeat(seek.offset, true);
   }
@@ -68,8 +77,22 @@ export class Seek {
   /** Called when the consumer has moved on. It releases the rounds, which refer to other seeks. */
   finish(): void {
     this.#discountIfBehind();
+    for (const other of this.#round?.recent ?? []) this.#explain(other);
     this.#round = undefined;
     this.#previousRound = undefined;
+  }
+
+  /**
+   * A partition on another broker is repeated only until its response arrives first. A consumer has one retry
+   * limit, so it has not dropped a message that it received far less often during these retries.
+   */
+  #explain(other: Seek): void {
+    const isDuring = other.#firstRoundAt >= this.#firstRoundAt - maxSkewMs && other.#roundAt <= this.#roundAt;
+    if (!isDuring || other.#log === this.#log || other.#round !== undefined || other.count >= this.count)
+      return;
+    other.#log.reviseRepeat(other.offset, true);
+    if (2 * (other.count + 1) >= this.count + 1) return;
+    other.#log.clearAttempts(other.offset);
   }
 
   #discountIfBehind(): boolean {

@@ -63,6 +63,24 @@ describe('DeliveryHistory', () => {
     });
   }
 
+  for (const [count, expected] of [
+    [4, 'committed 4 seek shared'],
+    [7, 'committed 7 seek shared !'],
+    [10, 'committed 10 seek !'],
+  ] as const) {
+    it(`judges ${count} deliveries in separate responses, during the retries of another partition`, () => {
+      const consumer = scenario.start().fetch(0, 1);
+      repeat(9, (index) => {
+        if (index < count) consumer.fetch(0, 1, [1]);
+        consumer.fetch(0, 1);
+      });
+      if (count === 10) consumer.fetch(0, 1, [1]);
+      consumer.commit(1, 1).commit(1);
+      expectStates('committed 10 seek !');
+      expectStates(expected, 1);
+    });
+  }
+
   it('does not count the messages behind one that makes the consumer restart', () => {
     repeat(2, () => scenario.start().fetch(0, 2).fetch(0, 2).fetch(0, 2).remove('left').disconnect());
     expectStates('received 6 seek !, received 1');
