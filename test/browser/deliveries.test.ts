@@ -54,7 +54,7 @@ describe('the deliveries of messages', function () {
     assert.equal(await page.locator('.tag.exceptional').count(), 1);
     await details().getByText('committed after 3 deliveries').waitFor();
     await details().getByText('after a seek').waitFor();
-    await page.getByText('published by shop').waitFor();
+    await page.getByText('publisher: shop').waitFor();
     await capture(page, 'deliveries');
     await assertAccessible(page, 'Deliveries');
   });
@@ -79,7 +79,8 @@ describe('the deliveries of messages', function () {
 
   it('lists what a group has yet to commit, and updates the open details', async () => {
     await page.emulateMedia({ colorScheme: 'light' });
-    await selectOption(page, 'Start position', 'Not committed by…');
+    await selectOption(page, 'Start position', 'Not committed…');
+    await selectOption(page, 'Consumer group', 'billing');
     await page.getByText('2 of 2 messages shown').waitFor();
     await row(5).click();
     await details()

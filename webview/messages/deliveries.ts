@@ -21,10 +21,10 @@ const localizer = { t: l10n.t, count: (value: number) => numbers.value.count(val
 
 export function renderDeliveries(): TemplateResult {
   const history = selectedHistory.value;
-  const publisher = history?.publisher ? l10n.t('published by {0}', history.publisher) : nothing;
+  const publisher = history?.publisher ? l10n.t('publisher: {0}', history.publisher) : nothing;
   return html`<div class="sec"><h3 class="grow cut" title=${publisher}>${l10n.t('Deliveries')} <span class="muted thin">${publisher}</span></h3></div>
     <div class="deliveries" role="group" aria-label=${l10n.t('Deliveries')} tabindex="0">
-      ${history === undefined ? html`<p>${describeDeliveriesError()}</p>` : renderGroups(history)}
+      ${history === undefined ? renderPlaceholder() : renderGroups(history)}
     </div>`;
 }
 
@@ -56,6 +56,13 @@ export function renderStepDeliveries(position: RecordPosition): TemplateResult |
   const group = copy === undefined ? first?.group : copy.group;
   const more = group === undefined ? 0 : others.length + row.omittedGroups;
   return html`<span title=${describeGroups(row)}>${state} <span class="mono muted">${group}${more > 0 ? ` +${more}` : ''}</span></span>`;
+}
+
+/** Keeps the height of the previous message's groups, so that the value stays still while these load. */
+function renderPlaceholder(): TemplateResult {
+  const previous = deliveries.value.selected;
+  if (previous === null) return html`<p>${describeDeliveriesError()}</p>`;
+  return html`<div class="outdated">${renderGroups(previous.history)}</div>`;
 }
 
 function renderGroups(history: MessageHistory): TemplateResult {

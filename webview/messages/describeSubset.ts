@@ -29,7 +29,7 @@ export function describeEmptySubset({ query, phase, problems, subsetGap }: Messa
   return {
     message: l10n.t('No exceptional messages.'),
     detail: l10n.t(
-      'A message appears here if a group receives it again, skips it, or publishes it as a dead letter.',
+      'A message appears here if a group receives it repeatedly, skips it, or publishes it as a dead letter.',
     ),
   };
 }

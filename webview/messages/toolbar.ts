@@ -122,7 +122,7 @@ function startOptions(
     { value: 'time', label: l10n.t('From time…') },
     { value: 'latestPerKey', label: l10n.t('Latest per key') },
     { value: 'exceptional', label: l10n.t('Only exceptional') },
-    { value: 'pending', label: l10n.t('Not committed by…') },
+    { value: 'pending', label: l10n.t('Not committed…') },
   ];
 }
 
