@@ -27,7 +27,7 @@ export function writeJsonWithHistory(record: RecordWithHistory): string {
   return `${line.slice(0, -1)},${fields.slice(1)}`;
 }
 
-/** Returns the cells of the columns `publisher` and `deliveries`, or none if the history was not requested. */
+/** Returns the cells `publisher` and `deliveries`, or none if the history was not requested. */
 export function listHistoryCells({ history }: RecordWithHistory): readonly string[] {
   if (history === undefined) return [];
   const lines = listLines(history, summarizeDelivery);

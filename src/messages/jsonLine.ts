@@ -114,7 +114,7 @@ const historyFieldNames: ReadonlySet<string> = new Set([
   'hasDeadLetterGap',
 ]);
 
-/** Removes the fields of `read --deliveries`. Ordinary data also has these names, but not next to an offset. */
+/** Removes the fields of `read --deliveries`. Other data can have these names, but has no offset. */
 export function omitHistoryFields(names: readonly string[]): readonly string[] {
   const hasHistory = ['deliveries', 'publisher', 'offset'].every((name) => names.includes(name));
   return hasHistory ? names.filter((name) => !historyFieldNames.has(name)) : names;

@@ -1,6 +1,13 @@
 /** The `deliveries` argument of `read` and `trace`. */
 import { z } from 'zod';
 import { listGapNotes, type RecordWithHistory, toHistoryJson } from '../../client/history/historyJson.ts';
+import { HistoryReader, type HistoryService } from '../../client/history/historyReader.ts';
+
+interface PageOptions {
+  readonly deliveries?: boolean | undefined;
+  readonly limit: number;
+  readonly isBackward: boolean;
+}
 
 const maxGroups = 10;
 
@@ -8,6 +15,23 @@ export const deliveriesArgument = z
   .boolean()
   .optional()
   .describe('Adds which groups received, retried, committed or skipped each message');
+
+/**
+ * Returns a function that adds the history to those matches that can be on the page. It runs during the scan,
+ * because the history counts towards the size of the page.
+ */
+export function createPageLookup(
+  service: HistoryService,
+  { deliveries, limit, isBackward }: PageOptions,
+): (matches: readonly RecordWithHistory[]) => Promise<readonly RecordWithHistory[]> {
+  const reader = new HistoryReader(service);
+  return async (matches) => {
+    if (!deliveries) return matches;
+    const start = isBackward ? Math.max(0, matches.length - limit) : 0;
+    const candidates = await reader.addHistories(matches.slice(start, start + limit));
+    return matches.toSpliced(start, limit, ...candidates);
+  };
+}
 
 /** Returns the fields to add to a message. Above the limit, exceptional groups have priority. */
 export function previewHistory({ history }: RecordWithHistory): object {

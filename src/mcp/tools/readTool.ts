@@ -5,13 +5,17 @@ import { readPage } from '../../client/consume/readPage.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
-import { HistoryReader } from '../../client/history/historyReader.ts';
 import { exactFieldNames } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { hasCutPart, previewMessage } from '../../messages/messagePreview.ts';
 import { secretPlaceholder } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
-import { deliveriesArgument, listDeliveryNotes, previewHistory } from './messageDeliveries.ts';
+import {
+  createPageLookup,
+  deliveriesArgument,
+  listDeliveryNotes,
+  previewHistory,
+} from './messageDeliveries.ts';
 import { partArgument, readPart } from './messagePart.ts';
 import {
   filterArgument,
@@ -62,32 +66,12 @@ export const readTool = defineTool({
     const partitions = partition === undefined ? undefined : new Set([partition]);
     const plan = await planRead(cluster.service, { topics: [topic], from, to, partitions });
     const { ranges, leaderless } = plan;
-    const selection = new MessageSelection({
-      from,
-      to,
-      tests,
-      where: filter,
-      isMultiTopic: false,
-      max: Infinity,
-    });
+    const query = { from, to, tests, where: filter, isMultiTopic: false, max: Infinity };
+    const selection = new MessageSelection(query);
     const decoder = createDecoder(topic);
-    const preview = (record: StoredRecord) => ({
-      ...previewMessage(record, limit === 1 ? 20_000 : undefined, true),
-      ...previewHistory(record),
-    });
+    const preview = (record: StoredRecord) => previewRecord(record, limit);
     const isBackward = args.from === undefined;
-    const history = new HistoryReader(cluster.service);
-    const select = async (batch: readonly StoredRecord[]): Promise<readonly StoredRecord[]> => {
-      const matches = selection.select(await decoder.decode(batch));
-      if (!args.deliveries) return matches;
-      // The history counts towards the size of the page. The other matches cannot be on the page.
-      const start = isBackward ? Math.max(0, matches.length - limit) : 0;
-      return matches.toSpliced(
-        start,
-        limit,
-        ...(await history.addHistories(matches.slice(start, start + limit))),
-      );
-    };
+    const addHistories = createPageLookup(cluster.service, { ...args, isBackward });
     const { records, scannedCount, remaining } = await readPage(cluster.service, {
       ranges: cursor === undefined ? ranges : applyCursor(ranges, cursor),
       isBackward,
@@ -95,7 +79,7 @@ export const readTool = defineTool({
       maxMessages: limit,
       maxSize: maxPageBytes,
       measure: (record) => Buffer.byteLength(JSON.stringify(preview(record))),
-      select,
+      select: async (batch) => addHistories(selection.select(await decoder.decode(batch))),
       signal,
     });
     const mask = (text: string) => secrets.mask(text, [topic]);
@@ -120,6 +104,10 @@ export const readTool = defineTool({
     return { scannedCount, notes, cursor: next || undefined, untrustedMessages: messages };
   },
 });
+
+function previewRecord(record: StoredRecord, limit: number): ReturnType<typeof previewMessage> {
+  return { ...previewMessage(record, limit === 1 ? 20_000 : undefined, true), ...previewHistory(record) };
+}
 
 /** The bytes of a decoded key or value would reveal a secret that is masked in its JSON. */
 function maskExactFields<Message extends object>(
