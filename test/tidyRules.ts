@@ -28,7 +28,7 @@ const allowedImports: Readonly<Record<string, string>> = {
   lint: 'workspace scan naming messages host',
   server: 'messages faults diagnosis broker registry protocol compression naming kafkaFile schema',
   package: 'diagnosis project server client host',
-  client: 'naming/derivedTopics.ts flow diagnosis protocol compression messages kafkaFile schema',
+  client: 'naming/derivedTopics.ts diagnosis protocol compression messages kafkaFile schema',
   connection: 'workspace/settings client',
   run: 'faults diagnosis connection client messages kafkaFile schema',
   project:

@@ -65,16 +65,16 @@ function listLines(
 
 function listLinkLines({ deadLetters = [], original }: MessageHistory): readonly HistoryLine[] {
   const lines = deadLetters.map((link): HistoryLine => {
-    const place = `${describeDeadLetterLink(link, englishFormatter).toLowerCase()} at ${formatPosition(link)}`;
+    const place = `${describeDeadLetterLink(link, englishFormatter).toLowerCase()} in ${formatPosition(link)}`;
     return { text: link.reason === undefined ? place : `${place}: ${link.reason}`, isExceptional: true };
   });
   if (original === undefined) return lines;
   const note = original.isDeleted ? ' (not in this cluster)' : '';
-  return [{ text: `original at ${formatPosition(original)}${note}` }, ...lines];
+  return [{ text: `original in ${formatPosition(original)}${note}` }, ...lines];
 }
 
 function formatPosition({ topic, partition, offset }: PartitionOffset): string {
-  return `offset ${offset} of ${topic}-${partition}`;
+  return `${topic}, partition ${partition}, offset ${offset}`;
 }
 
 function summarizeDelivery(delivery: GroupDelivery): string {

@@ -6,7 +6,6 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { Kafka, logLevel } from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { HistoryReader } from '../../src/client/history/historyReader.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
@@ -53,7 +52,6 @@ describe('dead letters', () => {
       [join(dist, 'cli.cjs'), ...args, '--bootstrap-servers', cluster.brokers.join()],
       { cwd: folder },
     );
-  const connect = () => new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING });
 
   before(async () => {
     folder = await mkdtemp(join(tmpdir(), 'eddy-dead-letters-'));
@@ -124,13 +122,7 @@ describe('dead letters', () => {
   it('doctor prints the count, the latest reason and a mismatched listener, and exits with 0', async () => {
     await start();
     await client.produce([toLetter('pots-dlt', 0), toLetter('pots-dlt', 1, 'cracked')]);
-    const admin = connect().admin();
-    await admin.setOffsets({
-      groupId: 'repair',
-      topic: 'pots.DLT',
-      partitions: [{ partition: 0, offset: '0' }],
-    });
-    await admin.disconnect();
+    await client.admin.alterGroupOffsets('repair', [{ topic: 'pots.DLT', partition: 0, offset: 0 }]);
     const { stdout, stderr } = await runEddy('doctor');
     assert.equal(stdout, 'No findings.\n');
     assert.match(stderr, /Dead letters in "pots-dlt": 2\. Latest reason: cracked\n/);
