@@ -2,8 +2,9 @@
  * Builds `dist/`: `node scripts/build.mjs [--production] [--watch] [--npm | --only=name,…]`. `--npm` builds
  * only what the npm package contains. The build must run on Node 20, so it is written in JavaScript.
  */
-import { chmod, copyFile, mkdir, rm, stat, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { brotliCompressSync, constants } from 'node:zlib';
 import { builds, copiedFiles, editorBuilds } from './build/bundles.mjs';
 import { createNotices } from './build/notices.mjs';
 
@@ -29,7 +30,8 @@ if (selected.length === names.length && !watch) await rm('dist', { recursive: tr
 const copies = selected.flatMap((name) => Object.entries(copiedFiles[name] ?? {}));
 for (const [target, source] of copies) {
   await mkdir(dirname(target), { recursive: true });
-  await copyFile(source, target);
+  if (target.endsWith('.br')) await writeFile(target, compress(await readFile(source)));
+  else await copyFile(source, target);
 }
 
 const mode = { minify: production, sourcemap: production ? false : 'linked' };
@@ -61,6 +63,11 @@ async function buildOnce(buildContext) {
   } finally {
     await buildContext.dispose();
   }
+}
+
+/** The default quality would make the build many times slower. */
+function compress(bytes) {
+  return brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } });
 }
 
 function fail(reason) {

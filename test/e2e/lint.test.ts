@@ -172,7 +172,7 @@ describe('bundled linter', function () {
     });
 
     it('reports a file that cannot be parsed and scans the others', async () => {
-      rmSync(join(dist, 'grammars', 'tree-sitter-python.wasm'));
+      rmSync(join(dist, 'grammars', 'tree-sitter-python.wasm.br'));
       folder.write({
         'a.ts': producerSource('a'),
         'b.py': "from kafka import KafkaProducer\nKafkaProducer().send('b')\n",
@@ -190,8 +190,8 @@ describe('bundled linter', function () {
         thread.findNames(folder.root, 'b.py', readFileSync(join(folder.root, 'b.py'), 'utf8')),
       );
       cpSync(
-        join(root, 'dist', 'grammars', 'tree-sitter-python.wasm'),
-        join(dist, 'grammars', 'tree-sitter-python.wasm'),
+        join(root, 'dist', 'grammars', 'tree-sitter-python.wasm.br'),
+        join(dist, 'grammars', 'tree-sitter-python.wasm.br'),
       );
     });
   });
@@ -199,6 +199,7 @@ describe('bundled linter', function () {
   it('is included in the package', () => {
     const ignored = readFileSync(join(root, '.vscodeignore'), 'utf8');
     assert.match(ignored, /^!dist\/grammars\/\*\.wasm$/m);
+    assert.match(ignored, /^!dist\/grammars\/\*\.wasm\.br$/m);
     for (const file of ['lint.cjs', 'lintWorker.cjs', 'treeSitter.cjs'])
       assert.ok(existsSync(join(dist, file)), file);
   });

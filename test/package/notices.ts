@@ -20,7 +20,7 @@ export const sharedEntryPoints = [
 /** Asserts that `notices` has a section with licence terms for each bundled package and each grammar. */
 export async function assertCompleteNotices(notices: string, entryPoints: readonly string[]): Promise<void> {
   const sections = notices.split(/^={80}\n/m);
-  const grammars = readdirSync(join(root, 'dist', 'grammars')).map((file) => file.replace('.wasm', ''));
+  const grammars = readdirSync(join(root, 'dist', 'grammars')).map((file) => file.replace(/\.wasm.*/, ''));
   const packages = await findBundledPackages(entryPoints);
   assert.ok(packages.includes('zod') && packages.includes('ajv'), 'the search finds too few packages');
   const hasNotice = (name: string): boolean =>

@@ -2,8 +2,10 @@
  * Parses with tree-sitter. A grammar is loaded when the first file of its language is parsed. No other file
  * imports the parser.
  */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
+import { brotliDecompressSync } from 'node:zlib';
 import type TreeSitter from '@vscode/tree-sitter-wasm';
 import type { GrammarName } from '../../scan/recogniser.ts';
 import { type NodeKind, nodeColumn, nodeRowLength, type SyntaxTree } from '../../scan/syntaxTree.ts';
@@ -82,9 +84,17 @@ export class Grammars implements Parser {
       return library;
     });
     const library = await this.#library;
-    const language = await library.Language.load(this.#locateFile(`tree-sitter-${grammar}.wasm`));
+    const language = await library.Language.load(
+      readGrammar(this.#locateFile(`tree-sitter-${grammar}.wasm`)),
+    );
     return new library.Parser().setLanguage(language);
   }
+}
+
+/** The shipped grammars are compressed, and those in `node_modules` are not. */
+function readGrammar(path: string): Buffer {
+  const bytes = readFileSync(path);
+  return path.endsWith('.br') ? brotliDecompressSync(bytes, { chunkSize: 1024 * 1024 }) : bytes;
 }
 
 /** Returns the chunk that starts at `index`. It never ends in the middle of a surrogate pair. */
@@ -103,7 +113,7 @@ export function createBundledGrammars(ownsProcess: boolean): Grammars {
     // optimise its one huge function, and the optimised code is not faster.
     if (ownsProcess && file.includes('kotlin'))
       setFlagsFromString('--no-wasm-dynamic-tiering --no-wasm-tier-up');
-    return join(__dirname, 'grammars', file);
+    return join(__dirname, 'grammars', file === 'tree-sitter.wasm' ? file : `${file}.br`);
   });
 }
 
