@@ -41,11 +41,11 @@ export function renderExceptionMark(position: RecordPosition): TemplateResult | 
   return html`<span class="tag exceptional" title=${describeGroups(row)}>${icon('warning', 'warn')}${label}</span> `;
 }
 
-/** Renders the group that is most likely to explain where a trace ended. The tooltip has the others. */
+/** Renders the state that is most likely to explain where a trace ended. The tooltip has the others. */
 export function renderStepDeliveries(position: RecordPosition): TemplateResult | typeof nothing {
   const row = findRowHistory(position);
   if (row === undefined) return nothing;
-  const [first, ...others] = row.history.deliveries;
+  const [first] = row.history.deliveries;
   const isExceptional = describeException(row.history) !== undefined;
   if (first === undefined && !isExceptional) return html`<span class="muted">${l10n.t('no group')}</span>`;
   const state = isExceptional
@@ -53,9 +53,18 @@ export function renderStepDeliveries(position: RecordPosition): TemplateResult |
     : first && describeDeliveryState(first, localizer);
   const [copy] = row.history.deadLetters ?? [];
   // Only its headers prove which group has published a dead letter.
-  const group = copy === undefined ? first?.group : copy.group;
-  const more = group === undefined ? 0 : others.length + row.omittedGroups;
-  return html`<span title=${describeGroups(row)}>${state} <span class="mono muted">${group}${more > 0 ? ` +${more}` : ''}</span></span>`;
+  const groups = copy === undefined ? listLeadingGroups(row) : copy.group;
+  return html`<span title=${describeGroups(row)}>${state} <span class="mono muted">${groups}</span></span>`;
+}
+
+/** Lists the groups that have the same state as the first one. */
+function listLeadingGroups({ history, omittedGroups }: ShownHistory): string {
+  const states = history.deliveries.map((delivery) => describeDeliveryState(delivery, localizer));
+  const names = history.deliveries
+    .filter((_, index) => states[index] === states[0])
+    .map(({ group }) => group);
+  if (omittedGroups > 0 && names.length === states.length) names.push('…');
+  return names.join(', ');
 }
 
 /** Keeps the height of the previous message's groups, so that the value stays still while these load. */
