@@ -1,4 +1,4 @@
-/** The texts of the lists that show only exceptional messages, or only those that a group has yet to commit. */
+/** The texts of the lists of exceptional messages, and of messages that a group has yet to commit. */
 import * as l10n from '@vscode/l10n';
 import type { MessagesState, SubsetGap } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeHistoryGap } from '../../src/diagnosis/history/describeDelivery.ts';
