@@ -54,8 +54,8 @@ const maxTextBytes = 1_024;
 const maxReasonLength = 200;
 
 /**
- * Returns the position of the first failure. Later failures may add headers that name a retry topic. A message
- * that was sent back to its original topic has no origin.
+ * Returns the position of the first failure. Later failures may add headers that name a retry topic. A
+ * message that was sent back to its original topic has no origin.
  */
 export function readFailureOrigin(
   ownTopic: string,

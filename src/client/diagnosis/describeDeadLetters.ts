@@ -95,7 +95,7 @@ function listCodeListeners(references: readonly CodeReference[]): readonly Topic
 
 function describeReason(latest: LatestDeadLetter | undefined): string {
   if (latest === undefined) return 'The latest one could not be read.';
-  if (latest.reason === undefined) return 'The latest one has no known header with a reason.';
+  if (latest.reason === undefined) return 'The latest one has no known header or field with a reason.';
   return `Latest reason: ${latest.reason}`;
 }
 

@@ -1,6 +1,7 @@
 /** Finds the dead-letter topics of any Kafka by their names, and reads the reason of the newest message. */
 
 import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
+import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
 import { readFailureReason } from '../../messages/readFailure.ts';
 import { findDerivedTopics, isDeadLetterName } from '../../naming/derivedTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
@@ -46,8 +47,12 @@ export async function readLatestDeadLetter(
       { ranges, isolation: 'read_committed', maxPartitionBytes: 256 * 1024, maxBytes: 1024 * 1024 },
       {
         onRecords(records) {
-          for (const { topic, partition, timestamp, headers } of records)
-            lastByPartition.set(partition, { topic, timestamp, reason: readFailureReason(headers) });
+          for (const { topic, partition, timestamp, headers, value } of records)
+            lastByPartition.set(partition, {
+              topic,
+              timestamp,
+              reason: readFailureReason(withEnvelopeHeaders({ headers, value })),
+            });
         },
         onError({ retriable }) {
           hasFailed ||= !retriable;

@@ -1,4 +1,4 @@
-/** Holds the newest message of each dead-letter topic. It reads a topic only after its offsets have changed. */
+/** Holds the newest message of each dead-letter topic. It reads a topic only if its offsets change. */
 import {
   listDeadLetterTopics,
   maxDeadLetterTopics,

@@ -3,6 +3,7 @@
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
 import { findOriginalTopic } from '../../messages/deadLetter.ts';
 import { type DecodedPayload, decodedSummary, decodedText } from '../../messages/decoded.ts';
+import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
 import type { RecordHeader, StoredRecord } from '../../messages/message.ts';
 import {
   findStackTrace,
@@ -109,9 +110,10 @@ export function toRecordDetail(
 }
 
 function toFailureDetail(record: StoredRecord): FailureDetail | undefined {
-  const { topic, headers } = record;
+  const { topic } = record;
   // A message that was sent back can still have the headers of its earlier failure.
   if (findOriginalTopic(record) === undefined && !isDeadLetterName(topic)) return undefined;
+  const headers = withEnvelopeHeaders(record);
   const original = readFailureOrigin(topic, headers);
   const reason = readFailureReason(headers);
   const trace = findStackTrace(headers);

@@ -1,7 +1,8 @@
 /**
- * Links dead letters and retried messages to their originals. It reads the new part of each log on request, so
- * producing costs nothing extra, and the links survive a restart of the cluster.
+ * Links dead letters and retried messages to their originals. It reads the new part of each log on request,
+ * so producing costs nothing extra, and the links survive a restart of the cluster.
  */
+
 import { addTo } from '../../base/multimap.ts';
 import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
 import type { Log } from '../../broker/log/log.ts';
@@ -10,6 +11,7 @@ import { codecs } from '../../compression/codecs.ts';
 import { formatPartition, type TopicPartition } from '../../diagnosis/clusterState.ts';
 import type { DeadLetterLink, DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
 import { hasRetryHeaders } from '../../messages/deadLetter.ts';
+import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
 import { readFailedGroup, readFailureOrigin, readFailureReason } from '../../messages/readFailure.ts';
 import { isDeadLetterName, isRetryName } from '../../naming/derivedTopics.ts';
 import { RecordError, readBaseOffset, readBaseTimestamp } from '../../protocol/recordBatch.ts';
@@ -209,7 +211,8 @@ function readMinTimestamp(batch: Buffer): number {
 }
 
 function toLetter({ topic, partition }: TopicPartition, record: DecodedRecord): Letter | undefined {
-  const { headers, offset } = record;
+  const { offset } = record;
+  const headers = isDeadLetterName(topic) ? withEnvelopeHeaders(record) : record.headers;
   const origin = readFailureOrigin(topic, headers);
   if (origin === undefined) return undefined;
   const { timestamp, ...original } = origin;

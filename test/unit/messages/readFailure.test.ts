@@ -1,5 +1,7 @@
 /** Tests the original position and the reason in the headers of each framework. */
+
 import assert from 'node:assert/strict';
+import { withEnvelopeHeaders } from '../../../src/messages/failureEnvelope.ts';
 import { readFailureOrigin, readFailureReason } from '../../../src/messages/readFailure.ts';
 
 function toHeaders(prefix: string, values: Readonly<Record<string, string | Buffer>>) {
@@ -66,5 +68,21 @@ describe('readFailureReason', () => {
     const headers = ['old', 'n'.repeat(5_000)].flatMap((reason) => toHeaders('dead-letter-', { reason }));
     assert.equal(readFailureReason(headers), `${'n'.repeat(199)}…`);
     assert.equal(readFailureReason(toHeaders('', { traceparent: '00' })), undefined);
+  });
+});
+
+describe('withEnvelopeHeaders', () => {
+  const read = (json: string) => withEnvelopeHeaders({ headers: [], value: Buffer.from(json) });
+
+  it('reads the reason, and the position only if it is complete', () => {
+    const partial = read('{"error":"too hot","partition":0,"offset":4}');
+    assert.equal(readFailureReason(partial), 'too hot');
+    assert.equal(readFailureOrigin('pots-dlq', partial), undefined);
+    const complete = read('{"error":"too hot","originalTopic":"pots","partition":0,"offset":4}');
+    assert.equal(readFailureOrigin('pots-dlq', complete)?.offset, 4);
+  });
+
+  it('ignores a plain copy and malformed JSON', () => {
+    for (const json of ['{"potId":7,"error":"ordinary data"}', '{"error":']) assert.deepEqual(read(json), []);
   });
 });
