@@ -1,6 +1,6 @@
 /** Turns the status and the fact of a group's progress into text. */
 import type { Localizer } from '../../base/localizer.ts';
-import { formatPartition } from '../clusterState.ts';
+import { formatPartition, type TopicPartition } from '../clusterState.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import {
   type DepartureFact,
@@ -14,7 +14,7 @@ import {
   type Redelivery,
 } from './groupProgress.ts';
 
-const maxListedTopics = 3;
+const maxListedNames = 3;
 
 type StatusAndFact = Pick<Progress, 'status' | 'fact'>;
 
@@ -92,7 +92,7 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
         l10n.count(fact.count),
       );
     case 'redeliveredAndCommitted':
-      return describePassedRepeat(fact, l10n);
+      return describePassedRepeat(fact, l10n) + describeOtherRetries(fact.others ?? [], l10n);
     case 'backoff':
       return l10n.t(
         'Received offset {0} at {1}. A wait is normal on a retry topic.',
@@ -166,6 +166,14 @@ function describeCause(cause: DepartureFact['cause'], time: string, l10n: Locali
     case 'removed':
       return l10n.t('Was removed from the group at {0} by another client.', time);
   }
+}
+
+function describeOtherRetries(
+  others: readonly (TopicPartition & { readonly offset: number })[],
+  l10n: Localizer,
+): string {
+  const names = others.map((message) => `${formatPartition(message)}@${message.offset}`);
+  return names.length === 0 ? '' : ` ${l10n.t('Also committed after retries: {0}.', listNames(names))}`;
 }
 
 function describePassedRepeat({ offset, count, reason }: Redelivery, l10n: ProgressLocalizer): string {
@@ -250,7 +258,7 @@ function describeMembers(fact: MemberFact, l10n: ProgressLocalizer): string {
     case 'noPartitions':
       return fact.topics.length === 0
         ? l10n.t('Its members have no partitions.')
-        : l10n.t('Subscribes to {0}, but its members have no partitions.', listTopics(fact.topics));
+        : l10n.t('Subscribes to {0}, but its members have no partitions.', listNames(fact.topics));
     case 'idleMembers':
       return l10n.t('Members without a partition: {0} of {1}.', fact.count, fact.memberCount);
   }
@@ -262,6 +270,6 @@ function describeTransaction(transactionalId: string | undefined, time: string, 
     : l10n.t('Waits for the transaction of {0}, which has been open since {1}.', transactionalId, time);
 }
 
-function listTopics(topics: readonly string[]): string {
-  return `${topics.slice(0, maxListedTopics).join(', ')}${topics.length > maxListedTopics ? ', …' : ''}`;
+function listNames(names: readonly string[]): string {
+  return `${names.slice(0, maxListedNames).join(', ')}${names.length > maxListedNames ? ', …' : ''}`;
 }

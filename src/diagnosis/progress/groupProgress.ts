@@ -80,7 +80,11 @@ export type ProgressFact =
    * The message has been waiting since `at` or longer. It is unknown whether the consumer has received it.
    */
   | { readonly type: 'notCommitted'; readonly offset: number; readonly at: number }
-  | ({ readonly type: 'redelivered' | 'redeliveredAndCommitted' } & Redelivery)
+  /** `others` are further messages that the group has retried and then committed. */
+  | ({
+      readonly type: 'redelivered' | 'redeliveredAndCommitted';
+      readonly others?: readonly (TopicPartition & { readonly offset: number })[];
+    } & Redelivery)
   /** The consumer has received a message of a retry topic, where it normally waits until that is due. */
   | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
   | { readonly type: 'transaction'; readonly transactionalId: string | undefined; readonly at: number }
@@ -217,9 +221,22 @@ export function summarizeProgress(
     waiting: isKnown ? total : undefined,
     isApproximate: counts.length < partitions.length || partitions.some(({ isApproximate }) => isApproximate),
     oldestAgeMs: ages.length === 0 ? undefined : ages.reduce((oldest, age) => Math.max(oldest, age)),
-    fact: noted?.fact,
+    fact: noted && addOtherRetries(noted, partitions),
     subject: isAboutGroup ? undefined : { topic: noted.topic, partition: noted.partition },
   };
+}
+
+function addOtherRetries(
+  { fact }: PartitionProgress,
+  partitions: readonly PartitionProgress[],
+): ProgressFact | undefined {
+  if (fact?.type !== 'redeliveredAndCommitted') return fact;
+  const others = partitions.flatMap(({ topic, partition, redeliveries, from = 0, fact: own }) =>
+    redeliveries
+      .filter(({ offset }) => offset < from && (own !== fact || offset !== fact.offset))
+      .map(({ offset }) => ({ topic, partition, offset })),
+  );
+  return others.length === 0 ? fact : { ...fact, others };
 }
 
 /** Normal reading in one partition must not hide a retry or a skip in a partition that has caught up. */

@@ -26,7 +26,7 @@ import { findManualConsumer, hasManualConsumer } from './manualConsumer.ts';
 import { type Measurement, measurePartition, type PartitionView } from './measurePartition.ts';
 import { type Departure, MemberIndex } from './memberIndex.ts';
 import { PartitionHistory } from './partitionHistory.ts';
-import { ReaderIndex } from './readerIndex.ts';
+import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
 
 /** A partition in which a message waits for a group, with the observations behind its progress. */
 export interface WaitingPartition extends PartitionView {
@@ -68,9 +68,9 @@ export class ProgressModel {
   readonly deliveries: DeliveryHistory;
   readonly #groups = new BoundedMap<string, GroupHistory>(maxGroups);
 
-  constructor(deliveries = new DeliveryHistory()) {
+  constructor(deliveries = new DeliveryHistory(), listOwners: OwnerLister = () => []) {
     this.deliveries = deliveries;
-    this.readers = new ReaderIndex(deliveries);
+    this.readers = new ReaderIndex(deliveries, listOwners);
   }
 
   observe(activity: ClientActivity): void {
@@ -124,7 +124,7 @@ export class ProgressModel {
     const { at, client, groupId, offset } = activity;
     const memberId = this.members.findMemberId(client, groupId);
     // Eddy's views read the offsets of all groups.
-    if (memberId === undefined && client.family === 'eddy') return;
+    if (memberId === undefined && client.family === 'eddy' && !this.readers.isMember(client, groupId)) return;
     this.readers.observe(activity);
     this.deliveries.addOffsetRead(activity, memberId);
     if (memberId === undefined) {

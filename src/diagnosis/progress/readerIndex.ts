@@ -17,6 +17,9 @@ interface Consumers {
   readonly expected: BoundedMap<string, OffsetRead>;
 }
 
+/** Returns the groups in which a member with this client ID owns the partition. It can be slow. */
+export type OwnerLister = (partition: TopicPartition, clientId: string) => readonly string[];
+
 const maxPartitions = 10_000;
 const maxReadersPerPartition = 16;
 const maxConnections = 5_000;
@@ -30,11 +33,13 @@ export class ReaderIndex {
    * The entries of `#consumers` by connection, topic and partition. Building their keys costs 2 % of a fetch.
    */
   #lookups = new WeakMap<ObservedClient, Map<string, Map<number, Consumers>>>();
-  /** The groups of Java consumers by their default client ID, which contains the group's ID. */
-  readonly #namedGroups = new BoundedMap<string, string>(maxConnections);
+  /** The latest group of each client ID that a member has used. */
+  readonly #memberGroups = new BoundedMap<string, string>(maxConnections);
   readonly #history: DeliveryHistory;
+  readonly #listOwners: OwnerLister;
 
-  constructor(history: DeliveryHistory) {
+  constructor(history: DeliveryHistory, listOwners: OwnerLister) {
+    this.#listOwners = listOwners;
     this.#history = history;
   }
 
@@ -48,8 +53,8 @@ export class ReaderIndex {
         break;
       case 'memberActive':
         this.#getConnection(activity.client, activity.at).groupIds = [activity.groupId];
-        if (activity.client.clientId.startsWith(`consumer-${activity.groupId}-`))
-          this.#namedGroups.set(activity.client.clientId, activity.groupId);
+        if (!this.isMember(activity.client, activity.groupId))
+          this.#memberGroups.set(activity.client.clientId, activity.groupId);
         break;
       case 'offsetRead':
         this.#getConsumers(activity, activity.client).expected.set(activity.groupId, activity);
@@ -82,15 +87,31 @@ export class ReaderIndex {
     return readers.filter((reader) => isOwn(reader) || reader.connection.groupIds.length === 0);
   }
 
+  isMember({ clientId }: ObservedClient, groupId: string): boolean {
+    return this.#memberGroups.get(clientId) === groupId;
+  }
+
+  #identify(connection: Connection, consumers: Consumers, fetch: Fetched): void {
+    const { clientId } = fetch.client;
+    const latest = this.#memberGroups.get(clientId);
+    // The default client ID of a Java consumer contains its group's ID.
+    if (latest !== undefined && clientId.startsWith(`consumer-${latest}-`)) connection.groupIds = [latest];
+    else identifyGroup(connection, consumers, fetch);
+    if (latest === undefined || connection.groupIds.length > 0) return;
+    // A request for all offsets of a group does not name the partitions without a commit.
+    connection.groupIds = this.#listOwners(fetch, clientId).filter((groupId) => {
+      const recorder = this.#history.find(fetch)?.recorders.get(groupId);
+      return recorder?.reader?.client.clientId !== clientId || recorder.isAbandoned;
+    });
+  }
+
   #addFetch(fetch: Fetched): void {
     const { at, client, offset } = fetch;
     const consumers = this.#getConsumers(fetch, client);
     let reader = consumers.readers.get(client.connectionId);
     if (reader === undefined) {
       const connection = this.#getConnection(client, at);
-      const named = this.#namedGroups.get(client.clientId);
-      if (named === undefined) identifyGroup(connection, consumers, fetch);
-      else connection.groupIds = [named];
+      this.#identify(connection, consumers, fetch);
       reader = new Reader(client, connection, offset, at);
       removeClosedReader(consumers);
       consumers.readers.set(client.connectionId, reader);

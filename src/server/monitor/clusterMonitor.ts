@@ -53,7 +53,7 @@ import {
   toRequestSent,
 } from './readActivity.ts';
 import { readClusterState } from './readClusterState.ts';
-import { listExceptions, readHistory } from './readHistory.ts';
+import { type HistorySource, listExceptions, readHistory } from './readHistory.ts';
 
 const evaluationIntervalMs = 1_000;
 /** The time that clients get to recover after a fault or a broker failure. */
@@ -137,16 +137,13 @@ export class ClusterMonitor {
   }
 
   readHistory(partitions: readonly PartitionSpans[]): readonly MessageHistory[] {
-    const deadLetters = this.#deadLetters.read();
-    return readHistory(this.groups.readHistorySource(), partitions, (position, deliveries) => ({
-      publisher: this.findPublisher(position),
-      deliveries,
-      ...deadLetters.findLinks(position),
-    }));
+    return readHistory(this.#readHistorySource(), partitions, this.#deadLetters.read(), (position) =>
+      this.findPublisher(position),
+    );
   }
 
   listExceptions(topics: readonly string[]): readonly PartitionExceptions[] {
-    return listExceptions(this.groups.readHistorySource(), topics, this.#deadLetters.read());
+    return listExceptions(this.#readHistorySource(), topics, this.#deadLetters.read());
   }
 
   listOwnRanges(topic: string): readonly PublishedRange[] {
@@ -220,6 +217,11 @@ export class ClusterMonitor {
   onTopicDeleted(topic: string): void {
     this.groups.lag.recorder.deleteTopic(topic);
     this.#emit({ type: 'topicDeleted', at: this.#host.now(), topic });
+  }
+
+  #readHistorySource(): HistorySource {
+    const findings = this.#latest?.findings.filter(({ rule }) => rule === 'stuck-consumer') ?? [];
+    return { ...this.groups.readHistorySource(), stuck: findings.map(({ subject }) => subject) };
   }
 
   #addClient(connection: ClientConnection): ObservedClient {

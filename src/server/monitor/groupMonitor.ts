@@ -9,6 +9,7 @@ import type {
   ProgressSource,
   TopicPartition,
 } from '../../diagnosis/clusterState.ts';
+import { isSamePartition } from '../../diagnosis/clusterState.ts';
 import type { ClientActivity } from '../../diagnosis/events.ts';
 import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
 import type { GroupProgress, Progress } from '../../diagnosis/progress/groupProgress.ts';
@@ -50,7 +51,9 @@ export class GroupMonitor {
   readonly lag: LagMonitor;
   readonly #host: GroupMonitorHost;
   readonly deliveries = new DeliveryHistory((partition, offset) => this.#findMessage(partition, offset));
-  readonly #model = new ProgressModel(this.deliveries);
+  readonly #model = new ProgressModel(this.deliveries, (partition, clientId) =>
+    this.#listOwners(partition, clientId),
+  );
   readonly #counter = new MessageCounter();
   /** The latest update, if there are many groups and nothing has changed since. */
   #reusable: { readonly at: number; readonly groups: readonly GroupProgress[] } | undefined;
@@ -140,7 +143,7 @@ export class GroupMonitor {
       });
   }
 
-  readHistorySource(): HistorySource {
+  readHistorySource(): Omit<HistorySource, 'stuck'> {
     const { inspector } = this.#host;
     return {
       inspector,
@@ -148,6 +151,14 @@ export class GroupMonitor {
       groups: this.#listGroups(),
       clock: this.clock,
     };
+  }
+
+  #listOwners(partition: TopicPartition, clientId: string): readonly string[] {
+    const isOwner = (member: GroupState['members'][number]): boolean =>
+      member.clientId === clientId && member.assignment.some((item) => isSamePartition(item, partition));
+    return this.#listGroups()
+      .filter(({ kind, members }) => kind !== 'share' && members.some(isOwner))
+      .map(({ groupId }) => groupId);
   }
 
   #findMessage(partition: TopicPartition, offset: number): number {

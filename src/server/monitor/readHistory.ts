@@ -3,7 +3,7 @@ import { type ClusterInspector, isMessageBatch } from '../../broker/clusterInspe
 import type { Partition } from '../../broker/replica/partition.ts';
 import type { GroupState, TopicPartition } from '../../diagnosis/clusterState.ts';
 import type { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
-import { listGroupRecords } from '../../diagnosis/history/groupRecord.ts';
+import { type GroupRecord, listGroupRecords } from '../../diagnosis/history/groupRecord.ts';
 import {
   type GroupDelivery,
   type MessageHistory,
@@ -12,6 +12,7 @@ import {
   type PartitionSpans,
 } from '../../diagnosis/history/messageHistory.ts';
 import { clipSpans, mergeSpans } from '../../diagnosis/history/spans.ts';
+import type { Subject } from '../../diagnosis/rule.ts';
 import type { MessagePosition } from '../control.ts';
 import type { DeadLetterView } from './deadLetterIndex.ts';
 import type { WallClock } from './wallClock.ts';
@@ -21,6 +22,8 @@ export interface HistorySource {
   readonly deliveries: DeliveryHistory;
   readonly groups: readonly GroupState[];
   readonly clock: WallClock;
+  /** The messages of the latest `stuck-consumer` findings. */
+  readonly stuck: readonly Pick<Subject, 'groupId' | 'topic' | 'partition' | 'offset'>[];
 }
 
 /** A response is built on the brokers' thread. */
@@ -29,28 +32,39 @@ const maxSpansPerPartition = 5_000;
 
 /** @throws RangeError if a span is invalid, or if there are too many offsets */
 export function readHistory(
-  { inspector, deliveries, groups, clock }: HistorySource,
+  source: HistorySource,
   partitions: readonly PartitionSpans[],
-  toHistory: (position: MessagePosition, deliveries: readonly GroupDelivery[]) => MessageHistory,
+  deadLetters: DeadLetterView,
+  findPublisher: (position: MessagePosition) => string | undefined,
 ): readonly MessageHistory[] {
   checkSpans(partitions);
+  const { inspector, deliveries, groups, clock } = source;
   const histories: MessageHistory[] = [];
   let deliveryCount = 0;
   for (const { spans, ...partition } of partitions) {
     const records = listGroupRecords(partition, deliveries.find(partition), groups);
     const leader = inspector.findLeader(partition);
+    const stuck = listStuck(source, partition);
     const offsets = spans.flatMap(({ start, end }) =>
       Array.from({ length: end - start }, (_, index) => start + index),
     );
     for (const offset of offsets) {
       const isAborted = leader !== undefined && isAbortedOffset(leader, offset);
-      const found = records.flatMap((record) => record.read(offset, isAborted) ?? []);
-      histories.push(
-        toHistory(
-          { ...partition, offset },
-          found.map((delivery) => toWallClock(delivery, clock)),
-        ),
-      );
+      const position = { ...partition, offset };
+      const found = records.flatMap((record) => {
+        let delivery = record.read(offset, isAborted);
+        if (delivery === undefined) return [];
+        if (followsForwarded(delivery, record, position, deadLetters))
+          delivery = { ...delivery, count: 1, repeat: undefined };
+        const { group, isExceptional } = delivery;
+        const isStuck = stuck.some((message) => message.groupId === group && message.offset === offset);
+        return { ...toWallClock(delivery, clock), isExceptional: isExceptional || isStuck };
+      });
+      histories.push({
+        publisher: findPublisher(position),
+        deliveries: found,
+        ...deadLetters.findLinks(position),
+      });
       deliveryCount += records.length;
       if (deliveryCount >= maxDeliveriesPerResponse) return histories;
     }
@@ -73,10 +87,12 @@ export function listExceptions(
 }
 
 function findExceptions(
-  { inspector, deliveries, groups }: HistorySource,
+  source: HistorySource,
   partition: TopicPartition,
   deadLetters: DeadLetterView,
 ): PartitionExceptions {
+  const { inspector, deliveries, groups } = source;
+  const stuckOffsets = listStuck(source, partition).flatMap(({ offset }) => offset ?? []);
   const leader = inspector.findLeader(partition);
   const range = {
     start: leader?.log.logStartOffset ?? 0,
@@ -86,7 +102,10 @@ function findExceptions(
     record.listExceptions(),
   );
   lists.push({
-    spans: deadLetters.listOriginals(partition).map((start) => ({ start, end: start + 1 })),
+    spans: [...deadLetters.listOriginals(partition), ...stuckOffsets].map((start) => ({
+      start,
+      end: start + 1,
+    })),
     completeFrom: deadLetters.hasGap ? range.end : 0,
   });
   const all = clipSpans(mergeSpans(lists.flatMap(({ spans }) => spans)), range);
@@ -98,6 +117,32 @@ function findExceptions(
     spans: all.slice(-maxSpansPerPartition),
     completeFrom: completeFrom > range.start ? completeFrom : 0,
   };
+}
+
+/** A finding lasts until the next evaluation, so its message can be committed by now. */
+function listStuck({ stuck, deliveries }: HistorySource, name: TopicPartition): HistorySource['stuck'] {
+  return stuck.filter(({ groupId = '', topic, partition, offset = 0 }) => {
+    const log = deliveries.find(name)?.recorders.get(groupId)?.log;
+    return (
+      topic === name.topic &&
+      partition === name.partition &&
+      log !== undefined &&
+      offset >= (log.committed ?? 0)
+    );
+  });
+}
+
+/** Spring seeks to the next message after it has forwarded one, also if it has not retried that one. */
+function followsForwarded(
+  { group, count, repeat }: GroupDelivery,
+  record: GroupRecord,
+  position: MessagePosition,
+  deadLetters: DeadLetterView,
+): boolean {
+  const offset = position.offset - 1;
+  if (count !== 2 || repeat?.reason !== 'seek' || record.read(offset, false)?.count !== 1) return false;
+  const links = deadLetters.findLinks({ ...position, offset }).deadLetters ?? [];
+  return links.some((link) => (link.group ?? group) === group);
 }
 
 function checkSpans(partitions: readonly PartitionSpans[]): void {

@@ -199,6 +199,18 @@ describe('the progress of a group after a repeat', () => {
     assert.deepEqual([describeGroup(scenario), scenario.summarize(1)], ['caught up', 'committed 3 backoff']);
   });
 
+  it('names the other dropped messages of the group', () => {
+    const scenario = new HistoryScenario();
+    scenario.cluster.append({ topic: 'orders', partition: 0 }, {});
+    const consumer = scenario.start();
+    for (const offset of [0, 1]) repeat(3, () => consumer.fetch(offset, offset + 1));
+    consumer.commit(2);
+    assert.match(
+      describeGroup(scenario),
+      /offset 1 repeatedly.* Also committed after retries: orders-0@0\.$/,
+    );
+  });
+
   it('warns of a drop, also on a retry topic', () => {
     const scenario = new HistoryScenario({ topic: 'orders-retry-0' });
     const consumer = scenario.start();

@@ -1,0 +1,95 @@
+/** Tests the history of messages where it depends on assignments, dead letters and findings. */
+import assert from 'node:assert/strict';
+import kafkajs from 'kafkajs';
+import { startPracticeConsumer } from '../../../src/client/consume/practiceConsumer.ts';
+import { listExceptions, readHistory } from '../../../src/server/monitor/readHistory.ts';
+import { startCluster } from '../../../src/server/startCluster.ts';
+import { cleanUp, eventually } from '../../conformance/support.ts';
+
+describe('the history of messages', () => {
+  const clean = cleanUp();
+  const partitions = [0, 1, 2];
+  const spans = [{ start: 0, end: 2 }];
+
+  async function start() {
+    const server = await startCluster(
+      {
+        ports: [0, 0, 0],
+        autoCreateTopics: false,
+        defaultPartitions: 1,
+        defaultReplicationFactor: 3,
+        memoryLimitMebibytes: 64,
+        configs: { 'group.initial.rebalance.delay.ms': '0' },
+        topics: ['orders', 'orders-dlt'].map((name) => ({ name, partitions: 3 })),
+      },
+      { onFailure: (error) => assert.ifError(error), log: () => {}, memoryChanged: () => {} },
+    );
+    clean.defer(() => server.close());
+    const brokers = server.nodes.map(({ port }) => `127.0.0.1:${port}`);
+    const kafka = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING });
+    const producer = kafka.producer();
+    await producer.connect();
+    clean.defer(() => producer.disconnect());
+    await producer.send({
+      topic: 'orders',
+      messages: [...partitions, ...partitions].map((partition) => ({ partition, value: 'pot' })),
+    });
+    const read = () =>
+      server.monitor
+        .readHistory(partitions.map((partition) => ({ topic: 'orders', partition, spans })))
+        .map(({ deliveries }) => deliveries[0]);
+    return { server, kafka, producer, read, profile: { id: 'a', name: 'a', bootstrapServers: brokers } };
+  }
+
+  for (const clientId of ['practice-1', 'shop']) {
+    it(`attributes the fetches of ${clientId}, whose offset request names no partition`, async () => {
+      const { profile, read } = await start();
+      const options = { groupId: 'billing', topics: ['orders'], messagesPerSecond: 500 };
+      const consumer = startPracticeConsumer({ ...options, protocol: 'classic', clientId, profile });
+      clean.defer(() => consumer.close());
+      await eventually(
+        'the commits',
+        async () =>
+          read().every((item) => item?.state === 'committed' || item?.state === 'skipped') || undefined,
+      );
+      assert.deepEqual(
+        read().map((item) => item?.count),
+        Array(6).fill(1),
+      );
+    });
+  }
+
+  it('does not count the seek past a dead-lettered message, and marks the message of a finding', async () => {
+    const { server, kafka, producer, read } = await start();
+    const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 50 });
+    clean.defer(() => consumer.disconnect());
+    await consumer.subscribe({ topic: 'orders', fromBeginning: true });
+    await consumer.run({
+      autoCommit: false,
+      eachMessage: async ({ topic, partition, message }) => {
+        if (partition === 0 && message.offset === '0') consumer.seek({ topic, partition, offset: '1' });
+      },
+    });
+    await eventually('the seek', async () => read()[1]?.count === 2 || undefined);
+    const headers = {
+      'dead-letter-topic': 'orders',
+      'dead-letter-partition': '0',
+      'dead-letter-offset': '0',
+    };
+    await producer.send({ topic: 'orders-dlt', messages: [{ value: 'pot', headers }] });
+    assert.deepEqual([read()[1]?.count, read()[1]?.repeat], [1, undefined]);
+
+    const orders = { topic: 'orders', partition: 0 };
+    const source = {
+      ...server.monitor.groups.readHistorySource(),
+      stuck: [{ ...orders, groupId: 'billing', offset: 1 }],
+    };
+    const deadLetters = { hasGap: false, findLinks: () => ({}), listOriginals: () => [] };
+    const histories = readHistory(source, [{ ...orders, spans }], deadLetters, () => undefined);
+    assert.deepEqual(
+      histories.map(({ deliveries }) => deliveries[0]?.isExceptional),
+      [false, true],
+    );
+    assert.deepEqual(listExceptions(source, ['orders'], deadLetters)[0]?.spans, [{ start: 1, end: 2 }]);
+  });
+});
