@@ -8,6 +8,7 @@ import type { PartitionReassignmentInfo } from '../client/adminService.ts';
 import { findOutage } from '../client/findOutage.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, TopicInfo } from '../client/model.ts';
+import { withLastWarning } from '../clusters/live/clusterSnapshot.ts';
 import type { BlockedPartition } from '../clusters/live/openTransactions.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
@@ -71,7 +72,7 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
     input.viewOptions,
     (name) => messageCounts.get(name)?.count,
   );
-  const groups = groupsByTopic(input.groups);
+  const groups = groupsByTopic(input.groups.map(withLastWarning));
   const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
   const rows = visible.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
   const children = foldStreamsTopics(rows, input.streamsTopics, input.viewOptions, l10n);

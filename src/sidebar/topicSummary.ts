@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
-import type { ClusterSnapshot } from '../clusters/live/clusterSnapshot.ts';
+import { type ClusterSnapshot, type PolledGroup, withLastWarning } from '../clusters/live/clusterSnapshot.ts';
 import type { MessageCount } from '../diagnosis/clusterState.ts';
 import { isUnsubscribed } from '../diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
@@ -30,7 +30,7 @@ export function summarizeTopics({
   messageCounts,
   groups,
 }: ClusterSnapshot): ReadonlyMap<string, TopicSummary> {
-  const topicGroups = groupsByTopic(groups);
+  const topicGroups = groupsByTopic(groups.map(withLastWarning));
   const messages = messagesByTopic(addMessageCounts(offsets, messageCounts));
   const mayHaveMoreGroups = groups.some(({ failure }) => failure !== undefined);
   return new Map(
@@ -66,7 +66,8 @@ export function consumerGroupsText(
 ): string {
   return listGroups(summary, l10n, (topicGroup) => {
     const text = groupStatusText(topicGroup, l10n);
-    return topicGroup.progress?.isFine && !isOutdated ? withIcon('check', text) : text;
+    const { lastKnown }: PolledGroup = topicGroup.group;
+    return topicGroup.progress?.isFine && !isOutdated && !lastKnown ? withIcon('check', text) : text;
   });
 }
 
@@ -95,7 +96,10 @@ export function readersText(summary: TopicSummary, l10n: FormattingLocalizer): s
 }
 
 function groupStatusText({ group, progress }: GroupOfTopic, l10n: FormattingLocalizer): string {
-  const text = l10n.t('{0}: {1}', group.groupId, progressTexts(progress, l10n).join(', '));
+  const { groupId, lastWarning }: PolledGroup = group;
+  let status = progressTexts(progress, l10n).join(', ');
+  if (lastWarning !== undefined) status = l10n.t('last known: {0}', status);
+  const text = l10n.t('{0}: {1}', groupId, status);
   return needsAttention(progress) ? withIcon('warning', text) : text;
 }
 

@@ -17,8 +17,7 @@ export function renderSummary(
   snapshot: GroupTopicSnapshot,
   { numbers, isStale, isDiagnosisPaused }: SummaryInput,
 ): TemplateResult {
-  if (isStale)
-    return html`<p class="reading">${l10n.t('The group coordinator is not responding. This is the last known state.')}</p>`;
+  if (isStale) return renderLastKnown(snapshot);
   const { progress, state } = snapshot;
   const description = describeGroup(snapshot, numbers);
   if (progress === null)
@@ -30,6 +29,14 @@ export function renderSummary(
       : '';
   return html`<p class="reading"><b class="group-status">${renderStatusIcon(snapshot)}<span>${progress.label}</span></b>
     ${progress.note} ${description} ${pausedText} ${renderMessageLink(snapshot)}</p>`;
+}
+
+/** An outage does not fix a group's problem, so its last warning remains. */
+function renderLastKnown({ progress }: GroupTopicSnapshot): TemplateResult {
+  const notice = l10n.t('The group coordinator is not responding. This is the last known state.');
+  if (!progress?.isWarning) return html`<p class="reading">${notice}</p>`;
+  return html`<p class="reading"><b class="group-status">${icon('warning', 'warn')}<span>${progress.label}</span></b>
+    ${progress.note} ${notice}</p>`;
 }
 
 function renderStatusIcon(snapshot: GroupTopicSnapshot): TemplateResult {

@@ -1,6 +1,8 @@
 /** Formats the count and the latest reason of each dead-letter topic, for the command line and agents. */
+
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
+import { formatList } from '../../diagnosis/progress/findObstacle.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
 import { isDeadLetterName, removeFailureSuffix } from '../../naming/derivedTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
@@ -31,14 +33,20 @@ export async function describeDeadLetters(
   readCode: () => Promise<{ readonly references: readonly CodeReference[] }>,
 ): Promise<readonly string[]> {
   try {
-    const names = listDeadLetterTopics((await service.metadata()).topics, groups);
+    const { topics } = await service.metadata();
+    const names = listDeadLetterTopics(topics, groups);
     if (names.length === 0) return [];
-    const offsets = (await service.offsets(names, { isolation: 'read_committed' })).filter(
-      ({ low, high }) => high > low,
-    );
-    if (offsets.length === 0) return [];
+    const known = await service.offsets(names, { isolation: 'read_committed' });
+    const incomplete = topics
+      .filter(({ name }) => names.includes(name))
+      .filter(
+        ({ name, partitions }) => known.filter(({ topic }) => topic === name).length < partitions.length,
+      )
+      .map(({ name }) => name);
+    const offsets = known.filter(({ topic, low, high }) => high > low && !incomplete.includes(topic));
+    if (offsets.length === 0) return describeIncomplete(incomplete);
     const counts = (await new ProgressReader(service).countMessages(offsets)).filter(
-      ({ count }) => count > 0,
+      ({ topic, count }) => count > 0 && offsets.some((range) => range.topic === topic),
     );
     const used = [...new Set(counts.map(({ topic }) => topic))].sort();
     const listeners = [
@@ -55,16 +63,23 @@ export async function describeDeadLetters(
       );
       return [
         `Dead letters in "${name}": ${prefix}${total}. ${describeReason(latest)}`,
-        ...describeMismatch(name, used, listeners),
+        ...describeMismatch(name, [...used, ...incomplete], listeners),
       ];
     };
     const lines = (await Promise.all(used.slice(0, maxDeadLetterTopics).map(describe))).flat();
     if (used.length > maxDeadLetterTopics)
       lines.push(`Dead-letter topics that are not listed: ${used.length - maxDeadLetterTopics}.`);
-    return lines;
+    return [...lines, ...describeIncomplete(incomplete)];
   } catch (error) {
     return [`Dead letters were not checked: ${toKafkaError(error).message}`];
   }
+}
+
+function describeIncomplete(topics: readonly string[]): readonly string[] {
+  if (topics.length === 0) return [];
+  return [
+    `Dead letters were not counted in ${formatList(topics)}, because some partitions could not be read.`,
+  ];
 }
 
 /** A member can subscribe to a topic that does not exist, and then has no progress in it. */

@@ -60,6 +60,17 @@ export function listUnsubscribedTopics({ progress }: Pick<GroupDetail, 'progress
   return [...new Set(progress?.partitions.filter(isUnsubscribed).map(({ topic }) => topic))];
 }
 
+/** Returns true if the group has a subscription, an assignment or a current offset for the topic. */
+export function readsTopic({ partitions, members, progress }: GroupDetail, topic: string): boolean {
+  // A consumer that has left without a commit appears only in the progress.
+  const measured = progress?.partitions.filter((partition) => partition.topic === topic) ?? [];
+  if (measured.length > 0) return !measured.every(isUnsubscribed);
+  if (members.some(({ subscribedTopics }) => subscribedTopics?.includes(topic))) return true;
+  const hasAssignment = members.some(({ assignment }) => assignment.length > 0);
+  if (hasAssignment && !members.some((member) => consumesTopic(member, topic))) return false;
+  return partitions.some((partition) => partition.topic === topic);
+}
+
 function indexByTopic<Item extends TopicPartition>(
   partitions: readonly Item[],
 ): ReadonlyMap<string, readonly Item[]> {

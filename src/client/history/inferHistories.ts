@@ -1,11 +1,14 @@
 /** Derives the history of messages from committed offsets alone. It sends no requests. */
 import { formatPartition, isSamePartition } from '../../diagnosis/clusterState.ts';
 import type { DeliveryState, GroupDelivery, MessageHistory } from '../../diagnosis/history/messageHistory.ts';
+import { readsTopic } from '../groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset, TopicPartition } from '../model.ts';
 
 interface GroupPosition {
   readonly group: GroupDetail;
   readonly committed: number | undefined;
+  /** False if the group has only an old offset, so that later messages do not wait for it. */
+  readonly isCurrent: boolean;
 }
 
 export function inferHistories(
@@ -17,7 +20,10 @@ export function inferHistories(
     const key = formatPartition(position);
     const readers = readersByPartition.get(key) ?? listReaders(groups, position);
     readersByPartition.set(key, readers);
-    return { publisher: undefined, deliveries: readers.map((reader) => toDelivery(reader, position.offset)) };
+    const deliveries = readers
+      .filter(({ isCurrent, committed = 0 }) => isCurrent || position.offset < committed)
+      .map((reader) => toDelivery(reader, position.offset));
+    return { publisher: undefined, deliveries };
   });
 }
 
@@ -36,7 +42,11 @@ function listReaders(groups: readonly GroupDetail[], partition: TopicPartition):
   return groups
     .filter((group) => mayRead(group, partition))
     .sort((a, b) => (a.groupId < b.groupId ? -1 : 1))
-    .map((group) => ({ group, committed: findCommittedOffset(group, partition) }));
+    .map((group) => ({
+      group,
+      committed: findCommittedOffset(group, partition),
+      isCurrent: group.failure !== undefined || readsTopic(group, partition.topic),
+    }));
 }
 
 /** A group that could not be described may read any partition. */

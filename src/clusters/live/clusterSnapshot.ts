@@ -143,6 +143,11 @@ async function lookUpGroup(service: ReadableCluster, group: PolledGroup): Promis
   }
 }
 
+/** Returns the group as the views show it: without a coordinator, its last warning replaces its progress. */
+export function withLastWarning(group: PolledGroup): PolledGroup {
+  return group.lastWarning === undefined ? group : { ...group, progress: group.lastWarning };
+}
+
 function asLastKnown(group: PolledGroup): PolledGroup {
   if (group.failure !== undefined) return group;
   const lastWarning = needsAttention(group.progress) ? group.progress : group.lastWarning;

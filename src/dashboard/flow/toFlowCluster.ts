@@ -1,6 +1,6 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
 import { findOutage } from '../../client/findOutage.ts';
-import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
+import { type ClusterSnapshot, withLastWarning } from '../../clusters/live/clusterSnapshot.ts';
 import type { FlowCluster, FlowFinding, FlowPublisher } from '../../flow/flowInput.ts';
 
 /**
@@ -32,7 +32,7 @@ export function toFlowCluster(
   });
   return {
     topics,
-    groups: groups.map((group) => ({ ...group, progress: group.progress ?? group.lastWarning })),
+    groups: groups.map(withLastWarning),
     findings,
     publishers: publishers?.map((publisher) => ({ ...publisher, rate: roundRate(publisher.rate) })),
   };

@@ -157,10 +157,16 @@ function describeWait(group: GroupDetail, pending: readonly SentRange[]): Outcom
     const next = group.type === 'share' ? undefined : findNextSent(pending);
     return { state: 'stopped', next, fact: hasReason ? fact : undefined };
   }
+  if (pending.every(isBeforeStart)) return { state: 'missed', fact: progress?.fact };
   // The other facts of the group are about other partitions, or about messages that it has passed.
   const isRelevant =
     progress === undefined ? fact?.type === 'noPartitions' : fact?.type !== 'redeliveredAndCommitted';
   return { state: 'waiting', fact: isRelevant ? fact : undefined };
+}
+
+/** Returns true if the history lacks the messages, but a consumer is known to have started after them. */
+function isBeforeStart({ progress, last, lastDelivery }: SentRange): boolean {
+  return lastDelivery === undefined && progress?.fact?.type === 'startedLate' && progress.fact.offset > last;
 }
 
 /** Returns the group's next message, if the send contains it. */

@@ -5,7 +5,7 @@
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { pause } from '../../base/retry.ts';
-import { listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
+import { readsTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
 import {
   describeCopy,
@@ -140,9 +140,9 @@ export class SendTracker {
   async #readHistory(): Promise<void> {
     const sends = this.#followedSends;
     const messages = sends.map((send) => send.messages);
-    // The dashboard reports an unreachable cluster. Until the next update, only the offsets are used.
+    // The dashboard reports an unreachable cluster. The offsets alone would hide a known retry.
     const samples = await sampleSends(this.#host.history, messages).catch(() => []);
-    for (const [index, send] of sends.entries()) send.samples = samples[index] ?? [];
+    for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
   }
 
   #apply(groups: readonly GroupDetail[]): void {
@@ -160,15 +160,4 @@ export class SendTracker {
       }
     }
   }
-}
-
-/** Returns true if the group has a current offset, an assignment or a subscription for the topic. */
-function readsTopic({ partitions, members, progress }: GroupDetail, topic: string): boolean {
-  if (listUnsubscribedTopics({ progress }).includes(topic)) return false;
-  return (
-    partitions.some((item) => item.topic === topic) ||
-    members.some(({ subscribedTopics }) => subscribedTopics?.includes(topic)) ||
-    // A consumer that has left without a commit appears only here.
-    (progress?.partitions.some((item) => item.topic === topic) ?? false)
-  );
 }

@@ -40,6 +40,14 @@ describe('topic summary', () => {
     assert.equal(lensText(ordersSummary(), l10n, true), 'billing: lag 3');
   });
 
+  it('keeps the last warning of a group whose coordinator is down', () => {
+    const stale = { lastKnown: true, progress: undefined, lastWarning: createProgress(retrying) };
+    const groups = createSnapshot().groups.map((group) => ({ ...group, ...stale }));
+    const summary = summarizeTopics(createSnapshot({ groups })).get(orders);
+    assert.ok(summary !== undefined);
+    assert.match(lensText(summary, l10n), /^\$\(warning\) billing: last known: retrying/);
+  });
+
   it('lists the group of a listener first, and then the groups that need attention', () => {
     const summary = readBy('a', 'b', 'failing', 'own');
     const groups = summary.groups.map((item) =>

@@ -1,10 +1,10 @@
 /** Finds the offsets of the exceptional messages, or of those that a group has yet to commit. */
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import { KafkaError } from '../../../client/errors.ts';
+import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader, type HistoryService } from '../../../client/history/historyReader.ts';
 import { listUncommittedRanges } from '../../../client/history/uncommittedRanges.ts';
 import type { GroupDetail } from '../../../client/model.ts';
-import { isUnsubscribed } from '../../../diagnosis/progress/groupProgress.ts';
 import { type PartitionBounds, toPartitionKey } from '../partitionBounds.ts';
 import type { SubsetGap } from './deliveriesProtocol.ts';
 import { RangeSet, toRanges } from './rangeSet.ts';
@@ -38,15 +38,6 @@ export function findPending(group: GroupDetail | undefined, allBounds: readonly 
   const readBounds = allBounds.filter(({ topic }) => group !== undefined && readsTopic(group, topic));
   if (group === undefined || readBounds.length === 0) return { offsets: new RangeSet(), gap: 'unknownGroup' };
   return { offsets: clip(listUncommittedRanges(group, readBounds), readBounds), gap: null };
-}
-
-export function readsTopic({ partitions, members, progress }: GroupDetail, topic: string): boolean {
-  const measured = progress?.partitions.filter((partition) => partition.topic === topic) ?? [];
-  if (measured.length > 0) return !measured.every(isUnsubscribed);
-  return (
-    partitions.some((partition) => partition.topic === topic) ||
-    members.some(({ subscribedTopics }) => subscribedTopics?.includes(topic))
-  );
 }
 
 /** Keeps only the offsets that can be read now. */

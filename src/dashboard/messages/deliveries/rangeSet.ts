@@ -1,4 +1,6 @@
 /** A set of offsets in several partitions. */
+import { addTo } from '../../../base/multimap.ts';
+import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import type { PartitionOffset } from '../../../client/model.ts';
 import type { PartitionSpans } from '../../../diagnosis/history/messageHistory.ts';
@@ -15,11 +17,7 @@ export class RangeSet {
   /** The ranges must not overlap. */
   constructor(ranges: readonly BoundedRange[] = []) {
     this.#ranges = ranges.filter((range) => getLength(range) > 0).sort((a, b) => a.offset - b.offset);
-    for (const range of this.#ranges) {
-      const partitionRanges = this.#byPartition.get(toPartitionKey(range)) ?? [];
-      partitionRanges.push(range);
-      this.#byPartition.set(toPartitionKey(range), partitionRanges);
-    }
+    for (const range of this.#ranges) addTo(this.#byPartition, toPartitionKey(range), range);
   }
 
   /** The number of offsets. */
@@ -72,14 +70,7 @@ export class RangeSet {
   /** Returns the range that contains the position, or else the next one in its partition. */
   #findFrom(position: PartitionOffset): BoundedRange | undefined {
     const ranges = this.#byPartition.get(toPartitionKey(position)) ?? [];
-    let low = 0;
-    let high = ranges.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((ranges[middle] as BoundedRange).until <= position.offset) low = middle + 1;
-      else high = middle;
-    }
-    return ranges[low];
+    return ranges[partitionPoint(ranges, ({ until }) => until <= position.offset)];
   }
 }
 

@@ -80,12 +80,15 @@ describe('HistoryReader', () => {
   }
 
   const failure = { name: 'NOT_COORDINATOR', message: '', retriable: true };
+  const assignment = [{ topic: 'refunds', partitions: [0] }];
+  const members = [{ memberId: 'a', clientId: 'a', host: '', assignment, subscribedTopics: ['refunds'] }];
   const cases: readonly (readonly [string, GroupDetail, string])[] = [
     ['a commit', createGroup(), 'committed,waiting'],
     ['no commit', createGroup({ committed: undefined }), 'unknown,unknown'],
     ['a commit beyond the end', createGroup({ committed: 50 }), 'unknown,unknown'],
     ['a share group', createGroup({ type: 'share' }), 'committed,unknown'],
     ['a failed description', { ...createGroup(), partitions: [], failure }, 'unknown,unknown'],
+    ['a group that has unsubscribed', { ...createGroup(), members }, 'committed'],
     ['a group of other topics', { ...createGroup(), partitions: [] }, ''],
   ];
   for (const [name, group, expected] of cases) {

@@ -19,11 +19,13 @@ const retried: GroupDelivery = {
 let service: FakeGroupService;
 let tracker: SendTracker;
 let now: number;
+let isHistoryDown: boolean;
 /** The histories that differ from an ordinary commit, by offset. Undefined for another Kafka. */
 let recorded: Map<number, Partial<MessageHistory>> | undefined;
 
 const history: HistorySource = {
   async listExceptions() {
+    if (isHistoryDown) throw new Error('timed out');
     if (recorded === undefined) return undefined;
     const spans = [...recorded.keys()].map((start) => ({ start, end: start + 1 }));
     return [{ topic, partition: 0, spans, completeFrom: 0 }];
@@ -42,6 +44,7 @@ function recordDelivery(delivery: GroupDelivery, offset = 2): void {
 
 function createTracker(): void {
   recorded = undefined;
+  isHistoryDown = false;
   service = new FakeGroupService();
   now = 0;
   tracker = new SendTracker({
@@ -90,6 +93,14 @@ describe('SendTracker', () => {
     service.clientId = undefined;
     const fact = { type: 'departed', cause: 'left-uncommitted', offset: 2, at: 0 } as const;
     assert.match((await progressAt(1, { status: 'stopped', fact })).join(), /^stopped.*Left just after/);
+  });
+
+  it('reports a late start, also without a history', async () => {
+    service.committed = undefined;
+    const fact = { type: 'startedLate', offset: 3, count: 3 } as const;
+    assert.equal((await progressAt(1, { fact }))[0], 'missed');
+    service.committed = 3;
+    assert.equal((await progressAt(2))[0], 'missed');
   });
 
   it('omits a group that no longer subscribes to the topic', async () => {
@@ -172,6 +183,13 @@ describe('SendTracker with the history of an Eddy cluster', () => {
     assert.equal((await progressAt(1))[0], 'committed');
     recordDelivery(retried, 5_000);
     assert.match((await progressAt(2)).join(), /^retried,.*Offset 5000 /);
+  });
+
+  it('shows no ordinary commit of a retried message while the history cannot be read', async () => {
+    recordDelivery({ ...retried, state: 'received' });
+    await progressAt(1);
+    isHistoryDown = true;
+    assert.equal((await progressAt(2))[0], 'waiting');
   });
 
   it('retains a result that the history has discarded', async () => {
