@@ -1,9 +1,11 @@
 /** The `exec` command: runs a program with a temporary cluster, whose addresses are in its environment. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import { errorCode, errorMessage, UsageError } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
+import type { Finding } from '../diagnosis/rule.ts';
 import { getClusterVariables, registryVariable } from '../project/clusterVariables.ts';
 import type { FindingHistory } from '../server/monitor/findingHistory.ts';
 import { countOf } from './admin/subcommands.ts';
@@ -37,12 +39,13 @@ export async function execCommand(args: readonly string[]): Promise<number> {
     await cluster.close();
   }
   const isStrict = values['fail-on-findings'];
-  await printFindings(history, cluster.clusterFile);
+  const findings = await listFindings(history, cluster.clusterFile);
+  await printFindings({ findings, isTruncated: history.isTruncated }, cluster.clusterFile);
   if (isStrict && history.wasPaused)
     printError(
       'part of the run was not checked, because the diagnosis is paused during a fault or a broker failure',
     );
-  return exitCode === 0 && isStrict && history.findings.length > 0 ? 1 : exitCode;
+  return exitCode === 0 && isStrict && findings.length > 0 ? 1 : exitCode;
 }
 
 /** A `mock://` URL selects the in-memory registry of Confluent's serializers, which a test has set up. */
@@ -65,8 +68,23 @@ function createEnvironment({ servers, registryUrl }: RunCluster): NodeJS.Process
   return env;
 }
 
+async function listFindings(
+  { findings, untypedStalls }: FindingHistory,
+  clusterFile: string | undefined,
+): Promise<readonly Finding[]> {
+  if (untypedStalls.length === 0) return findings;
+  const { findProjectFolder } = await import('./findingText.ts');
+  const { getFolderIndex } = await import('../lint/folderIndexes.ts');
+  const { confirmUntypedStalls } = await import('../project/workspaceFindingsReader.ts');
+  const code = getFolderIndex(findProjectFolder(clusterFile));
+  return await confirmUntypedStalls(findings, untypedStalls, {
+    readCode: () => code.read(),
+    checkTypeId: code.checkTypeId,
+  });
+}
+
 async function printFindings(
-  { findings, isTruncated }: FindingHistory,
+  { findings, isTruncated }: Pick<FindingHistory, 'findings' | 'isTruncated'>,
   clusterFile: string | undefined,
 ): Promise<void> {
   if (findings.length === 0) return;

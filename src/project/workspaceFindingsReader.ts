@@ -9,9 +9,9 @@ import type { KnownState } from '../client/diagnosis/remoteState.ts';
 import { SampleFetcher } from '../client/diagnosis/sampleFetcher.ts';
 import type { SampledMessage } from '../diagnosis/clusterState.ts';
 import { typeHeader } from '../diagnosis/consumers/outlier.ts';
-import { compareFindings } from '../diagnosis/diagnoser.ts';
+import { compareFindings, getFindingId } from '../diagnosis/diagnoser.ts';
 import type { StalledMessage } from '../diagnosis/report.ts';
-import type { Finding } from '../diagnosis/rule.ts';
+import type { Finding, Subject } from '../diagnosis/rule.ts';
 import { stuckConsumer } from '../diagnosis/rules/stuckConsumer.ts';
 import { type UnreadableType, unreadableType } from '../diagnosis/rules/unreadableType.ts';
 import type { TypeIdCheck } from '../workspace/control.ts';
@@ -33,8 +33,6 @@ interface Verdict {
 
 /** After this time, the files are read again, because they may have been edited. */
 const verdictLifetimeMs = 10_000;
-/** Another Kafka reveals the library only through a default client ID. */
-const javaFamilies = ['java', 'unknown'];
 /** The header becomes part of texts and file paths. Arrays are not checked. */
 const typeIdPattern = /^[\w$][\w$.-]{0,299}$/;
 
@@ -53,7 +51,7 @@ export class WorkspaceFindingsReader extends FindingsReader {
   /** @throws {KafkaError} if the cluster does not respond */
   override async read(known?: KnownState): Promise<FindingsReport> {
     const report = await super.read(known);
-    const stalls = (report.stalls ?? []).filter(({ family }) => javaFamilies.includes(family));
+    const stalls = (report.stalls ?? []).filter(mayUseSpring);
     const added = await this.#findUnreadableTypes(stalls);
     this.#findings = added;
     // `stuck-consumer` describes the same stall without its cause.
@@ -75,8 +73,7 @@ export class WorkspaceFindingsReader extends FindingsReader {
     for (const [stall, typeId] of await this.#readTypeIds(stalls)) {
       const { id: rule, severity } = typeId === '' ? stuckConsumer : unreadableType;
       if (this.#options.disabledRules().includes(rule)) continue;
-      const { topicId, evidence: _, ...place } = stall;
-      const subject = { role: 'consumer', ...place } as const;
+      const subject = toSubject(stall);
       const key = stall.groupId;
       const verdictKey = `${stall.topic} ${typeId} ${key}`;
       let verdict = verdicts.get(verdictKey) ?? this.#verdicts.get(verdictKey);
@@ -113,6 +110,35 @@ export class WorkspaceFindingsReader extends FindingsReader {
     }
     return typeIds;
   }
+}
+
+/** Adds a finding for each stall of a finished run whose service cannot read a message without a type header. */
+export async function confirmUntypedStalls(
+  findings: readonly Finding[],
+  stalls: readonly StalledMessage[],
+  { readCode, checkTypeId }: Omit<WorkspaceFindingsOptions, 'disabledRules'>,
+): Promise<readonly Finding[]> {
+  const { id: rule, severity } = stuckConsumer;
+  const findingsById = new Map(findings.map((finding) => [getFindingId(finding), finding]));
+  let code: WorkspaceModel | undefined;
+  for (const stall of stalls.filter(mayUseSpring)) {
+    code ??= await readCode();
+    const subject = toSubject(stall);
+    const evidence = toEvidence(stall, await findUnreadableType(subject, '', code, checkTypeId));
+    if (evidence === undefined) continue;
+    const finding = { rule, severity, key: stall.groupId, subject, evidence, since: Date.now() };
+    findingsById.set(getFindingId(finding), finding);
+  }
+  return [...findingsById.values()];
+}
+
+/** Another Kafka reveals the library only through a default client ID. */
+function mayUseSpring({ family }: StalledMessage): boolean {
+  return family === 'java' || family === 'unknown';
+}
+
+function toSubject({ groupId, topic, partition, offset, clientId, family }: StalledMessage): Subject {
+  return { role: 'consumer', groupId, topic, partition, offset, clientId, family };
 }
 
 /** A message without the header is the publisher's mistake, so it gets the evidence of `stuck-consumer`. */

@@ -315,6 +315,8 @@ export class ClusterMonitor {
       const findings = this.#diagnoser.evaluate(readClusterState(sources, source, groups), consumers);
       this.#latest = { at: source.now, findings };
       this.#recordFindings(findings);
+      if (!this.#host.disabledRules.includes('stuck-consumer'))
+        this.history.addStalls(this.#diagnoser.stalls);
       return findings;
     } catch (error) {
       this.#onRuleFailed(error);

@@ -1,10 +1,15 @@
 /** Tests that the settings of a stalled consumer decide whether a missing type header is blamed. */
+
 import assert from 'node:assert/strict';
 import { type Consumer, Kafka, logLevel } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { readOnlyService } from '../../../src/client/readOnly.ts';
 import { type PlainFinding, toPlainFinding } from '../../../src/diagnosis/plainFinding.ts';
-import { WorkspaceFindingsReader } from '../../../src/project/workspaceFindingsReader.ts';
+import {
+  confirmUntypedStalls,
+  WorkspaceFindingsReader,
+} from '../../../src/project/workspaceFindingsReader.ts';
+import { FindingHistory } from '../../../src/server/monitor/findingHistory.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
 import { FolderScan } from '../../../src/workspace/folderScan.ts';
@@ -14,6 +19,7 @@ import { TestFolder } from '../../unit/lint/testFolder.ts';
 
 const deserializer =
   'spring.kafka.consumer.value-deserializer=org.springframework.kafka.support.serializer.JsonDeserializer';
+const defaultType = 'spring.kafka.consumer.properties.spring.json.value.default.type=a.Order';
 const listener = `import org.springframework.kafka.annotation.KafkaListener;
   class Listener { @KafkaListener(topics = "orders", groupId = "billing") void read(Order order) {} }`;
 
@@ -52,10 +58,7 @@ describe('a group that is stalled at a message without a type header', () => {
   });
 
   /** The rules run in the client, whose clock the test can advance. */
-  async function diagnose(
-    setting: string,
-    disabledRules: readonly string[] = [],
-  ): Promise<readonly PlainFinding[]> {
+  async function observe(setting: string, disabledRules: readonly string[] = []) {
     folder.write({
       'payments/pom.xml': '',
       'payments/src/main/java/Listener.java': listener,
@@ -73,8 +76,23 @@ describe('a group that is stalled at a message without a type header', () => {
     const reader = new WorkspaceFindingsReader(service, options);
     await reader.read();
     now += 20_000;
-    return (await reader.read()).findings.map(toPlainFinding);
+    return { report: await reader.read(), options };
   }
+
+  async function diagnose(...args: Parameters<typeof observe>): Promise<readonly PlainFinding[]> {
+    return (await observe(...args)).report.findings.map(toPlainFinding);
+  }
+
+  it('has the same findings at the end of a run, after the stall has ended', async () => {
+    for (const setting of ['', defaultType]) {
+      const { report, options } = await observe(setting);
+      const history = new FindingHistory();
+      history.addStalls(report.stalls ?? []);
+      history.addStalls([]);
+      const findings = await confirmUntypedStalls([], history.untypedStalls, options);
+      assert.deepEqual(findings.map(toPlainFinding), report.findings.map(toPlainFinding));
+    }
+  });
 
   it('is stuck if its deserializer has no default type', async () => {
     const [finding, ...others] = await diagnose('', ['unreadable-type']);
@@ -87,10 +105,7 @@ describe('a group that is stalled at a message without a type header', () => {
   });
 
   it('has no finding if its deserializer has a default type', async () => {
-    assert.deepEqual(
-      await diagnose('spring.kafka.consumer.properties.spring.json.value.default.type=a.Order'),
-      [],
-    );
+    assert.deepEqual(await diagnose(defaultType), []);
   });
 
   it('has no finding if the rule is turned off', async () => {
