@@ -1,4 +1,4 @@
-/** The few words for the state of a group or a topic, which the headline, the picture and the tables share. */
+/** The labels for the state of a group or a topic, shared by the headline, the picture and the tables. */
 import * as l10n from '@vscode/l10n';
 import type { FlowReading, TopicNode } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeStatus } from '../../src/diagnosis/progress/describeProgress.ts';
