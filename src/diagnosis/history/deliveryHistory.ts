@@ -11,7 +11,7 @@ import { Handovers } from './handovers.ts';
 import type { Reader } from './reader.ts';
 import type { Seek, SeekRound } from './seek.ts';
 
-export interface RecordedPartition extends TopicPartition {
+interface RecordedPartition extends TopicPartition {
   readonly recorders: Map<DeliveryRecorder['owner'], DeliveryRecorder>;
   /** Earlier messages were published before the cluster started. Infinite until the first append. */
   appendedFrom: number;
@@ -25,8 +25,8 @@ interface Append extends TopicPartition {
   readonly firstOffset: number;
 }
 
-/** A span takes 80 to 110 bytes. */
-const defaultMaxSpans = 200_000;
+/** A span takes 80 to 110 bytes. With the lag and the dead-letter links, the total is below 32 MiB. */
+const defaultMaxSpans = 170_000;
 /** The memory of a recorder with an empty log, in spans. */
 const recorderSpans = 10;
 const minSpansPerList = 2;
@@ -60,6 +60,8 @@ export class DeliveryHistory {
     else if (activity.type === 'memberRemoved') this.handovers.addRemoval(activity);
     else if (activity.type === 'leaveSent')
       this.handovers.addRemoval({ ...activity, type: 'memberRemoved', cause: 'left' });
+    else if (activity.type === 'commitSent')
+      this.find(activity)?.recorders.get(activity.groupId)?.addCommitter(activity.client.clientId);
     else if (activity.type === 'topicDeleted') this.#topics.delete(activity.topic);
   }
 

@@ -16,6 +16,8 @@ import { findSpan } from './spans.ts';
 /** Returns the first offset from `offset` that is not a marker, aborted or compacted. */
 export type MessageFinder = (partition: TopicPartition, offset: number) => number;
 
+const maxOtherCommitters = 8;
+
 export class DeliveryRecorder {
   readonly log: DeliveryLog;
   /** The group, or the ID of a connection whose group is not known. */
@@ -37,6 +39,8 @@ export class DeliveryRecorder {
   /** The highest commit since the consumer last moved back. */
   #passedUntil = 0;
   #wasRewound = false;
+  /** The client IDs that have committed without being the reader. Once it is full, any client may have. */
+  #otherCommitterIds: readonly string[] = [];
 
   constructor(
     log: DeliveryLog,
@@ -58,6 +62,15 @@ export class DeliveryRecorder {
   /** The repeats of the message to which the consumer has last moved back. */
   get currentRepeat(): Repeat | undefined {
     return this.#seek && findSpan(this.log.repeats, this.#seek.offset);
+  }
+
+  mayHaveCommitted(clientId: string): boolean {
+    return this.#otherCommitterIds.length >= maxOtherCommitters || this.#otherCommitterIds.includes(clientId);
+  }
+
+  addCommitter(clientId: string): void {
+    if (clientId === this.reader?.client.clientId || this.mayHaveCommitted(clientId)) return;
+    this.#otherCommitterIds = this.#otherCommitterIds.concat(clientId);
   }
 
   addClaim(claim: Claim): void {

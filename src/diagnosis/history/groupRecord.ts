@@ -1,17 +1,24 @@
 /** Reads the history of one group in one partition. It reports a gap wherever the history proves nothing. */
 import { type GroupState, isSamePartition, type TopicPartition } from '../clusterState.ts';
-import type { RecordedPartition } from './deliveryHistory.ts';
+import type { DeliveryHistory } from './deliveryHistory.ts';
 import { type DeliveryLog, isExceptionalRepeat, type TimedSpan } from './deliveryLog.ts';
 import type { DeliveryRecorder } from './deliveryRecorder.ts';
 import type { GroupDelivery, HistoryGap, OffsetSpan } from './messageHistory.ts';
 import { clipSpans, findSpan, listGaps, mergeSpans } from './spans.ts';
 
+/** The part of the progress model that the records need. */
+export interface RecordSource {
+  readonly deliveries: DeliveryHistory;
+  expectsConsumer(groupId: string, partition: TopicPartition): boolean;
+}
+
 /** Returns a record for each group that reads the partition or has read it, sorted by group ID. */
 export function listGroupRecords(
   partition: TopicPartition,
-  recorded: RecordedPartition | undefined,
+  source: RecordSource,
   groups: readonly GroupState[],
 ): readonly GroupRecord[] {
+  const recorded = source.deliveries.find(partition);
   const states = new Map(groups.map((group) => [group.groupId, group]));
   const unattributed: DeliveryRecorder[] = [];
   for (const [owner, recorder] of recorded?.recorders ?? []) {
@@ -30,7 +37,7 @@ export function listGroupRecords(
   return [...states.values()]
     .filter(isReading)
     .sort((a, b) => (a.groupId < b.groupId ? -1 : 1))
-    .map((group) => new GroupRecord(partition, recorded, group, unattributed));
+    .map((group) => new GroupRecord(partition, source, group, unattributed));
 }
 
 export class GroupRecord {
@@ -50,11 +57,12 @@ export class GroupRecord {
 
   constructor(
     partition: TopicPartition,
-    recorded: RecordedPartition | undefined,
+    source: RecordSource,
     group: GroupState,
     unattributed: readonly DeliveryRecorder[],
   ) {
     const { groupId, members, offsets } = group;
+    const recorded = source.deliveries.find(partition);
     const own = recorded?.recorders.get(groupId);
     this.#group = group;
     this.#own = own;
@@ -72,7 +80,8 @@ export class GroupRecord {
       recorded?.appendedFrom ?? Number.POSITIVE_INFINITY,
     );
     const isSettled = group.state === 'Stable' && members.some(({ assignment }) => assignment.length > 0);
-    this.#hasLeftTopic = isSettled && !members.some((member) => readsTopic(member, partition.topic));
+    const isSubscribed = members.some((member) => readsTopic(member, partition.topic));
+    this.#hasLeftTopic = isSettled && !isSubscribed && !source.expectsConsumer(groupId, partition);
   }
 
   /**
@@ -128,7 +137,8 @@ export class GroupRecord {
     const known = this.#own?.reader;
     const isMember = this.#group.members.some((member) => member.clientId === clientId);
     if (isMember && known?.connection.isClosed !== false) return log.received;
-    if (known !== undefined && known.client.clientId !== clientId) return [];
+    const isOtherClient = known !== undefined && known.client.clientId !== clientId;
+    if (isOtherClient && !this.#own?.mayHaveCommitted(clientId)) return [];
     return clipSpans(log.received, { start: 0, end: this.#committed ?? 0 });
   }
 
@@ -144,7 +154,7 @@ export class GroupRecord {
       ({ reader }) => reader?.connection.groupIds.length === receivers.length,
     );
     const isUniform = receivers.length === 1 || receivers.every(({ log }) => !findSpan(log.repeats, offset));
-    return isComplete && isUniform ? first.log : 'ambiguous';
+    return isComplete && isUniform && wereConcurrent(receivers) ? first.log : 'ambiguous';
   }
 
   #toDelivery(offset: number, log: DeliveryLog): GroupDelivery {
@@ -169,6 +179,12 @@ export class GroupRecord {
     const isWaiting = this.#committed !== undefined && this.#group.kind !== 'share';
     return { ...unknown, state: isWaiting ? 'waiting' : 'unknown' };
   }
+}
+
+/** Connections that follow each other can belong to one consumer that has reconnected. */
+function wereConcurrent(recorders: readonly DeliveryRecorder[]): boolean {
+  const lastStart = recorders.reduce((max, { reader }) => Math.max(max, reader?.startedAt ?? 0), 0);
+  return recorders.every(({ reader }) => (reader?.connection.closedAt ?? lastStart) >= lastStart);
 }
 
 function readsTopic({ subscription, assignment }: GroupState['members'][number], topic: string): boolean {

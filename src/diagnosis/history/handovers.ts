@@ -4,7 +4,7 @@ import type { MemberActive, MemberRemoved, OffsetRead } from '../events.ts';
 import type { RepeatReason } from './messageHistory.ts';
 
 /** One member, from its first request to its removal. */
-interface Membership {
+interface MemberSession {
   readonly joinedAt: number;
   removal: MemberRemoved | undefined;
 }
@@ -13,7 +13,7 @@ interface Membership {
 export interface Claim {
   readonly clientId: string;
   readonly offset: number | undefined;
-  readonly member: Membership | undefined;
+  readonly member: MemberSession | undefined;
   /** Changes with every rebalance of the group. */
   readonly generation: number;
 }
@@ -21,9 +21,9 @@ export interface Claim {
 const maxEntries = 10_000;
 
 export class Handovers {
-  readonly #members = new BoundedMap<string, Membership>(maxEntries);
+  readonly #members = new BoundedMap<string, MemberSession>(maxEntries);
   /** The newest member by group and client ID, for clients that read offsets on another connection. */
-  readonly #newest = new BoundedMap<string, Membership>(maxEntries);
+  readonly #newest = new BoundedMap<string, MemberSession>(maxEntries);
   readonly #generations = new BoundedMap<string, number>(maxEntries);
 
   addActivity({ at, client: { clientId }, groupId, memberId }: MemberActive): void {
@@ -53,6 +53,11 @@ export class Handovers {
   }
 }
 
+/** Recognizes the reason with which a Java consumer leaves after `max.poll.interval.ms` (KIP-800). */
+export function isPollTimeout(clientReason: string | undefined): boolean {
+  return clientReason?.includes('poll timeout') ?? false;
+}
+
 /**
  * Returns undefined if the same consumer has owned the partition without interruption.
  * @param closedAt the time at which the connection of the previous delivery was closed
@@ -63,7 +68,7 @@ export function explainHandover(
   closedAt: number | undefined,
 ): RepeatReason | undefined {
   const removal = previous?.member?.removal;
-  if (removal?.clientReason?.includes('poll timeout')) return 'pollTimeout';
+  if (isPollTimeout(removal?.clientReason)) return 'pollTimeout';
   const hasTimedOut = removal?.cause === 'sessionTimeout';
   if (closedAt !== undefined) {
     if (hasTimedOut && removal.at < closedAt) return 'sessionTimeout';

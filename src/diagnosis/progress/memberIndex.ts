@@ -2,6 +2,7 @@
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
+import { isPollTimeout } from '../history/handovers.ts';
 import type { DepartureFact } from './groupProgress.ts';
 
 export interface Departure extends Pick<DepartureFact, 'cause' | 'at'> {
@@ -190,11 +191,11 @@ export class MemberIndex {
 }
 
 function getLeaveCause(clientReason: string | undefined): Departure['cause'] {
-  return clientReason?.includes('poll timeout') ? 'poll-timeout' : 'left';
+  return isPollTimeout(clientReason) ? 'poll-timeout' : 'left';
 }
 
 function canBeEviction({ at, cause, clientReason }: MemberRemoved, { client, activeAt }: Consumer): boolean {
-  if (clientReason) return getLeaveCause(clientReason) === 'poll-timeout';
+  if (clientReason) return isPollTimeout(clientReason);
   // KafkaJS and the Go clients have no poll interval, so they leave only on purpose.
   if (cause === 'left') return client.family !== 'kafkajs' && client.family !== 'go';
   return !backgroundHeartbeatFamilies.includes(client.family) || at - activeAt <= maxHeartbeatAgeMs / 2;

@@ -97,6 +97,11 @@ export class ProgressModel {
     return { groups: progress, waitingPartitions, members: this.members, readers: this.readers };
   }
 
+  /** Returns true if a member has read the partition, and no update has found its topic unsubscribed. */
+  expectsConsumer(groupId: string, partition: TopicPartition): boolean {
+    return this.#groups.get(groupId)?.partitions.get(formatPartition(partition))?.consumer !== undefined;
+  }
+
   /** Forgets the groups that no longer exist. */
   retain(groupIds: ReadonlySet<string>): void {
     for (const groupId of this.#groups.keys()) if (!groupIds.has(groupId)) this.#groups.delete(groupId);

@@ -47,6 +47,8 @@ export interface DeadLetterView {
 }
 
 export const maxDeadLetters = 5_000;
+/** A letter with more text counts as several, so that the index stays below 5 MiB. */
+const charactersPerLetter = 300;
 const maxLinksPerMessage = 10;
 /** The scan runs on the brokers' thread. The next request continues it. */
 const maxBytesPerRequest = 64 * 1024 * 1024;
@@ -159,8 +161,15 @@ export class DeadLetterIndex {
     let hasRemoved = false;
     for (const [index, scan] of scans.entries()) {
       const share = Math.floor(remaining / (scans.length - index));
-      const last = scan.letters.splice(0, Math.max(0, scan.letters.length - share)).at(-1);
-      remaining -= scan.letters.length;
+      let usedWeight = 0;
+      let excessCount = scan.letters.length;
+      for (const weight of scan.letters.map(getWeight).reverse()) {
+        if (usedWeight + weight > share) break;
+        usedWeight += weight;
+        excessCount--;
+      }
+      remaining -= usedWeight;
+      const last = scan.letters.splice(0, excessCount).at(-1);
       if (last === undefined) continue;
       scan.completeFrom = Math.max(scan.completeFrom, last.link.offset + 1);
       hasRemoved = true;
@@ -182,6 +191,11 @@ export class DeadLetterIndex {
     letter.isReplaced ||= readMinTimestamp(batch) > maxTimestamp;
     return letter.isReplaced;
   }
+}
+
+function getWeight({ original, link: { group = '', reason = '' } }: Letter): number {
+  const length = original.topic.length + group.length + reason.length;
+  return 1 + Math.floor(length / charactersPerLetter);
 }
 
 function resumeScan(scan: Scan | undefined, { log, lastStableOffset }: Partition): Scan {

@@ -3,13 +3,13 @@
  */
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
-import type {
-  GroupState,
-  PartitionMessageCount,
-  ProgressSource,
-  TopicPartition,
+import {
+  type GroupState,
+  isSamePartition,
+  type PartitionMessageCount,
+  type ProgressSource,
+  type TopicPartition,
 } from '../../diagnosis/clusterState.ts';
-import { isSamePartition } from '../../diagnosis/clusterState.ts';
 import type { ClientActivity } from '../../diagnosis/events.ts';
 import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
 import type { GroupProgress, Progress } from '../../diagnosis/progress/groupProgress.ts';
@@ -148,6 +148,7 @@ export class GroupMonitor {
     return {
       inspector,
       deliveries: this.deliveries,
+      expectsConsumer: (groupId, partition) => this.#model.expectsConsumer(groupId, partition),
       groups: this.#listGroups(),
       clock: this.clock,
     };

@@ -2,8 +2,11 @@
 import { type ClusterInspector, isMessageBatch } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import type { GroupState, TopicPartition } from '../../diagnosis/clusterState.ts';
-import type { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
-import { type GroupRecord, listGroupRecords } from '../../diagnosis/history/groupRecord.ts';
+import {
+  type GroupRecord,
+  listGroupRecords,
+  type RecordSource,
+} from '../../diagnosis/history/groupRecord.ts';
 import {
   type GroupDelivery,
   type MessageHistory,
@@ -17,9 +20,8 @@ import type { MessagePosition } from '../control.ts';
 import type { DeadLetterView } from './deadLetterIndex.ts';
 import type { WallClock } from './wallClock.ts';
 
-export interface HistorySource {
+export interface HistorySource extends RecordSource {
   readonly inspector: ClusterInspector;
-  readonly deliveries: DeliveryHistory;
   readonly groups: readonly GroupState[];
   readonly clock: WallClock;
   /** The messages of the latest `stuck-consumer` findings. */
@@ -38,11 +40,11 @@ export function readHistory(
   findPublisher: (position: MessagePosition) => string | undefined,
 ): readonly MessageHistory[] {
   checkSpans(partitions);
-  const { inspector, deliveries, groups, clock } = source;
+  const { inspector, groups, clock } = source;
   const histories: MessageHistory[] = [];
   let deliveryCount = 0;
   for (const { spans, ...partition } of partitions) {
-    const records = listGroupRecords(partition, deliveries.find(partition), groups);
+    const records = listGroupRecords(partition, source, groups);
     const leader = inspector.findLeader(partition);
     const stuck = listStuck(source, partition);
     const offsets = spans.flatMap(({ start, end }) =>
@@ -91,16 +93,14 @@ function findExceptions(
   partition: TopicPartition,
   deadLetters: DeadLetterView,
 ): PartitionExceptions {
-  const { inspector, deliveries, groups } = source;
+  const { inspector, groups } = source;
   const stuckOffsets = listStuck(source, partition).flatMap(({ offset }) => offset ?? []);
   const leader = inspector.findLeader(partition);
   const range = {
     start: leader?.log.logStartOffset ?? 0,
     end: leader?.highWatermark ?? Number.MAX_SAFE_INTEGER,
   };
-  const lists = listGroupRecords(partition, deliveries.find(partition), groups).map((record) =>
-    record.listExceptions(),
-  );
+  const lists = listGroupRecords(partition, source, groups).map((record) => record.listExceptions());
   lists.push({
     spans: [...deadLetters.listOriginals(partition), ...stuckOffsets].map((start) => ({
       start,

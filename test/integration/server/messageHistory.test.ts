@@ -59,6 +59,25 @@ describe('the history of messages', () => {
     });
   }
 
+  it('retains fewer dead letters if their headers are long, and reports the gap', async () => {
+    const { server, producer } = await start();
+    const toMessage = (offset: number) => ({
+      partition: 0,
+      value: 'pot',
+      headers: {
+        'dead-letter-topic': 'orders',
+        'dead-letter-partition': '0',
+        'dead-letter-offset': String(offset),
+        'kafka_dlt-original-consumer-group': 'g'.repeat(1_000),
+      },
+    });
+    for (const offset of [0, 1, 1])
+      await producer.send({ topic: 'orders-dlt', messages: Array(700).fill(toMessage(offset)) });
+    const [older, newer] = server.monitor.readHistory([{ topic: 'orders', partition: 0, spans }]);
+    assert.deepEqual([older?.deadLetters?.length, older?.hasDeadLetterGap], [undefined, true]);
+    assert.equal(newer?.deadLetters?.length, 10);
+  });
+
   it('does not count the seek past a dead-lettered message, and marks the message of a finding', async () => {
     const { server, kafka, producer, read } = await start();
     const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 50 });

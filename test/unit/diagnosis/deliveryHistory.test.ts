@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
 import { describeNote, describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
+import { fakeClient } from './fakeCluster.ts';
 import { HistoryScenario } from './historyScenario.ts';
 
 function repeat(count: number, action: (index: number) => unknown): void {
@@ -129,6 +130,30 @@ describe('DeliveryHistory', () => {
   it('does not attribute a later reader with the same client ID to a stopped group', () => {
     scenario.start().fetch(0, 1).commit(1).remove('left').disconnect().reconnect().fetch(1, 2);
     expectStates('committed 1, waiting 0');
+  });
+
+  for (const [committerId, expected] of [
+    ['worker', 'committed ambiguousClient'],
+    ['admin', 'skipped 0 !'],
+  ] as const) {
+    it(`judges a message that a worker fetched without reading an offset, and ${committerId} committed`, () => {
+      const former = scenario.start().fetch(0, 1).commit(1).remove('left').disconnect();
+      const { cluster } = scenario;
+      const orders = { topic: 'orders', partition: 0 };
+      const [client, committer] = [fakeClient('worker', 'java', 1), fakeClient(committerId, 'java', 2)];
+      cluster.observe({ type: 'fetched', client, ...orders, offset: 1 });
+      cluster.observe({ type: 'fetchCompleted', client, delivered: [{ ...orders, until: 2 }] });
+      cluster.observe({ type: 'commitSent', client: committer, groupId: 'billing', ...orders, offset: 2 });
+      former.commit(2);
+      expectStates(`committed 1, ${expected}`);
+    });
+  }
+
+  it('does not take the successive connections of one consumer for those of two groups', () => {
+    const [first, second] = [scenario.start(), scenario.start('audit')];
+    first.fetch(0, 1).commit(1).disconnect().reconnect().fetch(0, 1);
+    second.commit(0);
+    expectStates('waiting ambiguousClient', 0, 'audit');
   });
 
   it('reports for groups with one client ID only what holds for all of them', () => {

@@ -34,7 +34,7 @@ export class HistoryScenario {
 
   findRecord(partition = 0, groupId = 'billing'): GroupRecord {
     const name = { topic: this.topic, partition };
-    const records = listGroupRecords(name, this.history.find(name), this.cluster.groups);
+    const records = listGroupRecords(name, this.cluster.progress, this.cluster.groups);
     return records.find((record) => record.read(0, false)?.group === groupId) ?? assert.fail(groupId);
   }
 

@@ -1,5 +1,6 @@
 /** Tests how the progress model distinguishes the ways in which a group stops reading a partition. */
 import assert from 'node:assert/strict';
+import { listGroupRecords } from '../../../src/diagnosis/history/groupRecord.ts';
 import { findNotableMessage, needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
 import { ConsumerScenario, orders } from './consumerScenario.ts';
 import { fakeClient, fakeGroup, fakeMember } from './fakeCluster.ts';
@@ -84,6 +85,14 @@ describe('The departure of a consumer', () => {
     assert.match(showAfter(scenario, 1), /^! stopped 0 Left at 1 s, because it exceeded max\.poll/);
   });
 
+  it('is a rebalance timeout only if the member is still connected', () => {
+    assert.equal(
+      showAfter(createCaughtUp().remove('rebalanceTimeout'), 600),
+      '! stopped 0 Was removed at 1 s, because it did not complete a rebalance in time.',
+    );
+    assert.match(showAfter(createCaughtUp().kill().remove('rebalanceTimeout'), 1), /Disconnected without/);
+  });
+
   it('is a removal if another client requests it', () => {
     const scenario = createCaughtUp().publish(1).fetch(1);
     scenario.cluster.observe({ type: 'leaveSent', ...member, client: fakeClient('admin', 'java', 9) });
@@ -121,6 +130,11 @@ describe('A topic to which no member subscribes', () => {
     cluster.observe({ type: 'memberActive', groupId, memberId: other.memberId, client });
   }
 
+  function listGroupsOfNewMessage({ cluster: { progress, groups } }: ConsumerScenario): readonly string[] {
+    const records = listGroupRecords(orders, progress, groups);
+    return records.flatMap((record) => record.read(9, false)?.group ?? []);
+  }
+
   it('does not count after the application was replaced', () => {
     const scenario = createCaughtUp().publish(3).fetch(1).stop();
     scenario.run(5);
@@ -130,6 +144,7 @@ describe('A topic to which no member subscribes', () => {
     const old = readGroups(scenario.cluster)[0]?.partitions[0];
     assert.partialDeepStrictEqual(old, { status: 'unassigned', waiting: 3, fact: { type: 'unsubscribed' } });
     assert.equal(needsAttention(old), false);
+    assert.deepEqual(listGroupsOfNewMessage(scenario), []);
   });
 
   it('still counts if its listener has failed, and another listener of the group continues', () => {
@@ -137,6 +152,7 @@ describe('A topic to which no member subscribes', () => {
     joinOther(scenario);
     setMembers(scenario.fetch(0).stop(), other);
     assert.match(show(scenario), /^! unassigned 1 orders-0: Left just after receiving offset 0/);
+    assert.deepEqual(listGroupsOfNewMessage(scenario), [groupId]);
   });
 });
 
