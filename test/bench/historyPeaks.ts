@@ -7,7 +7,7 @@ import type { PartitionProgress } from '../../src/diagnosis/progress/groupProgre
 import { ProgressModel } from '../../src/diagnosis/progress/progressModel.ts';
 import { topic } from './requests.ts';
 
-const heapSamples = 40;
+const heapSamples = 100;
 
 export function measureLagPeak(groupCount: number): number {
   const groups = Array.from({ length: groupCount }, (_, index) => ({
@@ -34,7 +34,7 @@ export function measureDeliveryPeak(groupCount: number): number {
   const history = new DeliveryHistory();
   const model = new ProgressModel(history);
   const partition = 0;
-  return measurePeak(160, (offset, at) => {
+  return measurePeak(400, (offset, at) => {
     const delivered = [{ topic, partition, until: offset + 1 }];
     for (let connectionId = 0; connectionId < groupCount; connectionId++) {
       const groupId = `group-${connectionId}`;
