@@ -64,7 +64,7 @@ function findPassedRepeat(
   { source, history, readers }: PartitionView,
   { redeliveries }: Measurement,
 ): Redelivery | undefined {
-  return [findTimeoutRepeat(readers), ...redeliveries].findLast(
+  return [findTimeoutRepeat(readers, history.takeover?.at), ...redeliveries].findLast(
     (repeat) =>
       repeat !== undefined &&
       repeat.offset < (history.committed ?? 0) &&

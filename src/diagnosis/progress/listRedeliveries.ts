@@ -35,11 +35,19 @@ export function listSeeks(readers: readonly Reader[]): readonly Redelivery[] {
     .map(toRedelivery);
 }
 
-/** Returns the first message that the group has received again after its latest timeout. */
-export function findTimeoutRepeat(readers: readonly Reader[]): Redelivery | undefined {
+/**
+ * Returns the first message that the group has received again after its latest timeout. Returns undefined
+ * after a restart of the consumer that received it, because the timeout does not explain the new run.
+ * @param takenOverAt the time at which the latest member took over the partition
+ */
+export function findTimeoutRepeat(readers: readonly Reader[], takenOverAt = 0): Redelivery | undefined {
   const repeats = listRepeats(readers).filter(({ reason }) => isTimeout(reason));
   const first = repeats.find(({ at }) => at === repeats.at(-1)?.at);
-  return first && toRedelivery(first);
+  if (first === undefined) return undefined;
+  const isConnected = readers.some(
+    ({ connection, startedAt }) => !connection.isClosed && startedAt <= first.at,
+  );
+  return isConnected || takenOverAt <= first.at ? toRedelivery(first) : undefined;
 }
 
 /** Returns the time of the first delivery, or of the one after an offset reset. It can be an upper bound. */

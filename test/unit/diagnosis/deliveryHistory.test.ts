@@ -236,6 +236,19 @@ describe('the progress of a group after a repeat', () => {
     );
   });
 
+  it('warns of a duplicate until the consumer that received it is replaced, and keeps its mark', () => {
+    const scenario = new HistoryScenario();
+    const consumer = scenario.start().fetch(0, 1).remove('sessionTimeout').join().fetch(0, 1).commit(1);
+    consumer.remove('left').join().fetch(1, 1);
+    assert.match(describeGroup(scenario), /^! received again after a timeout/);
+    consumer.remove('left').disconnect();
+    scenario.start().fetch(1, 1);
+    assert.deepEqual(
+      [describeGroup(scenario), scenario.summarize(1)],
+      ['caught up', 'committed 2 sessionTimeout !'],
+    );
+  });
+
   it('warns of a drop, also on a retry topic', () => {
     const scenario = new HistoryScenario({ topic: 'orders-retry-0' });
     const consumer = scenario.start();
