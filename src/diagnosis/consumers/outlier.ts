@@ -11,6 +11,8 @@ export type Difference = { readonly otherCount: number } & (
 export interface Outlier {
   readonly offset: number;
   readonly difference: Difference;
+  /** The number of later messages in the sample that have the same format. */
+  readonly repetitions?: number;
   readonly publisher?: { readonly clientId: string; readonly family: ClientFamily } | undefined;
 }
 
@@ -66,7 +68,8 @@ export function findOutliers(
       const isRepetition = (other: SampledMessage) =>
         other.offset > message.offset && formats.get(other) === formats.get(message);
       const isPreceded = others.filter(({ offset }) => offset < message.offset).length >= minNeighbours;
-      return compare(message, isPreceded ? others.filter((other) => !isRepetition(other)) : others) ?? [];
+      const outlier = compare(message, isPreceded ? others.filter((other) => !isRepetition(other)) : others);
+      return outlier === undefined ? [] : { ...outlier, repetitions: candidates.filter(isRepetition).length };
     });
 }
 

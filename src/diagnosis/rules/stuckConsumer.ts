@@ -12,7 +12,7 @@ import type { Reader } from '../history/reader.ts';
 import { describePayload, describePayloads } from '../payloadKind.ts';
 import { getMaxCommitDelayMs, isStreamsApplication, maxCommitDelayMs } from '../progress/judgePartition.ts';
 import { listSeeks } from '../progress/listRedeliveries.ts';
-import type { Problem, Rule, Subject } from '../rule.ts';
+import type { Explanation, Problem, Rule, Subject } from '../rule.ts';
 
 interface Symptom {
   /** `waiting`: the member is alive. `stopped`: it disconnected after it received the message. */
@@ -20,6 +20,8 @@ interface Symptom {
   /** The number of deliveries or restarts. */
   readonly count?: number;
   readonly outlier?: Outlier | undefined;
+  /** True if a consumer that skips invalid messages without a commit would look the same. */
+  readonly mayHaveSkipped?: boolean;
 }
 
 export interface StuckEvidence extends Symptom {
@@ -59,6 +61,17 @@ export const stuckConsumer: Rule<StuckEvidence> = {
     const { outlier, durationMs, headerRequiredBy } = evidence;
     const blamesMessage = outlier !== undefined || headerRequiredBy !== undefined;
     const seconds = Math.round(durationMs / 1000);
+    if (evidence.mayHaveSkipped && outlier !== undefined) {
+      const fact = l10n.t(
+        'Group {0} has not committed {1}, partition {2}, offset {3}, for {4} s.',
+        groupId,
+        topic,
+        partition,
+        offset,
+        seconds,
+      );
+      return explainPossibleSkip(fact, outlier, l10n);
+    }
     const sentences = [
       l10n.t(
         'Group {0} is stuck at {1}, partition {2}, offset {3}, for {4} s.',
@@ -137,16 +150,21 @@ function findSilentFailure(stall: Stall, consumers: Consumers, now: number): Sym
   if (outlier === undefined || consumers.members.isSilent(client.memberId, now)) return undefined;
   if (Math.min(stall.durationMs, now - ownedSince) < getMaxCommitDelayMs({ ...group, members: [client] }))
     return undefined;
-  if (last === undefined) return { symptom: 'waiting', outlier };
+  if (last === undefined) return { symptom: 'waiting', outlier, mayHaveSkipped: hasOnlyOutliers(stall) };
   // A paused partition is not fetched.
   if (!open.some((reader) => reader.hasReceived(outlier.offset))) return undefined;
   const hasMovedOn = open.every((reader) => reader.fetchOffset > outlier.offset && reader.isFetching(now));
   // Other clients fetch in the background, even while the application is blocked.
   const fetchesOnDemand = client.family === 'java' || client.family === 'kafkajs';
   // A group that has never committed may store its offsets elsewhere.
-  return hasMovedOn && (fetchesOnDemand || group.offsets.length === 0)
-    ? undefined
-    : { symptom: 'waiting', outlier };
+  if (hasMovedOn && (fetchesOnDemand || group.offsets.length === 0)) return undefined;
+  return { symptom: 'waiting', outlier, mayHaveSkipped: hasMovedOn && hasOnlyOutliers(stall) };
+}
+
+/** Returns true if no ordinary message waits, whose commit would show that the consumer has continued. */
+function hasOnlyOutliers({ backlog }: Stall): boolean {
+  const count = 1 + (backlog.outliers[0]?.repetitions ?? 0);
+  return backlog.hasOneMessage || count >= backlog.end - backlog.firstOffset;
 }
 
 /** Finds an uncommitted outlier that the consumer received before it disconnected. */
@@ -165,7 +183,8 @@ function findCrash(stall: Stall, reader: Reader, { members }: Consumers): Sympto
     );
   };
   const outlier = backlog.outliers.find((item) => reader.hasReceived(item.offset) && isSuspect(item));
-  return outlier && { symptom: 'stopped', outlier };
+  const mayHaveSkipped = !hasStoppedPromptly && hasOnlyOutliers(stall);
+  return outlier && { symptom: 'stopped', outlier, mayHaveSkipped };
 }
 
 function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem<StuckEvidence>[] {
@@ -188,6 +207,22 @@ export function toStuckEvidence({ durationMs, committed, backlog }: Stall, sympt
     durationMs,
     hasCommitted: committed !== undefined,
     isLastMessage: backlog.hasOneMessage,
+  };
+}
+
+function explainPossibleSkip(fact: string, { difference, publisher }: Outlier, l10n: Localizer): Explanation {
+  const sentences = [
+    fact,
+    describeDifference(difference, l10n),
+    publisher && describePublisher(publisher, l10n),
+    l10n.t('The consumer may be blocked by this message, or may have skipped it without a commit.'),
+  ];
+  return {
+    label: l10n.t('message not committed'),
+    message: sentences.filter(Boolean).join(' '),
+    fix: l10n.t(
+      "Check the consumer's log, or publish a valid message to this partition. If the group commits that one, it is not blocked, and only needs to commit the messages that it skips.",
+    ),
   };
 }
 

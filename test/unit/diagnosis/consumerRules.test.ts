@@ -38,6 +38,24 @@ describe('stuck-consumer', () => {
     assert.deepEqual(scenario.commit(25).run(1), []);
   });
 
+  it('does not call a consumer stuck that may have skipped the last messages without a commit', () => {
+    const running = caughtUp('librdkafka').poison().fetch(24, 25);
+    const stopped = caughtUp('librdkafka').poison().fetch(24, 25);
+    stopped.run(20);
+    const twice = caughtUp('librdkafka').poison().poison().fetch(24, 26);
+    for (const scenario of [running, stopped.stop(), twice, caughtUp('java', { isRemote: true }).poison()]) {
+      scenario.run(20);
+      const { message, fix } = findOnly(scenario, 'stuck-consumer');
+      assert.match(
+        message,
+        /^Group payment has not committed orders, .*text key.*skipped it without a commit/,
+      );
+      assert.match(fix, /^Check the consumer's log/);
+    }
+    running.publish(1).fetch(25, 26).run(20);
+    assert.match(findOnly(running, 'stuck-consumer').message, /is stuck at/);
+  });
+
   it('runs without client activity', () => {
     const scenario = caughtUp('java', { isRemote: true }).poison().publish(3);
     scenario.run(20);
