@@ -5,10 +5,12 @@ import { englishFormatter } from '../base/formattingLocalizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { type RecordWithHistory, toHistoryJson } from '../client/history/historyJson.ts';
 import type { PartitionOffset } from '../client/model.ts';
+import type { DeadLetterLink } from '../diagnosis/history/deadLetterLinks.ts';
 import {
   describeDeadLetterLink,
   describeDelivery,
   describeDeliveryState,
+  describeInference,
 } from '../diagnosis/history/describeDelivery.ts';
 import type { GroupDelivery, MessageHistory } from '../diagnosis/history/messageHistory.ts';
 import { escapeUnsafeCharacters, writeJsonLine } from '../messages/jsonLine.ts';
@@ -65,16 +67,17 @@ function listLines(
 
 function listLinkLines({ deadLetters = [], original }: MessageHistory): readonly HistoryLine[] {
   const lines = deadLetters.map((link): HistoryLine => {
-    const place = `${describeDeadLetterLink(link, englishFormatter).toLowerCase()} in ${formatPosition(link)}`;
+    const place = `${describeDeadLetterLink(link, englishFormatter).toLowerCase()} in ${formatLink(link)}`;
     return { text: link.reason === undefined ? place : `${place}: ${link.reason}`, isExceptional: true };
   });
   if (original === undefined) return lines;
   const note = original.isDeleted ? ' (not in this cluster)' : '';
-  return [{ text: `original in ${formatPosition(original)}${note}` }, ...lines];
+  return [{ text: `original in ${formatLink(original)}${note}` }, ...lines];
 }
 
-function formatPosition({ topic, partition, offset }: PartitionOffset): string {
-  return `${topic}, partition ${partition}, offset ${offset}`;
+function formatLink(link: PartitionOffset & Pick<DeadLetterLink, 'inferredFrom'>): string {
+  const { topic, partition, offset } = link;
+  return `${topic}, partition ${partition}, offset ${offset}${describeInference(link, englishFormatter)}`;
 }
 
 function summarizeDelivery(delivery: GroupDelivery): string {

@@ -7,7 +7,7 @@ const maxEnvelopeBytes = 64 * 1024;
 /** Without such a field, the value can be a copy of a message that has its own `error` field. */
 const wrapperField = /^(?:original_?(?:event|message|payload|value|record|topic)|offset)$/i;
 const fieldsByHeader = {
-  error: /^(?:error|exception|failure)(?:_?(?:message|reason))?$/i,
+  error: /^(?:(?:error|exception|failure)(?:_?(?:message|reason))?|reason)$/i,
   'dead-letter-topic': /^(?:original_?|source_?)?topic$/i,
   'dead-letter-partition': /^(?:original_?|source_?)?partition$/i,
   'dead-letter-offset': /^(?:original_?|source_?)?offset$/i,

@@ -108,6 +108,7 @@ export function listUnknownFields(names: readonly string[]): readonly string[] {
 
 const historyFieldNames: ReadonlySet<string> = new Set([
   'publisher',
+  'exceptional',
   'deliveries',
   'deadLetters',
   'original',

@@ -77,6 +77,16 @@ export function readFailureOrigin(
   return { topic, partition, offset, timestamp };
 }
 
+/** Returns the partition and offset from the result of `withEnvelopeHeaders`, which can lack the topic. */
+export function readEnvelopePosition(
+  headers: readonly RecordHeader[],
+): Pick<FailureOrigin, 'partition' | 'offset'> | undefined {
+  const [partition, offset] = ['partition', 'offset'].map((field) =>
+    readNumber(headers.find(({ key }) => key === `dead-letter-${field}`)),
+  );
+  return partition === undefined || offset === undefined ? undefined : { partition, offset };
+}
+
 /**
  * Returns the root cause of the latest failure as one line, without the wrappers of the framework.
  * The message must be known to have failed, because a header such as `reason` can be ordinary data.

@@ -6,16 +6,19 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import kafkajs from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { HistoryReader } from '../../src/client/history/historyReader.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import { maxDeadLetters } from '../../src/server/monitor/deadLetterIndex.ts';
+import { maxSearchedMessages } from '../../src/server/monitor/originalFinder.ts';
 
 const dist = join(import.meta.dirname, '..', '..', 'dist');
 const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(
   join(dist, 'package', 'index.cjs'),
 );
 const value = Buffer.from('{}');
+const vase = Buffer.from('vase');
 
 function toLetter(topic: string, offset: number, reason = 'too hot') {
   const headers = Object.entries({ topic: 'pots', partition: 0, offset, reason }).map(([name, text]) => ({
@@ -43,6 +46,23 @@ describe('dead letters', () => {
   async function readHistory(topic: string, offset: number) {
     const [history] = await new HistoryReader(client).readHistories([{ topic, partition: 0, offset }]);
     return history ?? assert.fail('no history');
+  }
+
+  async function consume(groupId: string): Promise<void> {
+    const kafka = new kafkajs.Kafka({
+      clientId: groupId,
+      brokers: [...cluster.brokers],
+      logLevel: kafkajs.logLevel.NOTHING,
+    });
+    const consumer = kafka.consumer({ groupId, maxWaitTimeInMs: 50 });
+    try {
+      await consumer.subscribe({ topic: 'pots', fromBeginning: true });
+      await new Promise<void>((resolve, reject) => {
+        consumer.run({ eachBatch: async () => resolve() }).catch(reject);
+      });
+    } finally {
+      await consumer.disconnect();
+    }
   }
 
   /** Rejects unless the exit code is 0. */
@@ -111,12 +131,83 @@ describe('dead letters', () => {
     assert.equal((await readHistory('pots', 4)).hasDeadLetterGap, undefined);
   });
 
-  it('omits the reason from a link if the cluster has ACLs', async () => {
+  it('infers the topic of a position in a JSON value, unless the key differs', async () => {
+    await start();
+    const toEnvelope = (offset: number) => ({
+      topic: 'pots-dlt',
+      value: Buffer.from(JSON.stringify({ reason: 'cracked', partition: 0, offset })),
+    });
+    await client.produce([toEnvelope(1), { ...toEnvelope(2), key: Buffer.from('other') }, toEnvelope(9)]);
+    assert.deepEqual((await readHistory('pots', 1)).deadLetters, [
+      {
+        topic: 'pots-dlt',
+        partition: 0,
+        offset: 0,
+        kind: 'deadLetter',
+        reason: 'cracked',
+        inferredFrom: 'position',
+      },
+    ]);
+    for (const offset of [1, 2]) assert.equal((await readHistory('pots-dlt', offset)).original, undefined);
+  });
+
+  it('infers the original of a copy only if one earlier message matches', async () => {
+    await start();
+    const keyed = { value, key: Buffer.from('lid') };
+    const later = { value: vase, timestamp: Date.now() + 600_000 };
+    await client.produce([{ value: vase }, keyed, later].map((item) => ({ ...item, topic: 'pots' })));
+    await client.produce([{ value: vase }, keyed, { value }].map((item) => ({ ...item, topic: 'pots-dlt' })));
+    const letters = await Promise.all([0, 1, 2].map((offset) => readHistory('pots-dlt', offset)));
+    assert.deepEqual(
+      letters.map(({ original }) => original?.offset),
+      [4, 5, undefined],
+    );
+    const { stdout } = await runEddy('read', 'pots*', '--deliveries');
+    assert.match(
+      stdout,
+      /dead letter in pots-dlt, partition 0, offset 0 \(inferred from an identical value\)/,
+    );
+    assert.match(stdout, /original in pots, partition 0, offset 4 \(inferred/);
+  });
+
+  it('reports a gap if the original of a copy can be older than the searched messages', async () => {
+    await start();
+    const flood = Array.from({ length: maxSearchedMessages }, () => ({ topic: 'pots', value }));
+    await client.produce([{ topic: 'pots', value: vase }, ...flood]);
+    await client.produce([{ topic: 'pots-dlt', value: vase }]);
+    const { deadLetters, hasDeadLetterGap } = await readHistory('pots', 4);
+    assert.deepEqual([deadLetters, hasDeadLetterGap], [undefined, true]);
+  });
+
+  it('marks the original in JSON, and only the group that has failed', async () => {
+    await start();
+    const named = toLetter('pots-dlt', 1);
+    named.headers.push({ key: 'kafka_dlt-original-consumer-group', value: Buffer.from('kiln') });
+    await client.produce([named, toLetter('pots-dlt', 2)]);
+    const listMarked = async (offset: number) =>
+      (await readHistory('pots', offset)).deliveries
+        .filter((item) => item.isExceptional)
+        .map(({ group }) => group);
+    await consume('kiln');
+    assert.deepEqual(await Promise.all([0, 1, 2].map(listMarked)), [[], ['kiln'], ['kiln']]);
+    await consume('shop');
+    assert.deepEqual(await Promise.all([0, 1, 2].map(listMarked)), [[], ['kiln'], []]);
+    const { stdout } = await runEddy('read', 'pots', '--deliveries', '--format', 'json');
+    const lines = stdout.trim().split('\n');
+    assert.deepEqual(
+      lines.map((line) => JSON.parse(line).exceptional),
+      [false, true, true, false],
+    );
+  });
+
+  it('omits reasons and inferred links if the cluster has ACLs', async () => {
     await start({ authorizer: { allowEveryoneIfNoAclFound: true } });
     await client.produce([toLetter('pots-dlt', 0)]);
     assert.deepEqual((await readHistory('pots', 0)).deadLetters, [
       { topic: 'pots-dlt', partition: 0, offset: 0, kind: 'deadLetter' },
     ]);
+    for (const topic of ['pots', 'pots-dlt']) await client.produce([{ topic, value: vase }]);
+    assert.equal((await readHistory('pots', 4)).deadLetters, undefined);
   });
 
   it('doctor prints the count, the latest reason and a mismatched listener, and exits with 0', async () => {

@@ -11,6 +11,7 @@ import {
   describeDelivery,
   describeDeliveryState,
   describeHistoryGap,
+  describeInference,
 } from '../../src/diagnosis/history/describeDelivery.ts';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
@@ -111,7 +112,9 @@ function describeException(history: MessageHistory): string | undefined {
 }
 
 function describeGroups({ history, omittedGroups }: ShownHistory): string {
-  const lines = (history.deadLetters ?? []).map(({ topic, reason = '' }) => `→ ${topic} ${reason}`);
+  const lines = (history.deadLetters ?? []).map(
+    (link) => `→ ${link.topic}${describeInference(link, l10n)} ${link.reason ?? ''}`,
+  );
   for (const delivery of history.deliveries)
     lines.push(
       `${delivery.group}: ${describeDeliveryState(delivery, localizer)}. ${describeDelivery(delivery, localizer)}`,

@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { DeadLetterLinks, RecordDetail, RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeDeadLetterLink } from '../../src/diagnosis/history/describeDelivery.ts';
+import { describeDeadLetterLink, describeInference } from '../../src/diagnosis/history/describeDelivery.ts';
 import { icon } from '../icons.ts';
 import { changeFilter } from './messagesActions.ts';
 import { openMessage } from './openMessage.ts';
@@ -11,17 +11,17 @@ type Part = TemplateResult | typeof nothing;
 
 export function renderFailure({ failure }: RecordDetail, links: DeadLetterLinks = {}): Part {
   const { deadLetters = [], original, hasDeadLetterGap } = links;
-  if (failure === undefined && deadLetters.length === 0) {
+  if (failure === undefined && original === undefined && deadLetters.length === 0) {
     if (!hasDeadLetterGap) return nothing;
     return html`<p class="muted">${l10n.t('Not all dead letters were searched for this message.')}</p>`;
   }
   const copies = deadLetters.map((link, index) => {
     const isNewReason = link.reason !== deadLetters[index - 1]?.reason;
     return html`${isNewReason ? renderReason(link.reason) : nothing}
-      <div>${describeDeadLetterLink(link, l10n)}: ${renderLink(link)}${renderGroup(link.group)}</div>`;
+      <div>${describeDeadLetterLink(link, l10n)}: ${renderLink(link)}${describeInference(link, l10n)}${renderGroup(link.group)}</div>`;
   });
   return html`<div class="message-failure">
-    ${renderReason(failure?.reason)}${renderOriginal(failure, original?.isDeleted === true)}${renderStackTrace(failure?.stackTrace)}${copies}
+    ${renderReason(failure?.reason)}${renderOriginal(failure, original)}${renderStackTrace(failure?.stackTrace)}${copies}
   </div>`;
 }
 
@@ -31,13 +31,13 @@ function renderReason(reason: string | undefined): Part {
     : html`<div>${icon('warning', 'warn')} <strong>${reason}</strong></div>`;
 }
 
-function renderOriginal(failure: RecordDetail['failure'], isDeleted: boolean): Part {
-  if (failure?.original === undefined) return nothing;
-  const { original, group } = failure;
-  const target = isDeleted
+function renderOriginal(failure: RecordDetail['failure'], link: DeadLetterLinks['original']): Part {
+  const original = failure?.original ?? link;
+  if (original === undefined) return nothing;
+  const target = link?.isDeleted
     ? l10n.t('{0} (not in this cluster)', formatPosition(original))
     : renderLink(original);
-  return html`<div>${l10n.t('Original message')}: ${target}${renderGroup(group)}</div>`;
+  return html`<div>${l10n.t('Original message')}: ${target}${describeInference(link ?? {}, l10n)}${renderGroup(failure?.group)}</div>`;
 }
 
 function renderGroup(group: string | undefined): Part {

@@ -11,10 +11,11 @@ export interface RecordWithHistory extends StoredRecord {
 
 /** Unknown values are null. */
 export function toHistoryJson(history: MessageHistory | null): object {
-  if (history === null) return { publisher: null, deliveries: null };
+  if (history === null) return { publisher: null, exceptional: null, deliveries: null };
   const { publisher = null, deliveries, ...links } = history;
   return {
     publisher,
+    exceptional: links.deadLetters !== undefined || deliveries.some(({ isExceptional }) => isExceptional),
     deliveries: deliveries.map((delivery) => ({
       group: delivery.group,
       state: delivery.state,

@@ -4,7 +4,11 @@ import { findCommittedOffset } from '../../client/history/inferHistories.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
 import { isSamePartition } from '../../diagnosis/clusterState.ts';
 import { historyResolutionMs } from '../../diagnosis/history/deliveryLog.ts';
-import { describeDelivery, describeDeliveryState } from '../../diagnosis/history/describeDelivery.ts';
+import {
+  describeDelivery,
+  describeDeliveryState,
+  describeInference,
+} from '../../diagnosis/history/describeDelivery.ts';
 import type { GroupDelivery, MessageHistory } from '../../diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../diagnosis/progress/describeProgress.ts';
 import { findIdleReason, type ProgressFact } from '../../diagnosis/progress/groupProgress.ts';
@@ -78,7 +82,8 @@ export function describeCopy(
   const copy = copies.findLast(({ link }) => link.kind === 'deadLetter') ?? copies.at(-1);
   if (copy === undefined) return undefined;
   const { offset, partition, link } = copy;
-  const sentence = l10n.t('Offset {0} of partition {1} was forwarded to {2}.', offset, partition, link.topic);
+  const target = link.topic + describeInference(link, l10n);
+  const sentence = l10n.t('Offset {0} of partition {1} was forwarded to {2}.', offset, partition, target);
   return link.reason === undefined ? sentence : `${sentence} ${link.reason}`;
 }
 

@@ -1,6 +1,18 @@
 /** The links between a failed message and the copies that an application has published, as JSON data. */
 import type { TopicPartition } from '../clusterState.ts';
 
+/**
+ * The evidence for an inferred link. `position`: the dead letter has a partition and an offset, but no topic.
+ * `value`: it has no position, and one earlier message has the same value.
+ */
+export type LinkEvidence = 'position' | 'value';
+
+interface OriginalLink extends TopicPartition {
+  readonly offset: number;
+  readonly isDeleted: boolean;
+  readonly inferredFrom?: LinkEvidence | undefined;
+}
+
 export interface DeadLetterLink extends TopicPartition {
   readonly offset: number;
   /** `unknown` if the topic can be a retry topic or a dead-letter topic. */
@@ -9,6 +21,7 @@ export interface DeadLetterLink extends TopicPartition {
   readonly group: string | undefined;
   /** The exception, as one line. It is untrusted text from a header. A cluster with ACLs omits it. */
   readonly reason: string | undefined;
+  readonly inferredFrom?: LinkEvidence | undefined;
 }
 
 /** Only an Eddy cluster reports the links. */
@@ -18,7 +31,7 @@ export interface DeadLetterLinks {
   /** True if a limit was reached or a partition is unreadable, so `deadLetters` may lack a copy. */
   readonly hasDeadLetterGap?: boolean | undefined;
   /** The message of which this one is a copy. */
-  readonly original?: (TopicPartition & { readonly offset: number; readonly isDeleted: boolean }) | undefined;
+  readonly original?: OriginalLink | undefined;
 }
 
 /** The newest message of a dead-letter topic. */

@@ -75,3 +75,13 @@ export function describeDeadLetterLink({ kind }: Pick<DeadLetterLink, 'kind'>, l
   if (kind === 'deadLetter') return l10n.t('Dead letter');
   return kind === 'retry' ? l10n.t('Retry copy') : l10n.t('Copy after a failure');
 }
+
+/** Returns the text that follows an inferred link, with a leading space. It is empty for other links. */
+export function describeInference(
+  { inferredFrom }: Pick<DeadLetterLink, 'inferredFrom'>,
+  l10n: Localizer,
+): string {
+  if (inferredFrom === undefined) return '';
+  if (inferredFrom === 'value') return ` (${l10n.t('inferred from an identical value')})`;
+  return ` (${l10n.t('topic inferred from its name')})`;
+}

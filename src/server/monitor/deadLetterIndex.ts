@@ -17,6 +17,7 @@ import { isDeadLetterName, isRetryName } from '../../naming/derivedTopics.ts';
 import { RecordError, readBaseOffset, readBaseTimestamp } from '../../protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import type { MessagePosition } from '../control.ts';
+import { type Origin, OriginalFinder } from './originalFinder.ts';
 
 interface Letter {
   readonly link: DeadLetterLink;
@@ -88,7 +89,11 @@ export class DeadLetterIndex {
         return {
           deadLetters: links.length === 0 ? undefined : links.slice(0, maxLinksPerMessage),
           hasDeadLetterGap: hasGap || undefined,
-          original: own && { ...own.original, isDeleted: !hasOriginal(own) },
+          original: own && {
+            ...own.original,
+            isDeleted: !hasOriginal(own),
+            inferredFrom: own.link.inferredFrom,
+          },
         };
       },
       listOriginals: (partition) =>
@@ -104,6 +109,7 @@ export class DeadLetterIndex {
     const previous = this.#scans;
     this.#scans = new Map();
     this.#remainingBytes = maxBytesPerRequest;
+    const finder = new OriginalFinder(this.#inspector);
     let isComplete = true;
     for (const { name: topic, partitionCount } of this.#inspector.listTopics()) {
       const hasFailureName = isDeadLetterName(topic) || isRetryName(topic);
@@ -118,7 +124,7 @@ export class DeadLetterIndex {
         const scan = resumeScan(known, leader);
         scan.hasFailures ||= hasFailureName;
         this.#scans.set(name, scan);
-        this.#scan(scan, leader, { topic, partition });
+        this.#scan(scan, leader, { topic, partition }, finder);
         isComplete &&=
           scan.until >= leader.lastStableOffset && scan.completeFrom <= leader.log.logStartOffset;
       }
@@ -127,7 +133,7 @@ export class DeadLetterIndex {
   }
 
   /** In a topic with an ordinary name, only the first new message is read, unless it has failure headers. */
-  #scan(scan: Scan, leader: Partition, partition: TopicPartition): void {
+  #scan(scan: Scan, leader: Partition, partition: TopicPartition, finder: OriginalFinder): void {
     const end = leader.lastStableOffset;
     if (scan.until >= end || this.#remainingBytes <= 0) return;
     const from = Math.max(scan.until, end - maxDeadLetters);
@@ -137,8 +143,9 @@ export class DeadLetterIndex {
       for (const record of readCommittedRecords(leader, from, codecs)) {
         if (record.offset < from) continue;
         this.#remainingBytes -= Math.max(record.storedSize, minBytesPerMessage);
-        const letter = toLetter(partition, record);
-        if (letter !== undefined) scan.letters.push(letter);
+        const letter = toLetter(partition, record, finder);
+        if (letter === 'gap') missedUntil = record.offset + 1;
+        else if (letter !== undefined) scan.letters.push(letter);
         scan.hasFailures ||= letter !== undefined;
         if (!scan.hasFailures) break;
         if (this.#remainingBytes > 0) continue;
@@ -224,12 +231,17 @@ function readMinTimestamp(batch: Buffer): number {
   return min;
 }
 
-function toLetter({ topic, partition }: TopicPartition, record: DecodedRecord): Letter | undefined {
+function toLetter(
+  { topic, partition }: TopicPartition,
+  record: DecodedRecord,
+  finder: OriginalFinder,
+): Letter | 'gap' | undefined {
   const { offset } = record;
   const headers = isDeadLetterName(topic) ? withEnvelopeHeaders(record) : record.headers;
-  const origin = readFailureOrigin(topic, headers);
-  if (origin === undefined) return undefined;
-  const { timestamp, ...original } = origin;
+  let origin: Origin | 'gap' | undefined = readFailureOrigin(topic, headers);
+  if (isDeadLetterName(topic)) origin ??= finder.find({ ...record, topic, headers });
+  if (origin === undefined || origin === 'gap') return origin;
+  const { timestamp, inferredFrom, ...original } = origin;
   const kind = getKind(topic, record);
   return {
     link: {
@@ -239,6 +251,7 @@ function toLetter({ topic, partition }: TopicPartition, record: DecodedRecord): 
       kind,
       group: readFailedGroup(headers),
       reason: readFailureReason(headers),
+      inferredFrom,
     },
     original,
     maxTimestamp: timestamp ?? record.timestamp + maxClockSkewMs,

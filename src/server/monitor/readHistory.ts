@@ -2,6 +2,7 @@
 import { type ClusterInspector, isMessageBatch } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import type { GroupState, TopicPartition } from '../../diagnosis/clusterState.ts';
+import type { DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
 import {
   type GroupRecord,
   listGroupRecords,
@@ -62,10 +63,11 @@ export function readHistory(
         const isStuck = stuck.some((message) => message.groupId === group && message.offset === offset);
         return { ...toWallClock(delivery, clock), isExceptional: isExceptional || isStuck };
       });
+      const links = deadLetters.findLinks(position);
       histories.push({
         publisher: findPublisher(position),
-        deliveries: found,
-        ...deadLetters.findLinks(position),
+        deliveries: markFailedGroups(found, links),
+        ...links,
       });
       deliveryCount += records.length;
       if (deliveryCount >= maxDeliveriesPerResponse) return histories;
@@ -130,6 +132,21 @@ function listStuck({ stuck, deliveries }: HistorySource, name: TopicPartition): 
       offset >= (log.committed ?? 0)
     );
   });
+}
+
+/** If a copy does not name its group, the group is known only if no other can have received the message. */
+function markFailedGroups(
+  deliveries: readonly GroupDelivery[],
+  { deadLetters }: DeadLetterLinks,
+): readonly GroupDelivery[] {
+  if (deadLetters === undefined) return deliveries;
+  const [receiver, other] = deliveries.filter(({ count }) => count !== 0);
+  const isOnlyReceiver = other === undefined && receiver?.count !== undefined;
+  const failed = new Set(deadLetters.map(({ group }) => group));
+  if (isOnlyReceiver && failed.has(undefined)) failed.add(receiver.group);
+  return deliveries.map((delivery) =>
+    failed.has(delivery.group) ? { ...delivery, isExceptional: true } : delivery,
+  );
 }
 
 /** Spring seeks to the next message after it has forwarded one, also if it has not retried that one. */
