@@ -78,6 +78,11 @@ export class MemberIndex {
     return departure.at >= (this.#byMemberId.get(memberId)?.activeAt ?? 0) ? departure : undefined;
   }
 
+  /** Returns true if the member had left its group before the given time. */
+  hadLeft(memberId: string, at: number): boolean {
+    return (this.findLeave(memberId)?.at ?? at) < at;
+  }
+
   /** Returns the time of the member's last request if it has missed several heartbeats since. */
   findSilenceStart(memberId: string, now: number): number | undefined {
     const activeAt = this.#byMemberId.get(memberId)?.activeAt ?? now;

@@ -114,6 +114,7 @@ export function findSymptom(stall: Stall, consumers: Consumers, now: number): Sy
       now - at <= maxRetryAgeMs &&
       offset >= (stall.committed ?? 0) &&
       offset <= lastSuspect &&
+      !consumers.members.hadLeft(client.memberId, at) &&
       !consumers.members.hadStopped(client.memberId, at),
   );
   if (retry !== undefined && !mayBeBounded(stall, retry.count))
@@ -171,8 +172,9 @@ function hasOnlyOutliers({ backlog }: Stall): boolean {
 function findCrash(stall: Stall, reader: Reader, { members }: Consumers): Symptom | undefined {
   const { backlog, client, group } = stall;
   const { delivery, connection } = reader;
-  // A delivery after the member's last heartbeat went to another group with the same client ID.
+  // A delivery after the member's last heartbeat or leave went to another group with the same client ID.
   if (delivery === undefined || members.isSilent(client.memberId, delivery.at)) return undefined;
+  if (members.hadLeft(client.memberId, delivery.at)) return undefined;
   const hasStoppedPromptly = connection.fetchedAt - delivery.at < maxCommitDelayMs;
   const isSuspect = ({ offset }: Outlier): boolean => {
     if (offset === backlog.firstOffset && group.offsets.length > 0) return true;

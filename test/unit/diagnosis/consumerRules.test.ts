@@ -185,6 +185,20 @@ describe('poll-timeout', () => {
 });
 
 describe('never-commits', () => {
+  for (const fetches of [[10], [10, 10, 10, 10, 10]])
+    it(`ignores ${fetches.length} deliveries to another group just after the consumer has left`, () => {
+      const scenario = new ConsumerScenario('kafkajs').publish(10).start().fetch(0).commit(10);
+      scenario.run(2);
+      scenario.stop().run(1);
+      scenario
+        .poison()
+        .switchToOtherGroup()
+        .fetch(...fetches)
+        .kill()
+        .run(30);
+      assert.deepEqual([...scenario.reported], []);
+    });
+
   it('reports a restart that repeats the messages, until the first commit', () => {
     const scenario = new ConsumerScenario('librdkafka').publish(5);
     scenario.start().fetch(0, 5).run(3);
