@@ -202,7 +202,7 @@ export interface Cluster extends AsyncDisposable {
    */
   advance(duration: string | number): Promise<void>;
   /**
-   * Removes the messages of all topics, and publishes the seed messages of `file` again. Topics, configs,
+   * Removes the messages of your topics, and publishes the seed messages of `file` again. Topics, configs,
    * schemas and ACLs stay, and connected clients keep working. Offsets continue instead of restarting at 0.
    */
   reset(): Promise<void>;

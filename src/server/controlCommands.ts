@@ -29,7 +29,7 @@ export const faultCommandHelp = `  kill N       stop broker N without a clean sh
   advance TIME move the clock forward, for example by 7d or 45s, to expire sessions, transactions and messages`;
 
 export const controlCommandHelp = `${faultCommandHelp}
-  reset        remove the messages of all topics, and run the cluster file's seed files again
+  reset        remove the messages of your topics, and run the cluster file's seed files again
   status       show the port and state of each broker, and memory use in bytes
   quit         stop the cluster, like Ctrl+C
 `;
