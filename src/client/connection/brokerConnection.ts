@@ -15,6 +15,7 @@ import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { logIn } from '../auth/login.ts';
 import { brokerError, type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
+import type { NetworkUsage } from './networkUsage.ts';
 import { toNodeTlsOptions } from './tlsOptions.ts';
 
 export interface BrokerAddress {
@@ -29,6 +30,8 @@ interface ConnectionOptions {
   readonly requestTimeoutMs: number;
   /** Runs when the socket is open, before the login. If it rejects, the connection fails. */
   readonly verify?: (() => Promise<void>) | undefined;
+  /** The counters that this connection adds to. */
+  readonly usage?: NetworkUsage;
 }
 
 /** The timeout for the TCP and TLS handshakes. */
@@ -154,6 +157,7 @@ export class BrokerConnection {
       this.#responseTimeoutMs,
       `The broker did not respond to ${api.name}`,
     );
+    this.#countRequest(api, parts);
     this.#socket.cork();
     for (const part of parts) this.#socket.write(part);
     // The callback of this empty write runs after the request has been written, and resolves `pendingFrame`.
@@ -163,6 +167,8 @@ export class BrokerConnection {
     this.#socket.uncork();
     const frame = await pendingFrame;
     if (!expectsResponse) return undefined as never;
+    const { usage } = this.#options;
+    if (usage !== undefined && api.name === 'Fetch') usage.fetchedBytes += frame.length;
     const reader = new Reader(frame);
     decodeResponseHeader(reader, api, version);
     const response = api.response.read(version, reader) as Decoded<A['response']>;
@@ -206,6 +212,14 @@ export class BrokerConnection {
     });
   }
 
+  #countRequest(api: Api, parts: readonly Uint8Array[]): void {
+    const { usage } = this.#options;
+    if (usage === undefined) return;
+    usage.requests += 1;
+    if (api.name === 'Fetch') usage.fetchRequests += 1;
+    for (const part of parts) usage.sentBytes += part.length;
+  }
+
   #settle(correlationId: number, frame: Buffer): void {
     const pending = this.#pending.get(correlationId);
     this.#pending.delete(correlationId);
@@ -213,6 +227,8 @@ export class BrokerConnection {
   }
 
   #receive(chunk: Buffer): void {
+    const { usage } = this.#options;
+    if (usage !== undefined) usage.receivedBytes += chunk.length;
     try {
       this.#frames.feed(chunk, (frame) => this.#settle(new Reader(frame).int32(), frame));
     } catch (error) {

@@ -8,6 +8,7 @@ import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { brokerError, type KafkaError, localError, type Permission, toKafkaError } from '../errors.ts';
 import type { ClusterProfile } from '../model.ts';
 import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
+import { getNetworkUsage } from './networkUsage.ts';
 import { requireEddyBroker } from './requireEddyBroker.ts';
 
 interface ConnectionPoolOptions {
@@ -204,7 +205,8 @@ export class ConnectionPool {
     const { clientId, requestTimeoutMs = 10_000 } = this.#options;
     const { security, requiresEddy } = this.#profile;
     const verify = requiresEddy ? () => requireEddyBroker(address, security?.tls) : undefined;
-    return new BrokerConnection(address, { clientId, security, requestTimeoutMs, verify });
+    const usage = getNetworkUsage(this.#profile);
+    return new BrokerConnection(address, { clientId, security, requestTimeoutMs, verify, usage });
   }
 }
 
