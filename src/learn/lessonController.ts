@@ -226,9 +226,9 @@ export class LessonController {
     if (isOpen) this.#stopPolling ??= this.#deps.every(pollIntervalMs, () => this.#tick());
     else this.#stopPolling = void this.#stopPolling?.();
     if (this.#isVisible) {
-      this.#topicWatch ??= this.#deps.live.watch((topics) =>
-        topics.filter(({ name }) => name === learnTopic),
-      );
+      this.#topicWatch ??= this.#deps.live.watch((topics) => ({
+        topics: topics.filter(({ name }) => name === learnTopic).map(({ name }) => name),
+      }));
     } else this.#topicWatch = void this.#topicWatch?.dispose();
   }
 

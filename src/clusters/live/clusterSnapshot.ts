@@ -7,9 +7,10 @@ import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../client/mo
 import type { PartitionMessageCount } from '../../diagnosis/clusterState.ts';
 import { needsAttention } from '../../diagnosis/progress/needsAttention.ts';
 import { type OpenTransactions, readTransactions } from './openTransactions.ts';
+import type { TopicDetails } from './topicDetails.ts';
 
 export interface ClusterSnapshot {
-  /** The time of the metadata response, in milliseconds since the epoch. */
+  /** The time of the last poll, in milliseconds since the epoch. */
   readonly at: number;
   /**
    * True if the controller quorum has no majority. No leader can be elected, so the leaders in the metadata
@@ -24,15 +25,30 @@ export interface ClusterSnapshot {
   /** The partition reassignments in progress. */
   readonly reassignments?: readonly PartitionReassignmentInfo[];
   readonly transactions?: OpenTransactions;
+  /** The time of each topic's `offsets`. Undefined on a local cluster, where every poll reads all of them. */
+  readonly offsetsAt?: ReadonlyMap<string, number>;
+  /** The time of the complete topic list. Undefined on a local cluster. */
+  readonly topicsAt?: number;
+  /** The size and retention of the `detailedTopics` that have been read. */
+  readonly topicDetails?: ReadonlyMap<string, TopicDetails>;
 }
 
 export interface PolledGroup extends GroupDetail {
   /** The time of the coordinator's response, in milliseconds since the epoch. */
   readonly at?: number;
+  /** True if the group is listed but has not been read yet. It has a `failure`, which is not an error. */
+  readonly isPending?: boolean;
   /** True if the data is from an earlier snapshot, because the coordinator is not responding. */
   readonly lastKnown?: boolean;
   /** The last progress of such a group, if it needed attention. An outage does not fix its problem. */
   readonly lastWarning?: GroupDetail['progress'];
+}
+
+const maxFreshAgeMs = 30_000;
+
+/** Returns true if data from the time `at` is so old that a view must show its age. */
+export function isStale(snapshot: Pick<ClusterSnapshot, 'at'>, at: number | undefined): at is number {
+  return at !== undefined && snapshot.at - at > maxFreshAgeMs;
 }
 
 /**

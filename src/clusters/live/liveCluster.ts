@@ -8,7 +8,7 @@ import { Emitter } from '../../base/emitter.ts';
 import { defaultPollIntervalMs, Poller } from '../../base/poller.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { type KafkaErrorFields, localError, toKafkaError } from '../../client/errors.ts';
-import type { ClusterInfo, GroupDetail, TopicInfo } from '../../client/model.ts';
+import type { ClusterInfo, GroupDetail } from '../../client/model.ts';
 import type { NodeStatus } from '../../server/control.ts';
 import { hasMajority, withoutDeadBrokers } from '../embedded/majority.ts';
 import {
@@ -18,6 +18,7 @@ import {
   type ReadableCluster,
   readClusterDetails,
 } from './clusterSnapshot.ts';
+import { type DemandSelector, mergeDemands } from './demand.ts';
 import { withSlowWarning } from './withSlowWarning.ts';
 
 /** The subset of `WindowClusters` that describes the selected cluster. */
@@ -31,9 +32,6 @@ export interface WatchedCluster {
   /** Fires when the embedded cluster or one of its nodes starts or stops. */
   onDidChangeStatus(listener: () => void): Disposable;
 }
-
-/** Selects the topics whose offsets a view shows. A cluster can have too many topics to read them all. */
-export type VisibleTopicSelector = (topics: readonly TopicInfo[]) => readonly TopicInfo[];
 
 /**
  * A remote cluster is polled less often, because other people also use it and the Kafka view may stay open
@@ -52,7 +50,7 @@ export class LiveCluster {
     () => this.#poll(),
     () => (this.#clusters.remote === undefined ? defaultPollIntervalMs : remotePollIntervalMs),
   );
-  readonly #watchers = new Set<{ readonly selectTopics: VisibleTopicSelector }>();
+  readonly #watchers = new Set<{ readonly select: DemandSelector }>();
   readonly #changed = new Emitter();
   readonly #disposables = new DisposableStore();
   #metadata: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
@@ -93,8 +91,8 @@ export class LiveCluster {
   readonly onDidChange = this.#changed.event;
 
   /** Polls immediately and then periodically, until the returned object is disposed. */
-  watch(selectTopics: VisibleTopicSelector = () => []): Disposable {
-    const watcher = { selectTopics };
+  watch(select: DemandSelector = () => ({})): Disposable {
+    const watcher = { select };
     this.#watchers.add(watcher);
     this.#poller.setActive(true);
     return {
@@ -103,6 +101,11 @@ export class LiveCluster {
         if (this.#watchers.size === 0) this.#poller.setActive(false);
       },
     };
+  }
+
+  /** Reads the data that a view has just started to show. Call it when the result of a selector changes. */
+  async updateDemand(): Promise<void> {
+    if (this.#watchers.size > 0) await this.#poller.pollNow();
   }
 
   /** Polls immediately. Without watchers, it reads only the metadata. Errors are reported in `failure`. */
@@ -187,17 +190,9 @@ export class LiveCluster {
     // An unresponsive broker delays its offsets and groups, but the metadata can already be shown.
     const earlyUpdateTimer = setTimeout(() => this.#fireChange(), detailsGraceMs);
     try {
-      const visibleTopics = [...this.#watchers].flatMap(({ selectTopics }) =>
-        selectTopics(cluster.topics).map(({ name }) => name),
-      );
       const { groups = [], transactions } = this.#details ?? {};
-      const polled = await readClusterDetails(
-        service,
-        cluster,
-        [...new Set(visibleTopics)],
-        groups,
-        transactions,
-      );
+      const demand = mergeDemands([...this.#watchers].map(({ select }) => select(cluster.topics, groups)));
+      const polled = await readClusterDetails(service, cluster, [...demand.topics], groups, transactions);
       const details = await addProgress(this.#getProgressReader(service), polled);
       if (this.#clusters.current?.service === service) this.#details = details;
       // The requests above contacted every broker. Read the metadata again, because an unreachable broker may

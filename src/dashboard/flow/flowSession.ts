@@ -76,7 +76,7 @@ export class FlowSession implements ViewSession {
     const { live, findings, flowCode } = this.#deps;
     this.#outdatedOffsets = live.snapshot?.offsets;
     this.#subscriptions = [
-      live.watch((topics) => this.#selectCountedTopics(topics)),
+      live.watch((topics) => ({ topics: this.#selectCountedTopics(topics).map(({ name }) => name) })),
       findings.watch(),
       flowCode.onDidChange(() => this.#update()),
     ];

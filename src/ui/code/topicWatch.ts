@@ -58,7 +58,9 @@ export class TopicWatch implements vscode.Disposable {
       // Without polling, the summaries would become outdated.
       this.#summaries = undefined;
     } else if (this.#polling === undefined) {
-      this.#polling = this.#live.watch((all) => all.filter(({ name }) => this.#topics.has(name)));
+      this.#polling = this.#live.watch((all) => ({
+        topics: all.filter(({ name }) => this.#topics.has(name)).map(({ name }) => name),
+      }));
     } else if (hasNewTopic) {
       void this.#live.refresh();
     }

@@ -273,7 +273,9 @@ export class Explorer implements vscode.Disposable {
     this.#polling?.dispose();
     this.#polling = isAnyViewVisible
       ? vscode.Disposable.from(
-          this.#live.watch((topics) => this.#topicsNeedingOffsets(topics)),
+          this.#live.watch((topics) => ({
+            topics: this.#topicsNeedingOffsets(topics).map(({ name }) => name),
+          })),
           this.#findings.watch(),
         )
       : undefined;

@@ -132,7 +132,7 @@ describe('when a broker is isolated', () => {
     const never = () => ({ dispose: () => undefined });
     const clusters = { current: { service }, remote: {}, control: undefined };
     const live = new LiveCluster({ ...clusters, onDidChange: never, onDidChangeStatus: never });
-    live.watch((topics) => topics.filter(({ internal }) => !internal));
+    live.watch((topics) => ({ topics: topics.filter(({ internal }) => !internal).map(({ name }) => name) }));
     clean.defer(async () => live.dispose());
     return async () => {
       await live.refresh();

@@ -88,8 +88,10 @@ describe('LiveCluster', () => {
   });
 
   it('refreshes once for all watchers, with the offsets that any of them needs', async () => {
-    live.watch((topics) => topics.filter(({ name }) => name === orders));
-    live.watch((topics) => topics);
+    live.watch((topics) => ({
+      topics: topics.filter(({ name }) => name === orders).map(({ name }) => name),
+    }));
+    live.watch((topics) => ({ topics: topics.map(({ name }) => name) }));
     await live.refresh();
     const singleRefresh = ['metadata', `offsets of ${orders} and __consumer_offsets`, 'groups'];
     assert.deepEqual(requests.slice(-3), singleRefresh);
@@ -157,7 +159,7 @@ describe('LiveCluster', () => {
     });
     const { at } = live.snapshot as { at: number };
     await clock.advance(5);
-    live.watch((topics) => topics);
+    live.watch((topics) => ({ topics: topics.map(({ name }) => name) }));
     live.onDidChange(() => changeCount++);
     await clock.advance(1_100);
     assert.equal(changeCount, 1);
