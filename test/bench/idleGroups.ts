@@ -55,18 +55,20 @@ export async function joinGroups(
 }
 
 /** Returns the connection to the coordinator, and the fields that identify the member in a request. */
-export async function joinGroup(brokers: readonly RawConnection[], groupId: string) {
+export async function joinGroup(
+  brokers: readonly RawConnection[],
+  groupId: string,
+  assigned = { topic, partitions: [0] },
+) {
   const found = await brokers[0]?.request(findCoordinatorApi, 2, { key: groupId, keyType: 0 });
   const broker = brokers[(found?.nodeId ?? 0) - 1];
   assert.ok(broker !== undefined, `${groupId} has no coordinator`);
-  const protocols = [{ name: 'range', metadata: encodeSubscription([topic]) }];
+  const protocols = [{ name: 'range', metadata: encodeSubscription([assigned.topic]) }];
   const request = { groupId, memberId: '', sessionTimeoutMs: 120_000, protocolType: 'consumer', protocols };
   const joined = await broker.request(joinGroupApi, 3, { ...request, rebalanceTimeoutMs: 60_000 });
   assert.ok(joined?.errorCode === 0, `${groupId} could not be joined`);
   const member = { groupId, generationId: joined.generationId, memberId: joined.memberId };
-  const assignments = [
-    { memberId: joined.memberId, assignment: encodeAssignment([{ topic, partitions: [0] }]) },
-  ];
+  const assignments = [{ memberId: joined.memberId, assignment: encodeAssignment([assigned]) }];
   assert.equal((await broker.request(syncGroupApi, 2, { ...member, assignments }))?.errorCode, 0);
   return { broker, member };
 }
