@@ -84,11 +84,16 @@ function createServices(context: vscode.ExtensionContext) {
   const keys = new KeyStore(context.secrets, join(context.globalStorageUri.fsPath, 'certificates'));
   const local = createLocalCluster(context, keys, log);
   const clusters = new WindowClusters(local, remotes, context.workspaceState, log);
-  const live = new LiveCluster(clusters);
-  const findings = new LiveFindings();
-  const topics = new KnownTopics(live);
   const conventions = new Conventions();
   const names = new WorkspaceNames(createLintThread(context), conventions, log);
+  const live = new LiveCluster(clusters, {
+    store: context.globalState,
+    index: names.index,
+    startScan: () => names.startScan(),
+    getProfileId: () => clusters.selected,
+  });
+  const findings = new LiveFindings();
+  const topics = new KnownTopics(live);
   const payloads = new WorkspacePayloads(names.index, log);
   const naming = new TopicNaming(conventions);
   const activities = new Activities();

@@ -51,6 +51,10 @@ export class FolderProject {
 
   readonly checkTypeId: TypeIdCheck = (query) => this.#index.checkTypeId(query);
 
+  get index(): Pick<WorkspaceIndex, 'model' | 'onDidChange'> {
+    return this.#index;
+  }
+
   async readCode(): Promise<WorkspaceModel> {
     await this.#refresh();
     return this.#index.model;

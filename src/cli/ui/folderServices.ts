@@ -1,7 +1,10 @@
 /** Creates the cluster and the project that the dashboard sessions of all tabs share. */
+
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { every } from '../../base/every.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { getUserStateFolder } from '../../base/userStateFolder.ts';
 import { Activities } from '../../clusters/live/activities.ts';
 import { openFindingSource } from '../../clusters/live/findingSource.ts';
 import { LiveCluster } from '../../clusters/live/liveCluster.ts';
@@ -15,6 +18,7 @@ import { mergeServerOptions } from '../../project/mergeServerOptions.ts';
 import type { FolderScanner } from '../../workspace/workspaceIndex.ts';
 import { ConnectedCluster, type ConnectOptions } from './connectCluster.ts';
 import { FolderProject } from './folderProject.ts';
+import { openFocusStore } from './openFocusStore.ts';
 
 export interface FolderServicesOptions extends ConnectOptions {
   /** The absolute path of the folder with the code. */
@@ -38,7 +42,12 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
   const { folder, warn, scanner = openBackgroundScanner() } = options;
   const cluster = new ConnectedCluster(options);
   const project = new FolderProject(folder, scanner, warn);
-  const live = new LiveCluster(cluster);
+  const live = new LiveCluster(cluster, {
+    store: openFocusStore(join(getUserStateFolder(), 'ui'), warn),
+    index: project.index,
+    startScan: () => void project.readCode(),
+    getProfileId: () => cluster.choices.selected,
+  });
   const activities = new Activities();
   const practice = new PracticePool(activities, live);
   const access = toAccess(cluster, project, options);

@@ -11,6 +11,7 @@ import { type KafkaErrorFields, localError, toKafkaError } from '../../client/er
 import type { ClusterInfo, GroupDetail } from '../../client/model.ts';
 import type { NodeStatus } from '../../server/control.ts';
 import { hasMajority, withoutDeadBrokers } from '../embedded/majority.ts';
+import { ClusterFocus, type FocusSources } from './clusterFocus.ts';
 import {
   addProgress,
   type ClusterDetails,
@@ -45,6 +46,7 @@ const remotePollIntervalMs = 5_000;
 const detailsGraceMs = 1_000;
 
 export class LiveCluster {
+  readonly focus: ClusterFocus;
   readonly #clusters: WatchedCluster;
   readonly #poller = new Poller(
     () => this.#poll(),
@@ -64,9 +66,15 @@ export class LiveCluster {
   /** The `refreshTopics` request in progress. */
   #topicRefresh: Promise<void> | undefined;
 
-  constructor(clusters: WatchedCluster) {
+  constructor(clusters: WatchedCluster, focusSources?: FocusSources) {
     this.#clusters = clusters;
+    this.focus = new ClusterFocus(() => clusters.remote !== undefined, focusSources);
     this.#disposables.addAll(
+      this.focus,
+      this.focus.onDidChange(() => {
+        this.#fireChange();
+        void this.updateDemand();
+      }),
       clusters.onDidChange(() => this.#reset()),
       clusters.onDidChangeStatus(() => this.#fireChange()),
     );

@@ -1,0 +1,41 @@
+/** Stores the focus of `eddy ui` in one file per cluster, so that parallel runs do not overwrite each other. */
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { errorMessage } from '../../base/errors.ts';
+import { makeDirectory } from '../../base/makeDirectory.ts';
+import { readSmallFileSync } from '../../base/readSmallFile.ts';
+import { writeFile } from '../../base/retryingFs.ts';
+import type { FocusStore } from '../../clusters/live/clusterFocus.ts';
+
+const maxFileBytes = 1_000_000;
+
+export function openFocusStore(folder: string, warn: (message: string) => void): FocusStore {
+  const values = new Map<string, unknown>();
+  const toPath = (key: string): string =>
+    join(folder, `focus-${createHash('sha256').update(key).digest('hex').slice(0, 16)}.json`);
+  const read = (path: string): unknown => {
+    try {
+      return JSON.parse(readSmallFileSync(path, maxFileBytes) || 'null');
+    } catch {
+      warn(`the focus in ${path} is ignored, because it is not valid JSON. Select Edit Focus to replace it`);
+      return undefined;
+    }
+  };
+  let lastWrite = Promise.resolve();
+  return {
+    get(key) {
+      if (!values.has(key)) values.set(key, read(toPath(key)));
+      return values.get(key);
+    },
+    update(key, value) {
+      values.set(key, value);
+      lastWrite = lastWrite
+        .then(() => makeDirectory(folder))
+        .then(() => writeFile(toPath(key), JSON.stringify(value)))
+        .catch((error: unknown) =>
+          warn(`the focus applies to this run only, because it cannot be stored: ${errorMessage(error)}`),
+        );
+      return lastWrite;
+    },
+  };
+}
