@@ -1,4 +1,4 @@
-/** Parses durations such as `500ms`, `1.5s`, `10m`, `12h` and `7d`. Each caller checks its own limits. */
+/** Parses durations such as `500ms`, `1.5s` and `7d`, and formats ages. Each caller checks its own limits. */
 
 const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
@@ -12,4 +12,16 @@ export function parseDuration(text: string): number | undefined {
 export function parseTimeAgo(text: string, now: number): number | undefined {
   const agoMs = parseDuration(text.replace(/^-/, '').replace(/(?<=\d)\s+(?=[a-z])/, ''));
   return agoMs === undefined ? undefined : now - agoMs;
+}
+
+/**
+ * Rounds down to coarse steps. A row that changes every second is hard to read, and each change closes its
+ * context menu.
+ */
+export function roundedAgeText(ageMs: number): string {
+  const minutes = Math.floor(ageMs / 60_000);
+  if (minutes < 1) return `${Math.floor(ageMs / 10_000) * 10} s`;
+  if (minutes < 120) return `${minutes} min`;
+  const hours = Math.floor(minutes / 60);
+  return hours < 48 ? `${hours} h` : `${Math.floor(hours / 24)} d`;
 }

@@ -30,7 +30,8 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
     const sorted = described.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
     const terminal = getTerminal();
     const isPipedText = format === 'text' && terminal === undefined;
-    const groups = await new ProgressReader(service).addProgress(sorted, { readsMessages: !isPipedText });
+    const readsMessages = format === 'json' || (name !== undefined && !isPipedText);
+    const groups = await new ProgressReader(service).addProgress(sorted, { readsMessages });
     if (isPipedText) {
       await writeStyled(formatPipedTable(groups.map(toPipedGroup).flatMap(listGroupRows)));
       for (const warning of groups.flatMap(beyondEndWarnings)) printError(warning);

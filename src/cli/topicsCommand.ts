@@ -36,7 +36,7 @@ export async function topicsCommand(args: readonly string[]): Promise<number> {
     const offsets = await service.offsets(userTopics.map(({ name }) => name));
     const terminal = getTerminal();
     if (format === 'text' && terminal !== undefined) {
-      const counts = await new ProgressReader(service).countMessages(offsets);
+      const counts = await new ProgressReader(service).countMessages(offsets, { readsMessages: false });
       await writeStyled(formatTerminalTable(userTopics, counts, terminal));
       return 0;
     }

@@ -19,18 +19,6 @@ export function partitionsText(count: number, l10n: FormattingLocalizer): string
   return count === 1 ? l10n.t('1 partition') : l10n.t('{0} partitions', l10n.count(count));
 }
 
-/**
- * Rounds down to coarse steps. A row that changes every second is hard to read, and each change closes its
- * context menu.
- */
-export function roundedAgeText(ageMs: number): string {
-  const minutes = Math.floor(ageMs / 60_000);
-  if (minutes < 1) return `${Math.floor(ageMs / 10_000) * 10} s`;
-  if (minutes < 120) return `${minutes} min`;
-  const hours = Math.floor(minutes / 60);
-  return hours < 48 ? `${hours} h` : `${Math.floor(hours / 24)} d`;
-}
-
 export function membersText(count: number, l10n: FormattingLocalizer): string {
   return count === 1 ? l10n.t('1 member') : l10n.t('{0} members', l10n.count(count));
 }

@@ -3,6 +3,7 @@
  * because VS Code closes the tooltip and the context menu of a row whenever the row changes.
  */
 
+import { roundedAgeText } from '../base/duration.ts';
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { PartialProgress } from '../client/groups/groupsOfTopic.ts';
 import type { GroupPartition } from '../client/model.ts';
@@ -14,7 +15,6 @@ import {
 } from '../diagnosis/progress/describeProgress.ts';
 import type { Progress } from '../diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
-import { roundedAgeText } from './labels.ts';
 import type { ItemView } from './tree.ts';
 
 /** The maximum number of partitions that a tooltip lists. */

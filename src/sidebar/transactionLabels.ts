@@ -1,8 +1,8 @@
 /** Row texts for topics in which an open transaction blocks consumers. */
 
+import { roundedAgeText } from '../base/duration.ts';
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { BlockedPartition } from '../clusters/live/openTransactions.ts';
-import { roundedAgeText } from './labels.ts';
 
 export function transactionWaitText(
   blockedPartition: BlockedPartition | undefined,

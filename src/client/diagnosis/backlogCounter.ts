@@ -22,22 +22,47 @@ interface Sample {
   readonly at: number;
   /** Set after a read has failed, usually for lack of permission. */
   retryAt?: number;
+  failureCount?: number;
 }
 
 interface SampleRequest extends BoundedRange {
   readonly sample: Sample;
+  readonly backlog: Backlog;
 }
 
 export interface Backlog extends TopicPartition {
   readonly from: number;
+  /** True if a consumer has the partition. Such a backlog is read before those of stopped groups. */
+  readonly isOwned?: boolean;
+  /** True if the first message is needed now, to confirm a stall or to describe a single group. */
+  readonly isUrgent?: boolean;
 }
 
-/** The limits of one sample. A broker exceeds the size only to return a single larger batch. */
+type RangeSource = Pick<ProgressSource, 'now' | 'getRange'>;
+
+interface ReadLimits {
+  /** A broker exceeds the size only to return a single larger batch. */
+  readonly maxSampleBytes: number;
+  readonly maxPartitionsPerFetch: number;
+  /** A fetch has one position per partition, so groups need separate ones. */
+  readonly maxFetches: number;
+  /** The time for which a backlog that is not urgent must have had the same start. */
+  readonly minAgeMs: number;
+}
+
+const commandLimits: ReadLimits = {
+  maxSampleBytes: 64 * 1024,
+  maxPartitionsPerFetch: 32,
+  maxFetches: 3,
+  minAgeMs: 0,
+};
+export const backgroundLimits: ReadLimits = {
+  maxSampleBytes: 16 * 1024,
+  maxPartitionsPerFetch: 12,
+  maxFetches: 1,
+  minAgeMs: 8_000,
+};
 const maxSampleOffsets = 1_000;
-const maxSampleBytes = 64 * 1024;
-/** The limits of one call of `read`. A fetch has one position per partition, so groups need separate ones. */
-const maxPartitionsPerFetch = 32;
-const maxFetches = 3;
 const timeoutMs = 3_000;
 const maxSamples = 20_000;
 /** Compaction can remove messages that were counted. */
@@ -62,45 +87,72 @@ export class BacklogCounter {
     return { count: sample.count + unread, first: sample.first, isApproximate: unread > 0 };
   }
 
-  /** Reads the parts of the backlogs that are not known yet, smallest first. Never rejects. */
-  async read(backlogs: readonly Backlog[], source: Pick<ProgressSource, 'now' | 'getRange'>): Promise<void> {
+  /** Returns the backlogs that `read` would fetch now. */
+  listDue(backlogs: readonly Backlog[], source: RangeSource, limits: ReadLimits): readonly Backlog[] {
+    return this.#planFetches(backlogs, source, limits).flatMap((fetch) =>
+      [...fetch.values()].map(({ backlog }) => backlog),
+    );
+  }
+
+  /** Reads the parts of the backlogs that are not known yet, and returns their size in bytes. Never rejects. */
+  async read(backlogs: readonly Backlog[], source: RangeSource, limits = commandLimits): Promise<number> {
+    const fetches = this.#planFetches(backlogs, source, limits);
+    const sizes = await Promise.all(fetches.map((fetch) => this.#fetch(fetch, source.now, limits)));
+    return sizes.reduce((sum, size) => sum + size, 0);
+  }
+
+  #planFetches(
+    backlogs: readonly Backlog[],
+    source: RangeSource,
+    limits: ReadLimits,
+  ): readonly Map<string, SampleRequest>[] {
     this.#startedAt ??= source.now;
-    const unique = new Map(backlogs.map((backlog) => [toKey(backlog), backlog]));
+    const ascending = backlogs.toSorted((a, b) => getPriority(a) - getPriority(b));
+    const unique = new Map(ascending.map((backlog) => [toKey(backlog), backlog]));
     const pending = [...unique.values()]
-      .flatMap((backlog) => this.#plan(backlog, source) ?? [])
-      .sort((a, b) => a.until - a.offset - (b.until - b.offset));
-    const fetches = Array.from({ length: maxFetches }, () => new Map<string, SampleRequest>());
+      .flatMap((backlog) => this.#plan(backlog, source, limits) ?? [])
+      .sort(
+        (a, b) =>
+          getPriority(b.backlog) - getPriority(a.backlog) || a.until - a.offset - (b.until - b.offset),
+      );
+    const fetches = Array.from({ length: limits.maxFetches }, () => new Map<string, SampleRequest>());
     for (const request of pending) {
       const name = formatPartition(request);
-      fetches.find((fetch) => !fetch.has(name) && fetch.size < maxPartitionsPerFetch)?.set(name, request);
+      fetches
+        .find((fetch) => !fetch.has(name) && fetch.size < limits.maxPartitionsPerFetch)
+        ?.set(name, request);
     }
-    await Promise.all(fetches.filter(({ size }) => size > 0).map((fetch) => this.#fetch(fetch, source.now)));
+    return fetches.filter(({ size }) => size > 0);
   }
 
-  #plan(
-    backlog: Backlog,
-    { now, getRange }: Pick<ProgressSource, 'now' | 'getRange'>,
-  ): SampleRequest | undefined {
-    const { topic, partition, from } = backlog;
-    const lastStable = getRange(backlog)?.lastStable ?? from;
-    if (from >= lastStable) return undefined;
-    const key = toKey(backlog);
-    const known = this.#samples.get(key);
-    const isValid = known !== undefined && known.until <= lastStable && now - known.at <= sampleLifetimeMs;
-    const sample = isValid ? known : { until: from, count: 0, sizeBytes: 0, first: undefined, at: now };
-    this.#samples.set(key, sample);
-    const isLarge = lastStable - from > maxSampleOffsets;
-    // A large backlog stays approximate, so only its first message matters.
-    if (isLarge && sample.first !== undefined) return undefined;
+  #plan(backlog: Backlog, { now, getRange }: RangeSource, limits: ReadLimits): SampleRequest | undefined {
+    const { topic, partition, from, isUrgent } = backlog;
+    const until = getRange(backlog)?.lastStable ?? from;
+    if (from >= until) return undefined;
+    const isNew = !this.#samples.has(toKey(backlog));
+    const empty = { until: from, count: 0, sizeBytes: 0, first: undefined, at: now };
+    const known = this.#samples.getOrCreate(toKey(backlog), () => empty);
+    if (now < (known.retryAt ?? 0)) return undefined;
+    const isLarge = until - from > maxSampleOffsets;
     // Groups that advance between two polls would cause constant reading on a busy cluster.
-    if (known === undefined && (isLarge || now - (this.#startedAt ?? now) > timeoutMs)) return undefined;
-    const until = Math.min(lastStable, sample.until + maxSampleOffsets);
-    if (sample.until >= until || sample.sizeBytes >= maxSampleBytes || now < (sample.retryAt ?? 0))
-      return undefined;
-    return { topic, partition, offset: sample.until, until, sample };
+    const mayAdvance = isNew && (isLarge || now - (this.#startedAt ?? now) > timeoutMs);
+    if (!isUrgent && (mayAdvance || now - known.at < limits.minAgeMs)) return undefined;
+    // An expired sample stays in use until its replacement is fetched, so that the count is stable.
+    const isExpired = known.count > 0 && now - known.at > sampleLifetimeMs;
+    const sample = isExpired || known.until > until ? empty : known;
+    // A large backlog is read once. Each further read of a compacted topic would lower its count.
+    if (isLarge && sample.first !== undefined) return undefined;
+    if (sample.until >= until || sample.sizeBytes >= limits.maxSampleBytes) return undefined;
+    return { topic, partition, offset: sample.until, until, sample, backlog };
   }
 
-  async #fetch(requests: Map<string, SampleRequest>, now: number): Promise<void> {
+  async #fetch(
+    requests: Map<string, SampleRequest>,
+    now: number,
+    { maxSampleBytes, maxPartitionsPerFetch }: ReadLimits,
+  ): Promise<number> {
+    for (const { backlog, sample } of requests.values()) this.#samples.set(toKey(backlog), sample);
+    let sizeBytes = 0;
     let hasFailed = false;
     const finish = (name: string): void => {
       requests.delete(name);
@@ -117,6 +169,7 @@ export class BacklogCounter {
         {
           onRecords(records) {
             for (const record of records) {
+              sizeBytes += record.storedSize;
               const { sample } = find(record) ?? {};
               if (sample === undefined) continue;
               sample.first ??= { offset: record.offset, timestamp: record.timestamp };
@@ -144,8 +197,17 @@ export class BacklogCounter {
     await reading?.done;
     clearTimeout(timer);
     // Different delays separate the readable partitions from the one that has failed.
-    for (const { sample } of requests.values()) sample.retryAt = now + retryDelayMs * Math.random();
+    for (const { sample } of requests.values()) {
+      const { failureCount = 0 } = sample;
+      sample.retryAt = now + retryDelayMs * (2 ** failureCount - Math.random());
+      sample.failureCount = failureCount + 1;
+    }
+    return sizeBytes;
   }
+}
+
+function getPriority({ isUrgent = false, isOwned = false }: Backlog): number {
+  return 2 * Number(isUrgent) + Number(isOwned);
 }
 
 function toKey(backlog: Backlog): string {

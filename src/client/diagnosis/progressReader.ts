@@ -3,38 +3,76 @@
  * computes both itself. For another cluster, this class runs the same model on offsets and on a sample of
  * messages.
  */
+import { BoundedMap } from '../../base/boundedMap.ts';
 import {
   formatPartition,
+  type GroupState,
   type PartitionMessageCount,
   type ProgressSource,
+  type TopicPartition,
 } from '../../diagnosis/clusterState.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
-import { type ConsumerState, ProgressModel } from '../../diagnosis/progress/progressModel.ts';
-import type { AdminService } from '../adminService.ts';
+import { isSuspectedStall } from '../../diagnosis/progress/judgePartition.ts';
+import {
+  type ConsumerState,
+  ProgressModel,
+  type WaitingPartition,
+} from '../../diagnosis/progress/progressModel.ts';
+import type { AdminService, OpenTransaction } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail, PartitionOffsets } from '../model.ts';
 import { queryEddy } from '../queryEddy.ts';
-import { BacklogCounter } from './backlogCounter.ts';
-import { loadGroupRanges, loadRanges, loadTransactions, toGroupState } from './remoteState.ts';
+import { type Backlog, BacklogCounter, backgroundLimits } from './backlogCounter.ts';
+import { BlockedPartitions } from './blockedPartitions.ts';
+import {
+  indexLatestOffsets,
+  listGroupOffsets,
+  loadGroupRanges,
+  loadRanges,
+  loadTransactions,
+  toGroupState,
+  toTransactionState,
+} from './remoteState.ts';
 
 export type ProgressService = Pick<ClusterService, 'eddy' | 'offsets' | 'read'> & {
   readonly admin: Pick<AdminService, 'describeOpenTransactions'>;
 };
 
-interface PollOptions {
-  /** If false, only offsets are requested, so the lag is approximate. Default: true. */
-  readonly readsMessages?: boolean;
+/** The data of a scheduler, which the reader then does not request. */
+interface PolledOffsets {
+  /** Returns no partitions for a topic that has not been read. */
+  getOffsets(topic: string): readonly PartitionOffsets[];
+  readonly openTransactions: readonly OpenTransaction[];
+  /** Returns true if the user has opened the group or the topic, or has it in focus. */
+  isWatched(groupId: string, topic: string): boolean;
 }
 
+interface PollOptions {
+  /** Unless it is true, the lag is approximate. `stalls` reads only to confirm a stall. Default: true. */
+  readonly readsMessages?: boolean | 'stalls';
+  /** Replaces `readsMessages`: only stalls and watched backlogs are read, at a limited rate. */
+  readonly polled?: PolledOffsets | undefined;
+}
+
+/** The limits of reads in the background. */
+const stallIntervalMs = 8_000;
+const watchedIntervalMs = 60_000;
+const maxBytesPerMs = 5;
+const maxStalledGroups = 1_000;
 /** A control request has a size limit. Above this length, the counts of all topics are requested. */
 const maxTopicListLength = 3_000;
 
 /** It retains how long messages have waited, so each connection needs its own reader. */
 export class ProgressReader {
+  readonly blocked: BlockedPartitions;
   readonly #service: ProgressService;
   readonly #now: () => number;
   readonly #model = new ProgressModel();
   readonly #counter: BacklogCounter;
+  readonly #stalls = new BoundedMap<string, WaitingPartition[]>(maxStalledGroups);
+  #hasMeasured = false;
+  #nextStallReadAt = 0;
+  #nextWatchedReadAt = 0;
   /** Updates of the model must not overlap. */
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -42,6 +80,7 @@ export class ProgressReader {
     this.#service = service;
     this.#now = now;
     this.#counter = new BacklogCounter(service);
+    this.blocked = new BlockedPartitions(service);
   }
 
   /**
@@ -68,44 +107,52 @@ export class ProgressReader {
    * Runs the model in this process.
    * @throws {KafkaError} if the cluster does not respond
    */
-  poll(groups: readonly GroupDetail[], { readsMessages = true }: PollOptions = {}): Promise<ConsumerState> {
+  poll(
+    groups: readonly GroupDetail[],
+    { readsMessages = true, polled }: PollOptions = {},
+  ): Promise<ConsumerState> {
     return this.#enqueue(async () => {
-      const { isBlocked, getRange, countPartitions } = await loadGroupRanges(this.#service, groups);
-      const source: ProgressSource = {
-        now: this.#now(),
-        reportsFetches: false,
-        openTransactions: isBlocked && readsMessages ? await loadTransactions(this.#service) : [],
-        getRange,
-        countPartitions,
-        countMessages: ({ topic, partition }, from) =>
-          this.#counter.count(
-            { topic, partition, from },
-            source.getRange({ topic, partition })?.lastStable ?? from,
-          ),
-      };
-      const states = groups.map(toGroupState);
-      if (!readsMessages) return this.#model.update(source, states);
-      // The first update finds the backlogs, and the second one counts what has been read of them.
-      const { groups: estimates } = this.#model.update(source, states);
-      const backlogs = estimates
-        .filter((_, index) => states[index]?.kind !== 'share')
-        .flatMap((group) => group.partitions)
-        .flatMap(({ topic, partition, from }) => (from === undefined ? [] : { topic, partition, from }));
-      await this.#counter.read(backlogs, source);
-      return this.#model.update(source, states);
+      const consumers = await (polled
+        ? this.#measurePolled(groups, polled)
+        : this.#measure(groups, readsMessages));
+      for (const { groupId } of groups) this.#stalls.delete(groupId);
+      const stalls = consumers.waitingPartitions.filter(isSuspectedStall);
+      for (const stall of stalls) this.#stalls.getOrCreate(stall.group.groupId, () => []).push(stall);
+      return consumers;
     });
   }
 
+  /** Returns the results of the latest poll of each group, as the rules read them. It sends no request. */
+  getConsumers(groups: readonly GroupDetail[]): ConsumerState {
+    return {
+      members: this.#model.members,
+      readers: this.#model.readers,
+      groups: groups.flatMap(({ progress }) => progress ?? []),
+      waitingPartitions: groups.flatMap(({ groupId }) => this.#stalls.get(groupId) ?? []),
+    };
+  }
+
   /**
-   * Counts the messages in partitions, without transaction markers and aborted messages.
+   * Counts the messages in partitions, without transaction markers and aborted messages. A list passes
+   * `readsMessages: false`, and gets the differences of the offsets from a cluster that is not Eddy.
    * @throws {KafkaError} if the cluster does not respond
    */
-  async countMessages(offsets: readonly PartitionOffsets[]): Promise<readonly PartitionMessageCount[]> {
+  async countMessages(
+    offsets: readonly PartitionOffsets[],
+    { readsMessages = true } = {},
+  ): Promise<readonly PartitionMessageCount[]> {
     if (offsets.length === 0) return [];
     const names = [...new Set(offsets.map(({ topic }) => topic))];
     const topics = JSON.stringify(names).length <= maxTopicListLength ? names : undefined;
     const response = await queryEddy(this.#service, { type: 'countMessages', topics }, 'messageCounts');
     if (response !== undefined) return response.counts;
+    if (!readsMessages)
+      return offsets.map(({ topic, partition, low, high }) => ({
+        topic,
+        partition,
+        count: high - low,
+        isApproximate: high > low,
+      }));
     return await this.#enqueue(async () => {
       const ranges = await loadRanges(this.#service, offsets);
       const getRange: ProgressSource['getRange'] = (partition) => ranges.get(formatPartition(partition));
@@ -120,9 +167,100 @@ export class ProgressReader {
     });
   }
 
+  async #measure(groups: readonly GroupDetail[], readsMessages: boolean | 'stalls'): Promise<ConsumerState> {
+    const { isBlocked, ...ranges } = await loadGroupRanges(this.#service, groups);
+    const openTransactions = isBlocked && readsMessages ? await loadTransactions(this.#service) : [];
+    const source = this.#createSource({ ...ranges, openTransactions });
+    const states = groups.map(toGroupState);
+    // The first update finds the backlogs, and the second one counts what has been read of them.
+    const estimate = this.#model.update(source, states);
+    if (!readsMessages) return estimate;
+    const isSingleReading = groups.length === 1 && !this.#hasMeasured;
+    this.#hasMeasured = true;
+    const backlogs = listBacklogs(estimate, states, () => readsMessages === true).map((backlog) => ({
+      ...backlog,
+      isUrgent: isSingleReading,
+    }));
+    await this.#counter.read([...listUnconfirmedStalls(estimate), ...backlogs], source);
+    return this.#model.update(source, states);
+  }
+
+  async #measurePolled(groups: readonly GroupDetail[], polled: PolledOffsets): Promise<ConsumerState> {
+    const fresh = indexLatestOffsets(listGroupOffsets(groups));
+    const described = new Set(groups.flatMap(({ partitions }) => partitions.map(formatPartition)));
+    const findOffsets = (item: TopicPartition): PartitionOffsets | undefined => {
+      // A cached end must not hide that a partition has lost its leader.
+      if (described.has(formatPartition(item))) return fresh.get(formatPartition(item));
+      return polled.getOffsets(item.topic).find(({ partition }) => partition === item.partition);
+    };
+    const source = this.#createSource({
+      openTransactions: polled.openTransactions.map(toTransactionState),
+      countPartitions: (topic) =>
+        polled.getOffsets(topic).reduce((count, { partition }) => Math.max(count, partition + 1), 0),
+      getRange: (partition) => {
+        const offsets = findOffsets(partition);
+        return offsets && this.blocked.toRange(offsets);
+      },
+    });
+    await this.blocked.check([...fresh.values()].filter((offsets) => this.blocked.has(offsets)));
+    const states = groups.map(toGroupState);
+    const estimate = this.#model.update(source, states);
+    const { now } = source;
+    const stalls = now < this.#nextStallReadAt ? [] : listUnconfirmedStalls(estimate);
+    const watched = now < this.#nextWatchedReadAt ? [] : listBacklogs(estimate, states, polled.isWatched);
+    const due = this.#counter.listDue([...stalls, ...watched], source, backgroundLimits);
+    if (due.length === 0) return estimate;
+    // One open transaction can block more partitions than one read covers.
+    const unchecked = [...stalls, ...due].filter((backlog) => !this.blocked.has(backlog));
+    await this.blocked.check(unchecked.flatMap((backlog) => findOffsets(backlog) ?? []));
+    const pauseMs = (await this.#counter.read(due, source, backgroundLimits)) / maxBytesPerMs;
+    if (due.some(({ isUrgent }) => isUrgent))
+      this.#nextStallReadAt = now + Math.max(stallIntervalMs, pauseMs);
+    if (due.some(({ isUrgent }) => !isUrgent))
+      this.#nextWatchedReadAt = now + Math.max(watchedIntervalMs, pauseMs);
+    return this.#model.update(source, states);
+  }
+
+  #createSource(
+    state: Pick<ProgressSource, 'getRange' | 'countPartitions' | 'openTransactions'>,
+  ): ProgressSource {
+    return {
+      ...state,
+      now: this.#now(),
+      reportsFetches: false,
+      countMessages: ({ topic, partition }, from) =>
+        this.#counter.count(
+          { topic, partition, from },
+          state.getRange({ topic, partition })?.lastStable ?? from,
+        ),
+    };
+  }
+
   #enqueue<Result>(action: () => Promise<Result>): Promise<Result> {
     const result = this.#queue.then(action);
     this.#queue = result.catch(() => undefined);
     return result;
   }
+}
+
+function listBacklogs(
+  { groups }: ConsumerState,
+  states: readonly GroupState[],
+  isWatched: PolledOffsets['isWatched'],
+): readonly Backlog[] {
+  return groups
+    .filter((_, index) => states[index]?.kind !== 'share')
+    .flatMap(({ groupId, partitions }) => partitions.filter(({ topic }) => isWatched(groupId, topic)))
+    .flatMap(({ topic, partition, from, isOwned }) =>
+      from === undefined ? [] : { topic, partition, from, isOwned },
+    );
+}
+
+function listUnconfirmedStalls({ waitingPartitions }: ConsumerState): readonly Backlog[] {
+  return waitingPartitions
+    .filter((view) => view.group.kind !== 'share' && isSuspectedStall(view))
+    .flatMap(({ history: { topic, partition }, measurement: { from, waiting } }) => {
+      if (from === undefined || waiting?.first !== undefined) return [];
+      return { topic, partition, from, isOwned: true, isUrgent: true };
+    });
 }

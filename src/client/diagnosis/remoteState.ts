@@ -22,7 +22,7 @@ export interface KnownState {
 
 interface RemoteState extends Omit<ClusterState, 'now' | 'readMessages'> {
   readonly omittedTopicCount: number;
-  /** The groups that could be described, with their partitions in `topics`. */
+  /** The groups that could be described. */
   readonly details: readonly GroupDetail[];
 }
 
@@ -45,10 +45,7 @@ export async function loadRemoteState(service: ClusterService, known: KnownState
   const names = new Set(topics.map(({ name }) => name));
   const ranges = await loadRanges(service, await service.offsets([...names]));
   return {
-    details: details.map((group) => ({
-      ...group,
-      partitions: group.partitions.filter(({ topic }) => names.has(topic)),
-    })),
+    details,
     groups,
     topics: topics.map(({ name, id, partitions }) => ({ name, id, partitionCount: partitions.length })),
     openTransactions,
@@ -96,9 +93,7 @@ export async function loadGroupRanges(
   groups: readonly GroupDetail[],
 ): Promise<Pick<ProgressSource, 'getRange' | 'countPartitions'> & { readonly isBlocked: boolean }> {
   const partitions = groups.flatMap((group) => group.partitions);
-  const known = partitions.flatMap(({ topic, partition, start, end }) =>
-    start === undefined || end === undefined ? [] : { topic, partition, low: start, high: end },
-  );
+  const known = listGroupOffsets(groups);
   const stable = await loadStableOffsets(service, [
     ...known.map(({ topic }) => topic),
     ...groups.flatMap(listUnassignedTopics),
@@ -114,6 +109,22 @@ export async function loadGroupRanges(
     getRange: (partition) => ranges.get(formatPartition(partition)),
     countPartitions: (topic) => counts.get(topic) ?? 0,
   };
+}
+
+/** Returns the start and end offsets that were read with the groups. */
+export function listGroupOffsets(groups: readonly GroupDetail[]): readonly PartitionOffsets[] {
+  return groups
+    .flatMap((group) => group.partitions)
+    .flatMap(({ topic, partition, start, end }) =>
+      start === undefined || end === undefined ? [] : { topic, partition, low: start, high: end },
+    );
+}
+
+/** Groups are read at different times. The highest end is the latest, so no commit is beyond it. */
+export function indexLatestOffsets(
+  offsets: readonly PartitionOffsets[],
+): ReadonlyMap<string, PartitionOffsets> {
+  return new Map(offsets.toSorted((a, b) => a.high - b.high).map((item) => [formatPartition(item), item]));
 }
 
 function listUnassignedTopics({ members }: GroupDetail): readonly string[] {
@@ -183,7 +194,11 @@ export function toGroupState({
   };
 }
 
-function toTransactionState({ transactionalId, startedAt, topics }: OpenTransaction): TransactionState {
+export function toTransactionState({
+  transactionalId,
+  startedAt,
+  topics,
+}: OpenTransaction): TransactionState {
   return { transactionalId, startedAt, partitions: flattenPartitions(topics) };
 }
 

@@ -4,7 +4,7 @@
  */
 import { type ClusterState, formatPartition, type GroupState, type TopicPartition } from '../clusterState.ts';
 import type { Reader } from '../history/reader.ts';
-import { maxCommitDelayMs } from '../progress/judgePartition.ts';
+import { isSuspectedStall, maxCommitDelayMs } from '../progress/judgePartition.ts';
 import type { Consumer, PartitionHistory, Wait } from '../progress/partitionHistory.ts';
 import type { ConsumerState, WaitingPartition } from '../progress/progressModel.ts';
 import { findOutliers, type Outlier, readNeighbourhood } from './outlier.ts';
@@ -80,6 +80,7 @@ export class StallSampler {
       return undefined;
     const durationMs = state.now - wait.since;
     if (durationMs < readAfterMs) return undefined;
+    if (!waitingPartition.source.reportsFetches && !isSuspectedStall(waitingPartition)) return undefined;
     const backlog = {
       end: range.lastStable,
       firstOffset: waiting.first.offset,

@@ -1,4 +1,6 @@
 /** Turns the status and the fact of a group's progress into text. */
+
+import { roundedAgeText } from '../../base/duration.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { formatPartition, type TopicPartition } from '../clusterState.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
@@ -29,6 +31,7 @@ export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Loc
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
   if (fact?.type === 'noLeader') return l10n.t('no leader');
+  if (fact?.type === 'lagGrowing') return l10n.t('falling behind');
   if (fact?.type === 'redeliveredAndCommitted')
     return isTimeout(fact.reason)
       ? l10n.t('received again after a timeout')
@@ -85,6 +88,14 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
         fact.offset,
         l10n.time(fact.at),
       );
+    case 'oldMessage':
+      return l10n.t(
+        'Has not committed offset {0}, whose timestamp is {1} old.',
+        fact.offset,
+        roundedAgeText(fact.ageMs),
+      );
+    case 'lagGrowing':
+      return l10n.t('Commits, but its lag has been growing since {0} or longer.', l10n.time(fact.at));
     case 'redelivered':
       return l10n.t(
         'Received offset {0} repeatedly ({1} times), and has not committed it.',

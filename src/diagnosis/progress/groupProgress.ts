@@ -80,6 +80,10 @@ export type ProgressFact =
    * The message has been waiting since `at` or longer. It is unknown whether the consumer has received it.
    */
   | { readonly type: 'notCommitted'; readonly offset: number; readonly at: number }
+  /** The next message has an old timestamp, but the group has not been observed for long enough. */
+  | { readonly type: 'oldMessage'; readonly offset: number; readonly ageMs: number }
+  /** The consumer commits, but has been falling behind since `at` or longer. */
+  | { readonly type: 'lagGrowing'; readonly at: number }
   /** `others` are further messages that the group has retried and then committed. */
   | ({
       readonly type: 'redelivered' | 'redeliveredAndCommitted';
@@ -251,14 +255,25 @@ function findNotedPartition(sorted: readonly PartitionProgress[]): PartitionProg
 /** Sorts the progress that needs the most attention first. */
 export function compareProgress(a: Progress, b: Progress): number {
   return (
-    progressStatuses.indexOf(a.status) - progressStatuses.indexOf(b.status) ||
+    rankStatus(a) - rankStatus(b) ||
     Number(a.isFine) - Number(b.isFine) ||
     Number(a.fact === undefined) - Number(b.fact === undefined) ||
     rankDeparture(b.fact) - rankDeparture(a.fact) ||
     // A consumer that is stuck in one partition stops fetching the others.
     Number(isNotFetching(a.fact)) - Number(isNotFetching(b.fact)) ||
+    getStallAgeMs(b) - getStallAgeMs(a) ||
     (b.waiting ?? 0) - (a.waiting ?? 0)
   );
+}
+
+function rankStatus({ status, fact }: Progress): number {
+  if (fact?.type === 'lagGrowing') return progressStatuses.indexOf('stopped') - 0.5;
+  return progressStatuses.indexOf(status);
+}
+
+/** Until its commit interval is known, a healthy group differs from a stuck one only by newer messages. */
+function getStallAgeMs({ fact, oldestAgeMs = 0 }: Progress): number {
+  return fact?.type === 'notCommitted' ? oldestAgeMs : 0;
 }
 
 /** An abrupt departure ranks highest, especially in the partition whose message the member had received. */

@@ -21,6 +21,8 @@ const maxRetryAgeMs = 20_000;
 const lossNoteMs = 5 * 60_000;
 /** A message that waits longer on a retry topic is overdue. */
 const maxBackoffMs = 5 * 60_000;
+/** A few offsets that were not read can be transaction markers, which many clients never commit. */
+const maxMarkerOffsets = 10;
 
 /** Judges a partition that has a running consumer. */
 export function judgePartition(view: PartitionView, measurement: Measurement): Verdict {
@@ -42,20 +44,38 @@ export function judgePartition(view: PartitionView, measurement: Measurement): V
     return { status, isFine: false, fact: skipFact };
   if (group.members.length === 0 && history.commits.hasSeveralCommitters(source.now))
     return { status, isFine: false, fact: { type: 'severalCommitters' } };
-  const isCommitting =
-    history.advancedAt !== undefined && source.now - history.advancedAt <= getMaxCommitDelayMs(group);
-  const isFine = waiting.count === 0 || isCommitting;
+  if (waiting.count > 0) return judgeBacklog(view, measurement);
+  return { status, isFine: true, fact: findLateStart(view, measurement) };
+}
+
+/** Judges waiting messages whose commit is not overdue. */
+function judgeBacklog(view: PartitionView, measurement: Measurement): Verdict {
+  const { advancedAt, trend } = view.history;
+  const status = 'reading';
+  if (trend?.growingSince !== undefined)
+    return { status, isFine: false, fact: { type: 'lagGrowing', at: trend.growingSince } };
+  if (advancedAt !== undefined && view.source.now - advancedAt <= getAllowedDelayMs(view))
+    return { status, isFine: true, fact: findLateStart(view, measurement) };
   return {
     status,
-    isFine,
-    fact: isFine ? findLateStart(view, measurement) : findDelivery(view, measurement),
+    isFine: false,
+    fact: findDelivery(view, measurement) ?? findOldMessage(view, measurement),
   };
 }
 
+/** A timestamp does not prove a stall, but it is the only evidence that a single poll has. */
+function findOldMessage(view: PartitionView, { waiting }: Measurement): ProgressFact | undefined {
+  const first = waiting?.first;
+  if (view.source.reportsFetches || first === undefined || first.timestamp < 0) return undefined;
+  const ageMs = view.source.now - first.timestamp;
+  return ageMs < getAllowedDelayMs(view) ? undefined : { type: 'oldMessage', offset: first.offset, ageMs };
+}
+
 /** A commit that was overdue before the outage is still overdue. The outage itself does not count. */
-function judgeOfflinePartition({ group, history: { wait, committed = 0 } }: PartitionView): Verdict {
-  const isWaiting = wait !== undefined && committed <= wait.from && group.kind !== 'share';
-  const isOverdue = isWaiting && wait.ownedMs >= getMaxCommitDelayMs(group);
+function judgeOfflinePartition(view: PartitionView): Verdict {
+  const { wait, committed = 0 } = view.history;
+  const isWaiting = wait !== undefined && committed <= wait.from && view.group.kind !== 'share';
+  const isOverdue = isWaiting && isCommitOverdue(view);
   return { status: isOverdue ? 'not-committing' : 'reading', isFine: false, fact: { type: 'noLeader' } };
 }
 
@@ -87,12 +107,25 @@ export function getMaxCommitDelayMs(group: GroupClients): number {
   return isStreamsApplication(group) ? maxStreamsCommitDelayMs : maxCommitDelayMs;
 }
 
+function getAllowedDelayMs({ group, commitIntervalMs = 0 }: PartitionView): number {
+  return Math.max(getMaxCommitDelayMs(group), 2 * commitIntervalMs);
+}
+
+function isCommitOverdue(view: PartitionView): boolean {
+  return (view.history.wait?.ownedMs ?? 0) >= getAllowedDelayMs(view);
+}
+
+/** Returns true if the offsets and members justify reading the waiting messages of a polled cluster. */
+export function isSuspectedStall(view: PartitionView): boolean {
+  return isCommitOverdue(view) || (view.history.wait?.restarts ?? 0) > 0;
+}
+
 /** A share group commits no offsets, and the broker limits the deliveries of a message. */
 function checkCommits(view: PartitionView, measurement: Measurement): Verdict | undefined {
   const { source, group, history } = view;
   const { wait } = history;
   if (wait === undefined || group.kind === 'share') return undefined;
-  const isOverdue = wait.ownedMs >= getMaxCommitDelayMs(group);
+  const isOverdue = isCommitOverdue(view);
   const retry = measurement.redeliveries.findLast(({ offset }) => offset >= wait.from);
   // A healthy group has the same committed offset as a failing one until its next commit.
   if (retry !== undefined && (isOverdue || !measurement.isAmbiguous)) {
@@ -100,9 +133,9 @@ function checkCommits(view: PartitionView, measurement: Measurement): Verdict | 
     if (source.now - retry.at <= maxRetryAgeMs) return { status: 'retrying', isFine: false, fact };
     return { status: isOverdue ? 'not-committing' : 'reading', isFine: false, fact };
   }
-  // Offsets that could not be read can be transaction markers, which many clients never commit.
-  const offset = measurement.waiting?.first?.offset;
-  if (offset === undefined) return undefined;
+  const { first, count = 0 } = measurement.waiting ?? {};
+  if (first === undefined && (source.reportsFetches || count <= maxMarkerOffsets)) return undefined;
+  const offset = first?.offset ?? wait.from;
   if (wait.receivedAt !== undefined && wait.ownedMs < maxBackoffMs && isRetryName(history.topic))
     return { status: 'reading', isFine: false, fact: { type: 'backoff', offset, at: wait.receivedAt } };
   if (!isOverdue) return undefined;

@@ -8,6 +8,7 @@ import type {
 } from '../clusterState.ts';
 import type { Reader } from '../history/reader.ts';
 import type { Redelivery } from './groupProgress.ts';
+import { updateLagTrend } from './lagTrend.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
 import { type Deliveries, readDeliveries } from './readDeliveries.ts';
@@ -22,6 +23,8 @@ export interface PartitionView {
   readonly readers: readonly Reader[];
   /** The lag of a share group, which its brokers compute. */
   readonly reportedLag: number | undefined;
+  /** The group's observed commit interval, if the cluster does not report fetches. */
+  readonly commitIntervalMs?: number;
 }
 
 export interface Measurement extends Deliveries {
@@ -50,6 +53,7 @@ export function measurePartition(view: PartitionView): Measurement {
   let waiting = from === undefined ? undefined : countWaiting(view, range, from, deliveries);
   if (start === undefined) waiting = waiting?.count ? { ...waiting, isApproximate: true } : undefined;
   advanceWait(view, from, waiting);
+  advanceTrend(view, range);
   const next = waiting?.first?.offset;
   // With a shared client ID, a retry of any other message can belong to another group.
   const redeliveries = listRedeliveries(
@@ -88,6 +92,13 @@ function countWaiting(
     : { ...stable, count: stable.count + unstableCount, isApproximate: true };
 }
 
+function advanceTrend({ source, history, owner }: PartitionView, { lastStable }: PartitionRange): void {
+  const { trend, committed, advancedAt } = history;
+  if (source.reportsFetches || owner === undefined || committed === undefined) history.trend = undefined;
+  else if (trend === undefined || advancedAt === source.now)
+    history.trend = updateLagTrend(trend, committed, lastStable, source.now);
+}
+
 function advanceWait(
   { source: { now }, group, history, owner, readers }: PartitionView,
   from: number | undefined,
@@ -101,6 +112,7 @@ function advanceWait(
   history.wait ??= { from, since: now, initialMembers: group.members, ownedMs: 0, ownedAt: now, restarts: 0 };
   const { wait } = history;
   wait.receivedAt ??= receivedAt;
+  wait.messageAgeMs = waiting.first && now - waiting.first.timestamp;
   if (owner !== undefined) wait.ownedMs += now - (wait.ownedAt ?? now);
   wait.ownedAt = owner && now;
 }

@@ -19,7 +19,7 @@ export function needsAttention(progress: Progress | undefined): boolean {
   // Many applications end without leaving. After the session timeout, that matters if messages may wait.
   if (fact?.type === 'departed' && fact.cause === 'disconnected') return waiting !== 0;
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
-  if (fact?.type === 'noLeader') return true;
+  if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing') return true;
   if (status === 'stopped') return fact?.type === 'disconnected';
   if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
   if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;

@@ -1,6 +1,7 @@
 /** The owners and commits of one group in one partition, and how long its next message has waited. */
 import type { MemberState, TopicPartition } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
+import type { LagTrend } from './lagTrend.ts';
 
 export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
 
@@ -19,6 +20,8 @@ export interface Wait {
   ownedAt: number | undefined;
   /** The time of the message's first delivery. */
   receivedAt?: number | undefined;
+  /** The age of the message at the latest update, according to its timestamp. */
+  messageAgeMs?: number | undefined;
   /** The number of later members that received the partition and left. */
   restarts: number;
   restartedAt?: number | undefined;
@@ -54,6 +57,8 @@ export class PartitionHistory implements TopicPartition {
    */
   firstEnd: number | undefined;
   wait: Wait | undefined;
+  /** Only for a cluster that does not report fetches. */
+  trend: LagTrend | undefined;
   /** The last stable offset while it is below the end, and since when it has been there. */
   blocked: { readonly offset: number; readonly since: number } | undefined;
 
@@ -69,7 +74,10 @@ export class PartitionHistory implements TopicPartition {
     const hasAdvanced = (committed ?? -1) > (this.committed ?? -1);
     this.previousAdvancedAt = hasAdvanced ? this.advancedAt : undefined;
     this.advancedAt = hasAdvanced ? now : undefined;
-    if (!hasAdvanced) this.rewoundAt = now;
+    if (!hasAdvanced) {
+      this.rewoundAt = now;
+      this.trend = undefined;
+    }
     this.committed = committed;
     this.wait = undefined;
   }

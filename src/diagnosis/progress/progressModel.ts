@@ -13,6 +13,7 @@ import {
 } from '../clusterState.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
+import { CommitInterval } from './commitInterval.ts';
 import {
   type GroupProgress,
   isUnsubscribed,
@@ -41,6 +42,7 @@ export interface ConsumerState extends Pick<ProgressModel, 'members' | 'readers'
 
 interface GroupHistory {
   readonly partitions: Map<string, PartitionHistory>;
+  readonly commitInterval: CommitInterval;
   rebalancingSince?: number | undefined;
   emptySince?: number | undefined;
   /** The member that has sent the latest request. */
@@ -159,6 +161,7 @@ export class ProgressModel {
       isRebalancing(group.state) && !haveAllLeft ? (history.rebalancingSince ?? source.now) : undefined;
     history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
     this.#adoptManualConsumers(source, history);
+    if (!source.reportsFetches) learnCommitInterval(history, group, source.now);
     const views = this.#listViews(source, group);
     const membership: Membership = {
       group,
@@ -208,7 +211,8 @@ export class ProgressModel {
   /** Returns the partitions that have an owner or a commit, and those that have lost their owner. */
   #listViews(source: ProgressSource, group: GroupState): readonly PartitionView[] {
     const { groupId, members, state } = group;
-    const { partitions, committerId } = this.#getGroup(groupId);
+    const { partitions, committerId, commitInterval } = this.#getGroup(groupId);
+    const commitIntervalMs = commitInterval.durationMs;
     const offsets = new Map(group.offsets.map((item) => [formatPartition(item), item]));
     const owners = new Map<string, MemberState>();
     for (const item of group.offsets) this.#getPartition(groupId, item, item.offset);
@@ -245,13 +249,16 @@ export class ProgressModel {
       history.ownedSince = owner && (history.ownedSince ?? source.now);
       const clientId = history.consumer?.clientId ?? history.manualClientId ?? committerId;
       const readers = clientId === undefined ? [] : this.readers.list(history, clientId, groupId);
-      views.push({ source, group, history, owner, readers, reportedLag: offset?.lag });
+      views.push({ source, group, history, owner, readers, reportedLag: offset?.lag, commitIntervalMs });
     }
     return views;
   }
 
   #getGroup(groupId: string): GroupHistory {
-    return this.#groups.getOrCreate(groupId, () => ({ partitions: new Map() }));
+    return this.#groups.getOrCreate(groupId, () => ({
+      partitions: new Map(),
+      commitInterval: new CommitInterval(),
+    }));
   }
 
   #getPartition(groupId: string, partition: TopicPartition, committed: number | undefined): PartitionHistory {
@@ -260,6 +267,17 @@ export class ProgressModel {
     const history = partitions.get(key) ?? new PartitionHistory(groupId, partition, committed);
     partitions.set(key, history);
     return history;
+  }
+}
+
+/** A wait that has ended after a restart or an offset reset does not show the interval. */
+function learnCommitInterval(history: GroupHistory, { members, offsets }: GroupState, now: number): void {
+  const memberIds = new Set(members.map(({ memberId }) => memberId));
+  for (const item of offsets) {
+    const { wait, consumer } = history.partitions.get(formatPartition(item)) ?? {};
+    if (wait === undefined || consumer === undefined || item.offset <= wait.from) continue;
+    const wasMember = wait.initialMembers.some(({ memberId }) => memberId === consumer.memberId);
+    if (wasMember && memberIds.has(consumer.memberId)) history.commitInterval.add(wait, now);
   }
 }
 

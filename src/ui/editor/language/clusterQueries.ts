@@ -41,8 +41,8 @@ export async function describeTopicUsage(
   const reader = new ProgressReader(service);
   const consumers = (groupsByTopic(groups).get(topic) ?? []).map(({ group }) => group);
   const [counts, measured] = await Promise.all([
-    reader.countMessages(offsets).catch(() => []),
-    reader.addProgress(consumers).catch(() => consumers),
+    reader.countMessages(offsets, { readsMessages: false }).catch(() => []),
+    reader.addProgress(consumers, { readsMessages: false }).catch(() => consumers),
   ]);
   const messageCount = messagesByTopic(addMessageCounts(offsets, counts)).get(topic);
   const topicGroups = groupsByTopic(measured).get(topic) ?? [];

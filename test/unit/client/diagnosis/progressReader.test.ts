@@ -1,80 +1,8 @@
 /** Tests the progress of groups, message counts and group conditions on a cluster that is not Eddy. */
 import assert from 'node:assert/strict';
-import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { waitForCondition } from '../../../../src/client/diagnosis/groupCondition.ts';
 import { ProgressReader } from '../../../../src/client/diagnosis/progressReader.ts';
-import { localError } from '../../../../src/client/errors.ts';
-import type { GroupDetail } from '../../../../src/client/model.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-
-const orders = { topic: 'orders', partition: 0 };
-
-/** One partition and one group. Offsets below `end` that are not in `messages` are markers. */
-class OtherKafka {
-  now = 1_700_000_000_000;
-  messages: readonly number[] = [0, 1, 3, 4];
-  end = 6;
-  committed: number | undefined = 0;
-  state = 'Stable';
-  hasPartition = true;
-  subscribedTopics = ['orders'];
-  /** A partition that no member owns. */
-  unowned: { topic: string; partition: number; end: number; committed?: number } | undefined;
-  isReadable = true;
-  readCount = 0;
-  readonly admin = { describeOpenTransactions: async () => [] };
-  readonly reader = new ProgressReader(this, () => this.now);
-
-  async eddy() {
-    return undefined;
-  }
-
-  async offsets(topics: readonly string[] = ['orders']) {
-    return [{ ...orders, end: this.end }, ...(this.unowned ? [this.unowned] : [])]
-      .filter(({ topic }) => topics.includes(topic))
-      .map(({ topic, partition, end }) => ({ topic, partition, low: 0, high: end }));
-  }
-
-  async read(...[{ ranges }, handlers]: Parameters<ClusterService['read']>) {
-    this.readCount++;
-    const { offset: from = 0, until = 0 } = ranges[0] ?? {};
-    const records = this.messages
-      .filter((offset) => this.isReadable && offset >= from && offset < until)
-      .map((offset) => ({ ...orders, offset, timestamp: this.now - 1_000, storedSize: 10 }) as StoredRecord);
-    const done = new Promise(setImmediate).then(() => {
-      if (!this.isReadable) handlers.onError(localError('CLOSED', 'Not authorized.'));
-      void handlers.onRecords(records);
-      handlers.onEnd?.(orders);
-    });
-    return { done, pause() {}, resume() {}, async close() {} };
-  }
-
-  async describeGroup(): Promise<GroupDetail> {
-    const { state, committed, end, subscribedTopics, unowned } = this;
-    const assignment = this.hasPartition ? [{ topic: 'orders', partitions: [0] }] : [];
-    const members =
-      state === 'Empty' ? [] : [{ memberId: 'a', clientId: 'app', host: '', assignment, subscribedTopics }];
-    const owned = { ...orders, start: 0, end, committed, lag: undefined, removed: 0, memberId: 'a' };
-    const partitions =
-      unowned?.committed === undefined ? [owned] : [owned, { ...owned, ...unowned, memberId: undefined }];
-    return {
-      groupId: 'billing',
-      state,
-      protocolType: 'consumer',
-      protocol: '',
-      coordinator: 1,
-      members,
-      partitions,
-    };
-  }
-
-  async poll(afterMs = 0) {
-    this.now += afterMs;
-    const [group] = await this.reader.addProgress([await this.describeGroup()]);
-    const { status, waiting, isApproximate, isFine, fact } = group?.progress ?? {};
-    return { status, waiting, isApproximate, isFine, fact: fact?.type };
-  }
-}
+import { OtherKafka, orders } from './otherKafka.ts';
 
 describe('ProgressReader on another Kafka', () => {
   it('does not count transaction markers', async () => {
