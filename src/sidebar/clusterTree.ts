@@ -226,10 +226,11 @@ function remoteTree(
 
 function clusterChildren(
   state: ExplorerState,
-  { cluster, offsets, messageCounts, groups, reassignments, transactions }: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
   nodes: readonly NodeStatus[],
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
+  const { cluster, offsets, messageCounts, groups, reassignments, transactions } = snapshot;
   const names = cluster.topics.map((topic) => topic.name);
   const shownTopics = cluster.topics.filter((topic) => state.showInternal || !topic.internal);
   const rowSources = [
@@ -245,6 +246,7 @@ function clusterChildren(
         topics: shownTopics,
         offsets: addMessageCounts(offsets, messageCounts),
         groups,
+        times: snapshot,
         moves: reassignments ?? [],
         blockedPartitions: transactions?.blockedPartitions ?? [],
         unreachableBrokers: new Set(

@@ -30,6 +30,7 @@ import {
 import type { TreeNode } from './tree.ts';
 
 export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNode {
+  if (group.isPending) return pendingGroupNode(group, l10n);
   const { groupId, members, progress = group.lastWarning, failure } = group;
   const idleCount = members.filter((member) => isIdle(group, member)).length;
   const idleText = idleCount === 0 ? undefined : l10n.t('{0} idle', l10n.count(idleCount));
@@ -72,6 +73,23 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
       ...unassignedPartitions.map((partition) => lagNode(group, partition, l10n)),
       ...oldOffsetNodes(group, oldTopics, l10n),
     ],
+  };
+}
+
+function pendingGroupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNode {
+  const description = l10n.t('not loaded yet');
+  return {
+    id: `group ${group.groupId}`,
+    target: { group: group.groupId },
+    view: {
+      label: group.groupId,
+      description,
+      ...progressIcon(undefined),
+      context: groupContext(group),
+      collapsible: 'none',
+      accessibilityLabel: joinLabels([l10n.t('group {0}', group.groupId), description]),
+    },
+    children: [],
   };
 }
 

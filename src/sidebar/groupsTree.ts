@@ -10,9 +10,10 @@ import type { ExplorerState } from './clusterTree.ts';
 import { markFindings } from './findingItems.ts';
 import { groupNode } from './groupItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
-import { dimNode, noticeNode } from './notices.ts';
+import { dimNode, markGroupAge, noticeNode } from './notices.ts';
+import { moreNodes, rowCountText } from './pagingItems.ts';
 import type { TreeNode } from './tree.ts';
-import { createNameFilter } from './viewOptions.ts';
+import { arrangeGroups } from './viewOptions.ts';
 
 export interface GroupsTree {
   readonly rows: readonly TreeNode[];
@@ -39,14 +40,13 @@ export function groupsTree(
     return { rows: [failure === undefined ? loadingRow : errorRow], description: '' };
   }
   const { groups, at } = snapshot;
-  const matchesFilter = createNameFilter(viewOptions.filter);
-  const matchingGroups = groups.filter(({ groupId }) => matchesFilter(groupId));
-  const groupRows = matchingGroups.map((group) => groupNode(group, l10n));
-  const rows = markFindings(groupRows, diagnosis.findings, l10n);
-  const countText =
-    matchingGroups.length === groups.length
-      ? l10n.count(groups.length)
-      : l10n.t('{0} of {1}, filtered', l10n.count(matchingGroups.length), l10n.count(groups.length));
+  const arranged = arrangeGroups(groups, viewOptions);
+  const groupRows = arranged.visible.map((group) =>
+    markGroupAge(groupNode(group, l10n), snapshot, group, l10n),
+  );
+  const rows = [...markFindings(groupRows, diagnosis.findings, l10n), ...moreNodes('groups', arranged, l10n)];
+  const countText = rowCountText(arranged, l10n);
+  const counted = arranged.focusCount === undefined ? groups : arranged.visible;
   if (failure !== undefined)
     return {
       rows: rows.map((row) => dimNode(row)),
@@ -54,7 +54,7 @@ export function groupsTree(
     };
   return {
     rows,
-    description: groups.length === 0 ? '' : joinLabels([countText, ...countStatuses(groups, l10n)]),
+    description: groups.length === 0 ? '' : joinLabels([countText, ...countStatuses(counted, l10n)]),
   };
 }
 

@@ -1,5 +1,8 @@
 /** Helpers for status rows, such as loading and error messages, and for rows with outdated data. */
-import { joinLabels } from './labels.ts';
+
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
+import { type ClusterSnapshot, isStale, type PolledGroup } from '../clusters/live/clusterSnapshot.ts';
+import { asOfText, joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & Partial<ItemView>): TreeNode {
@@ -10,6 +13,36 @@ export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & 
     view: { context: 'notice', collapsible: 'none', accessibilityLabel, ...view },
     children: [],
   };
+}
+
+/** Adds the time `at` to a row whose data is not fresh. A warning keeps its color. */
+export function markAge(
+  node: TreeNode,
+  snapshot: Pick<ClusterSnapshot, 'at'>,
+  at: number | undefined,
+  l10n: FormattingLocalizer,
+): TreeNode {
+  if (!isStale(snapshot, at)) return node;
+  const ageText = asOfText(at, l10n);
+  const { label, description, accessibilityLabel, tooltip = label, icon } = node.view;
+  const view = {
+    ...node.view,
+    description: joinLabels([description, ageText]),
+    accessibilityLabel: joinLabels([accessibilityLabel, ageText]),
+    tooltip: `${tooltip}\n${ageText}`,
+  };
+  if (icon === 'pass') view.icon = 'history';
+  return { ...node, view };
+}
+
+/** The row of a group without a coordinator already has its time. */
+export function markGroupAge(
+  node: TreeNode,
+  snapshot: Pick<ClusterSnapshot, 'at'>,
+  { at, lastKnown }: PolledGroup,
+  l10n: FormattingLocalizer,
+): TreeNode {
+  return lastKnown ? node : markAge(node, snapshot, at, l10n);
 }
 
 /** Greys out a node and its descendants. If `ageText` is given, the node's description starts with it. */

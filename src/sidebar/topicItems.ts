@@ -8,7 +8,7 @@ import type { PartitionReassignmentInfo } from '../client/adminService.ts';
 import { findOutage } from '../client/findOutage.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, TopicInfo } from '../client/model.ts';
-import { withLastWarning } from '../clusters/live/clusterSnapshot.ts';
+import { type ClusterSnapshot, withLastWarning } from '../clusters/live/clusterSnapshot.ts';
 import type { BlockedPartition } from '../clusters/live/openTransactions.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
@@ -31,6 +31,8 @@ import {
   shortMessagesText,
   sumMessages,
 } from './messageCounts.ts';
+import { markAge, markGroupAge } from './notices.ts';
+import { moreNodes, rowCountText } from './pagingItems.ts';
 import { foldStreamsTopics, type StreamsTopics } from './streamsTopics.ts';
 import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
@@ -49,6 +51,7 @@ export interface TopicsInput {
   readonly topics: readonly TopicInfo[];
   readonly offsets: readonly CountedPartition[];
   readonly groups: readonly GroupDetail[];
+  readonly times: Pick<ClusterSnapshot, 'at' | 'offsetsAt'>;
   readonly moves: readonly PartitionReassignmentInfo[];
   /** Partitions in which an open transaction blocks `read_committed` consumers. */
   readonly blockedPartitions: readonly BlockedPartition[];
@@ -67,26 +70,25 @@ export interface TopicsInput {
 export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeNode {
   const offsets = new Map(input.offsets.map((item) => [`${item.topic}/${item.partition}`, item]));
   const messageCounts = messagesByTopic(input.offsets);
-  const { visible, omittedCount, totalCount } = arrangeTopics(
-    input.topics,
-    input.viewOptions,
-    (name) => messageCounts.get(name)?.count,
-  );
+  const arranged = arrangeTopics(input.topics, input.viewOptions, (name) => messageCounts.get(name)?.count);
+  const { visible } = arranged;
   const groups = groupsByTopic(input.groups.map(withLastWarning));
   const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
-  const rows = visible.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
+  const rows = visible.map((topic) =>
+    markAge(
+      topicNode(topic, { ...input, offsets, groups, moves }, l10n),
+      input.times,
+      input.times.offsetsAt?.get(topic.name),
+      l10n,
+    ),
+  );
   const children = foldStreamsTopics(rows, input.streamsTopics, input.viewOptions, l10n);
   const label = l10n.t('Topics');
-  const matchingCount = visible.length + omittedCount;
-  const countText =
-    matchingCount === totalCount
-      ? l10n.count(totalCount)
-      : l10n.t('{0} of {1}, filtered', l10n.count(matchingCount), l10n.count(totalCount));
   const misnamedCount = visible.filter(
     ({ name, internal }) => !internal && input.namingWarning(name) !== undefined,
   ).length;
   const description = joinLabels([
-    countText,
+    rowCountText(arranged, l10n),
     misnamedCount === 0 ? undefined : namingIssuesText(misnamedCount, l10n),
   ]);
   return {
@@ -103,7 +105,7 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
       collapsible: 'expanded',
       accessibilityLabel: joinLabels([label, description]),
     },
-    children: omittedCount === 0 ? children : [...children, moreNode(omittedCount, l10n)],
+    children: [...children, ...moreNodes('topics', arranged, l10n)],
   };
 }
 
@@ -112,30 +114,16 @@ function namingIssuesText(count: number, l10n: FormattingLocalizer): string {
   return count === 1 ? l10n.t('1 naming issue') : l10n.t('{0} naming issues', l10n.count(count));
 }
 
-/** VS Code renders all children of an expanded row, so further topics are added only on request. */
-function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
-  const label = l10n.t('More topics: {0}', l10n.count(omittedCount));
-  const description = l10n.t('select to show more, or use the filter');
-  return {
-    id: 'topics more',
-    target: {},
-    view: {
-      label,
-      description,
-      icon: 'ellipsis',
-      context: 'more',
-      collapsible: 'none',
-      accessibilityLabel: joinLabels([label, description]),
-      command: 'eddy.explorer.showMore',
-    },
-    children: [],
-  };
-}
-
 interface TopicContext
   extends Pick<
     TopicsInput,
-    'viewOptions' | 'unreachableBrokers' | 'blockedPartitions' | 'configs' | 'relatedRows' | 'namingWarning'
+    | 'times'
+    | 'viewOptions'
+    | 'unreachableBrokers'
+    | 'blockedPartitions'
+    | 'configs'
+    | 'relatedRows'
+    | 'namingWarning'
   > {
   readonly offsets: ReadonlyMap<string, CountedPartition>;
   readonly groups: ReadonlyMap<string, readonly GroupOfTopic[]>;
@@ -197,7 +185,9 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
           l10n,
         ),
       ),
-      ...groups.map((group) => topicGroupNode(name, group, l10n)),
+      ...groups.map((reader) =>
+        markGroupAge(topicGroupNode(name, reader, l10n), input.times, reader.group, l10n),
+      ),
       ...input.relatedRows(name),
       configsNode(owner, input.configs(owner), l10n),
     ],

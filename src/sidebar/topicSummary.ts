@@ -2,7 +2,14 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
-import { type ClusterSnapshot, type PolledGroup, withLastWarning } from '../clusters/live/clusterSnapshot.ts';
+import type { TopicInfo } from '../client/model.ts';
+import {
+  type ClusterSnapshot,
+  isStale,
+  type PolledGroup,
+  withLastWarning,
+} from '../clusters/live/clusterSnapshot.ts';
+import type { Demand } from '../clusters/live/demand.ts';
 import type { MessageCount } from '../diagnosis/clusterState.ts';
 import { isUnsubscribed } from '../diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
@@ -44,6 +51,31 @@ export function summarizeTopics({
       },
     ]),
   );
+}
+
+/** Returns the demand for the summaries of topics in the workspace's code, which are part of the focus. */
+export function getTopicDemand(
+  names: ReadonlySet<string>,
+  topics: readonly TopicInfo[],
+  groups: readonly PolledGroup[],
+): Demand {
+  const readers = groups.filter(({ partitions }) => partitions.some(({ topic }) => names.has(topic)));
+  return {
+    openedTopics: topics.map(({ name }) => name).filter((name) => names.has(name)),
+    groups: readers.map(({ groupId }) => groupId),
+  };
+}
+
+/** Returns the time of the oldest part of a summary, unless it is fresh. A missing topic is as old as the topic list. */
+export function findStaleTime(
+  snapshot: ClusterSnapshot,
+  topic: string,
+  summary: TopicSummary | undefined,
+): number | undefined {
+  const groups: readonly PolledGroup[] = summary?.groups.map(({ group }) => group) ?? [];
+  const topicAt = summary === undefined ? snapshot.topicsAt : snapshot.offsetsAt?.get(topic);
+  const times = [topicAt, ...groups.filter(({ lastKnown }) => !lastKnown).map(({ at }) => at)];
+  return times.filter((at) => isStale(snapshot, at)).sort((a, b) => a - b)[0];
 }
 
 /**

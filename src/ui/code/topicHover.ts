@@ -51,12 +51,17 @@ export class TopicHover implements vscode.HoverProvider {
 
   #summaryText(topic: string, cluster: string, summary: TopicSummary): vscode.MarkdownString {
     const text = new vscode.MarkdownString(undefined, true);
-    const warning = this.#watch.statusWarning(this.#l10n);
+    const warning = this.#watch.statusWarning(topic, this.#l10n);
     text.appendText(joinLabels([this.#l10n.t('{0} on {1}', topic, cluster), warning]));
     text.appendMarkdown('\n\n');
     text.appendText(topicSizeText(summary, this.#l10n));
     text.appendMarkdown('\n\n');
-    if (summary.groups.length === 0) text.appendText(this.#l10n.t('No consumer group reads this topic.'));
+    if (summary.groups.length === 0)
+      text.appendText(
+        summary.mayHaveMoreGroups
+          ? this.#l10n.t('no known consumer group')
+          : this.#l10n.t('No consumer group reads this topic.'),
+      );
     for (const topicGroup of summary.groups) {
       text.appendMarkdown('\n- ');
       text.appendText(

@@ -158,7 +158,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     cluster: string,
     isOnlyOneOnLine: boolean,
   ): vscode.Command {
-    const warning = this.#watch.statusWarning(this.#l10n);
+    const warning = this.#watch.statusWarning(topic, this.#l10n);
     const progress = groups?.summary.groups[0]?.progress;
     const note = needsAttention(progress) ? noteText(progress, this.#l10n) : undefined;
     const text =

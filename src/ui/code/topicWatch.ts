@@ -8,7 +8,12 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { asOfText, noMajorityText } from '../../sidebar/labels.ts';
-import { summarizeTopics, type TopicSummary } from '../../sidebar/topicSummary.ts';
+import {
+  findStaleTime,
+  getTopicDemand,
+  summarizeTopics,
+  type TopicSummary,
+} from '../../sidebar/topicSummary.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 
 export class TopicWatch implements vscode.Disposable {
@@ -36,11 +41,13 @@ export class TopicWatch implements vscode.Disposable {
   }
 
   /** Returns a warning if the data is outdated or the controller quorum has no majority. */
-  statusWarning(l10n: FormattingLocalizer): string | undefined {
+  statusWarning(topic: string, l10n: FormattingLocalizer): string | undefined {
     const { snapshot, failure } = this.#live;
     if (snapshot === undefined) return undefined;
     if (failure !== undefined) return asOfText(snapshot.at, l10n);
-    return snapshot.withoutMajority ? noMajorityText(l10n) : undefined;
+    if (snapshot.withoutMajority) return noMajorityText(l10n);
+    const staleAt = findStaleTime(snapshot, topic, this.getSummary(topic));
+    return staleAt === undefined ? undefined : asOfText(staleAt, l10n);
   }
 
   /** Returns undefined if the topic does not exist or the cluster has not responded yet. */
@@ -58,11 +65,9 @@ export class TopicWatch implements vscode.Disposable {
       // Without polling, the summaries would become outdated.
       this.#summaries = undefined;
     } else if (this.#polling === undefined) {
-      this.#polling = this.#live.watch((all) => ({
-        topics: all.filter(({ name }) => this.#topics.has(name)).map(({ name }) => name),
-      }));
+      this.#polling = this.#live.watch((all, groups) => getTopicDemand(this.#topics, all, groups));
     } else if (hasNewTopic) {
-      void this.#live.refresh();
+      void this.#live.updateDemand();
     }
   }
 

@@ -8,12 +8,14 @@ import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { pollUntil } from '../../base/retry.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
-import type { TopicInfo } from '../../client/model.ts';
+import type { GroupDetail, TopicInfo } from '../../client/model.ts';
 import { ClientWatcher } from '../../clusters/embedded/clientWatcher.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
+import type { Demand } from '../../clusters/live/demand.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { RegistryWatcher, schemasTopic } from '../../clusters/live/registryWatcher.ts';
+import { editFocus } from '../../dashboard/host/editFocus.ts';
 import type { AclsState } from '../../sidebar/aclItems.ts';
 import { clusterTree, type ExplorerState } from '../../sidebar/clusterTree.ts';
 import { type ConfigsResult, configsNodeId } from '../../sidebar/configItems.ts';
@@ -23,16 +25,13 @@ import { groupsTree } from '../../sidebar/groupsTree.ts';
 import { schemasNodeId } from '../../sidebar/schemaItems.ts';
 import { findStreamsTopics, type StreamsTopics } from '../../sidebar/streamsTopics.ts';
 import type { Target } from '../../sidebar/tree.ts';
-import {
-  arrangeTopics,
-  defaultViewOptions,
-  type TreeViewOptions,
-  topicPageSize,
-} from '../../sidebar/viewOptions.ts';
+import { getTreeDemand } from '../../sidebar/treeDemand.ts';
+import { defaultViewOptions, type TreeViewOptions, topicPageSize } from '../../sidebar/viewOptions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
 import { type RowHandle, TreePane } from './treePane.ts';
 
@@ -42,7 +41,6 @@ const groupsViewId = 'eddy.groups';
 const showInternalKey = 'eddy.explorer.showInternal';
 const isFilteredKey = 'eddy.explorer.isFiltered';
 const sortKey = 'eddy.explorer.sort';
-const pinnedKey = 'eddy.explorer.pinned';
 
 export class Explorer implements vscode.Disposable {
   readonly registry = new RegistryWatcher(() => this.#render());
@@ -92,7 +90,6 @@ export class Explorer implements vscode.Disposable {
     this.#viewOptions = {
       ...defaultViewOptions,
       sort: globalState.get(sortKey, 'name'),
-      pinned: new Set(globalState.get<readonly string[]>(pinnedKey, [])),
     };
     this.#disposables.addAll(
       this.#clusterPane,
@@ -100,6 +97,8 @@ export class Explorer implements vscode.Disposable {
       this.#clusterPane.view.onDidChangeVisibility(() => this.#updatePolling()),
       this.#groupPane.view.onDidChangeVisibility(() => this.#updatePolling()),
       clusters.onDidChange(() => {
+        const { extraPages, revealed } = defaultViewOptions;
+        this.#viewOptions = { ...this.#viewOptions, extraPages, revealed };
         this.#configs.clear();
         this.#clients.clear();
         this.#streamsTopics = new Map();
@@ -157,6 +156,7 @@ export class Explorer implements vscode.Disposable {
 
   /** Selects a newly created topic if the view is visible. */
   async revealTopic(topic: string): Promise<void> {
+    this.#listTopic(topic);
     if (this.isVisible) await this.#revealTopic(topic);
   }
 
@@ -166,7 +166,8 @@ export class Explorer implements vscode.Disposable {
    */
   async showTopic(topic: string): Promise<void> {
     await vscode.commands.executeCommand(`${viewId}.focus`);
-    await this.refresh();
+    this.#listTopic(topic);
+    if (!this.#clusterPane.has(`topic ${topic}`)) await this.refresh();
     if (!this.#clusterPane.has(`topic ${topic}`)) await this.setFilter(topic);
     await this.#revealTopic(topic);
   }
@@ -186,7 +187,11 @@ export class Explorer implements vscode.Disposable {
   async setFilter(filter: string): Promise<void> {
     this.#clusterPane.view.message = filter === '' ? '' : vscode.l10n.t('Filter: {0}', filter);
     await vscode.commands.executeCommand('setContext', isFilteredKey, filter !== '');
-    await this.#updateViewOptions({ filter, maxRows: topicPageSize });
+    await this.#updateViewOptions({
+      filter,
+      maxRows: topicPageSize,
+      extraPages: defaultViewOptions.extraPages,
+    });
   }
 
   async setSort(sort: TreeViewOptions['sort']): Promise<void> {
@@ -195,17 +200,20 @@ export class Explorer implements vscode.Disposable {
     await this.#updateViewOptions({ sort });
   }
 
-  /** Pinned topics are listed first. */
+  /** Pinned topics are listed first, and belong to the focus. */
   async setPinned(topics: readonly string[], isPinned: boolean): Promise<void> {
-    const previous = this.#viewOptions.pinned;
-    const others = [...previous].filter((topic) => !topics.includes(topic));
-    const pinnedTopics = new Set(isPinned ? [...others, ...topics] : others);
-    await this.#globalState.update(pinnedKey, [...pinnedTopics]);
-    await this.#updateViewOptions({ pinned: pinnedTopics });
+    await this.#live.focus.setPinned(topics, isPinned);
   }
 
-  async showMore(): Promise<void> {
-    await this.#updateViewOptions({ maxRows: this.#viewOptions.maxRows + topicPageSize });
+  async editFocus(): Promise<void> {
+    await editFocus(vsCodeDialogs, this.#live);
+  }
+
+  async showMore(list: unknown): Promise<void> {
+    const { maxRows, extraPages } = this.#viewOptions;
+    if (this.#clusters.remote !== undefined && (list === 'topics' || list === 'groups'))
+      await this.#updateViewOptions({ extraPages: { ...extraPages, [list]: extraPages[list] + 1 } });
+    else await this.#updateViewOptions({ maxRows: maxRows + topicPageSize });
   }
 
   dispose(): void {
@@ -217,7 +225,7 @@ export class Explorer implements vscode.Disposable {
   async #updateViewOptions(change: Partial<TreeViewOptions>): Promise<void> {
     this.#viewOptions = { ...this.#viewOptions, ...change };
     this.#render();
-    await this.#live.refresh();
+    await this.#live.updateDemand();
   }
 
   /**
@@ -269,25 +277,34 @@ export class Explorer implements vscode.Disposable {
 
   #updatePolling(): void {
     const isAnyViewVisible = this.isVisible || this.#groupPane.view.visible;
+    if (isAnyViewVisible && this.#polling !== undefined) void this.#live.updateDemand();
     if (isAnyViewVisible === (this.#polling !== undefined)) return;
     this.#polling?.dispose();
     this.#polling = isAnyViewVisible
       ? vscode.Disposable.from(
-          this.#live.watch((topics) => ({
-            topics: this.#topicsNeedingOffsets(topics).map(({ name }) => name),
-          })),
+          this.#live.watch((topics, groups) => this.#getDemand(topics, groups)),
           this.#findings.watch(),
         )
       : undefined;
   }
 
-  /** Returns the topics that the view shows, or all topics if they are sorted by message count. */
-  #topicsNeedingOffsets(topics: readonly TopicInfo[]): readonly TopicInfo[] {
-    const visibleTopics = topics.filter((topic) => this.#showInternal || !topic.internal);
-    const registryTopics =
-      this.registry.snapshot === undefined ? [] : topics.filter(({ name }) => name === schemasTopic);
-    if (this.#viewOptions.sort === 'records') return [...visibleTopics, ...registryTopics];
-    return [...arrangeTopics(visibleTopics, this.#viewOptions, () => undefined).visible, ...registryTopics];
+  #getDemand(topics: readonly TopicInfo[], groups: readonly GroupDetail[]): Demand {
+    return getTreeDemand(this.#live.focus, topics, groups, {
+      viewOptions: this.#pinnedOptions,
+      showsTopics: this.isVisible,
+      showsGroups: this.#groupPane.view.visible,
+      showsInternal: this.#showInternal,
+      showsSchemas: this.registry.snapshot !== undefined,
+    });
+  }
+
+  get #pinnedOptions(): TreeViewOptions {
+    return { ...this.#viewOptions, pinned: new Set(this.#live.focus.settings.pinned) };
+  }
+
+  /** Lists a topic even if it is outside the focus. */
+  #listTopic(topic: string): void {
+    void this.#updateViewOptions({ revealed: new Set(this.#viewOptions.revealed).add(topic) });
   }
 
   #render(): void {
@@ -304,7 +321,10 @@ export class Explorer implements vscode.Disposable {
       diagnosis: this.#findings.state,
       showInternal: this.#showInternal,
       streamsTopics: this.#streamsTopics,
-      viewOptions: this.#viewOptions,
+      viewOptions: {
+        ...this.#pinnedOptions,
+        focus: snapshot && this.#live.focus.select(snapshot.cluster.topics, snapshot.groups),
+      },
       activities: this.#activities.running,
       acls: this.#acls.result,
       clients: this.#clients.list.clients,

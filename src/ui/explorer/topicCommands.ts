@@ -37,7 +37,8 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
     'eddy.explorer.clearFilter': () => explorer.setFilter(''),
     'eddy.explorer.sortByName': () => explorer.setSort('name'),
     'eddy.explorer.sortByRecords': () => explorer.setSort('records'),
-    'eddy.explorer.showMore': () => explorer.showMore(),
+    'eddy.explorer.showMore': (list) => explorer.showMore(list),
+    'eddy.explorer.editFocus': () => explorer.editFocus(),
     'eddy.topic.pin': (topics) => explorer.setPinned(topics, true),
     'eddy.topic.unpin': (topics) => explorer.setPinned(topics, false),
     'eddy.topic.create': (target, name) =>
