@@ -126,10 +126,13 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   async lookUp(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined> {
-    return this.#readIfFound(
+    const found = this.#readIfFound(
       await sendRegistryRequest(this.#profile, 'POST', subjectPath(subject), toRequestBody(schema)),
       readVersion,
     );
+    // Karapace omits the references in this response.
+    const lacksReferences = found?.references.length === 0 && schema.references.length > 0;
+    return lacksReferences ? await this.version(subject, found.version) : found;
   }
 
   async checkCompatibility(subject: string, schema: NewSchema): Promise<readonly string[]> {

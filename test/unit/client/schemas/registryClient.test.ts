@@ -48,6 +48,17 @@ describe('RegistryClient', () => {
     assert.deepEqual([await client.versions('a/b.proto'), await client.versions('..')], [[1], [2]]);
   });
 
+  it("loads the references that Karapace's look-up response omits", async () => {
+    const references = [{ name: 'shop.Address', subject: 'address', version: 1 }];
+    const client = await createClient({
+      'POST /subjects/s': stored,
+      'POST /subjects/s/versions': { id: stored.id },
+      'GET /subjects/s/versions/2': { ...stored, references },
+    });
+    for (const operation of ['lookUp', 'register'] as const)
+      assert.deepEqual((await client[operation]('s', { ...schema, references }))?.references, references);
+  });
+
   it('uses basic authentication', async () => {
     const url = await serve({ 'GET /subjects': [] });
     await new RegistryClient({ url, login: { username: 'me', password: 'p:w' } }).subjects();
