@@ -19,6 +19,7 @@ import {
 } from '../connection/metadata.ts';
 import { KafkaError, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionOffset, TopicPartition } from '../model.ts';
+import { FetchSizer } from './fetchSizer.ts';
 import { isolationLevels, listOffsets } from './offsets.ts';
 import { readFetchedRecords } from './recordReader.ts';
 
@@ -195,6 +196,8 @@ export class FetchLoop {
 
   /** Fetches from one broker until it leads none of the partitions, or an error suggests a leader change. */
   async #runBrokerLoop(broker: BrokerInfo): Promise<void> {
+    const { maxBytes = defaultBytes, maxPartitionBytes = defaultPartitionBytes } = this.#options;
+    const sizer = new FetchSizer({ maxBytes, partitionMaxBytes: maxPartitionBytes });
     while (!this.#closed) {
       const cluster = this.#cluster;
       const positions = [...this.#positions.values()].filter(
@@ -215,7 +218,7 @@ export class FetchLoop {
         continue;
       }
       try {
-        const response = await this.#fetch(broker, cluster, fetchable);
+        const response = await this.#fetch(broker, cluster, fetchable, sizer);
         const leadersValid = await this.#handleResponse(response, cluster, fetchable);
         this.#wake();
         this.#markRecovered(fetchable);
@@ -239,24 +242,31 @@ export class FetchLoop {
     broker: BrokerInfo,
     cluster: ClusterInfo,
     positions: readonly FetchPosition[],
+    sizer: FetchSizer,
   ): Promise<FetchResponse> {
+    const { maxBytes, partitionMaxBytes } = sizer.getSizes(positions.length);
     const topics = groupByTopic(positions).map(({ topic, items }) => ({
       topic,
       topicId: findTopicInfo(cluster, topic)?.id ?? zeroUuid,
       partitions: items.map((position) => ({
         partition: position.partition,
         fetchOffset: position.offset,
-        partitionMaxBytes: this.#options.maxPartitionBytes ?? defaultPartitionBytes,
+        partitionMaxBytes,
       })),
     }));
-    return await this.#pool.request(fetchApi, broker, {
+    const startMs = performance.now();
+    const response = await this.#pool.request(fetchApi, broker, {
       maxWaitMs,
       minBytes: 1,
-      maxBytes: this.#options.maxBytes ?? defaultBytes,
+      maxBytes,
       isolationLevel: isolationLevels[this.#options.isolation ?? 'read_uncommitted'],
       topics,
       forgottenTopicsData: [],
     });
+    const results = response.responses.flatMap(({ partitions }) => partitions);
+    const recordSets = results.map(({ records }) => records ?? emptyBuffer);
+    sizer.update(recordSets, performance.now() - startMs, positions.length);
+    return response;
   }
 
   /** Delivers the records, interleaving partitions. Returns false if the leaders must be looked up again. */

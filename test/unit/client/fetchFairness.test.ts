@@ -24,12 +24,14 @@ describe('reading many partitions', () => {
     broker.close();
   });
 
-  it('rotates the partitions so that all advance equally', async () => {
+  it('starts with a small fetch, and rotates the partitions so that all advance equally', async () => {
     const served: number[] = [];
+    const sizes: number[] = [];
     broker = await FakeBroker.start(
       handleApi(metadataApi, 7, () => broker.metadata('t', partitions)),
       // As in Kafka (KIP-74), partitions are served in request order until the response is full.
-      handleApi(fetchApi, 4, ({ topics }) => {
+      handleApi(fetchApi, 4, ({ topics, maxBytes }) => {
+        sizes.push(maxBytes);
         const requested = topics.flatMap((topic) => topic.partitions);
         const responses = requested.map(({ partition, fetchOffset }, index) => {
           if (index < partitionsPerResponse) served.push(partition);
@@ -58,6 +60,7 @@ describe('reading many partitions', () => {
       };
       client.read({ ranges }, { onRecords, onError: reject }).catch(reject);
     });
+    assert.equal(sizes[0], 512 * 1024);
     const counts = new Map<number, number>();
     for (const partition of served.slice(0, targetCount)) {
       counts.set(partition, (counts.get(partition) ?? 0) + 1);
