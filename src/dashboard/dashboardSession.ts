@@ -226,7 +226,11 @@ export class DashboardSession implements DashboardFrame {
       return;
     }
     try {
-      await withSlowWarning(this.#refreshViews(), (timeoutError) => this.#setError('poll', timeoutError));
+      await withSlowWarning(
+        this.#refreshViews(),
+        (timeoutError) => this.#setError('poll', timeoutError),
+        connection.service.profile,
+      );
       this.#setError('poll', this.#deps.live.failure);
     } catch (error) {
       this.#setError('poll', error);

@@ -17,6 +17,7 @@ import { brokerError, type KafkaError, localError, toKafkaError } from '../error
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
 import type { NetworkUsage } from './networkUsage.ts';
 import { toNodeTlsOptions } from './tlsOptions.ts';
+import { watchSilence } from './watchSilence.ts';
 
 export interface BrokerAddress {
   readonly host: string;
@@ -26,7 +27,7 @@ export interface BrokerAddress {
 interface ConnectionOptions {
   readonly clientId: string;
   readonly security: ClusterSecurity | undefined;
-  /** The connection is closed if a response takes longer than this. */
+  /** The connection is closed if a response is due and no byte arrives for this long. */
   readonly requestTimeoutMs: number;
   /** Runs when the socket is open, before the login. If it rejects, the connection fails. */
   readonly verify?: (() => Promise<void>) | undefined;
@@ -98,6 +99,8 @@ export class BrokerConnection {
   #sessionExpiresAtMs = Number.POSITIVE_INFINITY;
   /** From the system clock, because the monotonic clock can stop while the computer is suspended. */
   #lastRequestAtMs = Date.now();
+  #lastReceivedAtMs = 0;
+  #lastResponseId = 0;
 
   /**
    * Starts connecting immediately.
@@ -192,20 +195,23 @@ export class BrokerConnection {
 
   /**
    * A timeout closes the connection, because brokers respond in order and a missing response blocks all later
-   * ones.
+   * ones. Each received byte restarts the timeout, because a large response takes long on a slow link.
    */
   #awaitResponse(correlationId: number, timeoutMs: number, timeoutMessage: string): Promise<Buffer> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => {
-        this.#end(localError('NETWORK', `${timeoutMessage} within ${timeoutMs / 1000} s.`));
-      }, timeoutMs);
+      const cancelTimeout = watchSilence(
+        timeoutMs,
+        // After the response to a later request, further bytes cannot belong to this one.
+        () => (this.#lastResponseId > correlationId ? 0 : this.#lastReceivedAtMs),
+        () => this.#end(localError('NETWORK', `${timeoutMessage} within ${timeoutMs / 1000} s.`)),
+      );
       this.#pending.set(correlationId, {
         resolve: (frame) => {
-          clearTimeout(timer);
+          cancelTimeout();
           resolve(frame);
         },
         reject: (error) => {
-          clearTimeout(timer);
+          cancelTimeout();
           reject(toKafkaError(error));
         },
       });
@@ -228,9 +234,18 @@ export class BrokerConnection {
 
   #receive(chunk: Buffer): void {
     const { usage } = this.#options;
-    if (usage !== undefined) usage.receivedBytes += chunk.length;
+    const nowMs = performance.now();
+    // Before the ApiVersions response, the peer may be another kind of server that never stops sending.
+    if (this.#versions.size > 0) this.#lastReceivedAtMs = nowMs;
+    if (usage !== undefined) {
+      usage.receivedBytes += chunk.length;
+      usage.lastReceivedAtMs = nowMs;
+    }
     try {
-      this.#frames.feed(chunk, (frame) => this.#settle(new Reader(frame).int32(), frame));
+      this.#frames.feed(chunk, (frame) => {
+        this.#lastResponseId = new Reader(frame).int32();
+        this.#settle(this.#lastResponseId, frame);
+      });
     } catch (error) {
       this.#end(error as Error);
     }

@@ -13,7 +13,7 @@ import { requireEddyBroker } from './requireEddyBroker.ts';
 
 interface ConnectionPoolOptions {
   readonly clientId: string;
-  /** The connection is closed if a response takes longer than this. Defaults to 10 seconds. */
+  /** The connection is closed if a response is due and no byte arrives for this long. Defaults to 10 s. */
   readonly requestTimeoutMs?: number;
 }
 

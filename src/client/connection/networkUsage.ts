@@ -10,6 +10,8 @@ export interface NetworkUsage {
   fetchRequests: number;
   /** The size of the complete responses to `fetchRequests`. */
   fetchedBytes: number;
+  /** The time of the last received byte, from `performance.now`. */
+  lastReceivedAtMs: number;
 }
 
 const usages = new WeakMap<ClusterProfile, NetworkUsage>();
@@ -21,7 +23,14 @@ const usages = new WeakMap<ClusterProfile, NetworkUsage>();
 export function getNetworkUsage(profile: ClusterProfile): NetworkUsage {
   let usage = usages.get(profile);
   if (usage === undefined) {
-    usage = { requests: 0, sentBytes: 0, receivedBytes: 0, fetchRequests: 0, fetchedBytes: 0 };
+    usage = {
+      requests: 0,
+      sentBytes: 0,
+      receivedBytes: 0,
+      fetchRequests: 0,
+      fetchedBytes: 0,
+      lastReceivedAtMs: 0,
+    };
     usages.set(profile, usage);
   }
   return usage;

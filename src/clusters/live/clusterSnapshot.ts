@@ -65,7 +65,7 @@ export type ClusterDetails = Pick<
 
 export type ReadableCluster = Pick<
   ClusterService,
-  'eddy' | 'metadata' | 'offsets' | 'read' | 'describeGroups' | 'describeGroup'
+  'profile' | 'eddy' | 'metadata' | 'offsets' | 'read' | 'describeGroups' | 'describeGroup'
 > & { readonly admin: Pick<AdminService, 'listReassignments' | 'describeOpenTransactions'> };
 
 /**

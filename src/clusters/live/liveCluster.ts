@@ -175,7 +175,7 @@ export class LiveCluster {
       this.#fireChange();
     };
     try {
-      await withSlowWarning(this.#read(service), reportResult);
+      await withSlowWarning(this.#read(service), reportResult, service.profile);
       reportResult();
       return true;
     } catch (error) {

@@ -25,6 +25,7 @@ describe('LiveCluster', () => {
   let live: LiveCluster;
 
   const service: ReadableCluster = {
+    profile: { id: 'x', name: 'x', bootstrapServers: [] },
     metadata: async () => {
       requests.push('metadata');
       if (isDown) throw localError('NETWORK', 'nobody answers');
