@@ -165,6 +165,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     ...activateKafkaFiles(context, {
       ...sources,
       clusters,
+      live,
       payloads,
       templates,
       activities,

@@ -1,6 +1,7 @@
 /** The services that `extension.ts` passes to `registerKafkaFiles`. */
 
 import type { Activities } from '../../clusters/live/activities.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Conventions } from '../naming/conventions.ts';
@@ -10,6 +11,7 @@ import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 
 export interface KafkaFileDependencies {
   readonly clusters: ClusterAccess;
+  readonly live: LiveCluster;
   /** Shared with `registerNaming`. */
   readonly topics: KnownTopics;
   readonly conventions: Conventions;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { Emitter } from '../../../src/base/emitter.ts';
 import { ClusterFocus, createMemorySources } from '../../../src/clusters/live/clusterFocus.ts';
 import type { PolledGroup } from '../../../src/clusters/live/clusterSnapshot.ts';
+import type { DemandSelector } from '../../../src/clusters/live/demand.ts';
 import { noFindings } from '../../../src/clusters/live/liveFindings.ts';
 import type { InputOptions } from '../../../src/dashboard/host/dashboardHost.ts';
 import { editFocus } from '../../../src/dashboard/host/editFocus.ts';
@@ -10,6 +11,7 @@ import { groupsTree } from '../../../src/sidebar/groupsTree.ts';
 import { findStaleTime, getTopicDemand, summarizeTopics } from '../../../src/sidebar/topicSummary.ts';
 import { getTreeDemand } from '../../../src/sidebar/treeDemand.ts';
 import { defaultViewOptions, type TreeViewOptions } from '../../../src/sidebar/viewOptions.ts';
+import { describePolledUsage } from '../../../src/ui/editor/language/clusterQueries.ts';
 import { buildWorkspaceModel, emptyModel } from '../../../src/workspace/model/workspaceModel.ts';
 import { createProgress, createSnapshot, l10n, orders, retrying, topic } from './support.ts';
 
@@ -145,6 +147,22 @@ describe('focus', () => {
       [old?.icon, unread?.icon, unread?.description],
       ['history', 'question', 'not loaded yet'],
     );
+  });
+
+  it('polls once for a hover, without opening the topic', async () => {
+    const calls: unknown[] = [];
+    const watch = (select?: DemandSelector) => {
+      calls.push(select?.(topics, groups));
+      return { dispose: () => void calls.push('dispose') };
+    };
+    const updateDemand = async () => void calls.push('poll');
+    const lines = await describePolledUsage(
+      { watch, updateDemand, snapshot: createSnapshot(), failure: undefined },
+      orders,
+      l10n,
+    );
+    assert.deepEqual(calls, [{ topics: [orders], groups: ['billing'] }, 'poll', 'dispose']);
+    assert.match(lines.join(), /^3,003 messages,billing: /);
   });
 
   it('gives a lens the readers of its topic, and the age of their data', () => {

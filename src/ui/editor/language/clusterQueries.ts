@@ -8,14 +8,22 @@ import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
 import { sampleTopic } from '../../../client/formats/loadTopicShape.ts';
 import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
+import type { ClusterInfo } from '../../../client/model.ts';
+import type { LiveCluster } from '../../../clusters/live/liveCluster.ts';
 import type { SampleMessage, TopicLayout } from '../../../kafkaFile/service/serviceData.ts';
+import { asOfText } from '../../../sidebar/labels.ts';
 import { progressTooltipLines } from '../../../sidebar/lagLabels.ts';
 import { addMessageCounts, messagesByTopic, messagesText } from '../../../sidebar/messageCounts.ts';
 import { topicGroupText } from '../../../sidebar/topicItems.ts';
+import {
+  findStaleTime,
+  getTopicDemand,
+  summarizeTopics,
+  type TopicSummary,
+} from '../../../sidebar/topicSummary.ts';
 
 /** Returns the topics sorted by name, with internal topics last. */
-export async function listTopics(service: ClusterService): Promise<readonly TopicLayout[]> {
-  const { topics } = await service.metadata();
+export function listTopics({ topics }: ClusterInfo): readonly TopicLayout[] {
   const rank = (name: string): number => Number(name.startsWith('_'));
   return topics
     .map(({ name, partitions }) => ({
@@ -44,11 +52,38 @@ export async function describeTopicUsage(
     reader.countMessages(offsets, { readsMessages: false }).catch(() => []),
     reader.addProgress(consumers, { readsMessages: false }).catch(() => consumers),
   ]);
-  const messageCount = messagesByTopic(addMessageCounts(offsets, counts)).get(topic);
-  const topicGroups = groupsByTopic(measured).get(topic) ?? [];
+  const messages = messagesByTopic(addMessageCounts(offsets, counts)).get(topic);
+  return formatUsage({ messages, groups: groupsByTopic(measured).get(topic) ?? [] }, l10n);
+}
+
+/** Like `describeTopicUsage`, but within the request budget of the selected cluster. */
+export async function describePolledUsage(
+  live: Pick<LiveCluster, 'watch' | 'updateDemand' | 'snapshot' | 'failure'>,
+  topic: string,
+  l10n: FormattingLocalizer,
+): Promise<readonly string[]> {
+  const watch = live.watch((topics, groups) => {
+    const { openedTopics = [], ...readers } = getTopicDemand(new Set([topic]), topics, groups);
+    return { ...readers, topics: openedTopics };
+  });
+  await live.updateDemand().finally(() => watch.dispose());
+  const { snapshot, failure } = live;
+  const summary = snapshot && summarizeTopics(snapshot).get(topic);
+  if (snapshot === undefined || summary === undefined || failure !== undefined) return [];
+  const lines = [...formatUsage(summary, l10n)];
+  const staleAt = findStaleTime(snapshot, topic, summary);
+  if (staleAt !== undefined) lines.push(asOfText(staleAt, l10n));
+  if (summary.mayHaveMoreGroups) lines.push(l10n.t('Other groups may also read this topic.'));
+  return lines;
+}
+
+function formatUsage(
+  { messages, groups }: Pick<TopicSummary, 'messages' | 'groups'>,
+  l10n: FormattingLocalizer,
+): readonly string[] {
   return [
-    ...(messageCount === undefined ? [] : [messagesText(messageCount, l10n)]),
-    ...topicGroups.flatMap((topicGroup) => [
+    ...(messages === undefined ? [] : [messagesText(messages, l10n)]),
+    ...groups.flatMap((topicGroup) => [
       l10n.t('{0}: {1}', topicGroup.group.groupId, topicGroupText(topicGroup, l10n)),
       ...progressTooltipLines(topicGroup.progress, topicGroup.partitions, l10n),
     ]),

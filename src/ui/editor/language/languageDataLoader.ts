@@ -27,7 +27,7 @@ import { timeZoneOptions } from '../../common/timeZone.ts';
 import { getFileAccess, loadWorkspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { ClusterRef, WorkspaceEnvironments } from '../environments.ts';
-import { describeTopicUsage, listTopics, readLatestMessages } from './clusterQueries.ts';
+import { describePolledUsage, describeTopicUsage, listTopics, readLatestMessages } from './clusterQueries.ts';
 
 interface LookupRequest {
   readonly uri: vscode.Uri;
@@ -58,7 +58,7 @@ export class LanguageDataLoader implements vscode.Disposable {
     functions: () => this.#dependencies.templates.load(),
     clusters: () =>
       this.#dependencies.clusters.choices.all.map(({ id, name }) => (id === 'embedded' ? id : name)),
-    topics: (request) => this.#queryCluster(request, 'topics', listTopics),
+    topics: (request) => this.#loadTopics(request),
     groups: (request) =>
       this.#queryCluster(request, 'groups', async (service) =>
         (await service.groups()).map(({ groupId }) => groupId).sort(),
@@ -127,6 +127,15 @@ export class LanguageDataLoader implements vscode.Disposable {
     return { uri, context, cluster, isSelected, registry: isSelected ? current?.registry : undefined };
   }
 
+  #loadTopics(request: LookupRequest): Promise<ServiceData['topics']> {
+    const { live } = this.#dependencies;
+    return this.#queryCluster(request, 'topics', async (service) => {
+      if (!isSelectedRemote(request)) return listTopics(await service.metadata());
+      await live.refreshTopics(cacheTtlMs);
+      return live.cluster && listTopics(live.cluster);
+    });
+  }
+
   async #loadTopic(request: LookupRequest): Promise<ServiceData['topic']> {
     const name = await this.#topicName(request);
     const topics = await this.#loaders.topics(request);
@@ -136,7 +145,9 @@ export class LanguageDataLoader implements vscode.Disposable {
     const lines =
       layout &&
       (await this.#queryCluster(request, `topic ${name}`, (service) =>
-        describeTopicUsage(service, name, l10n),
+        isSelectedRemote(request)
+          ? describePolledUsage(this.#dependencies.live, name, l10n)
+          : describeTopicUsage(service, name, l10n),
       ));
     return {
       name,
@@ -221,6 +232,10 @@ export class LanguageDataLoader implements vscode.Disposable {
     this.#cache.set(name, loaded);
     return loaded;
   }
+}
+
+function isSelectedRemote({ isSelected, cluster }: LookupRequest): boolean {
+  return isSelected && cluster.id !== 'embedded';
 }
 
 /** Returns the schema and data files of the workspace folder, nearest first. */
