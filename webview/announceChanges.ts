@@ -6,7 +6,7 @@ import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import type { Announcer } from './announcer.ts';
 import { describeForAnnouncement } from './flow/describeFlow.ts';
-import { flow } from './flow/flowState.ts';
+import { focusedGraph } from './flow/flowState.ts';
 import { describeGroupState } from './groups/groupState.ts';
 import { result as messagesResult } from './messages/messagesState.ts';
 import { describeActionResult } from './messages/statusLine.ts';
@@ -34,7 +34,7 @@ export function announceChanges(announcer: Announcer): void {
       : l10n.t('Group {0}: {1}', snapshot.group, describeGroupState(snapshot.state).label);
   });
   announceOnChange(announcer, false, () => {
-    const graph = flow.value?.graph;
+    const graph = focusedGraph.value;
     return graph === undefined || state.view.value !== 'flow' ? undefined : describeForAnnouncement(graph);
   });
   announceOnChange(announcer, true, () => {

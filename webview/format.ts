@@ -85,13 +85,14 @@ export function formatLagCount({ lag, isApproximate }: LagFields, numbers: Numbe
 }
 
 /**
- * Formats a size as `233 B`, `2.1 KB` or `4.0 MB`. Units are multiples of 1024, as in file managers and
+ * Formats a size as `233 B`, `2.1 KB` or `4.0 GB`. Units are multiples of 1024, as in file managers and
  * brokers.
  */
 export function formatSize(bytes: number, numbers: NumberFormatter): string {
   if (bytes < 1_024) return `${bytes} B`;
-  const kilobytes = bytes / 1_024;
-  return kilobytes < 1_024 ? `${numbers.rate(kilobytes)} KB` : `${numbers.rate(kilobytes / 1_024)} MB`;
+  const units = ['B', 'KB', 'MB', 'GB', 'TB'];
+  const power = units.findLastIndex((_, index) => bytes >= 1_024 ** index);
+  return `${numbers.rate(bytes / 1_024 ** power)} ${units[power]}`;
 }
 
 /**

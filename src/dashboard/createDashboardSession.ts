@@ -11,6 +11,7 @@ import { assignToService } from './flow/assignToService.ts';
 import { confirmNewTopics, createFlowCodeSource } from './flow/flowDialogs.ts';
 import { checkWritable } from './host/checkWritable.ts';
 import type { DashboardHost, HostCapability } from './host/dashboardHost.ts';
+import { editFocus } from './host/editFocus.ts';
 import { requireMember } from './host/requireMember.ts';
 import { chooseExport } from './messages/dialogs/chooseExport.ts';
 import { pickColumn } from './messages/dialogs/pickColumn.ts';
@@ -47,6 +48,7 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     flowCode: createFlowCodeSource(host, project.flowCode),
     confirmNewTopics: (topics) => confirmNewTopics(host, topics, access.choices),
     assignToService: (targets) => assignToService(host, project.flowCode.read(), targets),
+    editFocus: () => editFocus(host, cluster.live),
     every,
     now: () => Date.now(),
   });

@@ -184,8 +184,8 @@ class GraphBuilder {
     const groupOwners = new Map([...groups].map(([{ group }, owner]) => [group.groupId, owner]));
     const foldedByTopic = new Map<string, FoldedTopic[]>();
     for (const [name, { kind, owner }] of [...this.#derived].sort(([a], [b]) => compareIds(a, b))) {
-      const messageCount = this.#clusterTopics.get(name)?.messageCount;
-      const folded = { name, kind, messageCount, isMissing: this.#getState(name) === 'missing' };
+      const { messageCount, facts } = this.#clusterTopics.get(name) ?? {};
+      const folded = { name, kind, messageCount, facts, isMissing: this.#getState(name) === 'missing' };
       if (kind !== 'streams') {
         addTo(foldedByTopic, owner, folded);
         continue;
@@ -206,7 +206,7 @@ class GraphBuilder {
     foldedTopics: readonly FoldedTopic[],
     problem: FlowProblem | undefined,
   ): TopicNode {
-    const { messageCount, rate, outage } = this.#clusterTopics.get(name) ?? {};
+    const { messageCount, rate, outage, facts } = this.#clusterTopics.get(name) ?? {};
     const isDeadLetter = isDeadLetterName(name);
     const hasFoldedDeadLetters = foldedTopics.some(
       (topic) => topic.kind === 'deadLetter' && (topic.messageCount ?? 0) > 0,
@@ -219,6 +219,7 @@ class GraphBuilder {
       state: this.#getState(name),
       messageCount,
       rate,
+      facts,
       foldedTopics,
       needsAttention: hasDeadLetters || problem !== undefined || outage !== undefined,
       outage,

@@ -60,6 +60,7 @@ export interface TopicNode {
   readonly messageCount: number | undefined;
   /** Messages per second. */
   readonly rate: number | undefined;
+  readonly facts?: TopicFacts | undefined;
   /** The retry and dead-letter topics of this topic. */
   readonly foldedTopics: readonly FoldedTopic[];
   readonly needsAttention: boolean;
@@ -71,6 +72,21 @@ export interface TopicNode {
   readonly mismatchedWith?: string | undefined;
   /** The worst of the graph's `otherProblems` that concern this topic. */
   readonly problem?: FlowProblem | undefined;
+}
+
+/** The properties of a topic that exists. Its size and retention are read only while they are on screen. */
+export interface TopicFacts {
+  readonly partitionCount: number;
+  /** True if the message count is estimated from offsets. */
+  readonly isApproximate?: boolean;
+  readonly sizeBytes?: number | 'denied' | undefined;
+  /** A limit of -1 means unlimited. */
+  readonly retention?:
+    | { readonly ms: number; readonly bytes: number; readonly cleanupPolicy: string }
+    | 'denied'
+    | undefined;
+  /** The time of the message count, if it is no longer fresh. */
+  readonly staleAt?: number | undefined;
 }
 
 /** A finding of the diagnosis. Its texts are localized. */
@@ -88,6 +104,7 @@ export interface FoldedTopic {
   readonly name: string;
   readonly kind: 'retry' | 'deadLetter' | 'streams';
   readonly messageCount: number | undefined;
+  readonly facts?: TopicFacts | undefined;
   /** True if the code uses the topic, and the cluster lacks it. */
   readonly isMissing?: boolean;
 }
@@ -111,6 +128,10 @@ export interface FlowReading extends Omit<GroupProgress, 'partitions'> {
   readonly foldedGroups?: readonly string[];
   /** True if the progress could not be measured. `status` then shows only whether the group has members. */
   readonly isUnmeasured?: boolean;
+  /** The reason why the progress is unmeasured, unless it is an outage. */
+  readonly unreadReason?: 'pending' | 'denied' | undefined;
+  /** The time of the progress, if it is no longer fresh. */
+  readonly staleAt?: number | undefined;
 }
 
 export interface FlowEdge {

@@ -4,7 +4,7 @@ import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Subject } from '../diagnosis/rule.ts';
 import type { Assignment } from '../workspace/model/assignment.ts';
 import type { ServiceLocation } from '../workspace/model/topicMap.ts';
-import type { TopicNode } from './flowGraph.ts';
+import type { FlowReading, TopicNode } from './flowGraph.ts';
 import type { InferredId } from './listInferences.ts';
 
 export interface FlowInput {
@@ -45,7 +45,7 @@ export interface FlowFinding extends Pick<Explanation, 'label' | 'message'> {
   readonly subject: Pick<Subject, 'groupId' | 'topic' | 'clientId'>;
 }
 
-export interface FlowTopic extends Pick<TopicNode, 'outage'> {
+export interface FlowTopic extends Pick<TopicNode, 'outage' | 'facts'> {
   readonly name: string;
   readonly messageCount: number | undefined;
   /** Messages per second. */
@@ -53,7 +53,7 @@ export interface FlowTopic extends Pick<TopicNode, 'outage'> {
 }
 
 /** The part of a `GroupDetail` that the graph needs. */
-export interface FlowGroup {
+export interface FlowGroup extends Pick<FlowReading, 'unreadReason' | 'staleAt'> {
   readonly groupId: string;
   readonly members: readonly {
     readonly clientId: string;

@@ -28,6 +28,8 @@ export function toReading(subscription: Subscription, service: string): FlowRead
     message: findNotableMessage({ ...progress, partitions }) ?? findOldestMessage(subscription),
     foldedGroups: [...foldedGroups],
     isUnmeasured,
+    unreadReason: group.unreadReason,
+    staleAt: group.staleAt,
   };
 }
 

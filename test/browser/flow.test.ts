@@ -33,11 +33,11 @@ describe('the Flow view', function () {
     await row(/^orderCreated missing/)
       .getByRole('button', { name: 'Create' })
       .click();
-    await row(/^orderCreated messages: 0/).waitFor();
+    await row(/^orderCreated exists \d+ 0 /).waitFor();
     const createAll = page.getByRole('button', { name: /^Create missing topics/ });
     await createAll.click();
     await createAll.waitFor({ state: 'hidden' });
-    await row(/^ecommerce.coupon.event.issued.v1 messages: 0/).waitFor();
+    await row(/^ecommerce.coupon.event.issued.v1 exists \d+ 0 /).waitFor();
   });
 
   it('reports and announces a stopped consumer', async () => {
@@ -89,7 +89,7 @@ describe('the Flow view', function () {
     await page.setViewportSize({ width: 600, height: 800 });
     await page.locator('.flow-upper').waitFor({ state: 'hidden' });
     await showTable('Topics');
-    await row(/^orderCreated messages: 2.* orders-service \(not seen\) web /).waitFor();
+    await row(/^orderCreated .* \d+ 2 .* orders-service \(not seen\) web /).waitFor();
     await capture(page, 'flow-narrow-topics');
     await showTable('Groups');
     await assertAccessible(page, 'narrow Flow');

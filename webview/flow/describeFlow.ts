@@ -58,7 +58,9 @@ function listNames(names: ReadonlySet<string>): string {
 /** Returns the text for screen readers. It changes only if a group gets or loses a warning, or stops. */
 export function describeForAnnouncement({ readings }: FlowGraph): string {
   const troubled = toGroupIds(readings.filter(({ needsAttention }) => needsAttention));
-  const stopped = toGroupIds(readings.filter(({ status }) => status === 'stopped'));
+  const stopped = toGroupIds(
+    readings.filter(({ status, isUnmeasured }) => status === 'stopped' && !isUnmeasured),
+  );
   const attention =
     troubled.size === 0
       ? l10n.t('No group has a warning.')
@@ -79,13 +81,16 @@ function describeGroups(graph: FlowGraph, numbers: NumberFormatter): Headline {
     const lead = l10n.t('Groups that need attention: {0} of {1}.', ...count(troubled));
     return { isWarning: true, lead, details: describeFirst(troubled) };
   }
-  const inactive = readings.filter((reading) => !isWorking(reading) && !isFormerSubscription(reading, graph));
+  const known = readings.filter(({ unreadReason }) => unreadReason === undefined);
+  const inactive = known.filter((reading) => !isWorking(reading) && !isFormerSubscription(reading, graph));
   if (inactive.length > 0) {
     const lead = l10n.t('Groups that are not reading: {0} of {1}.', ...count(inactive));
     return { isWarning: false, lead, details: describeFirst(inactive) };
   }
   const active = readings.filter(isWorking);
-  const unknown = active.filter(({ waiting }) => waiting === undefined);
+  const unknown = readings.filter(
+    (reading) => reading.unreadReason !== undefined || (isWorking(reading) && reading.waiting === undefined),
+  );
   if (unknown.length > 0) {
     const lead = l10n.t('Groups whose lag is unknown: {0} of {1}.', ...count(unknown));
     return { isWarning: false, lead, details: [] };

@@ -4,6 +4,8 @@ import type { FlowReading, TopicNode } from '../../src/dashboard/dashboardProtoc
 import { describeStatus } from '../../src/diagnosis/progress/describeProgress.ts';
 
 export function describeReadingStatus(reading: FlowReading): string {
+  if (reading.unreadReason === 'pending') return l10n.t('not loaded yet');
+  if (reading.unreadReason === 'denied') return l10n.t('no Describe permission');
   return reading.isUnmeasured ? l10n.t('state unknown') : describeStatus(reading, l10n);
 }
 

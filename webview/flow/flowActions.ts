@@ -79,6 +79,10 @@ export function promptForTopic(): void {
   post({ type: 'promptForTopic' });
 }
 
+export function editFocus(): void {
+  post({ type: 'flowEditFocus' });
+}
+
 export function clearPath(): void {
   state.flowPath.value = null;
   post({ type: 'flowClearPath' });

@@ -1,6 +1,6 @@
 /**
  * Builds the rows of the Flow view's three tables, worst first. Rows of the same rank are sorted by name, so
- * that normal changes of lag do not move them.
+ * that normal changes of lag do not move them. The rows of the `focused` part of the graph come first.
  */
 import type {
   FlowGraph,
@@ -41,13 +41,21 @@ const minRankedLag = 100;
 /** Findings precede all other rows, except for offline topics. */
 const firstFindingRank = -1_000_000;
 
-export function listGroupRows(graph: FlowGraph, filter: string): readonly GroupRow[] {
+/** The rank of all rows outside the focus, so that they do not move when their data arrives. */
+const outsideRank = 1_000;
+
+export function toReadingKey({ groupId, topic }: FlowReading): string {
+  return `${groupId}\n${topic ?? ''}`;
+}
+
+export function listGroupRows(graph: FlowGraph, filter: string, focused = graph): readonly GroupRow[] {
+  const inside = new Set(focused.readings);
   const services = new Map(listServices(graph).map((service) => [service.id, service]));
   const topics = new Map(listTopics(graph).map((topic) => [topic.name, topic]));
   return graph.readings
     .map((reading) => ({
-      key: `${reading.groupId}\n${reading.topic ?? ''}`,
-      rank: rankReading(reading),
+      key: toReadingKey(reading),
+      rank: inside.has(reading) ? rankReading(reading) : outsideRank,
       reading,
       service: services.get(reading.service),
       topic: topics.get(reading.topic ?? ''),
@@ -56,12 +64,38 @@ export function listGroupRows(graph: FlowGraph, filter: string): readonly GroupR
     .sort(compareRows);
 }
 
-export function listServiceRows(graph: FlowGraph, filter: string): readonly NodeRow<ServiceNode>[] {
-  return listNodeRows(graph, listServices(graph), filter);
+export function listServiceRows(
+  graph: FlowGraph,
+  filter: string,
+  focused = graph,
+): readonly NodeRow<ServiceNode>[] {
+  return listNodeRows(graph, listServices(graph), filter, focused);
 }
 
-export function listTopicRows(graph: FlowGraph, filter: string): readonly NodeRow<TopicNode>[] {
-  return listNodeRows(graph, listTopics(graph), filter);
+/** A folded topic gets a row of its own if the filter matches its name. */
+export function listTopicRows(
+  graph: FlowGraph,
+  filter: string,
+  focused = graph,
+): readonly NodeRow<TopicNode>[] {
+  const folded = filter.trim() === '' ? [] : graph.nodes.flatMap(({ foldedTopics }) => foldedTopics);
+  const existing = folded.filter(({ facts }) => facts !== undefined);
+  return listNodeRows(graph, [...listTopics(graph), ...existing.map(unfoldTopic)], filter, focused);
+}
+
+function unfoldTopic({ name, kind, messageCount, facts }: FoldedTopic): TopicNode {
+  return {
+    type: 'topic',
+    id: name,
+    name,
+    state: 'exists',
+    messageCount,
+    facts,
+    rate: undefined,
+    foldedTopics: [],
+    needsAttention: false,
+    isDeadLetter: kind === 'deadLetter',
+  };
 }
 
 export function listServices({ nodes }: FlowGraph): readonly ServiceNode[] {
@@ -89,6 +123,7 @@ function rankReading(reading: FlowReading): number {
   if (problem !== undefined) return firstFindingRank + problem.rank;
   if (needsAttention && status === 'retrying') return 0;
   if (needsAttention) return status === 'reading' || status === 'caught-up' ? 2 : 1;
+  if (reading.unreadReason !== undefined) return 101;
   if (!isWorking(reading)) return waiting > 0 ? 3 : 4;
   // Each further digit of the lag moves a working group up.
   return waiting < minRankedLag ? 100 : 100 - String(waiting).length;
@@ -98,7 +133,9 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
   graph: FlowGraph,
   nodes: readonly Node[],
   filter: string,
+  focused: FlowGraph,
 ): readonly NodeRow<Node>[] {
+  const inside = new Set(focused.nodes);
   const names = new Map(graph.nodes.map(({ id, name }) => [id, name]));
   const neighboursById = new Map(nodes.map(({ id }): [string, Neighbour[]] => [id, []]));
   for (const { service, topic, direction, isSeen, isInferred } of graph.edges) {
@@ -109,7 +146,7 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
   return nodes
     .map((node) => ({
       key: node.id,
-      rank: rankNode(node),
+      rank: inside.has(node) ? rankNode(node) : outsideRank,
       node,
       neighbours: neighboursById.get(node.id) ?? [],
     }))

@@ -2,6 +2,7 @@
 import { batch, computed, signal } from '@preact/signals-core';
 import type { DashboardUpdate, FlowPath, FlowUpdate } from '../../src/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
+import { narrowToFocus } from './narrowToFocus.ts';
 import { chooseVisibleNodes, type RecentProblems, trackProblems } from './visibleNodes.ts';
 
 export type FlowSnapshot = Extract<FlowUpdate, { readonly type: 'flow' }>;
@@ -24,8 +25,20 @@ export const selectedTable = signal<FlowTableId | undefined>(undefined);
 export const page = signal(0);
 const problems = signal<RecentProblems>(new Map());
 
+/** The last `flowShown` request that the host's current session has received. */
+export const reportedJson = signal('');
+
+export const focusedGraph = computed(() => flow.value && narrowToFocus(flow.value.graph, flow.value.focus));
+
+/** A filter or a marked path can lead outside the focus. */
+const picturedGraph = computed(() => {
+  const ids = new Set(focusedGraph.value?.nodes.map(({ id }) => id));
+  const leavesFocus = flowFilter.value.trim() !== '' || flowPath.value?.nodeIds.some((id) => !ids.has(id));
+  return leavesFocus ? flow.value?.graph : focusedGraph.value;
+});
+
 export const visibleNodes = computed(() =>
-  chooseVisibleNodes(flow.value?.graph ?? { nodes: [], edges: [] }, {
+  chooseVisibleNodes(picturedGraph.value ?? { nodes: [], edges: [] }, {
     filter: flowFilter.value,
     showsAll: showsAll.value,
     problems: problems.value,
@@ -34,10 +47,11 @@ export const visibleNodes = computed(() =>
 );
 
 export function receive(message: DashboardUpdate): void {
+  if (message.type === 'init') reportedJson.value = '';
   if (message.type === 'flowPath') flowPath.value = message.path;
   if (message.type !== 'flow') return;
   batch(() => {
-    problems.value = trackProblems(problems.value, message.graph, message.at);
     flow.value = message;
+    problems.value = trackProblems(problems.value, focusedGraph.value ?? message.graph, message.at);
   });
 }

@@ -56,7 +56,7 @@ export class FlowTable<Row extends FlowRow> {
         shown,
         ({ row }) => row.key,
         ({ row, wraps, isRemoved }, index) =>
-          html`<div class="flow-row ${wraps ? 'wraps' : ''} ${isRemoved ? 'removed' : ''}" role="row" aria-rowindex=${first + index + 2}>${renderCells(row)}</div>`,
+          html`<div class="flow-row ${wraps ? 'wraps' : ''} ${isRemoved ? 'removed' : ''}" role="row" data-row=${row.key} aria-rowindex=${first + index + 2}>${renderCells(row)}</div>`,
       )}
     </div>
     ${renderPager(page, placed.length)}`;

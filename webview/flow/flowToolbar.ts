@@ -9,22 +9,38 @@ import { describeReadOnly } from '../describeReadOnly.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import { describeFlow } from './describeFlow.ts';
-import { clearPath, createTopics, promptForTopic, setFilter } from './flowActions.ts';
+import { clearPath, createTopics, editFocus, promptForTopic, setFilter } from './flowActions.ts';
 import { listTopics } from './flowRows.ts';
 import * as state from './flowState.ts';
+import { renderLink } from './flowTable.ts';
 
 export const filterId = 'flow-filter';
 
 export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult {
   const cluster = { ...frame.cluster.value, isResponding: !state.isStale.value };
-  const { isWarning, lead, details } = describeFlow(snapshot.graph, cluster, frame.numbers.value);
+  const graph = state.focusedGraph.value ?? snapshot.graph;
+  const { isWarning, lead, details } = describeFlow(graph, cluster, frame.numbers.value);
   const rest = details.join(' ');
   return html`<div class="bar flow-bar" data-region>
     <p class="flow-headline" title="${lead} ${rest}">${isWarning ? icon('warning', 'warn') : nothing}
       <b class=${isWarning ? 'warn' : ''}>${lead}</b> ${rest}</p>
     ${renderPath()}${renderButton(snapshot)}${renderNewTopicButton()}${renderFilter()}
   </div>
+  ${renderFocus(snapshot)}
   ${snapshot.assignmentProblems?.map((problem) => html`<p class="flow-file-problem">${icon('warning', 'warn')} ${problem}</p>`)}`;
+}
+
+function renderFocus({ focus }: state.FlowSnapshot): TemplateResult | typeof nothing {
+  if (focus === undefined) return nothing;
+  const { topics, groups, outsideTopicCount, outsideGroupCount } = focus;
+  const counts = [topics.length, groups.length, outsideTopicCount, outsideGroupCount].map((count) =>
+    frame.numbers.value.count(count),
+  );
+  const text =
+    topics.length + groups.length === 0
+      ? l10n.t('The focus is empty. Topics outside: {0}, groups: {1}.', ...counts.slice(2))
+      : l10n.t('Topics in the focus: {0}, groups: {1}. Topics outside: {2}, groups: {3}.', ...counts);
+  return html`<p class="flow-focus"><span class="muted">${text}</span> ${renderLink(l10n.t('Edit Focus'), editFocus)}</p>`;
 }
 
 function renderPath(): TemplateResult | typeof nothing {

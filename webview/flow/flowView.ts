@@ -16,6 +16,7 @@ import { groupTable } from './groupTable.ts';
 import { serviceTable, topicTable } from './nodeTables.ts';
 import { flowPicture } from './picture/flowPicture.ts';
 import { maxDrawnNodes } from './picture/pictureGraph.ts';
+import { reportShown } from './reportShown.ts';
 import { maxVisibleNodes, type VisibleNodes } from './visibleNodes.ts';
 
 export function renderFlowView(): TemplateResult {
@@ -71,6 +72,7 @@ function renderEmpty(snapshot: state.FlowSnapshot | undefined): TemplateResult |
 }
 
 function renderPicture(visible: VisibleNodes): TemplateResult {
+  reportShown();
   const picture =
     visible.nodes.length === 0
       ? renderEmptyState({ message: l10n.t('Nothing matches the filter.') })
@@ -99,6 +101,7 @@ function renderHiddenNote({ nodes, basis, hiddenCount }: VisibleNodes): Template
 function renderTables(): TemplateResult | typeof nothing {
   const graph = state.flow.value?.graph;
   if (graph === undefined) return nothing;
+  reportShown();
   const table = state.selectedTable.value ?? chooseDefaultTable(graph);
   const options = [
     { value: 'groups', label: l10n.t('Groups') },
@@ -107,7 +110,7 @@ function renderTables(): TemplateResult | typeof nothing {
   ] as const;
   return html`<section class="flow-lower" aria-label=${l10n.t('Tables')} data-region>
     <div class="flow-switch">${radioGroup({ label: l10n.t('Table'), options, value: table, onChoose: selectTable })}</div>
-    <div class="flow-rows">${renderTable(table, graph, state.flowFilter.value)}</div>
+    <div class="flow-rows" @scroll=${reportShown}>${renderTable(table, graph, state.flowFilter.value)}</div>
   </section>`;
 }
 
@@ -117,12 +120,13 @@ function chooseDefaultTable({ readings, nodes }: FlowGraph): state.FlowTableId {
 }
 
 function renderTable(table: state.FlowTableId, graph: FlowGraph, filter: string): TemplateResult {
+  const focused = state.focusedGraph.value ?? graph;
   switch (table) {
     case 'groups':
-      return groupTable.render(listGroupRows(graph, filter));
+      return groupTable.render(listGroupRows(graph, filter, focused));
     case 'services':
-      return serviceTable.render(listServiceRows(graph, filter));
+      return serviceTable.render(listServiceRows(graph, filter, focused));
     case 'topics':
-      return topicTable.render(listTopicRows(graph, filter));
+      return topicTable.render(listTopicRows(graph, filter, focused));
   }
 }

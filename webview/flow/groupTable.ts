@@ -10,12 +10,14 @@ import * as frame from '../state.ts';
 import { describeReadingStatus } from './describeState.ts';
 import { canOpenCode, openCode, openGroup, openMessages } from './flowActions.ts';
 import { type GroupRow, isWorking, listDeadLetters } from './flowRows.ts';
+import * as state from './flowState.ts';
 import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
 import {
   renderAssignButton,
   renderFoldedTopic,
   renderMatch,
   renderProblem,
+  renderStaleTime,
   renderWarning,
 } from './tableCells.ts';
 
@@ -50,6 +52,9 @@ function renderCells(row: GroupRow): TemplateResult {
 
 function renderService({ service, reading }: GroupRow): TemplateResult {
   if (service?.origin !== 'code') {
+    const focus = state.flow.value?.focus;
+    if (focus?.isNarrowed && !focus.groups.includes(reading.groupId))
+      return html`<span class="muted cut">${l10n.t('outside the focus')}</span>`;
     return html`<span class="muted cut" title=${l10n.t('No service in the workspace matches this group.')}>${l10n.t('not matched')}</span>`;
   }
   const match = service.groups.find(({ id }) => id === reading.groupId)?.match;
@@ -61,7 +66,7 @@ function renderStatus({ reading, topic }: GroupRow): TemplateResult {
   const isStale = frame.cluster.value.staleGroups.includes(reading.groupId);
   const note = isStale ? l10n.t('This is the last known state.') : describeReadingNote(reading);
   const isWarning = reading.needsAttention && reading.problem === undefined;
-  return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderProblem(reading.problem)}<span class=${isWarning ? 'warn' : ''}>${status}</span>${
+  return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderStaleTime(reading.staleAt)}${renderProblem(reading.problem)}<span class=${isWarning ? 'warn' : ''}>${status}</span>${
     note === '' ? nothing : html` · <span class=${isWorking(reading) ? 'muted' : ''}>${note}</span>`
   }${listDeadLetters(topic).map((folded) => html` · ${renderFoldedTopic(folded)}`)}</span>`;
 }

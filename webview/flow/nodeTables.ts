@@ -8,6 +8,7 @@ import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/dashboard/
 import * as frame from '../state.ts';
 import { describeService } from './describeService.ts';
 import { describeOutage } from './describeState.ts';
+import { describeCount, describeTopicFacts, listFactColumns } from './describeTopicFacts.ts';
 import {
   describeUnresolvedUse,
   explainInferredEdge,
@@ -32,6 +33,7 @@ import {
   renderLatestReason,
   renderMatch,
   renderProblem,
+  renderStaleTime,
   renderWarning,
 } from './tableCells.ts';
 
@@ -55,10 +57,14 @@ export const serviceTable = new FlowTable<NodeRow<ServiceNode>>({
 export const topicTable = new FlowTable<NodeRow<TopicNode>>({
   id: 'topics',
   label: () => l10n.t('Topics'),
-  columns: () =>
-    [l10n.t('Topic'), l10n.t('Status'), l10n.t('Published by'), l10n.t('Read by'), l10n.t('Actions')].map(
-      (name) => ({ name }),
-    ),
+  columns: () => [
+    { name: l10n.t('Topic') },
+    { name: l10n.t('Status') },
+    ...listFactColumns().map((name) => ({ name, className: 'num' }) as const),
+    { name: l10n.t('Published by') },
+    { name: l10n.t('Read by') },
+    { name: l10n.t('Actions') },
+  ],
   wraps: () => true,
   renderCells: renderTopic,
 });
@@ -88,7 +94,8 @@ function renderTopic(row: NodeRow<TopicNode>): TemplateResult {
       ? renderLink(name, () => openMessages(name))
       : html`<span class="cut" title=${name}>${name}</span>`;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}${title}</span>
-    <span role="cell" class="sentence">${renderOutage(node)}${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderLatestReason(name)}${renderFoldedTopics(node)}</span>
+    <span role="cell" class="sentence">${renderStaleTime(node.facts?.staleAt)}${renderOutage(node)}${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderLatestReason(name)}${renderFoldedTopics(node)}</span>
+    ${renderFacts(node)}
     ${renderNeighbours(row, l10n.t('Published by'), l10n.t('Read by'))}
     <span role="cell" class="actions">${renderTopicAction(node)}</span>`;
 }
@@ -103,13 +110,22 @@ function renderMismatch({ name, mismatchedWith }: TopicNode): TemplateResult | t
   return renderProblem({ label, message: explainMismatch(name, mismatchedWith) });
 }
 
-function describeTopic({ state: topicState, messageCount, isDeadLetter, rate = 0 }: TopicNode): string {
-  if (topicState === 'missing') return l10n.t('missing');
-  if (topicState === 'unknown') return l10n.t('only in the code');
+function describeTopic(node: TopicNode): string {
+  const { isDeadLetter, rate = 0 } = node;
+  if (node.state === 'missing') return l10n.t('missing');
+  if (node.state === 'unknown') return l10n.t('only in the code');
   const numbers = frame.numbers.value;
-  const number = messageCount === undefined ? '–' : numbers.count(messageCount);
-  const count = isDeadLetter ? l10n.t('dead letters: {0}', number) : l10n.t('messages: {0}', number);
-  return rate > 0 ? `${count} · ${numbers.rate(rate)}/s` : count;
+  const parts = isDeadLetter ? [l10n.t('dead letters: {0}', describeCount(node, numbers).text)] : [];
+  if (rate > 0) parts.push(`${numbers.rate(rate)}/s`);
+  return parts.join(' · ') || l10n.t('exists');
+}
+
+function renderFacts(node: TopicNode): readonly TemplateResult[] {
+  const columns = listFactColumns();
+  return describeTopicFacts(node, frame.numbers.value).map(
+    ({ text, tooltip }, index) =>
+      html`<span role="cell" class="num" title=${tooltip ?? nothing}>${renderCellLabel(columns[index] ?? '')}${text}</span>`,
+  );
 }
 
 function renderTopicAction({

@@ -8,9 +8,11 @@ import type {
   ServiceMatch,
   ServiceNode,
 } from '../../src/dashboard/dashboardProtocol.ts';
+import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import { describeLatestReason } from './describeLatestReason.ts';
+import { describeCount } from './describeTopicFacts.ts';
 import { explainInference } from './describeUncertainty.ts';
 import { assignToService, canAssign, openMessages } from './flowActions.ts';
 import { renderLink } from './flowTable.ts';
@@ -28,6 +30,12 @@ export function renderProblem(
   return html`<span class="warn" title=${problem.message}>${problem.label}</span> · `;
 }
 
+/** Renders the time of data that is no longer fresh, at the start of a status cell. */
+export function renderStaleTime(at: number | undefined): TemplateResult | typeof nothing {
+  if (at === undefined) return nothing;
+  return html`<span class="tag">${l10n.t('as of {0}', formatClock(at))}</span> `;
+}
+
 /** Labels a group or client whose service does not declare its ID. */
 export function renderMatch(match: ServiceMatch | undefined): TemplateResult | typeof nothing {
   if (match === 'assigned')
@@ -41,8 +49,9 @@ export function renderInference(reason: string): TemplateResult {
 }
 
 /** Renders a link that opens a retry, dead-letter or Streams topic. */
-export function renderFoldedTopic({ name, kind, messageCount }: FoldedTopic): TemplateResult {
-  const count = messageCount === undefined ? '–' : frame.numbers.value.count(messageCount);
+export function renderFoldedTopic(topic: FoldedTopic): TemplateResult {
+  const { name, kind } = topic;
+  const count = describeCount(topic, frame.numbers.value).text;
   const open = (): void => openMessages(name);
   if (kind === 'streams') return renderLink(name, open);
   const text = kind === 'retry' ? l10n.t('retries: {0}', count) : l10n.t('dead letters: {0}', count);

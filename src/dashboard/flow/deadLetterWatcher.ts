@@ -16,10 +16,13 @@ interface Entry {
 }
 
 const retryDelayMs = 30_000;
+/** On a shared cluster, one changed topic is read again per interval. */
+const sharedIntervalMs = 30_000;
 
 export class DeadLetterWatcher {
   readonly #entries = new Map<string, Entry>();
   #isReading = false;
+  #lastReadAt = 0;
 
   /** Newest first. */
   get letters(): readonly LatestDeadLetter[] {
@@ -28,18 +31,22 @@ export class DeadLetterWatcher {
       .sort((a, b) => b.timestamp - a.timestamp);
   }
 
-  /** Returns true if `letters` may have changed. Never rejects. */
+  /**
+   * Returns true if `letters` may have changed. Never rejects.
+   * @param focus the only topics that may be read, on a shared cluster
+   */
   async refresh(
     service: Pick<SessionConnection['service'], 'read'>,
     { cluster, groups, offsets, at }: ClusterSnapshot,
+    focus: ReadonlySet<string> | undefined,
   ): Promise<boolean> {
     if (this.#isReading) return false;
-    const used = offsets.filter(({ low, high }) => high > low);
+    const used = offsets.filter(({ topic, low, high }) => high > low && (focus?.has(topic) ?? true));
     const usedNames = new Set(used.map(({ topic }) => topic));
     const names = new Set(listDeadLetterTopics(cluster.topics, groups).filter((name) => usedNames.has(name)));
     const removed = [...this.#entries.keys()].filter((name) => !names.has(name));
     for (const name of removed) this.#entries.delete(name);
-    const due = cluster.topics
+    const changed = cluster.topics
       .filter(({ name }) => names.has(name))
       .map(({ name, id }) => {
         const ranges = used.filter(({ topic }) => topic === name);
@@ -51,6 +58,11 @@ export class DeadLetterWatcher {
       )
       .sort((a, b) => (a.entry?.at ?? 0) - (b.entry?.at ?? 0))
       .slice(0, maxDeadLetterTopics);
+    const isIntervalOver = at - this.#lastReadAt >= sharedIntervalMs;
+    const due = changed.filter(
+      ({ entry }, index) => focus === undefined || entry === undefined || (index === 0 && isIntervalOver),
+    );
+    if (due.length > 0) this.#lastReadAt = at;
     this.#isReading = true;
     for (const { name, ranges, version } of due)
       this.#entries.set(name, { version, at, letter: await readLatestDeadLetter(service, ranges) });

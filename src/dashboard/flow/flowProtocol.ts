@@ -17,8 +17,20 @@ export type FlowUpdate =
       readonly canCreateTopics: boolean;
       /** The first problems of `.eddy/services.json`. */
       readonly assignmentProblems?: readonly string[];
+      /** Undefined on a local cluster, which is shown completely. */
+      readonly focus?: FlowFocus | undefined;
     }
   | { readonly type: 'flowPath'; readonly path: FlowPath | null };
+
+/** The existing topics and groups in the focus, and the number of the others. */
+export interface FlowFocus {
+  /** False if the whole cluster is shown, because it is small or the focus is empty. */
+  readonly isNarrowed: boolean;
+  readonly topics: readonly string[];
+  readonly groups: readonly string[];
+  readonly outsideTopicCount: number;
+  readonly outsideGroupCount: number;
+}
 
 /** The part of the graph that the last published or traced message has passed. */
 export interface FlowPath {

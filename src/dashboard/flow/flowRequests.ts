@@ -3,6 +3,8 @@ import * as z from 'zod/mini';
 import { type Infer, request, resourceName } from '../requestSchema.ts';
 
 const maxCreatedTopics = 1000;
+const maxShownNames = 500;
+const shownNames = z.array(resourceName).check(z.maxLength(maxShownNames));
 
 export type FlowRequest = Infer<typeof flowRequest>;
 export const flowRequest = z.discriminatedUnion('type', [
@@ -18,4 +20,7 @@ export const flowRequest = z.discriminatedUnion('type', [
   // Without `group`, the user selects one of the node's groups and clients.
   request('flowAssign', { service: resourceName, group: z.optional(resourceName) }),
   request('flowClearPath', {}),
+  // The names on screen. `detailedTopics` are the rows of the Topics table.
+  request('flowShown', { topics: shownNames, groups: shownNames, detailedTopics: shownNames }),
+  request('flowEditFocus', {}),
 ]);

@@ -5,10 +5,12 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
-import type { TopicInfo } from '../../client/model.ts';
+import type { GroupDetail, TopicInfo } from '../../client/model.ts';
 import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
+import type { Demand } from '../../clusters/live/demand.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
+import { type FocusSelection, remotePageSize } from '../../clusters/live/selectFocus.ts';
 import { buildFlowGraph } from '../../flow/buildFlowGraph.ts';
 import { listAssignmentTargets } from '../../flow/listAssignmentTargets.ts';
 import { type AssignmentTarget, describeAssignmentProblems } from '../../workspace/model/assignment.ts';
@@ -17,17 +19,18 @@ import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSess
 import { createFlowTopics, type TopicCreationDependencies } from './createFlowTopics.ts';
 import { DeadLetterWatcher } from './deadLetterWatcher.ts';
 import type { FlowCodeSource } from './flowCode.ts';
-import type { FlowGraph, ServiceNode } from './flowProtocol.ts';
+import type { FlowFocus, FlowGraph, ServiceNode } from './flowProtocol.ts';
 import { type FlowRequest, flowRequest } from './flowRequests.ts';
 import { PathTracker } from './pathTracker.ts';
 import { PublisherWatcher } from './publisherWatcher.ts';
 import { toFlowCluster } from './toFlowCluster.ts';
 
 export interface FlowDependencies extends TopicCreationDependencies {
-  readonly live: Pick<LiveCluster, 'snapshot' | 'failure' | 'watch'>;
+  readonly live: Pick<LiveCluster, 'snapshot' | 'failure' | 'watch' | 'updateDemand' | 'focus'>;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly flowCode: FlowCodeSource;
   assignToService(targets: readonly AssignmentTarget[]): Promise<void>;
+  editFocus(): Promise<void>;
   /** Returns undefined while no cluster is running. */
   connection(): SessionConnection | undefined;
 }
@@ -37,8 +40,8 @@ type FlowFrame = Pick<
   'post' | 'postIfChanged' | 'clearActionError' | 'refreshMetadata' | 'now'
 >;
 
-/** The number of topics whose messages are counted. On another Kafka, counting reads some of the messages. */
-const maxCountedTopics = { eddy: 2_000, other: 200 };
+/** The number of topics whose messages are counted on an Eddy cluster, even if they are not on screen. */
+const maxCountedTopics = 2_000;
 
 export class FlowSession implements ViewSession {
   readonly #frame: FlowFrame;
@@ -46,6 +49,8 @@ export class FlowSession implements ViewSession {
   readonly #publisherWatchers = new WeakMap<SessionConnection, PublisherWatcher>();
   readonly #path = new PathTracker();
   #deadLetters = new DeadLetterWatcher();
+  /** The topics and groups that the page has on screen. */
+  #shown: Demand = {};
   /** Set while the view is visible. */
   #subscriptions: readonly Disposable[] | undefined;
   /** The offsets at the time when the view became visible. Their snapshot may be hours old. */
@@ -76,7 +81,7 @@ export class FlowSession implements ViewSession {
     const { live, findings, flowCode } = this.#deps;
     this.#outdatedOffsets = live.snapshot?.offsets;
     this.#subscriptions = [
-      live.watch((topics) => ({ topics: this.#selectCountedTopics(topics).map(({ name }) => name) })),
+      live.watch((topics, groups) => this.#getDemand(topics, groups)),
       findings.watch(),
       flowCode.onDidChange(() => this.#update()),
     ];
@@ -148,7 +153,8 @@ export class FlowSession implements ViewSession {
     const inputs = [code, connection, snapshot, isStale, JSON.stringify([findings, latestDeadLetters])];
     if (inputs.every((input, index) => input === this.#inputs[index])) return;
     this.#inputs = inputs;
-    if (connection && snapshot && !isFailing) void this.#readDeadLetters(connection, snapshot);
+    const focus = snapshot && live.focus.select(snapshot.cluster.topics, snapshot.groups);
+    if (connection && snapshot && !isFailing) void this.#readDeadLetters(connection, snapshot, focus);
     const graph = buildFlowGraph({
       ...code,
       cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings),
@@ -164,6 +170,7 @@ export class FlowSession implements ViewSession {
       canCreateTopics,
       isStale,
       assignmentProblems,
+      focus: focus && toFlowFocus(focus),
     } as const;
     const json = JSON.stringify(message);
     if (json !== this.#postedJson) this.#frame.post({ ...message, at: snapshot?.at ?? this.#frame.now() });
@@ -171,8 +178,13 @@ export class FlowSession implements ViewSession {
     this.#postPath();
   }
 
-  async #readDeadLetters({ service }: SessionConnection, snapshot: ClusterSnapshot): Promise<void> {
-    if (await this.#deadLetters.refresh(service, snapshot)) this.#update();
+  async #readDeadLetters(
+    { service }: SessionConnection,
+    snapshot: ClusterSnapshot,
+    focus: FocusSelection | undefined,
+  ): Promise<void> {
+    const readable = this.#isShared(focus) ? focus?.topics : undefined;
+    if (await this.#deadLetters.refresh(service, snapshot, readable)) this.#update();
   }
 
   #postPath(): void {
@@ -181,16 +193,39 @@ export class FlowSession implements ViewSession {
     this.#frame.postIfChanged({ type: 'flowPath', path });
   }
 
+  /** Returns false for an Eddy cluster that is shown in full, even if the user has added it as a remote one. */
+  #isShared(focus: FocusSelection | undefined): boolean {
+    return focus !== undefined && (focus.isNarrowed || this.#publisherWatcher?.publishers === undefined);
+  }
+
+  #getDemand(topics: readonly TopicInfo[], groups: readonly GroupDetail[]): Demand {
+    const { focus } = this.#deps.live;
+    const ofFocus = focus.getDemand(topics, groups);
+    const countsAll = topics.length <= remotePageSize || !this.#isShared(focus.select(topics, groups));
+    const counted = countsAll ? this.#selectCountedTopics(topics).map(({ name }) => name) : [];
+    // The page also shows missing topics.
+    const existing = new Set(topics.map(({ name }) => name));
+    const onlyExisting = (names: readonly string[] = []): string[] =>
+      names.filter((name) => existing.has(name));
+    return {
+      ...ofFocus,
+      topics: [...onlyExisting(this.#shown.topics), ...counted],
+      groups: [...(ofFocus.groups ?? []), ...(this.#shown.groups ?? [])],
+      detailedTopics: onlyExisting(this.#shown.detailedTopics),
+    };
+  }
+
   /** Above the limit, the topics that a service uses take precedence, with their dead-letter topics. */
   #selectCountedTopics(allTopics: readonly TopicInfo[]): readonly TopicInfo[] {
     const topics = allTopics.filter(({ internal }) => !internal);
-    const limit = maxCountedTopics[this.#publisherWatcher?.publishers === undefined ? 'other' : 'eddy'];
-    if (topics.length <= limit) return topics;
+    if (topics.length <= maxCountedTopics) return topics;
     const { nodes = [], edges = [] } = this.#graph ?? {};
     const usedIds = new Set(edges.map(({ topic }) => topic));
     const usedNodes = nodes.filter(({ id }) => usedIds.has(id));
     const used = new Set(usedNodes.flatMap((node) => [node, ...node.foldedTopics]).map(({ name }) => name));
-    return topics.toSorted((a, b) => Number(used.has(b.name)) - Number(used.has(a.name))).slice(0, limit);
+    return topics
+      .toSorted((a, b) => Number(used.has(b.name)) - Number(used.has(a.name)))
+      .slice(0, maxCountedTopics);
   }
 
   async #handle(request: FlowRequest): Promise<void> {
@@ -210,6 +245,12 @@ export class FlowSession implements ViewSession {
       }
       case 'flowAssign':
         return await this.#assign(request.service, request.group);
+      case 'flowShown':
+        this.#shown = request;
+        if (this.#subscriptions !== undefined) await this.#deps.live.updateDemand();
+        return;
+      case 'flowEditFocus':
+        return await this.#deps.editFocus();
       case 'flowClearPath':
         this.#path.clear();
         return this.#postPath();
@@ -244,4 +285,9 @@ export class FlowSession implements ViewSession {
       await this.#frame.refreshMetadata();
     }
   }
+}
+
+function toFlowFocus(focus: FocusSelection): FlowFocus {
+  const { isNarrowed, topics, groups, outsideTopicCount, outsideGroupCount } = focus;
+  return { isNarrowed, topics: [...topics], groups: [...groups], outsideTopicCount, outsideGroupCount };
 }

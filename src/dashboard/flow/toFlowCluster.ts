@@ -1,17 +1,27 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
 import { findOutage } from '../../client/findOutage.ts';
-import { type ClusterSnapshot, withLastWarning } from '../../clusters/live/clusterSnapshot.ts';
-import type { FlowCluster, FlowFinding, FlowPublisher } from '../../flow/flowInput.ts';
+import {
+  type ClusterSnapshot,
+  isStale,
+  type PolledGroup,
+  withLastWarning,
+} from '../../clusters/live/clusterSnapshot.ts';
+import type { FlowCluster, FlowFinding, FlowGroup, FlowPublisher } from '../../flow/flowInput.ts';
 
 /**
  * Rates are known only if the cluster reports its publishers. They are not derived from offsets, because
  * offsets also count transaction markers.
  */
 export function toFlowCluster(
-  { cluster, groups, messageCounts = [] }: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
   publishers: readonly FlowPublisher[] | undefined,
   findings: readonly FlowFinding[],
 ): FlowCluster {
+  const { cluster, groups, messageCounts = [], offsetsAt, topicDetails } = snapshot;
+  const ifStale = (at: number | undefined): number | undefined => (isStale(snapshot, at) ? at : undefined);
+  const estimated = new Set(
+    messageCounts.filter(({ isApproximate }) => isApproximate).map(({ topic }) => topic),
+  );
   const rates = new Map<string | undefined, number>();
   for (const { topic, rate } of publishers ?? []) rates.set(topic, (rates.get(topic) ?? 0) + rate);
   const counts = new Map<string, number[]>();
@@ -23,8 +33,17 @@ export function toFlowCluster(
   const topics = cluster.topics.map(({ name, partitions }) => {
     const known = counts.get(name);
     const isComplete = known?.length === partitions.length;
+    const { sizeBytes, retention } = topicDetails?.get(name) ?? {};
+    const facts = {
+      partitionCount: partitions.length,
+      isApproximate: estimated.has(name),
+      sizeBytes,
+      retention,
+      staleAt: ifStale(offsetsAt?.get(name)),
+    };
     return {
       name,
+      facts,
       outage: findOutage(partitions, unreachableIds),
       messageCount: isComplete ? known.reduce((sum, count) => sum + count, 0) : undefined,
       rate: publishers && roundRate(rates.get(name) ?? 0),
@@ -32,10 +51,19 @@ export function toFlowCluster(
   });
   return {
     topics,
-    groups: groups.map(withLastWarning),
+    groups: groups.map((group) => ({
+      ...withLastWarning(group),
+      unreadReason: findUnreadReason(group),
+      staleAt: ifStale(group.at),
+    })),
     findings,
     publishers: publishers?.map((publisher) => ({ ...publisher, rate: roundRate(publisher.rate) })),
   };
+}
+
+function findUnreadReason({ isPending, failure }: PolledGroup): FlowGroup['unreadReason'] {
+  if (isPending) return 'pending';
+  return failure?.name === 'GROUP_AUTHORIZATION_FAILED' ? 'denied' : undefined;
 }
 
 /** Drops the digits that no view shows, so that they cause no update. */

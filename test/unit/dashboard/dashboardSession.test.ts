@@ -138,6 +138,7 @@ describe('DashboardSession', () => {
         return () => ticks.splice(0);
       },
       flowCode: new FakeFlowCode(),
+      editFocus: async () => undefined,
       assignToService: async () => undefined,
       confirmNewTopics: async () => true,
       findings: new LiveFindings(),

@@ -95,14 +95,15 @@ function describeTopic(topic: TopicNode): string[] {
 }
 
 function summarizeTopic(
-  { state, outage, messageCount, rate = 0 }: TopicNode,
+  { state, outage, messageCount, facts, rate = 0 }: TopicNode,
   format: (count: number) => string,
 ): string {
   if (state === 'missing') return l10n.t('missing');
   if (state === 'unknown') return l10n.t('in the code');
   if (outage !== undefined) return describeOutage(outage);
   if (messageCount === undefined) return l10n.t('count unknown');
-  const count = messageCount === 1 ? l10n.t('1 message') : l10n.t('{0} messages', format(messageCount));
+  const number = `${facts?.isApproximate ? '~' : ''}${format(messageCount)}`;
+  const count = number === '1' ? l10n.t('1 message') : l10n.t('{0} messages', number);
   return rate > 0 ? `${count} · ${l10n.t('{0}/s', formatRate(rate))}` : count;
 }
 

@@ -20,9 +20,10 @@ export class FlowHarness {
   isConfirmed = true;
 
   /** @param connection undefined for a stopped cluster */
-  constructor(connection: Connection | undefined) {
+  constructor(connection: Connection | undefined, isRemote = false) {
     const never = () => ({ dispose: () => undefined });
-    const clusters = { current: connection, remote: undefined, control: undefined };
+    const remote = isRemote ? connection?.service.profile : undefined;
+    const clusters = { current: connection, remote, control: undefined };
     this.live = new LiveCluster({ ...clusters, onDidChange: never, onDidChangeStatus: never });
     const post = (message: DashboardUpdate) => void this.posted.push(message);
     const frame = { post, postIfChanged: post, clearActionError: () => undefined, now: () => 0 };
@@ -39,6 +40,7 @@ export class FlowHarness {
           validateCreation: (name) => (name === 'Bad' ? 'The name has a capital letter.' : undefined),
         },
         topicDefaults: () => ({ partitions: 2, replicas: 5 }),
+        editFocus: async () => undefined,
         assignToService: async () => undefined,
         confirmNewTopics: async () => this.isConfirmed,
       },

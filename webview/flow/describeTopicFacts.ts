@@ -1,0 +1,71 @@
+/** The texts of the Topics table's cells for partitions, messages, size and retention. */
+import * as l10n from '@vscode/l10n';
+import type { TopicFacts, TopicNode } from '../../src/dashboard/dashboardProtocol.ts';
+import { formatSize, type NumberFormatter } from '../format.ts';
+
+interface Cell {
+  readonly text: string;
+  readonly tooltip?: string;
+}
+
+const unknown: Cell = { text: '–' };
+
+export function listFactColumns(): readonly string[] {
+  return [l10n.t('Partitions'), l10n.t('Messages'), l10n.t('Size'), l10n.t('Retention')];
+}
+
+/** Returns one cell for each column of `listFactColumns`. */
+export function describeTopicFacts(
+  { messageCount, facts }: Pick<TopicNode, 'messageCount' | 'facts'>,
+  numbers: NumberFormatter,
+): readonly Cell[] {
+  return [
+    facts === undefined ? unknown : { text: numbers.count(facts.partitionCount) },
+    describeCount({ messageCount, facts }, numbers),
+    describeSize(facts?.sizeBytes, numbers),
+    describeRetention(facts?.retention, numbers),
+  ];
+}
+
+export function describeCount(
+  { messageCount, facts }: Pick<TopicNode, 'messageCount' | 'facts'>,
+  numbers: NumberFormatter,
+): Cell {
+  if (messageCount === undefined) return unknown;
+  const text = numbers.count(messageCount);
+  if (!facts?.isApproximate) return { text };
+  const tooltip = l10n.t('Estimated from offsets, which include compacted messages and transaction markers.');
+  return { text: `~${text}`, tooltip };
+}
+
+function describeSize(sizeBytes: TopicFacts['sizeBytes'], numbers: NumberFormatter): Cell {
+  if (sizeBytes === undefined) return unknown;
+  if (sizeBytes === 'denied')
+    return { text: l10n.t('denied'), tooltip: l10n.t('Requires the Describe permission on the cluster.') };
+  return {
+    text: formatSize(sizeBytes, numbers),
+    tooltip: l10n.t('The size of one replica of each partition.'),
+  };
+}
+
+function describeRetention(retention: TopicFacts['retention'], numbers: NumberFormatter): Cell {
+  if (retention === undefined) return unknown;
+  if (retention === 'denied')
+    return {
+      text: l10n.t('denied'),
+      tooltip: l10n.t('Requires the DescribeConfigs permission on the topic.'),
+    };
+  const { ms, bytes, cleanupPolicy } = retention;
+  const parts = cleanupPolicy.includes('compact') ? [l10n.t('compacted')] : [];
+  // Kafka ignores both limits without the delete policy.
+  if (cleanupPolicy.includes('delete')) {
+    if (isLimit(ms)) parts.push(ms % 60_000 === 0 ? numbers.span(ms / 60_000) : numbers.age(ms));
+    if (isLimit(bytes)) parts.push(l10n.t('{0} per partition', formatSize(bytes, numbers)));
+  }
+  return { text: parts.join(', ') || l10n.t('unlimited') };
+}
+
+/** Both -1 and Java's `Long.MAX_VALUE` are used for "unlimited". */
+function isLimit(value: number): boolean {
+  return value >= 0 && Number.isSafeInteger(value);
+}
