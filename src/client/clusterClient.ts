@@ -50,6 +50,7 @@ import type {
   TopicPartition,
 } from './model.ts';
 import { OpenCluster } from './openCluster.ts';
+import { createPollingService, type PollingService } from './pollingService.ts';
 import { PackedMessages } from './produce/packedMessages.ts';
 import { SentRanges } from './produce/sentRanges.ts';
 
@@ -67,6 +68,7 @@ interface ClusterClientOptions {
 export class ClusterClient implements ClusterService {
   readonly profile: ClusterProfile;
   readonly admin: AdminService = createAdminService(() => this.#open());
+  readonly polling: PollingService = createPollingService(() => this.#open());
   readonly #clientId: string;
   readonly #hasMajority: (() => boolean) | undefined;
   readonly #consumptions = new Set<Consumption>();
@@ -83,8 +85,8 @@ export class ClusterClient implements ClusterService {
     this.#hasMajority = options.hasMajority;
   }
 
-  async metadata(): Promise<ClusterInfo> {
-    return this.#open().metadata();
+  async metadata(topics?: readonly string[]): Promise<ClusterInfo> {
+    return this.#open().metadata(topics);
   }
 
   async offsets(
@@ -92,7 +94,7 @@ export class ClusterClient implements ClusterService {
     { isolation }: IsolationOption = {},
   ): Promise<readonly PartitionOffsets[]> {
     const open = this.#open();
-    const cluster = await open.cachedMetadata();
+    const cluster = await open.cachedMetadata(topics);
     const requested = new Set(topics);
     const partitions = cluster.topics
       .filter((topic) => requested.has(topic.name))
@@ -156,13 +158,13 @@ export class ClusterClient implements ClusterService {
 
   async groups(): Promise<readonly GroupSummary[]> {
     const open = this.#open();
-    const listed = await listGroups(open.pool, (await open.cachedMetadata()).brokers);
+    const listed = await listGroups(open.pool, (await open.cachedMetadata([])).brokers);
     return listed.map(({ groupId, state, protocolType }) => ({ groupId, state, protocolType }));
   }
 
   async describeGroups(): Promise<readonly GroupDetail[]> {
     const open = this.#open();
-    const listed = await listGroups(open.pool, (await open.cachedMetadata()).brokers);
+    const listed = await listGroups(open.pool, (await open.cachedMetadata([])).brokers);
     return await withOffsets(open, await describeListedGroups(open.pool, listed));
   }
 
@@ -253,14 +255,17 @@ async function withOffsets(
   open: OpenCluster,
   groups: readonly GroupState[],
 ): Promise<readonly GroupDetail[]> {
-  const cluster = await open.cachedMetadata();
   const requested = new Map<string, TopicPartition>();
   for (const item of groups.flatMap(listGroupPartitions)) {
     requested.set(partitionKey(item.topic, item.partition), item);
   }
+  const cluster = await open.cachedMetadata([...requested.values()].map(({ topic }) => topic));
   // If no leader responds, the groups are returned without their lag.
   const ranges = await listOffsets(open.pool, cluster, [...requested.values()]).catch(() => []);
-  return groups.map((group) => withLag(group, ranges));
+  const rangesByKey = new Map(ranges.map((range) => [partitionKey(range.topic, range.partition), range]));
+  const findRange = ({ topic, partition }: TopicPartition) =>
+    rangesByKey.get(partitionKey(topic, partition)) ?? [];
+  return groups.map((group) => withLag(group, listGroupPartitions(group).flatMap(findRange)));
 }
 
 function deadGroup(groupId: string, coordinator: number): GroupDetail {

@@ -28,6 +28,7 @@ import type {
   SentRecord,
   TopicPartition,
 } from './model.ts';
+import type { PollingService } from './pollingService.ts';
 import type { PackedMessages } from './produce/packedMessages.ts';
 
 export interface ClusterService {
@@ -36,8 +37,13 @@ export interface ClusterService {
   /** The admin API: configs, offsets by timestamp, changes to topics and groups, and cluster internals. */
   readonly admin: AdminService;
 
-  /** Returns the brokers, the controller and all topics, including internal ones. Never creates a topic. */
-  metadata(): Promise<ClusterInfo>;
+  readonly polling: PollingService;
+
+  /**
+   * Returns the brokers, the controller and all topics, including internal ones. Never creates a topic.
+   * @param topics if set, only these topics must be current. The others may be from an earlier call.
+   */
+  metadata(topics?: readonly string[]): Promise<ClusterInfo>;
 
   /**
    * Returns the start and end offsets. Partitions that have no leader or were just deleted are omitted. With

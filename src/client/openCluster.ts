@@ -5,12 +5,15 @@ import { ConnectionPool } from './connection/connectionPool.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
 import { describeAllTopics } from './connection/describeAllTopics.ts';
 import { MajorityWatch } from './connection/majorityWatch.ts';
+import { describeCluster, isEddyCluster } from './connection/metadata.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 import { RecordSender } from './produce/recordSender.ts';
 
 /** Lets consecutive calls from a view share one metadata snapshot. */
 const metadataMaxAgeMs = 500;
+/** More topics are read with the complete list, which has pages. */
+const maxNamedTopics = 1_000;
 const propagationTimeoutMs = 5_000;
 
 export class OpenCluster {
@@ -20,6 +23,7 @@ export class OpenCluster {
   readonly sender: RecordSender;
   readonly #producePool: ConnectionPool;
   readonly #controllerWatch: ControllerWatch;
+  /** `at` is the time of the last complete metadata. */
   #cached: { readonly at: number; readonly cluster: ClusterInfo } | undefined;
 
   /**
@@ -36,7 +40,8 @@ export class OpenCluster {
     this.#controllerWatch = new ControllerWatch(this.quorumPool, profile.bootstrapServers);
   }
 
-  async metadata(): Promise<ClusterInfo> {
+  /** @param topics if set, the other topics may be from the cache */
+  async metadata(topics?: readonly string[]): Promise<ClusterInfo> {
     const quorumLeader = await this.#controllerWatch.leader(this.pool.brokers);
     const leader = quorumLeader === 'denied' ? undefined : quorumLeader;
     // Requests go to the controller first, because it has the newest metadata. A broker in a network
@@ -44,11 +49,11 @@ export class OpenCluster {
     const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
     this.pool.preferred = address;
     this.#producePool.preferred = address;
-    const described = await describeAllTopics(this.pool).catch((error: unknown) => {
+    const described = await this.#describe(topics).catch((error: unknown) => {
       // The preferred broker went down, so another broker is tried.
       if (this.#cached === undefined || toKafkaError(error).name !== 'NETWORK') throw error;
       this.pool.preferred = undefined;
-      return describeAllTopics(this.pool);
+      return this.#describe(topics);
     });
     const brokers = described.brokers.map((broker) =>
       this.pool.isUnreachable(broker) ? { ...broker, unreachable: true } : broker,
@@ -59,16 +64,34 @@ export class OpenCluster {
       ? { controllerId: -1, isQuorumSilent: true }
       : {};
     const cluster = { ...described, brokers, ...controller, ...silentQuorumFields };
-    this.#cached = { at: Date.now(), cluster };
+    this.#store(cluster, topics);
     return cluster;
   }
 
-  /** Returns the cached metadata, or fetches it if it is older than `metadataMaxAgeMs`. */
-  async cachedMetadata(): Promise<ClusterInfo> {
+  /**
+   * Returns the cached metadata, or fetches it if it is older than `metadataMaxAgeMs`.
+   * @param topics if set, only the brokers and these topics must be current
+   */
+  async cachedMetadata(topics?: readonly string[]): Promise<ClusterInfo> {
     const cached = this.#cached;
-    return cached !== undefined && Date.now() - cached.at < metadataMaxAgeMs
-      ? cached.cluster
-      : await this.metadata();
+    if (cached === undefined) return await this.metadata();
+    if (Date.now() - cached.at < metadataMaxAgeMs) return cached.cluster;
+    if (!this.#isPartial(topics)) return await this.metadata();
+    try {
+      const { clusterId, brokers, topics: merged } = await this.#describe(topics);
+      const cluster = { ...(this.#cached ?? cached).cluster, clusterId, brokers, topics: merged };
+      this.#store(cluster, topics);
+      return cluster;
+    } catch (error) {
+      if (toKafkaError(error).name !== 'NETWORK') throw error;
+      // This call also replaces a preferred broker that went down.
+      return await this.metadata(topics);
+    }
+  }
+
+  /** Returns the cached metadata, regardless of its age. */
+  async lastMetadata(): Promise<ClusterInfo> {
+    return this.#cached?.cluster ?? (await this.metadata());
   }
 
   /**
@@ -113,6 +136,27 @@ export class OpenCluster {
 
   async close(): Promise<void> {
     await Promise.all([this.pool, this.#producePool, this.quorumPool].map((pool) => pool.close()));
+  }
+
+  async #describe(topics: readonly string[] | undefined): Promise<ClusterInfo> {
+    if (!this.#isPartial(topics)) return await describeAllTopics(this.pool);
+    const requested = new Set(topics);
+    const { cluster } = await describeCluster(this.pool, [...requested]);
+    // Another cluster now has this address.
+    if (cluster.clusterId !== this.#cached?.cluster.clusterId) return await describeAllTopics(this.pool);
+    const others = this.#cached.cluster.topics.filter(({ name }) => !requested.has(name));
+    return { ...cluster, topics: [...others, ...cluster.topics].sort((a, b) => (a.name < b.name ? -1 : 1)) };
+  }
+
+  /** An Eddy cluster is always read completely, because its faults require the controller's current view. */
+  #isPartial(topics: readonly string[] | undefined): boolean {
+    if (topics === undefined || this.#cached === undefined) return false;
+    return new Set(topics).size <= maxNamedTopics && !isEddyCluster(this.#cached.cluster);
+  }
+
+  #store(cluster: ClusterInfo, topics: readonly string[] | undefined): void {
+    const completeAt = this.#isPartial(topics) ? this.#cached?.at : undefined;
+    this.#cached = { at: completeAt ?? Date.now(), cluster };
   }
 }
 

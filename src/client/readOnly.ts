@@ -38,7 +38,8 @@ export function readOnlyService(service: ClusterService, reason: string): Cluste
   return {
     profile: service.profile,
     admin,
-    metadata: () => service.metadata(),
+    polling: service.polling,
+    metadata: (...args) => service.metadata(...args),
     offsets: (...args) => service.offsets(...args),
     offsetsForTime: (...args) => service.offsetsForTime(...args),
     listOwnRanges: (topic) => service.listOwnRanges(topic),

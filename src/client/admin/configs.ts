@@ -247,7 +247,7 @@ async function waitForPropagation(
 }
 
 async function findBrokerAddress(open: OpenCluster, id: number): Promise<BrokerAddress> {
-  const cluster = await open.cachedMetadata();
+  const cluster = await open.cachedMetadata([]);
   const broker = cluster.brokers.find((candidate) => candidate.id === id);
   if (broker === undefined) {
     throw localError('NETWORK', `Broker ${id} is not running. Start it and try again.`);

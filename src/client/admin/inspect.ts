@@ -115,7 +115,7 @@ export async function describeLogDirs(
 ): Promise<PartialResult<number, readonly LogDir[]>> {
   const values = new Map<number, readonly LogDir[]>();
   const errors = new Map<number, KafkaError>();
-  const cluster = await open.cachedMetadata();
+  const cluster = await open.cachedMetadata(topics);
   const requested = topics && new Set(topics);
   const request =
     requested &&

@@ -34,7 +34,7 @@ export async function describeOpenTransactions(
   open: OpenCluster,
   minAgeMs: number,
 ): Promise<readonly OpenTransaction[]> {
-  const { brokers } = await open.cachedMetadata();
+  const { brokers } = await open.cachedMetadata([]);
   const settled = await Promise.allSettled(
     brokers.map((broker) => listOpenTransactions(open.pool, broker, minAgeMs)),
   );

@@ -28,7 +28,7 @@ export async function queryLeaders<Item extends TopicPartition, Result extends T
   const failures: PartitionFailure[] = [];
   let remaining = items;
   const runRound = async (attempt: number): Promise<boolean> => {
-    if (attempt > 1) await open.metadata();
+    if (attempt > 1) await open.metadata(remaining.map(({ topic }) => topic));
     const round = await queryOnce(open, remaining, query);
     results.push(...round.items);
     const retryKeys = new Set<string>();
@@ -53,7 +53,7 @@ async function queryOnce<Item extends TopicPartition, Result extends TopicPartit
   items: readonly Item[],
   query: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionResults<Result>>,
 ): Promise<PartitionResults<Result>> {
-  const cluster = await open.cachedMetadata();
+  const cluster = await open.cachedMetadata(items.map(({ topic }) => topic));
   const byLeader = groupByBroker(items, (item) => findPartitionLeader(cluster, item.topic, item.partition));
   const queried = new Set(byLeader.flatMap((group) => group.items));
   const leaderless = items.filter((item) => !queried.has(item));

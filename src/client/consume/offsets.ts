@@ -22,6 +22,9 @@ export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as con
 /** Decoding a larger response would block the event loop. */
 const partitionsPerRequest = 1_000;
 
+/** Returns the start offset of a partition if it does not have to be requested. */
+export type KnownStart = (partition: TopicPartition) => number | undefined;
+
 /**
  * @param isolation with `read_committed`, the end is the last stable offset
  * @throws {KafkaError} only if all queried brokers fail
@@ -31,6 +34,7 @@ export async function listOffsets(
   cluster: ClusterInfo,
   partitions: readonly TopicPartition[],
   isolation: Isolation = 'read_uncommitted',
+  getStart: KnownStart = () => undefined,
 ): Promise<readonly PartitionOffsets[]> {
   const byLeader = groupByBroker(partitions, (item) =>
     findPartitionLeader(cluster, item.topic, item.partition),
@@ -39,11 +43,18 @@ export async function listOffsets(
     const offsets: PartitionOffsets[] = [];
     for (let from = 0; from < items.length; from += partitionsPerRequest) {
       const chunk = items.slice(from, from + partitionsPerRequest);
+      const known: PartitionOffset[] = [];
+      const unknown: TopicPartition[] = [];
+      for (const item of chunk) {
+        const offset = getStart(item);
+        if (offset === undefined) unknown.push(item);
+        else known.push({ ...item, offset });
+      }
       const [low, high] = await Promise.all([
-        requestOffsets(pool, broker, chunk, earliestTimestamp, isolation),
+        unknown.length === 0 ? [] : requestOffsets(pool, broker, unknown, earliestTimestamp, isolation),
         requestOffsets(pool, broker, chunk, latestTimestamp, isolation),
       ]);
-      offsets.push(...joinOffsets(low, high));
+      offsets.push(...joinOffsets([...known, ...low], high));
     }
     return offsets;
   });

@@ -5,7 +5,7 @@
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { partitionKey } from '../connection/metadata.ts';
+import { groupByBroker, partitionKey } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type {
   BrokerInfo,
@@ -33,17 +33,23 @@ export type GroupState = Omit<GroupDetail, 'partitions'> & {
   readonly shared?: readonly ShareProgress[];
 };
 
-interface ListedGroup extends GroupSummary {
+export interface ListedGroup extends GroupSummary {
   readonly coordinator: BrokerInfo;
   readonly type: GroupKind;
+  /** An earlier description to reuse. Only the group's offsets are then requested. */
+  readonly description?: GroupState | undefined;
 }
+
+/** The first ListGroups version that filters by state (KIP-518). */
+const minStatesFilterVersion = 4;
 
 /** @throws {KafkaError} only if no broker responds */
 export async function listGroups(
   pool: ConnectionPool,
   brokers: readonly BrokerInfo[],
+  states: readonly string[] = [],
 ): Promise<readonly ListedGroup[]> {
-  const settled = await Promise.allSettled(brokers.map((broker) => listGroupsOnBroker(pool, broker)));
+  const settled = await Promise.allSettled(brokers.map((broker) => listGroupsOnBroker(pool, broker, states)));
   const lists = settled.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   const failure = settled.find((result) => result.status === 'rejected');
   if (lists.length === 0 && failure !== undefined) {
@@ -60,12 +66,9 @@ export async function describeListedGroups(
   pool: ConnectionPool,
   listed: readonly ListedGroup[],
 ): Promise<readonly GroupState[]> {
-  const byCoordinator = new Map<number, ListedGroup[]>();
-  for (const group of listed) {
-    byCoordinator.set(group.coordinator.id, [...(byCoordinator.get(group.coordinator.id) ?? []), group]);
-  }
-  const described = [...byCoordinator].map(async ([id, groups]) => {
-    const broker = (groups[0] as ListedGroup).coordinator;
+  const byCoordinator = groupByBroker(listed, ({ coordinator }) => coordinator);
+  const described = byCoordinator.map(async ({ broker, items: groups }) => {
+    const { id } = broker;
     const failures = new Map<string, KafkaError>();
     const onError = (error: KafkaError, groupId: string) => void failures.set(groupId, error);
     const states = await describeAtCoordinator(pool, broker, id, groups, onError).catch((error: unknown) => {
@@ -96,7 +99,7 @@ export async function describeAtCoordinator(
   pool: ConnectionPool,
   broker: BrokerAddress,
   coordinator: number,
-  groups: readonly { readonly groupId: string; readonly type: GroupKind }[],
+  groups: readonly Pick<ListedGroup, 'groupId' | 'type' | 'description'>[],
   onError: (error: KafkaError, groupId: string) => void,
 ): Promise<readonly GroupState[]> {
   const isDescribed: GroupErrorCheck = ({ errorCode, groupId: group }) => {
@@ -106,8 +109,11 @@ export async function describeAtCoordinator(
   };
   const groupIdsOfKind = (...kinds: readonly GroupKind[]): readonly string[] =>
     groups.filter(({ type }) => kinds.includes(type)).map(({ groupId }) => groupId);
+  // An error in the offsets of a share group is ignored, so only its description reveals a failure.
+  const reused = groups.flatMap(({ type, description }) => (type === 'share' ? [] : (description ?? [])));
+  const reusedIds = new Set(reused.map(({ groupId }) => groupId));
   const described = groupKinds.map(async (kind) => {
-    const groupIds = groupIdsOfKind(kind);
+    const groupIds = groupIdsOfKind(kind).filter((groupId) => !reusedIds.has(groupId));
     if (groupIds.length === 0) return [];
     // A broker may list groups of a type that it cannot describe. The error is caught, so that groups of
     // other types are still described.
@@ -126,7 +132,7 @@ export async function describeAtCoordinator(
       () => new Map<string, never>(),
     ),
   ]);
-  return descriptions.flat().map((group) => ({
+  return [...descriptions.flat(), ...reused.filter(({ groupId }) => committed.has(groupId))].map((group) => ({
     ...group,
     committed: committed.get(group.groupId) ?? [],
     ...(group.type === 'share' ? { shared: shared.get(group.groupId) ?? [] } : {}),
@@ -192,8 +198,14 @@ function subtractOffsets({ start = 0, end, committed }: Pick<GroupPartition, 'st
   return { lag: isKnown ? Math.max(0, end - next) : undefined, removed: next - committed };
 }
 
-async function listGroupsOnBroker(pool: ConnectionPool, broker: BrokerInfo): Promise<readonly ListedGroup[]> {
-  const response = await pool.request(listGroupsApi, broker, {});
+async function listGroupsOnBroker(
+  pool: ConnectionPool,
+  broker: BrokerInfo,
+  states: readonly string[],
+): Promise<readonly ListedGroup[]> {
+  const canFilter =
+    states.length > 0 && (await pool.version(listGroupsApi, broker)) >= minStatesFilterVersion;
+  const response = await pool.request(listGroupsApi, broker, { statesFilter: canFilter ? states : [] });
   pool.check(response.errorCode);
   return response.groups.map((group) => ({
     groupId: group.groupId,

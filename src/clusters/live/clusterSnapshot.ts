@@ -3,11 +3,11 @@
 import type { AdminService, PartitionReassignmentInfo } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ProgressReader } from '../../client/diagnosis/progressReader.ts';
-import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../client/model.ts';
+import type { ClusterInfo, GroupDetail, PartitionOffsets, TopicInfo } from '../../client/model.ts';
 import type { PartitionMessageCount } from '../../diagnosis/clusterState.ts';
 import { needsAttention } from '../../diagnosis/progress/needsAttention.ts';
 import { type OpenTransactions, readTransactions } from './openTransactions.ts';
-import type { TopicDetails } from './topicDetails.ts';
+import type { TopicDetails, TopicDetailsAdmin } from './topicDetails.ts';
 
 export interface ClusterSnapshot {
   /** The time of the last poll, in milliseconds since the epoch. */
@@ -60,13 +60,15 @@ const maxGroupLookups = 20;
 /** The parts of a snapshot that are read after the metadata. */
 export type ClusterDetails = Pick<
   ClusterSnapshot,
-  'offsets' | 'messageCounts' | 'groups' | 'reassignments' | 'transactions'
+  'offsets' | 'messageCounts' | 'groups' | 'reassignments' | 'transactions' | 'offsetsAt' | 'topicsAt'
 >;
 
 export type ReadableCluster = Pick<
   ClusterService,
   'profile' | 'eddy' | 'metadata' | 'offsets' | 'read' | 'describeGroups' | 'describeGroup'
-> & { readonly admin: Pick<AdminService, 'listReassignments' | 'describeOpenTransactions'> };
+> & {
+  readonly admin: Pick<AdminService, 'listReassignments' | 'describeOpenTransactions'> & TopicDetailsAdmin;
+};
 
 /**
  * Reads the offsets, groups, reassignments and transactions.
@@ -85,9 +87,7 @@ export async function readClusterDetails(
   const [offsets, groups, reassignments, transactions] = await Promise.all([
     visibleTopics.length === 0 ? [] : service.offsets(visibleTopics),
     readGroups(service, previousGroups),
-    mayHaveReassignments(cluster) && hasController(cluster)
-      ? service.admin.listReassignments().catch(() => [])
-      : [],
+    readReassignments(service, cluster),
     readTransactions(service, previousTransactions),
   ]);
   return { offsets, groups, reassignments, transactions };
@@ -109,13 +109,19 @@ export async function addProgress(reader: ProgressReader, details: ClusterDetail
 }
 
 /**
- * Returns true if any replica is out of sync. Only then are the reassignments requested. Replicas on a broker
- * that is down count too, because the user may need to cancel a reassignment that is stalled on that broker.
+ * Requests the reassignments only if a replica is out of sync. Replicas on a broker that is down count too,
+ * because the user may need to cancel a reassignment that is stalled on that broker.
  */
-function mayHaveReassignments({ topics }: ClusterInfo): boolean {
-  return topics.some(({ partitions }) =>
-    partitions.some(({ replicas, isr }) => replicas.some((id) => !isr.includes(id))),
-  );
+export async function readReassignments(
+  service: ReadableCluster,
+  cluster: ClusterInfo,
+): Promise<readonly PartitionReassignmentInfo[]> {
+  if (!cluster.topics.some(hasLaggingReplica) || !hasController(cluster)) return [];
+  return await service.admin.listReassignments().catch(() => []);
+}
+
+export function hasLaggingReplica({ partitions }: TopicInfo): boolean {
+  return partitions.some(({ replicas, isr }) => replicas.some((id) => !isr.includes(id)));
 }
 
 /**
@@ -164,7 +170,7 @@ export function withLastWarning(group: PolledGroup): PolledGroup {
   return group.lastWarning === undefined ? group : { ...group, progress: group.lastWarning };
 }
 
-function asLastKnown(group: PolledGroup): PolledGroup {
+export function asLastKnown(group: PolledGroup): PolledGroup {
   if (group.failure !== undefined) return group;
   const lastWarning = needsAttention(group.progress) ? group.progress : group.lastWarning;
   return { ...group, lastKnown: true, progress: undefined, lastWarning };

@@ -1,11 +1,12 @@
 /**
- * Polls the selected cluster once for all views. Each view declares which topics it shows, and all views
+ * Polls the selected cluster once for all views. Each view declares the data that it shows, and all views
  * share the same snapshot. Polling stops while no view is watching.
  */
 
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { defaultPollIntervalMs, Poller } from '../../base/poller.ts';
+import { isEddyCluster } from '../../client/connection/metadata.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { type KafkaErrorFields, localError, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../client/model.ts';
@@ -19,7 +20,9 @@ import {
   type ReadableCluster,
   readClusterDetails,
 } from './clusterSnapshot.ts';
-import { type DemandSelector, mergeDemands } from './demand.ts';
+import { type DemandSelector, type MergedDemand, mergeDemands } from './demand.ts';
+import { type ScheduledCluster, Scheduler } from './scheduler/scheduler.ts';
+import { TopicDetailsCache } from './topicDetails.ts';
 import { withSlowWarning } from './withSlowWarning.ts';
 
 /** The subset of `WindowClusters` that describes the selected cluster. */
@@ -44,13 +47,14 @@ const remotePollIntervalMs = 5_000;
  * waiting any longer.
  */
 const detailsGraceMs = 1_000;
+const topicDetailsMaxAgeMs = { local: 2_000, remote: 60_000 };
 
 export class LiveCluster {
   readonly focus: ClusterFocus;
   readonly #clusters: WatchedCluster;
   readonly #poller = new Poller(
     () => this.#poll(),
-    () => (this.#clusters.remote === undefined ? defaultPollIntervalMs : remotePollIntervalMs),
+    () => this.#getPollIntervalMs(),
   );
   readonly #watchers = new Set<{ readonly select: DemandSelector }>();
   readonly #changed = new Emitter();
@@ -60,6 +64,10 @@ export class LiveCluster {
   #details: ClusterDetails | undefined;
   /** A reader retains the history of one connection. */
   readonly #progressReaders = new WeakMap<ReadableCluster, ProgressReader>();
+  /** Set for a remote cluster that Eddy does not run. Of any other cluster, each poll reads everything. */
+  #scheduler: Scheduler | undefined;
+  #topicDetails = new TopicDetailsCache();
+  #demand = mergeDemands([]);
   #failure: KafkaErrorFields | undefined;
   #cluster: ClusterInfo | undefined;
   #snapshot: ClusterSnapshot | undefined;
@@ -95,6 +103,17 @@ export class LiveCluster {
     return this.#failure;
   }
 
+  /** The reader that has the history of the current connection. */
+  get progressReader(): ProgressReader | undefined {
+    const service = this.#clusters.current?.service;
+    return service && this.#getProgressReader(service);
+  }
+
+  /** Returns true if the user has opened the topic or has it in focus, so that its messages may be read. */
+  isWatchedTopic(topic: string): boolean {
+    return this.#demand.openedTopics.has(topic);
+  }
+
   /** Fires after each poll, when another cluster is selected, and when the cluster's status changes. */
   readonly onDidChange = this.#changed.event;
 
@@ -116,17 +135,24 @@ export class LiveCluster {
     if (this.#watchers.size > 0) await this.#poller.pollNow();
   }
 
-  /** Polls immediately. Without watchers, it reads only the metadata. Errors are reported in `failure`. */
+  /**
+   * Polls immediately, including the complete lists of topics and groups. Without watchers, it reads only the
+   * metadata. Errors are reported in `failure`.
+   */
   async refresh(): Promise<void> {
+    this.#scheduler?.requestReload();
+    this.#topicDetails.expire();
     await this.#poller.pollNow();
   }
 
   /**
-   * Reads only the metadata, unless it is newer than `maxAgeMs`.
+   * Reads only the metadata, unless it is newer than `maxAgeMs`. The topic list of a large shared cluster
+   * is retained for longer, unless `maxAgeMs` is 0.
    * @throws {KafkaError}
    */
   async refreshTopics(maxAgeMs: number): Promise<void> {
     if (this.#metadata !== undefined && Date.now() - this.#metadata.at < maxAgeMs) return;
+    if (maxAgeMs > 0 && this.#scheduler?.isTopicListDue === false) return;
     // A maximum age of 0 requires a new request, because one that is already in flight could return stale
     // data.
     const request = (maxAgeMs > 0 && this.#topicRefresh) || this.#refreshTopics();
@@ -145,15 +171,17 @@ export class LiveCluster {
   async describeGroup(groupId: string): Promise<GroupDetail> {
     const service = this.#clusters.current?.service;
     if (service === undefined) throw localError('CLOSED', 'The connection was closed.');
+    const at = Date.now();
     const described = await service.describeGroup(groupId);
     const [group = described] = await this.#getProgressReader(service)
       .addProgress([described])
       .catch(() => []);
     const groups = this.#details?.groups ?? [];
     if (this.#details !== undefined && this.#clusters.current?.service === service) {
+      this.#scheduler?.storeGroup(group, at);
       this.#details = {
         ...this.#details,
-        groups: groups.map((other) => (other.groupId === groupId ? group : other)),
+        groups: groups.map((other) => (other.groupId === groupId ? { ...group, at } : other)),
       };
       this.#fireChange();
     }
@@ -186,30 +214,68 @@ export class LiveCluster {
 
   async #refreshTopics(): Promise<void> {
     const service = this.#clusters.current?.service;
-    if (service === undefined || !this.#storeMetadata(service, await service.metadata())) return;
+    if (service === undefined || !(await this.#readTopicList(service))) return;
     this.#fireChange();
     // The cluster is reachable again, so poll now instead of waiting for the poller's backoff.
     if (this.#failure !== undefined) void this.refresh();
   }
 
+  #getPollIntervalMs(): number {
+    if (this.#clusters.remote === undefined) return defaultPollIntervalMs;
+    if (this.#scheduler === undefined || this.#failure !== undefined) return remotePollIntervalMs;
+    return Math.max(this.#scheduler.nextRoundAt - Date.now(), defaultPollIntervalMs);
+  }
+
   async #read(service: ReadableCluster): Promise<void> {
-    const cluster = await service.metadata();
-    if (!this.#storeMetadata(service, cluster) || this.#watchers.size === 0) return;
+    const isScheduled = this.#scheduler !== undefined && this.#watchers.size > 0;
+    if (!isScheduled && !(await this.#readTopicList(service))) return;
+    if (this.#metadata === undefined || this.#watchers.size === 0) return;
     // An unresponsive broker delays its offsets and groups, but the metadata can already be shown.
     const earlyUpdateTimer = setTimeout(() => this.#fireChange(), detailsGraceMs);
     try {
-      const { groups = [], transactions } = this.#details ?? {};
-      const demand = mergeDemands([...this.#watchers].map(({ select }) => select(cluster.topics, groups)));
-      const polled = await readClusterDetails(service, cluster, [...demand.topics], groups, transactions);
-      const details = await addProgress(this.#getProgressReader(service), polled);
-      if (this.#clusters.current?.service === service) this.#details = details;
-      // The requests above contacted every broker. Read the metadata again, because an unreachable broker may
-      // now be reachable.
-      if (cluster.brokers.some(({ unreachable }) => unreachable))
-        this.#storeMetadata(service, await service.metadata());
+      const details = await (this.#scheduler?.poll() ?? this.#readAll(service, this.#metadata.cluster));
+      if (this.#clusters.current?.service !== service || this.#metadata === undefined) return;
+      this.#details = details;
+      const { cluster } = this.#metadata;
+      if (this.#scheduler !== undefined) this.#storeMetadata(service, cluster);
+      const maxAgeMs = topicDetailsMaxAgeMs[this.#clusters.remote === undefined ? 'local' : 'remote'];
+      const { detailedTopics } = this.#demand;
+      // The sizes must not delay the offsets and groups.
+      if (this.#scheduler !== undefined && detailedTopics.size > 0) this.#fireChange();
+      await this.#topicDetails.update(service.admin, cluster, detailedTopics, maxAgeMs);
     } finally {
       clearTimeout(earlyUpdateTimer);
     }
+  }
+
+  async #readAll(service: ReadableCluster, cluster: ClusterInfo): Promise<ClusterDetails> {
+    const { groups = [], transactions } = this.#details ?? {};
+    const { topics } = this.#collectDemand(cluster, groups);
+    const polled = await readClusterDetails(service, cluster, [...topics], groups, transactions);
+    const details = await addProgress(this.#getProgressReader(service), polled);
+    // The requests above contacted every broker. Read the metadata again, because an unreachable broker may
+    // now be reachable.
+    if (cluster.brokers.some(({ unreachable }) => unreachable)) await this.#readTopicList(service);
+    return details;
+  }
+
+  /** Returns false if another cluster has been selected. */
+  async #readTopicList(service: ReadableCluster): Promise<boolean> {
+    const cluster = await service.metadata();
+    if (!this.#storeMetadata(service, cluster)) return false;
+    this.#scheduler?.setTopicList(cluster);
+    if (this.#clusters.remote === undefined || isEddyCluster(cluster) || !canSchedule(service)) return true;
+    this.#scheduler ??= new Scheduler(service, cluster, {
+      progressReader: this.#getProgressReader(service),
+      getDemand: (latest, groups) => this.#collectDemand(latest, groups),
+      onMetadata: (latest) => this.#storeMetadata(service, latest),
+    });
+    return true;
+  }
+
+  #collectDemand({ topics }: ClusterInfo, groups: readonly GroupDetail[]): MergedDemand {
+    this.#demand = mergeDemands([...this.#watchers].map(({ select }) => select(topics, groups)));
+    return this.#demand;
   }
 
   #getProgressReader(service: ReadableCluster): ProgressReader {
@@ -232,6 +298,9 @@ export class LiveCluster {
   #reset(): void {
     this.#metadata = undefined;
     this.#details = undefined;
+    this.#scheduler = undefined;
+    this.#topicDetails = new TopicDetailsCache();
+    this.#demand = mergeDemands([]);
     this.#failure = undefined;
     this.#fireChange();
     void this.refresh();
@@ -246,9 +315,14 @@ export class LiveCluster {
       this.#details && {
         ...this.#details,
         cluster,
+        topicDetails: this.#topicDetails.details,
         at: this.#metadata.at,
         withoutMajority: !hasMajority(cluster, nodes),
       };
     this.#changed.fire();
   }
+}
+
+function canSchedule(service: ReadableCluster): service is ScheduledCluster {
+  return 'polling' in service;
 }

@@ -1,8 +1,8 @@
 /** Reads the size and the retention of topics. */
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';
-import { partitionKey } from '../../client/connection/metadata.ts';
+import { findTopicInfo, partitionKey } from '../../client/connection/metadata.ts';
 import type { KafkaError } from '../../client/errors.ts';
-import type { TopicInfo } from '../../client/model.ts';
+import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
 
 /** A value is undefined if it is unknown. */
 export interface TopicDetails {
@@ -25,7 +25,43 @@ export type TopicDetailsAdmin = Pick<AdminService, 'describeLogDirs' | 'describe
 
 const configNames = ['retention.ms', 'retention.bytes', 'cleanup.policy'];
 
-export async function readTopicDetails(
+const maxTopicsPerPoll = 200;
+
+/** Retains the details of one connection. */
+export class TopicDetailsCache {
+  #details: ReadonlyMap<string, TopicDetails> = new Map();
+  #isExpired = false;
+
+  get details(): ReadonlyMap<string, TopicDetails> {
+    return this.#details;
+  }
+
+  expire(): void {
+    this.#isExpired = true;
+  }
+
+  /** Reads the topics that are missing or older than `maxAgeMs`. */
+  async update(
+    admin: TopicDetailsAdmin,
+    cluster: ClusterInfo,
+    names: ReadonlySet<string>,
+    maxAgeMs: number,
+  ): Promise<void> {
+    const isExpired = this.#isExpired;
+    this.#isExpired = false;
+    const getAgeMs = (name: string): number => Date.now() - (this.#details.get(name)?.at ?? -maxAgeMs);
+    const topics = [...names].flatMap((name) => findTopicInfo(cluster, name) ?? []);
+    if (!isExpired && topics.every(({ name }) => getAgeMs(name) < maxAgeMs)) return;
+    // All visible topics are read together, so that they are next due in the same request.
+    const oldest = topics.toSorted((a, b) => getAgeMs(b.name) - getAgeMs(a.name)).slice(0, maxTopicsPerPoll);
+    const retained = [...this.#details].filter(
+      ([name]) => !isExpired && findTopicInfo(cluster, name) !== undefined,
+    );
+    this.#details = new Map([...retained, ...(await readTopicDetails(admin, oldest))]);
+  }
+}
+
+async function readTopicDetails(
   admin: TopicDetailsAdmin,
   topics: readonly TopicInfo[],
 ): Promise<ReadonlyMap<string, TopicDetails>> {

@@ -47,7 +47,12 @@ describe('LiveCluster', () => {
       requests.push(groupId);
       return { ...billing, state: 'Empty' };
     },
-    admin: { listReassignments: async () => [], describeOpenTransactions: async () => [] },
+    admin: {
+      listReassignments: async () => [],
+      describeOpenTransactions: async () => [],
+      describeLogDirs: () => Promise.reject(new Error('not used')),
+      describeTopicConfigs: () => Promise.reject(new Error('not used')),
+    },
   };
 
   beforeEach(() => {

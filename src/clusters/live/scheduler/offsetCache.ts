@@ -1,0 +1,85 @@
+/** Retains the offsets of a shared cluster's topics, each with the time of its request. */
+import { findTopicInfo, groupByTopic } from '../../../client/connection/metadata.ts';
+import type { KnownStart } from '../../../client/consume/offsets.ts';
+import type { ClusterInfo, PartitionOffsets } from '../../../client/model.ts';
+import type { PollingService } from '../../../client/pollingService.ts';
+import type { MergedDemand } from '../demand.ts';
+import { type Candidate, type Round, selectDue } from './planner.ts';
+
+interface CachedTopic {
+  readonly id: string;
+  readonly at: number;
+  /** The time of the start offsets. They change rarely, and cost a request of their own. */
+  readonly startsAt: number;
+  readonly partitions: ReadonlyMap<number, PartitionOffsets>;
+}
+
+const maxStartAgeMs = 30_000;
+
+export class OffsetCache {
+  readonly #polling: PollingService;
+  readonly #topics = new Map<string, CachedTopic>();
+
+  constructor(polling: PollingService) {
+    this.#polling = polling;
+  }
+
+  get offsets(): readonly PartitionOffsets[] {
+    return [...this.#topics.keys()].flatMap((topic) => this.get(topic));
+  }
+
+  get times(): ReadonlyMap<string, number> {
+    return new Map([...this.#topics].map(([topic, { at }]) => [topic, at]));
+  }
+
+  get(topic: string): readonly PartitionOffsets[] {
+    return [...(this.#topics.get(topic)?.partitions.values() ?? [])];
+  }
+
+  /** Discards the offsets of topics that were deleted or created again. */
+  prune(cluster: ClusterInfo): void {
+    for (const [topic, { id }] of this.#topics)
+      if (findTopicInfo(cluster, topic)?.id !== id) this.#topics.delete(topic);
+  }
+
+  selectDue(cluster: ClusterInfo, demand: MergedDemand, round: Round): readonly string[] {
+    const topics = [...demand.topics].flatMap((name) => findTopicInfo(cluster, name) ?? []);
+    const candidates = topics.map(
+      ({ name, partitions }): Candidate => ({
+        name,
+        tier: demand.openedTopics.has(name) ? 'opened' : 'visible',
+        readAt: this.#topics.get(name)?.at,
+        partitionCount: partitions.length,
+      }),
+    );
+    return selectDue(candidates, round);
+  }
+
+  /** Returns the topics with a partition whose leader returned no offsets. These offsets are now unknown. */
+  async read(
+    cluster: ClusterInfo,
+    names: readonly string[],
+    { kind, now }: Round,
+  ): Promise<readonly string[]> {
+    if (names.length === 0) return [];
+    const findReusable = (topic: string): CachedTopic | undefined => {
+      const cached = this.#topics.get(topic);
+      return kind !== 'full' && cached && now - cached.startsAt < maxStartAgeMs ? cached : undefined;
+    };
+    const getStart: KnownStart = ({ topic, partition }) =>
+      findReusable(topic)?.partitions.get(partition)?.low;
+    // The group list reports an outage of the whole cluster.
+    const offsets = await this.#polling.listOffsets(names, getStart).catch(() => []);
+    const byTopic = new Map(groupByTopic(offsets).map(({ topic, items }) => [topic, items]));
+    const incomplete: string[] = [];
+    for (const topic of names.flatMap((name) => findTopicInfo(cluster, name) ?? [])) {
+      const { name, id } = topic;
+      // A cached start is beyond the end if the topic was created again.
+      const valid = byTopic.get(name)?.filter(({ low, high }) => low <= high);
+      const partitions = new Map(valid?.map((item) => [item.partition, item]));
+      this.#topics.set(name, { id, at: now, startsAt: findReusable(name)?.startsAt ?? now, partitions });
+      if (partitions.size < topic.partitions.length) incomplete.push(name);
+    }
+    return incomplete;
+  }
+}

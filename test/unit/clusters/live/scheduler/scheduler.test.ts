@@ -1,0 +1,151 @@
+import assert from 'node:assert/strict';
+import { mock } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { getNetworkUsage } from '../../../../../src/client/connection/networkUsage.ts';
+import type { Demand } from '../../../../../src/clusters/live/demand.ts';
+import { LiveCluster } from '../../../../../src/clusters/live/liveCluster.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
+import { SharedClusterFake } from './sharedClusterFake.ts';
+
+describe('the scheduler of a shared cluster', () => {
+  useFakeClock();
+  let fake: SharedClusterFake;
+  let live: LiveCluster;
+  let demand: Demand;
+
+  const findGroup = (id: string) => live.snapshot?.groups.find(({ groupId }) => groupId === id);
+
+  async function start(initial: Demand = {}, topicCount = 1_500, groupCount = 300): Promise<void> {
+    fake = new SharedClusterFake(topicCount, groupCount);
+    demand = initial;
+    const never = () => ({ dispose: () => undefined });
+    live = new LiveCluster({
+      current: fake,
+      remote: {},
+      control: undefined,
+      onDidChange: never,
+      onDidChangeStatus: never,
+    });
+    live.watch(() => demand);
+    await live.updateDemand();
+    fake.calls = [];
+  }
+
+  async function advanceSeconds(seconds: number): Promise<void> {
+    for (let second = 0; second < seconds; second++) {
+      mock.timers.tick(1_000);
+      await nextTurn();
+    }
+  }
+
+  afterEach(() => live.dispose());
+
+  it('reads visible items and groups with members in every round, and no messages', async () => {
+    await start({ topics: ['t900'], groups: ['g298'] });
+    fake.states.set('g299', 'Stable');
+    await advanceSeconds(32);
+    const counts = [/^t900$/, /^g298$/, /^g299$/, /^g297$|^t901$|^read$|^topic list$/].map((call) =>
+      fake.count(call),
+    );
+    assert.deepEqual(counts, [4, 4, 4, 0]);
+  });
+
+  it('reads only the missing topic when the demand changes', async () => {
+    await start({ topics: ['t900'] });
+    demand = { topics: ['t900', 't901'] };
+    await live.updateDemand();
+    assert.deepEqual(fake.calls, ['t901']);
+    assert.equal(live.snapshot?.offsetsAt?.get('t901'), Date.now());
+  });
+
+  it('gives every idle group a turn, and reloads the topic list', async () => {
+    await start();
+    fake.committed = 7;
+    fake.topics.push('new');
+    await advanceSeconds(300);
+    assert.deepEqual(
+      new Set(live.snapshot?.groups.map(({ partitions }) => partitions[0]?.lag)),
+      new Set([3]),
+    );
+    assert.equal(live.cluster?.topics.length, 1_501);
+  });
+
+  it('marks a group as pending until it has been read', async () => {
+    await start({}, 600, 600);
+    assert.deepEqual([findGroup('g599')?.isPending, findGroup('g599')?.progress], [true, undefined]);
+    await advanceSeconds(8);
+    assert.deepEqual([findGroup('g599')?.isPending, findGroup('g599')?.partitions[0]?.lag], [undefined, 6]);
+  });
+
+  it('notices in the next round that the last member has left', async () => {
+    await start();
+    for (const state of ['Stable', 'Empty']) {
+      fake.states.set('g299', state);
+      await advanceSeconds(8);
+      assert.equal(findGroup('g299')?.state, state);
+    }
+  });
+
+  it('reloads both lists on Refresh, but not for a cached topic look-up', async () => {
+    await start();
+    await advanceSeconds(5);
+    fake.topics.push('new');
+    fake.states.delete('g299');
+    await live.refreshTopics(1_000);
+    assert.deepEqual(fake.calls, []);
+    await live.refresh();
+    assert.deepEqual([live.cluster?.topics.length, findGroup('g299')], [1_501, undefined]);
+  });
+
+  it('follows a new leader within the same round', async () => {
+    await start({ groups: ['g1'] });
+    Object.assign(fake, { leader: 2, committed: 9 });
+    await advanceSeconds(8);
+    assert.equal(findGroup('g1')?.partitions[0]?.lag, 1);
+  });
+
+  it('retains a group as last known until its new coordinator is found', async () => {
+    await start({ groups: ['g1'] });
+    fake.coordinator = 2;
+    await advanceSeconds(8);
+    assert.equal(findGroup('g1')?.lastKnown, true);
+    await advanceSeconds(8);
+    assert.deepEqual([findGroup('g1')?.lastKnown, findGroup('g1')?.coordinator], [undefined, 2]);
+  });
+
+  it('reports an outage until a request succeeds', async () => {
+    await start();
+    fake.isDown = true;
+    await advanceSeconds(8);
+    await live.updateDemand();
+    assert.equal(live.failure?.name, 'NETWORK');
+    fake.isDown = false;
+    await advanceSeconds(10);
+    assert.equal(live.failure, undefined);
+  });
+
+  it('runs fewer rounds if they exceed the budget of bytes', async () => {
+    await start({}, 10, 1);
+    const { polling, profile } = fake.service;
+    const { listGroups } = polling;
+    polling.listGroups = (scope) => {
+      getNetworkUsage(profile).receivedBytes += 750_000;
+      return listGroups(scope);
+    };
+    await advanceSeconds(120);
+    fake.calls = [];
+    await advanceSeconds(120);
+    assert.equal(fake.count(/ groups$/), 4);
+  });
+
+  it('requests sizes once per minute, and leaves them unknown after an error', async () => {
+    await start({ detailedTopics: ['t1'] });
+    assert.deepEqual(live.snapshot?.topicDetails?.get('t1'), {
+      at: Date.now(),
+      sizeBytes: undefined,
+      retention: undefined,
+    });
+    await advanceSeconds(100);
+    assert.equal(fake.count(/^sizes$/), 1);
+  });
+});

@@ -1,0 +1,112 @@
+/** A remote cluster with three brokers that records its calls. Group `gN` has committed on topic `tN`. */
+import { localError } from '../../../../../src/client/errors.ts';
+import type { GroupState, ListedGroup } from '../../../../../src/client/groups/groups.ts';
+import type { BrokerInfo, ClusterInfo } from '../../../../../src/client/model.ts';
+import type { ScheduledCluster } from '../../../../../src/clusters/live/scheduler/scheduler.ts';
+
+const toBroker = (id: number): BrokerInfo => ({ id, host: 'localhost', port: id, rack: undefined });
+const partitions = [0, 1, 2];
+
+export class SharedClusterFake {
+  calls: string[] = [];
+  readonly states = new Map<string, string>();
+  readonly topics: string[];
+  committed = 4;
+  leader = 1;
+  coordinator = 1;
+  isDown = false;
+  #cachedLeader = 1;
+
+  readonly service: ScheduledCluster = {
+    profile: { id: 'shared', name: 'Shared', bootstrapServers: [] },
+    eddy: async () => undefined,
+    metadata: async (topics) => this.#record(topics ? 'leaders' : 'topic list', this.#describeCluster()),
+    offsets: () => this.#reject('offsets'),
+    read: () => this.#reject('read'),
+    describeGroup: () => this.#reject('describeGroup'),
+    describeGroups: () => this.#reject('describeGroups'),
+    admin: {
+      listReassignments: async () => [],
+      describeOpenTransactions: async () => [],
+      describeLogDirs: () => this.#reject('sizes'),
+      describeTopicConfigs: () => this.#reject('configs'),
+    },
+    polling: {
+      listGroups: async (scope) =>
+        this.#record(`${scope} groups`, [...this.states])
+          .filter(([, state]) => scope === 'all' || state !== 'Empty')
+          .map(([groupId, state]) => ({
+            groupId,
+            state,
+            protocolType: 'consumer',
+            type: 'classic',
+            coordinator: toBroker(this.coordinator),
+          })),
+      describeGroups: async (groups) =>
+        groups.map((group) => this.#record(group.groupId, this.#describe(group))),
+      listOffsets: async (topics) => {
+        this.calls.push(...topics);
+        if (this.#cachedLeader !== this.leader) return [];
+        return topics.flatMap((topic) =>
+          partitions.map((partition) => ({ topic, partition, low: 0, high: 10 })),
+        );
+      },
+    },
+  };
+
+  constructor(topicCount: number, groupCount: number) {
+    this.topics = Array.from({ length: topicCount }, (_, index) => `t${index}`);
+    for (let index = 0; index < groupCount; index++) this.states.set(`g${index}`, 'Empty');
+  }
+
+  count(pattern: RegExp): number {
+    return this.calls.filter((call) => pattern.test(call)).length;
+  }
+
+  #describeCluster(): ClusterInfo {
+    const { leader } = this;
+    this.#cachedLeader = leader;
+    const state = {
+      leader,
+      leaderEpoch: 0,
+      replicas: [leader],
+      isr: [leader],
+      offlineReplicas: [],
+      error: undefined,
+    };
+    const infos = partitions.map((partition) => ({ partition, ...state }));
+    const topics = this.topics.map((name) => ({ name, id: name, internal: false, partitions: infos }));
+    return { clusterId: 'company', controllerId: 1, brokers: [1, 2, 3].map(toBroker), topics };
+  }
+
+  #describe({ groupId, coordinator, description }: ListedGroup): GroupState {
+    const state = description?.state ?? this.states.get(groupId) ?? 'Dead';
+    const topic = groupId.replace('g', 't');
+    const committed = partitions.map((partition) => ({ topic, partition, offset: this.committed }));
+    const group = {
+      groupId,
+      state,
+      protocolType: 'consumer',
+      protocol: '',
+      coordinator: coordinator.id,
+      members: [],
+      committed,
+    };
+    if (coordinator.id === this.coordinator) return group;
+    return {
+      ...group,
+      committed: [],
+      failure: { name: 'NOT_COORDINATOR', message: 'moved', retriable: true },
+    };
+  }
+
+  #record<Result>(call: string, result: Result): Result {
+    this.calls.push(call);
+    if (this.isDown) throw localError('NETWORK', 'No broker responds.');
+    return result;
+  }
+
+  async #reject(call: string): Promise<never> {
+    throw this.#record(call, new Error(`The fake has no ${call}.`));
+  }
+}
