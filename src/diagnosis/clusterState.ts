@@ -95,6 +95,8 @@ export interface ClusterState {
   readonly openTransactions: readonly TransactionState[];
   /** Returns false if the embedded registry has issued schema IDs, but not this one. */
   readonly hasSchema?: ((id: number) => boolean | undefined) | undefined;
+  /** Returns false if the topic's messages may now be read only for a stall. Default: true. */
+  readonly maySample?: (topic: string) => boolean;
   /** Returns undefined if the partition does not exist or has no leader. */
   getRange(partition: TopicPartition): PartitionRange | undefined;
   /**

@@ -88,7 +88,9 @@ export class MessageSampler {
   #listDue(state: ClusterState, topics: readonly TopicState[]) {
     const due = [];
     let partitionCount = 0;
-    for (const topic of topics.filter(({ name }) => !isDerivedTopic(name))) {
+    for (const topic of topics.filter(
+      ({ name }) => state.maySample?.(name) !== false && !isDerivedTopic(name),
+    )) {
       for (let partition = 0; partition < topic.partitionCount; partition++) {
         const range = state.getRange({ topic: topic.name, partition });
         if (range === undefined || range.lastStable <= range.start) continue;

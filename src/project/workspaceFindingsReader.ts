@@ -3,9 +3,10 @@
  * the MCP server use it. The cluster reports only where groups are stalled, and this class reads those
  * messages.
  */
+import { BoundedMap } from '../base/boundedMap.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { FindingsReader, type FindingsReport } from '../client/diagnosis/findingsReader.ts';
-import type { KnownState } from '../client/diagnosis/remoteState.ts';
+import type { KnownState } from '../client/diagnosis/knownState.ts';
 import { SampleFetcher } from '../client/diagnosis/sampleFetcher.ts';
 import type { SampledMessage } from '../diagnosis/clusterState.ts';
 import { typeHeader } from '../diagnosis/consumers/outlier.ts';
@@ -33,6 +34,7 @@ interface Verdict {
 
 /** After this time, the files are read again, because they may have been edited. */
 const verdictLifetimeMs = 10_000;
+const maxTypeIds = 200;
 /** The header becomes part of texts and file paths. Arrays are not checked. */
 const typeIdPattern = /^[\w$][\w$.-]{0,299}$/;
 
@@ -40,6 +42,8 @@ export class WorkspaceFindingsReader extends FindingsReader {
   readonly #samples: SampleFetcher;
   readonly #options: WorkspaceFindingsOptions;
   #verdicts: ReadonlyMap<string, Verdict> = new Map();
+  /** A stall can last for days, so its message is fetched once. */
+  readonly #typeIds = new BoundedMap<string, string | undefined>(maxTypeIds);
   #findings: readonly Finding[] = [];
 
   constructor(service: ClusterService, options: WorkspaceFindingsOptions) {
@@ -51,7 +55,9 @@ export class WorkspaceFindingsReader extends FindingsReader {
   /** @throws {KafkaError} if the cluster does not respond */
   override async read(known?: KnownState): Promise<FindingsReport> {
     const report = await super.read(known);
-    const stalls = (report.stalls ?? []).filter(mayUseSpring);
+    const stalls = (report.stalls ?? [])
+      .filter(mayUseSpring)
+      .filter(({ topic }) => known?.isWatched(topic) ?? true);
     const added = await this.#findUnreadableTypes(stalls);
     this.#findings = added;
     // `stuck-consumer` describes the same stall without its cause.
@@ -98,17 +104,25 @@ export class WorkspaceFindingsReader extends FindingsReader {
   async #readTypeIds(stalls: readonly StalledMessage[]): Promise<ReadonlyMap<StalledMessage, string>> {
     const typeIds = new Map<StalledMessage, string>();
     for (const stall of stalls) {
-      const { topic, topicId, offset } = stall;
-      const sampling = this.#samples.begin({
-        now: Date.now(),
-        topics: [{ name: topic, id: topicId, partitionCount: 0 }],
-        getRange: () => ({ start: offset, end: offset + 1, lastStable: offset + 1 }),
-      });
-      if (sampling.readMessages(stall, offset, 1) === undefined) await sampling.fetchRequested();
-      const typeId = readTypeId(sampling.readMessages(stall, offset, 1)?.[0]);
+      const typeId = await this.#loadTypeId(stall);
       if (typeId !== undefined) typeIds.set(stall, typeId);
     }
     return typeIds;
+  }
+
+  async #loadTypeId(stall: StalledMessage): Promise<string | undefined> {
+    const { topic, topicId, partition, offset } = stall;
+    const key = `${topicId} ${topic} ${partition} ${offset}`;
+    if (this.#typeIds.has(key)) return this.#typeIds.get(key);
+    const sampling = this.#samples.begin({
+      now: Date.now(),
+      topics: [{ name: topic, id: topicId, partitionCount: 0 }],
+      getRange: () => ({ start: offset, end: offset + 1, lastStable: offset + 1 }),
+    });
+    if (sampling.readMessages(stall, offset, 1) === undefined) await sampling.fetchRequested();
+    const [message] = sampling.readMessages(stall, offset, 1) ?? [];
+    if (message !== undefined) this.#typeIds.set(key, readTypeId(message));
+    return this.#typeIds.get(key);
   }
 }
 
@@ -148,8 +162,8 @@ function toEvidence({ evidence }: StalledMessage, rejection: UnreadableType | un
 }
 
 /** Spring uses the last header, and ignores it if the value is null. Returns '' if there is no header. */
-function readTypeId(message: SampledMessage | undefined): string | undefined {
-  if (message === undefined || message.value === null) return undefined;
+function readTypeId(message: SampledMessage): string | undefined {
+  if (message.value === null) return undefined;
   const header = message.headers.findLast(({ key }) => key === typeHeader)?.value;
   if (!header) return '';
   const typeId = new TextDecoder().decode(header);

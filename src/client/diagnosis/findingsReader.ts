@@ -10,8 +10,9 @@ import type { Rule } from '../../diagnosis/rule.ts';
 import { rules as allRules } from '../../diagnosis/ruleTable.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
+import { type KnownState, toRemoteState } from './knownState.ts';
 import { ProgressReader } from './progressReader.ts';
-import { type KnownState, loadRemoteState } from './remoteState.ts';
+import { loadRemoteState } from './remoteState.ts';
 import { SampleFetcher } from './sampleFetcher.ts';
 
 interface FindingsReaderOptions {
@@ -24,7 +25,7 @@ interface FindingsReaderOptions {
 export interface FindingsReport extends DiagnosisReport {
   /** True if the rules ran in this process. Those that measure a duration then need repeated reads. */
   readonly isPolled: boolean;
-  /** The number of topics that were not checked, because the cluster has too many partitions. */
+  /** The number of topics that were not checked, because of the cluster's size or the focus. */
   readonly omittedTopicCount: number;
 }
 
@@ -37,6 +38,8 @@ interface Polling {
 
 /** After a longer gap between reads, an unchanged value does not prove that nothing has happened. */
 const maxGapMs = 60_000;
+/** Views sample the watched topics at this interval. The first wait leaves time to confirm the stalls. */
+const sampleIntervalMs = 30_000;
 
 /** It retains the state of the rules, so each connection needs its own reader. */
 export class FindingsReader {
@@ -45,6 +48,7 @@ export class FindingsReader {
   readonly #samples: SampleFetcher;
   readonly #progress: ProgressReader;
   #polling: Polling | undefined;
+  #sampledAt: number | undefined;
   #pending: Promise<FindingsReport> | undefined;
 
   constructor(service: ClusterService, options: FindingsReaderOptions = {}) {
@@ -61,10 +65,10 @@ export class FindingsReader {
 
   /**
    * Concurrent calls share one result.
-   * @param known data that the caller has just polled, which is then not requested again
+   * @param known the data of a scheduler. Only samples of stalls and watched topics are then requested.
    * @throws {KafkaError} if the cluster does not respond. Missing permissions only reduce the findings.
    */
-  read(known: KnownState = {}): Promise<FindingsReport> {
+  read(known?: KnownState): Promise<FindingsReport> {
     this.#pending ??= this.#read(known).finally(() => {
       this.#pending = undefined;
     });
@@ -78,10 +82,11 @@ export class FindingsReader {
    */
   async readProgress(): Promise<readonly GroupProgress[]> {
     const groups = (await unlessForbidden(this.#service.describeGroups())) ?? [];
-    return (await this.progress.addProgress(groups)).flatMap(({ progress }) => progress ?? []);
+    const measured = await this.progress.addProgress(groups, { readsMessages: 'stalls' });
+    return measured.flatMap(({ progress }) => progress ?? []);
   }
 
-  async #read(known: KnownState): Promise<FindingsReport> {
+  async #read(known: KnownState | undefined): Promise<FindingsReport> {
     const disabledRules = this.#options.disabledRules();
     const control = await this.#service.eddy();
     const response = control && (await unlessForbidden(control.request({ type: 'diagnose' }, 'diagnosis')));
@@ -94,20 +99,32 @@ export class FindingsReader {
     return { ...response.report, findings, isPolled: false, omittedTopicCount: 0 };
   }
 
-  async #poll(rules: readonly Rule[], known: KnownState): Promise<FindingsReport> {
+  async #poll(rules: readonly Rule[], known: KnownState | undefined): Promise<FindingsReport> {
     const runnable = rules.filter(({ needsActivity }) => !needsActivity);
     const unavailableRules = rules.filter(({ needsActivity }) => needsActivity).map(({ id }) => id);
     const report = { findings: [], unavailableRules, isPaused: false, isPolled: true, omittedTopicCount: 0 };
     if (runnable.length === 0) return report;
-    const { omittedTopicCount, details, ...loaded } = await loadRemoteState(this.#service, known);
+    const { omittedTopicCount, details, ...loaded } = known
+      ? toRemoteState(known)
+      : await loadRemoteState(this.#service);
     const now = this.#options.now();
-    const sampling = this.#samples.begin({ ...loaded, now });
-    const state = { ...loaded, now, readMessages: sampling.readMessages };
+    const sampling = this.#samples.begin({ ...loaded, now }, { isBackground: known !== undefined });
+    const maySample = this.#selectSampledTopics(known, now);
+    const state = { ...loaded, now, maySample, readMessages: sampling.readMessages };
     const { diagnoser, progress } = this.#continuePolling(runnable, now);
-    const consumers = await progress.poll(details);
+    const consumers =
+      known?.progress.getConsumers(details) ?? (await progress.poll(details, { readsMessages: 'stalls' }));
     let findings = diagnoser.evaluate(state, consumers);
     if (await sampling.fetchRequested()) findings = diagnoser.evaluate(state, consumers);
     return { ...report, findings, stalls: diagnoser.stalls, omittedTopicCount };
+  }
+
+  #selectSampledTopics(known: KnownState | undefined, now: number): (topic: string) => boolean {
+    if (known === undefined) return () => true;
+    this.#sampledAt ??= now;
+    if (now - this.#sampledAt < sampleIntervalMs) return () => false;
+    this.#sampledAt = now;
+    return known.isWatched;
   }
 
   #continuePolling(rules: readonly Rule[], at: number): Polling {

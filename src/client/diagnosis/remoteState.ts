@@ -7,20 +7,15 @@ import {
   isApplicationGroup,
   type PartitionRange,
   type ProgressSource,
+  type TopicState,
   type TransactionState,
 } from '../../diagnosis/clusterState.ts';
 import type { AdminService, OpenTransaction } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
-import type { ClusterInfo, GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
+import type { GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
 
-export interface KnownState {
-  readonly cluster?: ClusterInfo | undefined;
-  /** All groups of the cluster. */
-  readonly groups?: readonly GroupDetail[] | undefined;
-}
-
-interface RemoteState extends Omit<ClusterState, 'now' | 'readMessages'> {
+export interface RemoteState extends Omit<ClusterState, 'now' | 'readMessages'> {
   readonly omittedTopicCount: number;
   /** The groups that could be described. */
   readonly details: readonly GroupDetail[];
@@ -32,10 +27,10 @@ const maxPartitions = 2_000;
 const minTransactionAgeMs = 5_000;
 
 /** @throws {KafkaError} if the cluster does not respond */
-export async function loadRemoteState(service: ClusterService, known: KnownState): Promise<RemoteState> {
+export async function loadRemoteState(service: ClusterService): Promise<RemoteState> {
   const [cluster, allDetails = [], openTransactions] = await Promise.all([
-    known.cluster ?? service.metadata(),
-    known.groups ?? unlessForbidden(service.describeGroups()),
+    service.metadata(),
+    unlessForbidden(service.describeGroups()),
     loadTransactions(service),
   ]);
   const details = allDetails.filter(({ failure }) => failure === undefined);
@@ -47,7 +42,7 @@ export async function loadRemoteState(service: ClusterService, known: KnownState
   return {
     details,
     groups,
-    topics: topics.map(({ name, id, partitions }) => ({ name, id, partitionCount: partitions.length })),
+    topics: topics.map(toTopicState),
     openTransactions,
     getRange: (partition) => ranges.get(formatPartition(partition)),
     omittedTopicCount: userTopics.length - topics.length,
@@ -167,6 +162,10 @@ export async function loadTransactions({
 }): Promise<readonly TransactionState[]> {
   const transactions = await unlessForbidden(admin.describeOpenTransactions(minTransactionAgeMs));
   return transactions?.map(toTransactionState) ?? [];
+}
+
+export function toTopicState({ name, id, partitions }: TopicInfo): TopicState {
+  return { name, id, partitionCount: partitions.length };
 }
 
 export function toGroupState({

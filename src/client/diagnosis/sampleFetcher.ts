@@ -29,26 +29,39 @@ interface Sampling {
 /** The limits of one fetch. A broker exceeds the size only to return a single larger batch. */
 const maxPartitions = 16;
 const maxPartitionBytes = 64 * 1024;
+/** The limits for views, which can stay open all day. */
+const maxBackgroundPartitions = 6;
+const maxBackgroundBytesPerMs = 5;
 const timeoutMs = 5_000;
 /** A rule can need several samples together, and requests each one only when it has the previous one. */
 const maxSamples = 8 * maxPartitions;
 const sampleLifetimeMs = 60_000;
 /** A partition that cannot be read, usually for lack of permission, must not use up the limits every time. */
 const retryDelayMs = 60_000;
+const backgroundRetryDelayMs = 10 * 60_000;
 const maxFailedPartitions = 2_000;
 
 export class SampleFetcher {
   readonly #service: Pick<ClusterService, 'read'>;
   readonly #samples = new BoundedMap<string, Sample>(maxSamples);
   readonly #retryTimes = new BoundedMap<string, number>(maxFailedPartitions);
+  /** The time at which the fetched bytes are within the rate for views again. */
+  #resumeAt = 0;
 
   constructor(service: Pick<ClusterService, 'read'>) {
     this.#service = service;
   }
 
   /** Starts the sampling for one state of the cluster. */
-  begin({ topics, getRange, now }: Pick<ClusterState, 'topics' | 'getRange' | 'now'>): Sampling {
-    for (const [key, { at }] of this.#samples) if (now - at > sampleLifetimeMs) this.#samples.delete(key);
+  begin(
+    { topics, getRange, now }: Pick<ClusterState, 'topics' | 'getRange' | 'now'>,
+    { isBackground = false } = {},
+  ): Sampling {
+    const maxRequests = isBackground ? maxBackgroundPartitions : maxPartitions;
+    const isPaused = isBackground && now < this.#resumeAt;
+    // A pause must not expire the samples of a rule that waits for further ones.
+    const lifetimeMs = isBackground ? 5 * sampleLifetimeMs : sampleLifetimeMs;
+    for (const [key, { at }] of this.#samples) if (now - at > lifetimeMs) this.#samples.delete(key);
     const topicIds = new Map(topics.map(({ name, id }) => [name, id]));
     /** One request per partition, because a read has one position in each. */
     const requests = new Map<string, SampleRequest>();
@@ -62,19 +75,22 @@ export class SampleFetcher {
         const key = `${topicIds.get(topic)} ${name} ${offset} ${maxCount}`;
         const sample = this.#samples.get(key);
         if (sample?.until === until || sample?.messages.length === maxCount) return sample.messages;
-        const canRequest = requests.size < maxPartitions && now >= (this.#retryTimes.get(name) ?? 0);
+        const canRequest =
+          !isPaused && requests.size < maxRequests && now >= (this.#retryTimes.get(name) ?? 0);
         if (canRequest && !requests.has(name))
           requests.set(name, { key, topic, partition, offset, until, maxCount });
         return undefined;
       },
       fetchRequested: async () => {
         if (requests.size === 0) return false;
+        this.#resumeAt = now;
         const fetched = await this.#fetch(requests);
         for (const [name, { key, until }] of requests) {
           // A partition that has only timed out is requested again by the next read.
           if (!fetched.has(name)) continue;
           const messages = fetched.get(name);
-          if (messages === undefined) this.#retryTimes.set(name, now + retryDelayMs);
+          if (messages === undefined)
+            this.#retryTimes.set(name, now + (isBackground ? backgroundRetryDelayMs : retryDelayMs));
           else this.#samples.set(key, { messages, until, at: now });
         }
         return fetched.size > 0;
@@ -99,6 +115,7 @@ export class SampleFetcher {
       if (partial.size === 0) void reading.close();
     };
     const add = (record: StoredRecord): void => {
+      this.#resumeAt += record.storedSize / maxBackgroundBytesPerMs;
       const name = formatPartition(record);
       const sample = partial.get(name);
       if (sample === undefined) return;

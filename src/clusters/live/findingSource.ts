@@ -1,6 +1,7 @@
 /** Connects the diagnosis to one connection. The rules are loaded on the first read. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import type { KnownState } from '../../client/diagnosis/knownState.ts';
 import type { WorkspaceFindingsReader } from '../../project/workspaceFindingsReader.ts';
 import type { TypeIdCheck } from '../../workspace/control.ts';
 import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
@@ -18,8 +19,6 @@ interface FindingSourceOptions {
   readCode(): Promise<WorkspaceModel>;
   readonly checkTypeId: TypeIdCheck;
 }
-
-const maxSnapshotAgeMs = 6_000;
 
 export function openFindingSource(options: FindingSourceOptions): FindingSource {
   const { service, isRemote, live, l10n, readCode, checkTypeId } = options;
@@ -40,16 +39,30 @@ export function openFindingSource(options: FindingSourceOptions): FindingSource 
         readCode,
         checkTypeId,
       });
-      // While a remote cluster is diagnosed, the visible view already polls its topics and groups.
-      const { snapshot, failure } = live;
-      const isCurrent =
-        snapshot !== undefined &&
-        failure === undefined &&
-        Date.now() - snapshot.at <= maxSnapshotAgeMs &&
-        !snapshot.groups.some(({ lastKnown }) => lastKnown);
-      const report = await reader.read(isCurrent ? snapshot : {});
+      const isScheduled = isRemote && (await service.eddy()) === undefined;
+      const known = isScheduled ? getKnownState(live) : undefined;
+      if (isScheduled && known === undefined) return { findings: [], unavailableRules: [], isPaused: false };
+      const report = await reader.read(known);
       const findings = report.findings.map((finding) => ({ ...finding, ...explainFinding(finding, l10n) }));
       return { ...report, findings };
     },
+  };
+}
+
+/**
+ * Returns the data that the visible views have polled, or undefined before the first poll.
+ * @throws {Error} if the last poll has failed, because old data proves no problem
+ */
+function getKnownState(live: LiveCluster): KnownState | undefined {
+  const { snapshot, failure, progressReader } = live;
+  if (failure !== undefined) throw new Error(failure.message);
+  if (snapshot === undefined || progressReader === undefined) return undefined;
+  return {
+    topics: snapshot.cluster.topics,
+    groups: snapshot.groups.filter(({ lastKnown }) => !lastKnown),
+    offsets: snapshot.offsets,
+    openTransactions: snapshot.transactions?.open ?? [],
+    progress: progressReader,
+    isWatched: (topic) => live.isWatchedTopic(topic),
   };
 }

@@ -11,7 +11,7 @@ import type { Explanation, Finding } from '../../diagnosis/rule.ts';
 import { type ActionContext, type DisplayedFinding, listFindingActions } from './displayedFinding.ts';
 
 interface ReportStatus extends Omit<DiagnosisReport, 'findings'> {
-  /** The number of topics that were not checked, because the cluster has too many partitions. */
+  /** The number of topics that were not checked, because of the cluster's size or the focus. */
   readonly omittedTopicCount?: number;
 }
 

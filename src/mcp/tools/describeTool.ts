@@ -59,7 +59,7 @@ async function describeCluster(cluster: ClusterHandle) {
   const [counts, groups, clients, subjects] = await Promise.all([
     service
       .offsets(topics.slice(0, maxCountedTopics).map(({ name }) => name))
-      .then((offsets) => findings.progress.countMessages(offsets)),
+      .then((offsets) => findings.progress.countMessages(offsets, { readsMessages: false })),
     listGroups(cluster).catch(describeFailure),
     listClients(service).catch(describeFailure),
     registry?.subjects().catch(describeFailure),
@@ -174,7 +174,9 @@ async function checkName({ service }: ClusterHandle, name: string, root: string)
 
 /** With a topic, returns only its groups, and their progress in it. */
 async function listGroups({ service, findings }: ClusterHandle, topic?: string) {
-  const groups = await findings.progress.addProgress(await service.describeGroups());
+  const groups = await findings.progress.addProgress(await service.describeGroups(), {
+    readsMessages: 'stalls',
+  });
   if (topic === undefined) return groups.map(summarizeGroup);
   return groups.flatMap((group) => {
     const partitions = group.progress?.partitions.filter((item) => item.topic === topic) ?? [];

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { FindingsReader } from '../../../src/client/diagnosis/findingsReader.ts';
+import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
 import { readOnlyService } from '../../../src/client/readOnly.ts';
 import type { ClusterState } from '../../../src/diagnosis/clusterState.ts';
 import type { Rule } from '../../../src/diagnosis/rule.ts';
@@ -151,11 +152,61 @@ describe('FindingsReader', () => {
       return names.map((topic) => ({ topic, partition: 0, low: 0, high: 0 }));
     };
     const reader = new FindingsReader(
-      { ...withoutEddyApi, offsets },
+      {
+        ...withoutEddyApi,
+        offsets,
+        metadata: async () => ({ ...cluster, topics }),
+        describeGroups: async () => [],
+      },
       { rules: [createRule('test', () => 1)] },
     );
-    const { omittedTopicCount } = await reader.read({ cluster: { ...cluster, topics } });
+    const { omittedTopicCount } = await reader.read();
     assert.deepEqual([omittedTopicCount, counts], [3_000, [2_000, 2_000]]);
+  });
+
+  /** Returns a reader with all rules, whose only permitted request is a fetch. */
+  async function openScheduled(topic: string) {
+    const clock = { now: Date.now() };
+    const fetched: string[] = [];
+    const read: ClusterService['read'] = (options, handlers) => {
+      fetched.push(...options.ranges.map((range) => range.topic));
+      return admin.read(options, handlers);
+    };
+    const service = { eddy: withoutEddyApi.eddy, read } as ClusterService;
+    const known = {
+      topics: (await admin.metadata()).topics,
+      groups: [],
+      offsets: await admin.offsets([topic, 'secrets']),
+      openTransactions: [],
+      progress: new ProgressReader(withoutEddyApi, () => clock.now),
+      isWatched: (name: string) => name === 'orders',
+    };
+    return { clock, fetched, known, reader: new FindingsReader(service, { now: () => clock.now }) };
+  }
+
+  it('samples only the watched topics of a scheduler, and does not poll', async () => {
+    const { clock, fetched, known, reader } = await openScheduled('orders');
+    for (let step = 0; step < 10; step++, clock.now += 10_000)
+      assert.equal((await reader.read(known)).omittedTopicCount, 1);
+    assert.deepEqual(fetched, ['orders']);
+  });
+
+  it('explains a stall that the scheduler has measured, also outside the focus', async () => {
+    const topic = 'jobs';
+    await admin.createTopic({ name: topic, partitions: 1, replicationFactor: 1 });
+    const values = ['{"id":1}', '{"id":2}', 'broken', '{"id":3}'];
+    await admin.produce(values.map((text) => ({ topic, value: Buffer.from(text), headers: [] })));
+    await admin.admin.alterGroupOffsets('worker', [{ topic, partition: 0, offset: 2 }]);
+    const members = [{ memberId: 'a', clientId: 'app', host: '', assignment: [{ topic, partitions: [0] }] }];
+    const group = { ...(await admin.describeGroup('worker')), state: 'Stable', members };
+    const { clock, known, reader } = await openScheduled(topic);
+    const polled = { getOffsets: () => [], openTransactions: [], isWatched: () => false };
+    const found = [];
+    for (let step = 0; step < 3; step++, clock.now += 8_000) {
+      const groups = await known.progress.addProgress([group], { polled });
+      found.push((await reader.read({ ...known, groups })).findings.map(({ rule }) => rule));
+    }
+    assert.deepEqual(found, [[], [], ['stuck-consumer']]);
   });
 
   it('restarts the rules after a long gap between reads', async () => {
