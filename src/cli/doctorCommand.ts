@@ -31,6 +31,8 @@ const options = {
 /** Rules report a state only after it has lasted for up to 20 seconds. */
 const defaultDurationMs = 30_000;
 const pollIntervalMs = 2_000;
+/** One read of a large cluster transfers several megabytes. */
+const largePollIntervalMs = 10_000;
 
 export async function doctorCommand(args: readonly string[]): Promise<number> {
   ignoreBrokenPipe();
@@ -90,7 +92,8 @@ async function observe(reader: FindingsReader, option: number | undefined): Prom
     printError(`observing the cluster for ${durationMs / 1_000} s. To change that, use --duration`);
   const endMs = performance.now() + durationMs;
   for (let leftMs = durationMs; leftMs > 0; leftMs = endMs - performance.now()) {
-    await sleep(Math.min(pollIntervalMs, leftMs));
+    const intervalMs = report.omittedTopicCount > 0 ? largePollIntervalMs : pollIntervalMs;
+    await sleep(Math.min(intervalMs, leftMs));
     report = await reader.read();
   }
   return report;
