@@ -36,8 +36,17 @@ function renderBody(view: View, cluster: ClusterSummary): TemplateResult {
     return view.template();
   }
   return html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-${view.id}">
-    ${cluster.status === 'loading' ? nothing : renderEmptyState({ message: l10n.t('The cluster is not running.'), action: getStartAction() })}
+    ${cluster.status === 'loading' ? renderConnecting(cluster) : renderEmptyState({ message: l10n.t('The cluster is not running.'), action: getStartAction() })}
   </div>`;
+}
+
+function renderConnecting(cluster: ClusterSummary): TemplateResult | typeof nothing {
+  return cluster.name === '' ? nothing : renderEmptyState({ message: describeLoading(cluster) });
+}
+
+/** The name is empty until the host reports a connection attempt. */
+function describeLoading({ name }: ClusterSummary): string {
+  return name === '' ? l10n.t('Loading the cluster…') : l10n.t('Connecting to {0}…', name);
 }
 
 /**
@@ -47,7 +56,7 @@ function renderBody(view: View, cluster: ClusterSummary): TemplateResult {
 function renderStatus(view: View, cluster: ClusterSummary): TemplateResult {
   return cluster.status === 'running'
     ? view.status()
-    : html`<span>${cluster.status === 'loading' ? l10n.t('Loading the cluster…') : l10n.t('No cluster is running')}</span>`;
+    : html`<span>${cluster.status === 'loading' ? describeLoading(cluster) : l10n.t('No cluster is running')}</span>`;
 }
 
 function renderTabStrip(activeView: View, cluster: ClusterSummary): TemplateResult {

@@ -4,13 +4,15 @@
  */
 import type { ClusterInfo, TopicInfo } from '../client/model.ts';
 import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
-import type { ClusterSummary } from './dashboardProtocol.ts';
+import type { ClusterChoices, ClusterSummary } from './dashboardProtocol.ts';
 
 interface SummaryInput {
   readonly name: string;
   readonly cluster: ClusterInfo;
   readonly groups: readonly PolledGroup[];
   readonly withoutMajority: boolean;
+  readonly topicsAt?: number;
+  readonly focusedGroups?: Iterable<string> | undefined;
 }
 
 const stoppedSummary: ClusterSummary = {
@@ -24,17 +26,21 @@ const stoppedSummary: ClusterSummary = {
   staleGroups: [],
 };
 
+export function summarizeConnecting({ selected, all }: ClusterChoices): ClusterSummary {
+  return { ...stoppedSummary, status: 'loading', name: all.find(({ id }) => id === selected)?.name ?? '' };
+}
+
 /** Returns the summary. `input` is undefined while no cluster is running. */
 export function summarizeCluster(input: SummaryInput | undefined): ClusterSummary {
   if (input === undefined) return stoppedSummary;
-  const { cluster, groups } = input;
+  const { cluster, groups, topicsAt, focusedGroups } = input;
   const reachableBrokerIds = cluster.brokers
     .filter(({ unreachable }) => unreachable !== true)
     .map(({ id }) => id);
   const replicas = cluster.topics.flatMap((topic) =>
     topic.partitions.flatMap((partition) => partition.replicas),
   );
-  return {
+  const summary: ClusterSummary = {
     status: 'running',
     name: input.name,
     brokers: reachableBrokerIds.length,
@@ -46,9 +52,13 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
     })),
     groups: groups.map((group) => group.groupId).sort(),
     staleGroups: groups
+      .filter(({ isPending }) => isPending !== true)
       .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))
       .map((group) => group.groupId),
   };
+  if (topicsAt === undefined) return summary;
+  const focused = new Set(focusedGroups);
+  return { ...summary, shared: { topicsAt, defaultGroup: summary.groups.find((id) => focused.has(id)) } };
 }
 
 /** Returns the topics sorted by name, without internal ones, which users do not publish to or watch. */

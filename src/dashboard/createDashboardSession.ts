@@ -97,6 +97,7 @@ function clusterDependencies({ cluster }: DashboardInputs) {
     example: example ?? noExample,
     isExampleTopic: (topic) => example?.view?.topic === topic,
     connection: () => access.current,
+    isConnecting: () => access.isConnecting === true,
     clusters: () => access.choices,
     selectCluster: (id) => access.select(id),
     embedded: () => access.embedded,

@@ -51,6 +51,8 @@ export interface DashboardCluster {
 export interface DashboardClusterAccess {
   /** Undefined while no cluster is running. It is the same object until the connection changes. */
   readonly current: DashboardConnection | undefined;
+  /** True while it is not known yet whether a cluster is running. */
+  readonly isConnecting?: boolean;
   /** The ID `embedded` marks a cluster that only this user works with, so some prompts are skipped. */
   readonly choices: ClusterChoices;
   /** The values to suggest for a new topic. */

@@ -126,6 +126,13 @@ export interface ClusterSummary {
   readonly groups: readonly string[];
   /** The groups whose coordinator is not responding. Their data is the last known state. */
   readonly staleGroups: readonly string[];
+  /** Set on a shared cluster, whose data is not refreshed every second. */
+  readonly shared?: {
+    /** The time of the complete topic list. */
+    readonly topicsAt: number;
+    /** The first group in the focus. No other group opens by itself, because its messages could be read. */
+    readonly defaultGroup: string | undefined;
+  };
 }
 
 /** An error from the cluster. It is shown next to the last known data. */

@@ -3,13 +3,15 @@
  * to its view, and polls the views. The session and its background activities, such as practice consumers,
  * continue after the editor's panel is closed. `createDashboardSession.ts` provides its dependencies.
  */
+
 import type { Disposable } from '../base/disposable.ts';
 import { toKafkaError } from '../client/errors.ts';
 import type { ClusterInfo } from '../client/model.ts';
+import { type Demand, mergeDemands } from '../clusters/live/demand.ts';
 import type { LiveCluster } from '../clusters/live/liveCluster.ts';
 import { withSlowWarning } from '../clusters/live/withSlowWarning.ts';
 import { type ClusterDependencies, ClusterSession } from './cluster/clusterSession.ts';
-import { summarizeCluster } from './clusterSummary.ts';
+import { summarizeCluster, summarizeConnecting } from './clusterSummary.ts';
 import { type ComparisonDependencies, ComparisonSession } from './comparison/comparisonSession.ts';
 import type {
   ClusterChoices,
@@ -48,6 +50,8 @@ export interface SessionDependencies
   readonly live: LiveCluster;
   /** Returns undefined while no cluster is running. */
   connection(): SessionConnection | undefined;
+  /** Returns true while it is not known yet whether a cluster is running. */
+  isConnecting?(): boolean;
   post(message: DashboardUpdate): void;
   savePageState(page: unknown): Promise<void>;
   clusters(): ClusterChoices;
@@ -72,6 +76,7 @@ export class DashboardSession implements DashboardFrame {
   #errors: { poll?: DashboardError; action?: DashboardError } = {};
   #polling: Promise<void> | undefined;
   #pollAgain = false;
+  #demandJson = '';
 
   constructor(dependencies: SessionDependencies) {
     this.#deps = dependencies;
@@ -96,6 +101,10 @@ export class DashboardSession implements DashboardFrame {
 
   get cluster(): ClusterInfo | undefined {
     return this.#isConnectionCurrent ? this.#deps.live.cluster : undefined;
+  }
+
+  get isScheduled(): boolean {
+    return this.#deps.live.snapshot?.offsetsAt !== undefined;
   }
 
   get view(): DashboardViewId {
@@ -193,8 +202,9 @@ export class DashboardSession implements DashboardFrame {
   }
 
   notifyActivity(): void {
-    // While the dashboard is hidden, the explorer relies on its own polling.
-    if (this.#visible) this.#deps.refreshExplorer();
+    // While the dashboard is hidden, the explorer relies on its own polling. On a shared cluster, a refresh
+    // would reload the whole topic list after each message.
+    if (this.#visible && !this.isScheduled) this.#deps.refreshExplorer();
   }
 
   async refreshMetadata(): Promise<void> {
@@ -220,8 +230,8 @@ export class DashboardSession implements DashboardFrame {
     const connection = this.#connection;
     this.#postTimeZone();
     this.postIfChanged({ type: 'clusters', clusters: this.#deps.clusters() });
+    this.#postConnectionStatus();
     if (connection === undefined) {
-      this.postIfChanged({ type: 'cluster', cluster: summarizeCluster(undefined) });
       this.#setError('poll', undefined);
       return;
     }
@@ -239,10 +249,41 @@ export class DashboardSession implements DashboardFrame {
 
   async #refreshViews(): Promise<void> {
     const { live } = this.#deps;
-    // Refresh immediately while an error is shown, so that it disappears as soon as the cluster recovers.
-    if (live.snapshot === undefined || live.failure !== undefined) await live.refresh();
+    if (live.failure !== undefined) {
+      // The error disappears as soon as a local cluster recovers. A shared one is retried with a backoff.
+      if (!this.isScheduled && !this.#isAwaitingRemote) await live.refresh();
+    } else if (live.snapshot === undefined) {
+      await (this.#liveWatch === undefined ? live.refresh() : live.updateDemand());
+    }
     this.#postClusterSummary();
+    this.#updateDemand();
     await Promise.all(this.#views.map((view) => view.poll?.()));
+  }
+
+  /** True until a remote cluster has returned its first data. */
+  get #isAwaitingRemote(): boolean {
+    return this.#deps.live.snapshot === undefined && this.#deps.clusters().selected !== 'embedded';
+  }
+
+  #postConnectionStatus(): void {
+    const isOpen = this.#connection !== undefined;
+    const isConnecting = isOpen ? this.#isAwaitingRemote : this.#deps.isConnecting?.();
+    if (isConnecting)
+      this.postIfChanged({ type: 'cluster', cluster: summarizeConnecting(this.#deps.clusters()) });
+    else if (!isOpen) this.postIfChanged({ type: 'cluster', cluster: summarizeCluster(undefined) });
+  }
+
+  #getDemand(): Demand {
+    if (!this.isScheduled) return {};
+    const demands = this.#views.flatMap((view) => view.getDemand?.() ?? []);
+    const merged = Object.entries(mergeDemands(demands));
+    return Object.fromEntries(merged.map(([key, names]) => [key, [...names]]));
+  }
+
+  #updateDemand(): void {
+    const previous = this.#demandJson;
+    this.#demandJson = JSON.stringify(this.#getDemand());
+    if (this.isScheduled && this.#demandJson !== previous) void this.#deps.live.updateDemand();
   }
 
   async #handle(request: FrameRequest): Promise<void> {
@@ -262,6 +303,7 @@ export class DashboardSession implements DashboardFrame {
         return this.poll();
       case 'retry':
         this.clearActionError();
+        if (this.isScheduled || this.#isAwaitingRemote) await this.#deps.live.refresh();
         return this.poll();
     }
   }
@@ -290,7 +332,9 @@ export class DashboardSession implements DashboardFrame {
 
   #updateActiveView(): void {
     if (!this.#visible) this.#liveWatch?.dispose();
-    this.#liveWatch = this.#visible ? (this.#liveWatch ?? this.#deps.live.watch()) : undefined;
+    this.#liveWatch = this.#visible
+      ? (this.#liveWatch ?? this.#deps.live.watch(() => this.#getDemand()))
+      : undefined;
     this.#deps.shown.view = this.#visible ? this.#view : undefined;
     for (const view of this.#views) {
       view.setActiveView?.(this.#visible ? this.#view : null);
@@ -305,9 +349,10 @@ export class DashboardSession implements DashboardFrame {
   }
 
   #postClusterSummary(): void {
-    const { snapshot } = this.#deps.live;
+    const { snapshot, focus } = this.#deps.live;
     if (snapshot === undefined || this.#connection === undefined || !this.#isConnectionCurrent) return;
-    const input = { name: this.#connection.service.profile.name, ...snapshot };
+    const focusedGroups = focus.select(snapshot.cluster.topics, snapshot.groups)?.groups;
+    const input = { name: this.#connection.service.profile.name, ...snapshot, focusedGroups };
     this.postIfChanged({ type: 'cluster', cluster: summarizeCluster(input) });
     for (const view of this.#views) {
       view.onMetadataUpdate?.();

@@ -3,10 +3,12 @@
  * `dashboardSession.ts` owns the connection, the metadata and the errors. A view handles its own requests and
  * receives lifecycle calls.
  */
+
 import type { ClusterService } from '../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../client/consume/practiceConsumer.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
+import type { Demand } from '../clusters/live/demand.ts';
 import type { DashboardUpdate, DashboardViewId } from './dashboardProtocol.ts';
 
 export interface SessionConnection {
@@ -35,6 +37,11 @@ export interface DashboardFrame {
   readonly connection: SessionConnection | undefined;
   /** The metadata from the last poll, or undefined before the first. */
   readonly cluster: ClusterInfo | undefined;
+  /**
+   * True on a shared cluster, where the scheduler limits the requests. A view then declares its demand and
+   * reads the snapshot, instead of sending requests on each poll.
+   */
+  readonly isScheduled?: boolean;
   /** The selected view. */
   readonly view: DashboardViewId;
   post(message: DashboardUpdate): void;
@@ -62,6 +69,8 @@ export interface ViewSession {
    * work that is needed only to update its display.
    */
   setActiveView?(view: DashboardViewId | null): void;
+  /** Declares the data that the view shows. Called while a dashboard on a shared cluster is visible. */
+  getDemand?(): Demand;
   /** Posts the view's complete state to a newly loaded page. */
   sendInitialState?(): void;
   /** Called when the connection has changed or closed. */

@@ -176,7 +176,9 @@ function renderPausedCount(): TemplateResult | typeof nothing {
 function renderStatus(): TemplateResult {
   const view = state.view.value;
   if (view === null) return html`<span>${l10n.t('Loading the cluster…')}</span>`;
+  const { shared } = frame.cluster.value;
   return html`${renderHealth(view)}
+    ${shared === undefined ? nothing : html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(shared.topicsAt))}</span>`}
     ${view.withoutLeader === 0 ? nothing : html`<span class="bad">${icon('error')}${l10n.t('partitions without a leader: {0}', view.withoutLeader)}</span>`}
     ${view.underReplicated === 0 ? nothing : html`<span class="warn">${icon('warning')}${l10n.t('under-replicated partitions: {0}', view.underReplicated)}</span>`}
     ${view.moving === 0 ? nothing : html`<span>${icon('sync')}${l10n.t('partitions being moved: {0}', view.moving)}</span>`}

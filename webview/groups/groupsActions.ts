@@ -79,12 +79,13 @@ function selectDefaultGroup(): void {
   if (isStale(watched.watch.value)) {
     watched.watchGroup({ group: '', topic: '' });
   }
-  const { groups } = frame.cluster.value;
+  const { groups, shared } = frame.cluster.value;
+  const first = shared === undefined ? groups[0] : shared.defaultGroup;
   const running = practice.value;
   if (watched.watch.value.group === '' && running.consumers.length > 0) {
     watched.watchGroup({ group: running.group, topic: running.topic });
-  } else if (watched.watch.value.group === '' && groups[0] !== undefined) {
-    watched.watchGroup({ group: groups[0], topic: '' });
+  } else if (watched.watch.value.group === '' && first !== undefined) {
+    watched.watchGroup({ group: first, topic: '' });
   }
 }
 

@@ -113,6 +113,7 @@ function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing
           detail: l10n.t('Select a topic above to see the offsets and lag of this group.'),
         });
   }
+  if (cluster.groups.length > 0) return renderEmptyState({ message: l10n.t('No group selected') });
   if (cluster.topics.length === 0) {
     const action = {
       label: l10n.t('Open Publish'),

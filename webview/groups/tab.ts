@@ -59,7 +59,9 @@ function renderStatus(): TemplateResult {
   const stale = frame.error.value !== null;
   return html`<span
       >${icon(paused ? 'debug-pause' : stale ? 'history' : 'play')}${
-        paused || stale ? l10n.t('as of {0}', formatClock(at)) : l10n.t('Live, updated every second')
+        paused || stale || frame.cluster.value.shared !== undefined
+          ? l10n.t('as of {0}', formatClock(at))
+          : l10n.t('Live, updated every second')
       }</span
     >
     <span>${isShare ? l10n.t('Start offsets from the coordinator:') : l10n.t('Committed offsets from the coordinator:')} <b>${coordinator < 0 ? '–' : l10n.t('broker {0}', coordinator)}</b></span>

@@ -34,7 +34,7 @@ interface ActiveConnection {
 
 const unidentified: ClusterIdentity = { clusterId: undefined, isLocalEddy: false, registryUrl: undefined };
 const advice = 'To allow changes, restart eddy ui with --allow-writes.';
-/** A cluster that is not Eddy may be a shared one behind a tunnel, and may have many topics. */
+/** A cluster that is not Eddy may be a shared one behind a tunnel. */
 const otherProbeIntervalMs = 5_000;
 const probeIntervalMs = 1_000;
 
@@ -50,6 +50,7 @@ export class ConnectedCluster implements WatchedCluster {
   readonly #statusChanged = new Emitter();
   #active: ActiveConnection | undefined;
   #isClosed = false;
+  #isProbed = false;
 
   readonly onDidChange = this.#changed.event;
   readonly onDidChangeStatus = this.#statusChanged.event;
@@ -68,6 +69,11 @@ export class ConnectedCluster implements WatchedCluster {
   /** Undefined while the cluster's ports are closed. */
   get current(): OpenConnection | undefined {
     return this.#active?.connection;
+  }
+
+  /** True until the first probe has ended. */
+  get isConnecting(): boolean {
+    return this.#active === undefined && !this.#isProbed;
   }
 
   /** Set while the connection leads to a cluster that is not a local Eddy cluster. */
@@ -99,6 +105,7 @@ export class ConnectedCluster implements WatchedCluster {
 
   async #poll(): Promise<boolean> {
     const result = await this.#probe.probe();
+    this.#isProbed = true;
     if (this.#isClosed) return true;
     const identity = this.#toIdentity(result);
     if (!isDeepStrictEqual(identity, this.#active?.identity)) void this.#replace(identity);

@@ -2,9 +2,12 @@
 import { isPortClosed } from '../../base/isPortClosed.ts';
 import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
-import { parseBrokerAddress } from '../../client/connection/connectionPool.ts';
+import type { BrokerAddress } from '../../client/connection/brokerConnection.ts';
+import { ConnectionPool, parseBrokerAddress } from '../../client/connection/connectionPool.ts';
+import { describeCluster } from '../../client/connection/metadata.ts';
 import type { ClusterInfo, ClusterProfile } from '../../client/model.ts';
 import { isThisMachine, readEddyConfigs } from '../../clusters/embedded/probe.ts';
+import { controlClientId, eddyControlApi } from '../../protocol/messages/eddyControl.ts';
 
 export interface ClusterIdentity {
   readonly clusterId: string | undefined;
@@ -17,15 +20,22 @@ export interface ClusterIdentity {
 /** `stopped` if all ports are closed. `unknown` after any other failure, such as a fault or a wrong login. */
 export type ProbeResult = ClusterIdentity | 'stopped' | 'unknown';
 
+const maxOtherAgeMs = 30_000;
+
 export class ClusterProbe {
   /** False if an address belongs to another machine. Such a cluster is never a local Eddy cluster. */
   readonly isLoopback: boolean;
   readonly #client: ClusterClient;
+  readonly #pool: ConnectionPool;
+  /** The last result, if the cluster is not an Eddy cluster. */
+  #other: { readonly identity: ClusterIdentity; readonly at: number } | undefined;
   /** Includes the brokers of the last metadata, because a fault may have stopped the bootstrap server. */
   #servers: readonly string[];
 
   constructor(profile: ClusterProfile) {
     this.#client = new ClusterClient({ profile, clientId: 'eddy-probe' });
+    // Eddy lists its control API only for this client ID.
+    this.#pool = new ConnectionPool(profile, { clientId: controlClientId });
     this.#servers = profile.bootstrapServers;
     this.isLoopback = this.#servers.every((server) => isLoopbackHost(parseBrokerAddress(server).host));
   }
@@ -33,20 +43,38 @@ export class ClusterProbe {
   /** Never rejects. */
   async probe(): Promise<ProbeResult> {
     try {
+      // This sends no request while the connection is open.
+      if (!(await this.#pool.supports(eddyControlApi))) return await this.#identifyOther();
+      this.#other = undefined;
       return await this.#identify(await this.#client.metadata());
     } catch {
+      this.#other = undefined;
       const closedPorts = await Promise.all(this.#servers.map(isPortClosed));
       return closedPorts.every(Boolean) ? 'stopped' : 'unknown';
     }
   }
 
-  close(): Promise<void> {
-    return this.#client.close();
+  async close(): Promise<void> {
+    await Promise.all([this.#client.close(), this.#pool.close()]);
+  }
+
+  /** Requests no topics, because the cluster may be a large one behind a tunnel. */
+  async #identifyOther(): Promise<ClusterIdentity> {
+    if (this.#other === undefined || Date.now() - this.#other.at >= maxOtherAgeMs) {
+      const { clusterId, brokers } = (await describeCluster(this.#pool, [])).cluster;
+      this.#updateServers(brokers);
+      this.#other = { identity: { clusterId, isLocalEddy: false, registryUrl: undefined }, at: Date.now() };
+    }
+    return this.#other.identity;
+  }
+
+  #updateServers(brokers: readonly BrokerAddress[]): void {
+    const advertised = brokers.map(({ host, port }) => `${host}:${port}`);
+    this.#servers = [...new Set([...this.#client.profile.bootstrapServers, ...advertised])];
   }
 
   async #identify({ clusterId, brokers }: ClusterInfo): Promise<ProbeResult> {
-    const advertised = brokers.map(({ host, port }) => `${host}:${port}`);
-    this.#servers = [...new Set([...this.#client.profile.bootstrapServers, ...advertised])];
+    this.#updateServers(brokers);
     const other = { clusterId, isLocalEddy: false, registryUrl: undefined };
     if ((await this.#client.eddy()) === undefined) return other;
     for (const { id } of brokers) {

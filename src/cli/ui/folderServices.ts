@@ -34,7 +34,7 @@ export interface FolderServices {
   close(): Promise<void>;
 }
 
-/** A page that opens before the first probe has ended would briefly show a stopped cluster. */
+/** A local cluster responds within this time, so its page does not start with "Connecting". */
 const maxFirstProbeMs = 300;
 
 /** Does not wait for a scan or for a slow cluster. The cluster does not have to run. */
@@ -107,6 +107,9 @@ function toAccess(
   return {
     get current() {
       return cluster.current;
+    },
+    get isConnecting() {
+      return cluster.isConnecting;
     },
     get choices() {
       return cluster.choices;

@@ -39,6 +39,7 @@ export interface ClusterDependencies {
  */
 const maxMetadataAgeMs = 2_000;
 const quorumTimeoutMs = 1_000;
+const sharedQuorumIntervalMs = 30_000;
 
 export class ClusterSession implements ViewSession {
   readonly #frame: DashboardFrame;
@@ -49,6 +50,8 @@ export class ClusterSession implements ViewSession {
   /** The last DescribeQuorum result. */
   #quorum: QuorumInfo | undefined;
   #quorumRequest: Promise<QuorumInfo | undefined> | undefined;
+  /** The time until which `#quorumRequest` is reused. */
+  #quorumExpiresAt = 0;
   #tracing = false;
   /** The numbers of events and requests that the webview has already received. */
   #postedCounts: { events: number; requests: number } | undefined;
@@ -84,7 +87,8 @@ export class ClusterSession implements ViewSession {
   async poll(): Promise<void> {
     const { connection, view } = this.#frame;
     if (connection === undefined || view !== 'cluster') return;
-    await this.#deps.live.refreshTopics(maxMetadataAgeMs);
+    if (this.#frame.cluster === undefined) return;
+    if (!this.#frame.isScheduled) await this.#deps.live.refreshTopics(maxMetadataAgeMs);
     await this.#refreshQuorum(connection.service.admin);
     await this.pollLocal();
   }
@@ -130,12 +134,15 @@ export class ClusterSession implements ViewSession {
    * respond, and that must not delay the rest of the view.
    */
   async #refreshQuorum(admin: Pick<AdminService, 'describeQuorum'>): Promise<void> {
-    this.#quorumRequest ??= admin
-      .describeQuorum()
-      .catch(() => undefined)
-      .finally(() => {
-        this.#quorumRequest = undefined;
-      });
+    if (this.#quorumRequest === undefined || this.#frame.now() >= this.#quorumExpiresAt) {
+      this.#quorumExpiresAt = Number.POSITIVE_INFINITY;
+      this.#quorumRequest = admin
+        .describeQuorum()
+        .catch(() => undefined)
+        .finally(() => {
+          this.#quorumExpiresAt = this.#frame.isScheduled ? this.#frame.now() + sharedQuorumIntervalMs : 0;
+        });
+    }
     this.#quorum = await Promise.race([
       this.#quorumRequest,
       sleep(quorumTimeoutMs, undefined, { ref: false }),

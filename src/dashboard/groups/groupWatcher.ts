@@ -11,6 +11,7 @@ import { KafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import { queryEddy } from '../../client/queryEddy.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
+import { isStale, type PolledGroup } from '../../clusters/live/clusterSnapshot.ts';
 import { historySpanMs } from '../../diagnosis/lag/lagSeries.ts';
 import { isRebalancing } from '../../diagnosis/progress/progressModel.ts';
 import type { GroupEvent, GroupTopicSnapshot, WatchTarget } from '../dashboardProtocol.ts';
@@ -35,6 +36,12 @@ export const missingSourceTopicsError = 'MISSING_SOURCE_TOPICS';
  */
 const maxHistories = 8;
 const maxEvents = 50;
+
+export interface GroupSource extends Pick<ClusterService, 'offsets' | 'admin' | 'eddy'> {
+  /** True if the descriptions are several seconds apart. The same one can be returned more than once. */
+  readonly isScheduled?: boolean;
+  describeGroup(groupId: string): Promise<PolledGroup>;
+}
 
 interface GroupRecording {
   readonly history: LagHistory;
@@ -77,7 +84,7 @@ export class GroupWatcher {
    * exists.
    */
   async poll(
-    service: Pick<ClusterService, 'describeGroup' | 'offsets' | 'admin' | 'eddy'>,
+    service: GroupSource,
     cluster: ClusterInfo,
     watch: WatchTarget,
     practice: (group: string) => ReadonlyMap<string, PracticeConsumerInfo>,
@@ -97,10 +104,13 @@ export class GroupWatcher {
     if (description.members.length === 0)
       this.#retentionMinutes ??= fetchOffsetsRetention(service.admin, description.coordinator);
     const recording = this.#getRecording(watch.group, topic.name);
-    if (description.type !== 'share') await fillGap(service, recording, { ...watch, topic: topic.name }, now);
-    const at = now();
+    if (description.type !== 'share' && !service.isScheduled)
+      await fillGap(service, recording, { ...watch, topic: topic.name }, now);
+    const at = service.isScheduled ? (description.at ?? now()) : now();
     const detail = withLastAssignment(description, recording.members ?? []);
-    recording.history.add(createLagSample(detail, topic, ends, at));
+    const sample = createLagSample(detail, topic, ends, at);
+    const isConnected = service.isScheduled && !isStale(sample, recording.history.samples.at(-1)?.at);
+    recording.history.add(isConnected ? { ...sample, isConnected } : sample);
     recording.events = [
       ...recording.events,
       ...diffMembers(recording.members ?? detail.members, detail.members, at),

@@ -1,9 +1,11 @@
 /** The host side of the Groups view. Samples the watched group and controls the practice consumers. */
+
 import type { Disposable } from '../../base/disposable.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
+import type { Demand } from '../../clusters/live/demand.ts';
 import type { FindingAction } from '../../clusters/live/displayedFinding.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
@@ -12,9 +14,10 @@ import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSess
 import type { ProtocolSupport } from './groupsProtocol.ts';
 import type { GroupAction, GroupsRequest } from './groupsRequests.ts';
 import { groupsRequest } from './groupsRequests.ts';
-import { GroupWatcher, missingSourceTopicsError } from './groupWatcher.ts';
+import { type GroupSource, GroupWatcher, missingSourceTopicsError } from './groupWatcher.ts';
 import type { PracticePool } from './practicePool.ts';
 import { exampleGroup } from './practicePool.ts';
+import { ScheduledGroupSource } from './scheduledGroupSource.ts';
 
 type PracticeRequest = Extract<GroupsRequest, { readonly type: 'practice' }>;
 
@@ -23,7 +26,7 @@ export interface GroupsDependencies {
   /** The practice consumers, including those of the example. */
   readonly practice: PracticePool;
   /** The shared cluster state, so that all views show the same data for a group. */
-  readonly live: Pick<LiveCluster, 'describeGroup'>;
+  readonly live: Pick<LiveCluster, 'snapshot' | 'describeGroup'>;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   /** Runs the command of a finding's action. */
   findingAction(action: FindingAction, findingId: string): Promise<unknown>;
@@ -52,6 +55,7 @@ export class GroupsSession implements ViewSession {
   readonly #frame: DashboardFrame;
   readonly #deps: GroupsDependencies;
   readonly #watcher: GroupWatcher;
+  readonly #scheduled: ScheduledGroupSource;
   readonly #pool: PracticePool;
   readonly #subscription: Disposable;
   /**
@@ -60,6 +64,9 @@ export class GroupsSession implements ViewSession {
    */
   readonly #approvedGroups = new Set<string>();
   #watchTarget: WatchTarget = { group: '', topic: '' };
+  /** The topic of the last snapshot. The target's topic is empty until the user selects one. */
+  #shownTopic: string | undefined;
+  #isProtocolChecked = false;
   #protocolSupport: ProtocolSupport | undefined;
   /** Set while the view is visible. */
   #findingsWatch: Disposable | undefined;
@@ -68,6 +75,7 @@ export class GroupsSession implements ViewSession {
     this.#frame = frame;
     this.#deps = dependencies;
     this.#watcher = new GroupWatcher(dependencies.l10n);
+    this.#scheduled = new ScheduledGroupSource(dependencies.live);
     this.#pool = dependencies.practice;
     this.#subscription = this.#pool.onDidChange(() => this.#postPractice());
   }
@@ -81,6 +89,13 @@ export class GroupsSession implements ViewSession {
     const previous = this.#findingsWatch;
     this.#findingsWatch = view === 'groups' ? this.#deps.findings.watch() : undefined;
     previous?.dispose();
+    this.#isProtocolChecked = false;
+  }
+
+  getDemand(): Demand {
+    const { group } = this.#watchTarget;
+    if (this.#frame.view !== 'groups' || group === '') return {};
+    return { openedGroups: [group], topics: this.#shownTopic === undefined ? [] : [this.#shownTopic] };
   }
 
   sendInitialState(): void {
@@ -91,6 +106,8 @@ export class GroupsSession implements ViewSession {
 
   async reconnect(): Promise<void> {
     this.#watcher.clear();
+    this.#scheduled.clear();
+    this.#isProtocolChecked = false;
     this.#frame.postIfChanged({ type: 'group' });
     this.#approvedGroups.clear();
     this.#protocolSupport = undefined;
@@ -105,14 +122,10 @@ export class GroupsSession implements ViewSession {
       this.#frame.postIfChanged({ type: 'group' });
       return;
     }
-    const { service } = connection;
+    const source = this.#getSource(connection);
+    if (source === undefined) return;
     const pendingSnapshot = this.#watcher.poll(
-      {
-        describeGroup: (id) => this.#deps.live.describeGroup(id),
-        offsets: (topics) => service.offsets(topics),
-        eddy: () => service.eddy(),
-        admin: service.admin,
-      },
+      source,
       cluster,
       this.#watchTarget,
       (id) => this.#pool.getConsumerInfo(id),
@@ -128,6 +141,7 @@ export class GroupsSession implements ViewSession {
       this.#frame.post({ type: 'group', group: null, failure: { name, message } });
     });
     if (group === undefined) return;
+    this.#shownTopic = group?.topic;
     this.#frame.post({ type: 'group', group });
     if (group !== null) {
       this.#pool.forgetKilled(
@@ -140,6 +154,25 @@ export class GroupsSession implements ViewSession {
   async close(): Promise<void> {
     this.#subscription.dispose();
     this.#findingsWatch?.dispose();
+  }
+
+  /** Returns undefined if the view is hidden and a sample would need a request to a shared cluster. */
+  #getSource({ service }: SessionConnection): GroupSource | undefined {
+    const direct: GroupSource = {
+      describeGroup: (id) => this.#deps.live.describeGroup(id),
+      offsets: (topics) => service.offsets(topics),
+      eddy: () => service.eddy(),
+      admin: service.admin,
+    };
+    if (!this.#frame.isScheduled) return direct;
+    if (this.#frame.view !== 'groups' && this.#scheduled.find(this.#watchTarget.group) === undefined)
+      return undefined;
+    return {
+      ...direct,
+      isScheduled: true,
+      describeGroup: (id) => this.#scheduled.describeGroup(id, this.#frame.now()),
+      offsets: async (topics) => this.#scheduled.getOffsets(topics),
+    };
   }
 
   async #handle(request: GroupsRequest): Promise<void> {
@@ -210,10 +243,12 @@ export class GroupsSession implements ViewSession {
 
   /**
    * Checks whether the cluster supports the consumer protocol. The check repeats on every poll until it does,
-   * because the protocol can be enabled at any time.
+   * because the protocol can be enabled at any time. On a shared cluster, it repeats only when a view opens.
    */
   async #checkProtocolSupport(connection: SessionConnection | undefined): Promise<void> {
     if (connection === undefined || this.#protocolSupport === 'served') return;
+    if (this.#frame.cluster === undefined || (this.#frame.isScheduled && this.#isProtocolChecked)) return;
+    this.#isProtocolChecked = true;
     const level = await connection.service.admin.featureLevel('group.version').catch(() => null);
     if (level === null || connection !== this.#frame.connection) return;
     this.#protocolSupport = level === undefined ? 'absent' : level === 0 ? 'off' : 'served';

@@ -14,6 +14,8 @@ const commitWindowMs = 10_000;
  * idle.
  */
 const idleWindowMs = 5_000;
+/** The window for samples that are several seconds apart. One commit more or less must not look like a trend. */
+const sparseWindowMs = 60_000;
 const minSpanMs = 900;
 
 export interface PartitionRates {
@@ -23,11 +25,21 @@ export interface PartitionRates {
 
 /** Returns a partition's rates at the last sample. A rate is undefined while there are too few samples. */
 export function computePartitionRates(samples: readonly LagSample[], partition: number): PartitionRates {
+  if (samples.at(-1)?.isConnected) return computeSparseRates(samples, partition);
   const recent = takeSinceLastGap(samples);
   const busySamples = takeBusyPeriod(recent, partition);
   return {
     producedPerSecond: computeRate(takeWindow(recent, produceWindowMs), (sample) => sample.ends[partition]),
     consumedPerSecond: computeRate(busySamples, (sample) => sample.committed[partition]),
+  };
+}
+
+function computeSparseRates(samples: readonly LagSample[], partition: number): PartitionRates {
+  const start = samples.findLastIndex(({ isConnected }) => !isConnected);
+  const window = takeWindow(samples.slice(Math.max(0, start)), sparseWindowMs);
+  return {
+    producedPerSecond: computeRate(window, (sample) => sample.ends[partition]),
+    consumedPerSecond: computeRate(window, (sample) => sample.committed[partition]),
   };
 }
 

@@ -34,6 +34,12 @@ const settleTimeMs = 10_000;
 const maxConcurrentRequests = 6;
 const maxCachedBoundaries = 600;
 
+interface BoundaryOffset {
+  readonly offset: number;
+  /** True if the partition has no later record. The offset is then valid only until the partition grows. */
+  readonly isEnd: boolean;
+}
+
 interface CachedHistogram {
   readonly key: string;
   readonly at: number;
@@ -45,7 +51,7 @@ export class HistogramSampler {
   /**
    * The offset of each partition at a boundary. The key consists of the time, the partitions and the topic.
    */
-  readonly #boundaries = new Map<string, ReadonlyMap<number, number>>();
+  readonly #boundaries = new Map<string, ReadonlyMap<number, BoundaryOffset>>();
   readonly #samples: TimeSamples;
   #last: CachedHistogram | undefined;
 
@@ -107,25 +113,21 @@ export class HistogramSampler {
   ): Promise<ReadonlyMap<number, number>> {
     const ends = new Map(offsets.map(({ partition, high }) => [partition, high]));
     const key = `${time} ${partitions.join()} ${topic}`;
-    const cached = this.#boundaries.get(key);
-    if (cached !== undefined) {
-      return cached;
-    }
-    const topicPartitions = partitions.map((partition) => ({ topic, partition }));
-    const { items } = await this.#service.admin.offsetsForTimes(topicPartitions, time);
-    const boundary = new Map<number, number>();
-    let isPast = time < now - settleTimeMs;
-    for (const { partition, offset } of items) {
-      isPast &&= offset !== undefined;
-      const resolved = offset ?? ends.get(partition);
-      if (resolved !== undefined) {
-        boundary.set(partition, resolved);
+    const cached = [...(this.#boundaries.get(key) ?? [])];
+    const boundary = new Map(
+      cached.filter(([partition, { offset, isEnd }]) => !isEnd || offset === ends.get(partition)),
+    );
+    const missing = partitions.filter((partition) => !boundary.has(partition));
+    if (missing.length > 0) {
+      const topicPartitions = missing.map((partition) => ({ topic, partition }));
+      const { items } = await this.#service.admin.offsetsForTimes(topicPartitions, time);
+      for (const item of items) {
+        const offset = item.offset ?? ends.get(item.partition);
+        if (offset !== undefined) boundary.set(item.partition, { offset, isEnd: item.offset === undefined });
       }
     }
-    if (isPast) {
-      this.#boundaries.set(key, boundary);
-    }
-    return boundary;
+    if (time < now - settleTimeMs) this.#boundaries.set(key, boundary);
+    return new Map([...boundary].map(([partition, { offset }]) => [partition, offset]));
   }
 
   #evictBoundaries(): void {

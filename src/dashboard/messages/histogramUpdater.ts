@@ -8,6 +8,8 @@ import type { Histogram, TimeRange } from './messagesProtocol.ts';
 
 /** The refresh interval for an active topic. */
 const refreshIntervalMs = 2_000;
+/** Each new bar costs one request per partition leader. */
+const sharedRefreshIntervalMs = 30_000;
 
 type HistogramTarget = Omit<HistogramQuery, 'range' | 'now' | 'records'>;
 
@@ -63,7 +65,8 @@ export class HistogramUpdater {
     const now = this.#frame.now();
     const targetKey = JSON.stringify(target);
     const isIdle = count !== undefined && count === this.#recordCount && this.#error === null;
-    const isDue = now - this.#refreshedAt >= (isIdle ? recentWindowMs : refreshIntervalMs);
+    const intervalMs = this.#frame.isScheduled ? sharedRefreshIntervalMs : refreshIntervalMs;
+    const isDue = now - this.#refreshedAt >= (isIdle ? recentWindowMs : intervalMs);
     if ((targetKey !== this.#targetKey || isDue) && !this.#isRefreshing) {
       this.#targetKey = targetKey;
       this.#recordCount = count;

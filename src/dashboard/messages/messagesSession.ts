@@ -2,9 +2,11 @@
  * The host side of the Messages view. Holds the filter, the selection and the trace, and posts the visible
  * rows to the webview. It reads from the topics only while the view is active.
  */
+
 import type { Disposable } from '../../base/disposable.ts';
 import { isTopicList } from '../../base/topicList.ts';
 import type { RecordField } from '../../client/schemas/topicChoices.ts';
+import type { Demand } from '../../clusters/live/demand.ts';
 import { isReadableText } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byOffset, byTime, isSameRecord, type RecordOrder } from '../../messages/recordList.ts';
@@ -100,6 +102,13 @@ export class MessagesSession implements ViewSession {
 
   setActiveView(view: DashboardViewId | null): void {
     this.#source.setActive(view === 'messages');
+  }
+
+  getDemand(): Demand {
+    const { isActive, query, topics } = this.#source;
+    if (!isActive) return {};
+    const openedGroups = query.from.kind === 'pending' ? [query.from.group] : [];
+    return { openedTopics: topics.names, openedGroups, groups: this.#deliveries.listShownGroups() };
   }
 
   sendInitialState(): void {

@@ -187,10 +187,15 @@ export class MessagesSource {
     options: MessagesReaderOptions & { readonly service: HistoryService },
   ): MessagesReader | SubsetReader {
     const { from } = options.query;
+    const { isScheduled } = this.#options.frame;
     if (from.kind === 'exceptional')
-      return new SubsetReader(options, (bounds) => findExceptional(options.service, bounds));
+      return new SubsetReader(options, (bounds) => findExceptional(options.service, bounds), isScheduled);
     if (from.kind === 'pending')
-      return new SubsetReader(options, (bounds) => findPending(this.#options.findGroup(from.group), bounds));
+      return new SubsetReader(
+        options,
+        (bounds) => findPending(this.#options.findGroup(from.group), bounds),
+        isScheduled,
+      );
     return new MessagesReader(options);
   }
 

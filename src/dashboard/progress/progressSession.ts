@@ -9,6 +9,7 @@ import { toKafkaError } from '../../client/errors.ts';
 import { skipMessage } from '../../client/groups/skipMessage.ts';
 import { HistoryReader } from '../../client/history/historyReader.ts';
 import type { GroupDetail } from '../../client/model.ts';
+import type { Demand } from '../../clusters/live/demand.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { DashboardViewId, PublishResult } from '../dashboardProtocol.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
@@ -77,6 +78,12 @@ export class ProgressSession implements ViewSession {
   setActiveView(view: DashboardViewId | null): void {
     this.#isVisible = view !== null;
     if (!this.#isVisible) this.#sampling.abort();
+  }
+
+  getDemand(): Demand {
+    if (this.#frame.view !== 'publish') return {};
+    const followed = this.#tracker?.progress.filter(({ isFollowed }) => isFollowed) ?? [];
+    return { groups: followed.flatMap(({ groups }) => groups.map(({ groupId }) => groupId)) };
   }
 
   onMetadataUpdate(): void {

@@ -7,6 +7,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { pause } from '../../base/retry.ts';
 import { readsTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
+import type { PolledGroup } from '../../clusters/live/clusterSnapshot.ts';
 import {
   describeCopy,
   followMessages,
@@ -30,7 +31,7 @@ interface TrackedSend {
   readonly groups: Map<string, MessageProgress>;
   samples: readonly SampledMessage[];
   omittedGroups: number;
-  /** False until the first update. An empty list of groups would mean that no group reads the topic. */
+  /** False until all groups have been read. An empty list would mean that no group reads the topic. */
   isKnown: boolean;
 }
 
@@ -48,7 +49,7 @@ export class SendTracker {
 
   get progress(): readonly SendProgress[] {
     return [...this.#sends]
-      .filter(([, send]) => send.isKnown)
+      .filter(([, send]) => send.isKnown || send.groups.size > 0)
       .map(([id, send]) => ({
         id,
         groups: [...send.groups.values()],
@@ -87,7 +88,7 @@ export class SendTracker {
   }
 
   /** Applies the descriptions of all groups. Never rejects. */
-  async update(allGroups: readonly GroupDetail[]): Promise<void> {
+  async update(allGroups: readonly PolledGroup[]): Promise<void> {
     await this.#readHistory();
     const existing = new Set(allGroups.map(({ groupId }) => groupId));
     const groups = allGroups.filter(({ failure }) => failure === undefined);
@@ -96,7 +97,7 @@ export class SendTracker {
         if (!isFinal(progress) && !existing.has(progress.groupId)) send.groups.delete(progress.groupId);
       }
       send.omittedGroups = 0;
-      send.isKnown = true;
+      send.isKnown ||= !allGroups.some(({ isPending }) => isPending);
     }
     // Active groups come first, so that abandoned groups do not use up the limit.
     this.#apply(groups.toSorted((a, b) => Math.sign(b.members.length) - Math.sign(a.members.length)));

@@ -42,15 +42,26 @@ export class DeliveryWatcher {
     void this.#poller.pollNow();
   }
 
+  /** Returns the groups whose commits are on screen. */
+  listShownGroups(): readonly string[] {
+    const { selected, steps = [] } = this.#getWatched();
+    const topics = [selected, ...steps].flatMap((position) => position?.topic ?? []);
+    return this.#listReaders([...new Set(topics)]);
+  }
+
+  #listReaders(topics: readonly string[]): readonly string[] {
+    return (this.#deps.live.snapshot?.groups ?? [])
+      .filter((group) => topics.some((topic) => readsTopic(group, topic)))
+      .map(({ groupId }) => groupId)
+      .sort();
+  }
+
   async #post(): Promise<boolean> {
     const { connection } = this.#frame;
     if (connection === undefined) return false;
     const watched = this.#getWatched();
     const polledGroups = this.#deps.live.snapshot?.groups;
-    const groups = (polledGroups ?? [])
-      .filter((group) => watched.topics.some((topic) => readsTopic(group, topic)))
-      .map(({ groupId }) => groupId)
-      .sort();
+    const groups = this.#listReaders(watched.topics);
     const reader = new HistoryReader(connection.service, polledGroups && (() => polledGroups));
     let deliveries: DeliveriesState;
     try {

@@ -17,6 +17,8 @@ type SubsetFinder = (allBounds: readonly PartitionBounds[]) => Promise<Subset> |
 
 const maxOffsets = 5_000;
 const pollIntervalMs = 1_000;
+/** A poll requests the last stable offsets, which the scheduler does not read. */
+const sharedPollIntervalMs = 15_000;
 
 /** Has the same members as `MessagesReader`. */
 export class SubsetReader {
@@ -27,6 +29,7 @@ export class SubsetReader {
   gap: SubsetGap | null = null;
   readonly #options: MessagesReaderOptions;
   readonly #findSubset: SubsetFinder;
+  readonly #intervalMs: number;
   #partitions: readonly TopicPartition[];
   /** The offsets that need not be fetched again. */
   #loaded = new RangeSet();
@@ -35,7 +38,8 @@ export class SubsetReader {
   /** Serializes the polls, so that a resumed run does not add the records of an interrupted one again. */
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(options: MessagesReaderOptions, findSubset: SubsetFinder) {
+  constructor(options: MessagesReaderOptions, findSubset: SubsetFinder, isShared = false) {
+    this.#intervalMs = isShared ? sharedPollIntervalMs : pollIntervalMs;
     this.#options = options;
     this.#findSubset = findSubset;
     this.#partitions = options.partitions;
@@ -76,7 +80,7 @@ export class SubsetReader {
     if (error !== undefined)
       this.problems = [{ partition: null, name: error.name, message: error.message, offset: null }];
     this.phase = error?.retriable === false ? 'failed' : 'live';
-    if (this.isActive) this.#timer = setTimeout(() => this.#enqueuePoll(signal), pollIntervalMs);
+    if (this.isActive) this.#timer = setTimeout(() => this.#enqueuePoll(signal), this.#intervalMs);
     this.#options.onChange();
   }
 
