@@ -8,7 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { options, rejectOptions } from './options.ts';
 
-const javaTables = ['compareWithKafka', 'compareWithKfake', 'firstMessage'];
+const javaTables = ['compareWithKafka', 'compareWithKfake', 'firstMessage', 'sharedCluster'];
 const otherTables = [
   'startup',
   'editor',

@@ -8,6 +8,7 @@ import { ClusterLog, endProcess, waitForProcess } from '../conformance/deadline.
 export const builtCli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 
 export interface EddyProcess {
+  readonly processId: number | undefined;
   /** Returns the rest of the output line that starts with this word, such as the link after `ui`. */
   printed(word: 'ui' | 'ready' | 'registry'): string;
   /** Sends a control command, such as `kill 2`, to the standard input of `eddy broker`. */
@@ -45,6 +46,7 @@ export async function startEddy(
   });
   await waitForProcess(`the link of ${name}`, child, hasLink);
   return {
+    processId: child.pid,
     printed: (word) => values.get(word) ?? '',
     control: (command) => void child.stdin.write(`${command}\n`),
     log: () => log.format(),

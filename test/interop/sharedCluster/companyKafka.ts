@@ -67,7 +67,7 @@ export class CompanyKafka {
   static async start(teams: readonly string[]): Promise<CompanyKafka> {
     const company = new CompanyKafka(await startApacheKafka({ logins: true, settings }));
     await company.#createAcls();
-    await company.addTeams(teams);
+    await company.#addTeams(teams);
     return company;
   }
 
@@ -77,17 +77,14 @@ export class CompanyKafka {
     this.#brokers = kafka.bootstrapServers.split(',').map((address) => connectRaw(address, 'service'));
   }
 
-  async addTeams(teams: readonly string[]): Promise<void> {
+  async #addTeams(teams: readonly string[]): Promise<void> {
     for (const team of teams) await this.#createTopics(listTeamTopics(team));
     for (const team of teams) await this.#createStoppedGroups(team);
     const groups = teams.flatMap(listRunningGroups);
-    if (teams.includes(ownTeam))
-      groups.push(
-        { groupId: minuteGroup, topic: teamTopic(ownTeam, 0) },
-        { groupId: stuckGroup, topic: teamTopic(ownTeam, 1) },
-      );
-    // A raw connection sends one request at a time.
-    await this.#stopTraffic();
+    groups.push(
+      { groupId: minuteGroup, topic: teamTopic(ownTeam, 0) },
+      { groupId: stuckGroup, topic: teamTopic(ownTeam, 1) },
+    );
     for (const { groupId, topic } of groups)
       this.#groups.push({
         groupId,
@@ -99,7 +96,8 @@ export class CompanyKafka {
   }
 
   async stop(): Promise<void> {
-    await this.#stopTraffic();
+    this.#isStopped = true;
+    await this.#traffic;
     for (const broker of this.#brokers) broker.close();
     await this.#client.close();
     await this.kafka.stop();
@@ -150,15 +148,9 @@ export class CompanyKafka {
   }
 
   async #runTraffic(): Promise<void> {
-    this.#isStopped = false;
     await sleep(tickMs);
     for (let tick = 1; !this.#isStopped; tick += 1)
       await Promise.all([this.#publishAndCommit(tick * tickMs), sleep(tickMs)]);
-  }
-
-  async #stopTraffic(): Promise<void> {
-    this.#isStopped = true;
-    await this.#traffic;
   }
 
   async #publishAndCommit(elapsedMs: number): Promise<void> {

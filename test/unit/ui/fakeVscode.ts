@@ -136,11 +136,15 @@ export const Uri = withStubs({
     withStubs({ fsPath: [base.fsPath, ...names].join('/') }),
 });
 
+export const TreeItemCollapsibleState = { None: 0, Collapsed: 1, Expanded: 2 };
+
 export class TreeItem {
+  readonly collapsibleState: number | undefined;
   readonly label: string;
   description: string | undefined;
 
-  constructor(label: string) {
+  constructor(label: string, collapsibleState?: number) {
+    this.collapsibleState = collapsibleState;
     this.label = label;
   }
 }
@@ -187,7 +191,6 @@ export {
   stub as tests,
   stub as ThemeColor,
   stub as ThemeIcon,
-  stub as TreeItemCollapsibleState,
 };
 
 function showMessage(severity: string) {

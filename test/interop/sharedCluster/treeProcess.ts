@@ -1,0 +1,60 @@
+/**
+ * Runs the editor's Kafka and Consumer Groups views on a fake of VS Code, with the connection and the workspace
+ * of `eddy ui`. Takes a `client.properties`. Connects after the first IPC message, and responds to each message
+ * with the text of the rows.
+ */
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { resolveUiProfile } from '../../../src/cli/ui/connectProfile.ts';
+import { openFolderServices } from '../../../src/cli/ui/folderServices.ts';
+import { Activities } from '../../../src/clusters/live/activities.ts';
+import { LintThread } from '../../../src/host/lintThread.ts';
+import { l10n, TreeItemCollapsibleState, treeProviders, user, withStubs } from '../../unit/ui/fakeVscode.ts';
+
+const { Explorer } = await import('../../../src/ui/explorer/explorer.ts');
+const profile = await resolveUiProfile({ config: process.argv[2] });
+process.once('disconnect', () => process.exit());
+process.on('message', () => process.send?.(listRows()));
+process.send?.('loaded');
+await once(process, 'message');
+
+const services = await openFolderServices({
+  profile,
+  allowsWrites: false,
+  folder: process.cwd(),
+  warn: console.error,
+  scanner: new LintThread(join(import.meta.dirname, '../../../dist/lintWorker.cjs')),
+});
+const { access, live, findings } = services.getInputs({ l10n, translations: {} }).cluster;
+const remote = { ...profile, readOnly: true, protocol: 'SASL_PLAINTEXT' };
+const clusters = withStubs({
+  get current() {
+    return access.current;
+  },
+  remote,
+  control: undefined,
+  local: withStubs({ status: { kind: 'stopped' } }),
+});
+user.hasSideBarOpen = true;
+new Explorer(
+  live as never,
+  findings as never,
+  clusters as never,
+  withStubs({ list: [remote] }) as never,
+  withStubs({ getWarning: () => undefined }) as never,
+  new Activities(),
+  withStubs({ get: (_key: string, fallback: unknown) => fallback }) as never,
+);
+
+/** Like VS Code, it requests only the children of rows that start expanded. */
+function listRows(): readonly string[] {
+  return [...treeProviders.values()].flatMap((provider) => {
+    const listChildren = (parent?: unknown): readonly string[] =>
+      provider.getChildren(parent).flatMap((row) => {
+        const { label, description = '', collapsibleState } = provider.getTreeItem(row);
+        const children = collapsibleState === TreeItemCollapsibleState.Expanded ? listChildren(row) : [];
+        return [`${label} ${description}`, ...children];
+      });
+    return listChildren();
+  });
+}
