@@ -1,7 +1,9 @@
 /** The `groups` command: prints the progress of each consumer group, one row per partition. */
 
 import { UsageError } from '../base/errors.ts';
+import type { ClusterService } from '../client/clusterService.ts';
 import { ProgressReader } from '../client/diagnosis/progressReader.ts';
+import { toKafkaError } from '../client/errors.ts';
 import type { GroupDetail } from '../client/model.ts';
 import { printTables } from './admin/subcommands.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
@@ -24,7 +26,7 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
   const format = parseFormat(values.format, ['text', 'json']);
   return await withCluster(values, async (service) => {
     const exists = name === undefined || (await service.groups()).some(({ groupId }) => groupId === name);
-    if (!exists) throw new UsageError(`consumer group not found: ${name}`);
+    if (!exists) throw new UsageError(await explainUnlistedGroup(service, name));
     const described =
       name === undefined ? await service.describeGroups() : [await service.describeGroup(name)];
     const sorted = described.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
@@ -44,6 +46,12 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
     await printTables(format, objects, terminal ? [formatProgressTable(groups, terminal)] : []);
     return 0;
   });
+}
+
+/** Brokers list only the groups that the user may describe. */
+async function explainUnlistedGroup(service: ClusterService, name: string): Promise<string> {
+  const error = await service.describeGroup(name).then(() => undefined, toKafkaError);
+  return error?.name === 'GROUP_AUTHORIZATION_FAILED' ? error.message : `consumer group not found: ${name}`;
 }
 
 /** Returns a warning for each committed offset beyond the log end. The lag of such a partition is unknown. */

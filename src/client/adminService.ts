@@ -134,6 +134,12 @@ export interface AdminService {
    */
   featureLevel(feature: string): Promise<number | undefined>;
 
+  /**
+   * Returns the names for which the user lacks the Describe permission, whether or not their topics exist.
+   * Patterns and invalid names are ignored. Never creates a topic.
+   */
+  listDeniedTopics(names: readonly string[]): Promise<readonly string[]>;
+
   /** @throws {KafkaError} `UNSUPPORTED` before Kafka 3.3 and on ZooKeeper clusters */
   describeQuorum(): Promise<QuorumInfo>;
 

@@ -14,6 +14,7 @@ export function readOnlyService(service: ClusterService, reason: string): Cluste
     featureLevel: (...args) => service.admin.featureLevel(...args),
     offsetsForTimes: (...args) => service.admin.offsetsForTimes(...args),
     listReassignments: () => service.admin.listReassignments(),
+    listDeniedTopics: (names) => service.admin.listDeniedTopics(names),
     describeAcls: () => service.admin.describeAcls(),
     describeQuorum: () => service.admin.describeQuorum(),
     describeLogDirs: (...args) => service.admin.describeLogDirs(...args),

@@ -111,6 +111,10 @@ export class DashboardSession implements DashboardFrame {
     return this.#view;
   }
 
+  isTopicDenied(name: string): boolean {
+    return this.cluster !== undefined && this.#deps.live.deniedTopics.has(name);
+  }
+
   now(): number {
     return this.#deps.now();
   }

@@ -1,5 +1,6 @@
 /** Encodes the messages of a file and checks them against their topics' limits, without sending them. */
 import type { ClusterService } from '../client/clusterService.ts';
+import { explainDeniedTopics } from '../client/explainDeniedTopics.ts';
 import { checkLimits, fetchTopicLimits, type TopicLimits } from '../client/produce/topicLimits.ts';
 import { unknownTopicFailure } from '../connection/failure.ts';
 import type { KafkaFile } from '../kafkaFile/syntax.ts';
@@ -35,7 +36,10 @@ export async function dryRunFile(file: KafkaFile, context: RunContext): Promise<
     const name = prepared.plan.topic.text;
     const limits = limitsByTopic.get(name) ?? (await fetchTopicLimits(service, name));
     limitsByTopic.set(name, limits);
-    if (limits.mustBeCreated) return { line, text: unknownTopicFailure(name, l10n).message };
+    if (limits.mustBeCreated) {
+      const denial = await explainDeniedTopics(service, [name], l10n);
+      return { line, text: denial ?? unknownTopicFailure(name, l10n).message };
+    }
     const topic = cluster.topics.find((candidate) => candidate.name === name);
     const text =
       (await dryRunBlock(prepared, limits, signal)) ??

@@ -88,6 +88,14 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
     });
   }
   if (records?.phase === 'waiting') {
+    const { denied } = records.topics;
+    if (denied !== undefined)
+      return renderEmptyState({
+        message: l10n.t(
+          'No Describe permission on topic "{0}". Check the name, or ask an administrator of the cluster.',
+          denied,
+        ),
+      });
     return renderEmptyState({
       message: isTopicList(query.topic)
         ? l10n.t('Waiting for a topic that matches {0}', query.topic)

@@ -64,7 +64,9 @@ function renderTopics(
   { numbers }: StatusInput,
   { query, topics }: MessagesState,
 ): TemplateResult | typeof nothing {
-  const { names, missing, omitted } = topics;
+  const { names, missing, denied, omitted } = topics;
+  if (denied !== undefined && names.length > 0)
+    return renderWarning(l10n.t('{0}: {1}', denied, l10n.t('no Describe permission')));
   if (!isTopicList(query.topic) || names.length === 0) return nothing;
   const count = numbers.count(names.length);
   if (omitted > 0)

@@ -113,6 +113,9 @@ function renderTopicStatus(info: DraftInfo): TemplateResult {
   if (info.exists) {
     return html`<span>${l10n.t('partitions: {0}, replicas: {1}', info.partitions, info.replicas)}</span>`;
   }
+  if (info.isDenied) {
+    return html`<span class="fact bad">${icon('error')}<span>${l10n.t('no Describe permission')}</span></span>`;
+  }
   if (info.creationError !== null && /<[^<>]+>/.test(info.topic)) {
     // The name is a suggestion with a placeholder that the user still has to replace.
     return html`<span class="fact">${icon('edit')}<span>${info.creationError}</span></span>`;

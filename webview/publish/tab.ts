@@ -72,6 +72,11 @@ function getDisabledReason(): string | undefined {
   if (topic === '') {
     return l10n.t('Select a topic to publish to');
   }
+  if (info?.isDenied && info.topic === topic)
+    return l10n.t(
+      'No Describe permission on topic "{0}". Check the name, or ask an administrator of the cluster.',
+      topic,
+    );
   if (info === null || info.topic !== topic || getSetUpStep() !== undefined) {
     return undefined;
   }

@@ -6,10 +6,11 @@ import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
+import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import { withCluster } from '../clusterCommand.ts';
 import { confirm } from '../confirm.ts';
-import { getTerminal } from '../output.ts';
+import { getTerminal, printError } from '../output.ts';
 import { formatTable } from '../table.ts';
 import { sumMessageCounts } from '../topicsCommand.ts';
 import { countOf, printPreview, printResult, printTables } from './subcommands.ts';
@@ -31,12 +32,13 @@ export async function topicCommand(args: readonly string[]): Promise<number> {
   );
 }
 
-/** @throws {UsageError} if the topic does not exist */
+/** @throws {UsageError} if the topic does not exist, or the user may not describe it */
 export async function requireTopic(service: ClusterService, name: string): Promise<TopicInfo> {
   const cluster = await service.metadata();
   const topic = findTopicInfo(cluster, name);
   if (topic !== undefined) return topic;
-  throw new UsageError(`topic not found: ${name}${suggest(name, cluster.topics)}`);
+  const denial = await explainDeniedTopics(service, [name]);
+  throw new UsageError(denial ?? `topic not found: ${name}${suggest(name, cluster.topics)}`);
 }
 
 async function createTopic(service: ClusterService, request: TopicArguments): Promise<number> {
@@ -65,7 +67,11 @@ async function describeTopic(
   { topic, all, format }: TopicArguments,
 ): Promise<number> {
   const info = await requireTopic(service, topic);
-  const [offsets, entries] = await Promise.all([service.offsets([topic]), readConfigs(service, topic)]);
+  const [offsets, described] = await Promise.all([
+    service.offsets([topic]),
+    service.admin.describeTopicConfigs([topic]),
+  ]);
+  const configError = described.errors.get(topic);
   const ranges = new Map(offsets.map((range) => [range.partition, range]));
   const partitions = info.partitions.map(({ partition, leader, replicas, isr }) => ({
     partition,
@@ -75,7 +81,7 @@ async function describeTopic(
     start: ranges.get(partition)?.low ?? null,
     end: ranges.get(partition)?.high ?? null,
   }));
-  const configs = entries
+  const configs = (described.values.get(topic) ?? [])
     .filter(({ source }) => all || source === 'dynamic-topic')
     .map(({ name, value, source }) => ({ name, value: value ?? null, source }));
   const partitionTable = formatTable(
@@ -91,6 +97,11 @@ async function describeTopic(
     getTerminal(),
   );
   const result = { topic, id: info.id, internal: info.internal, partitions, configs };
+  if (configError !== undefined) {
+    await printTables(format, [{ ...result, configs: null }], [partitionTable]);
+    printError(`the configs are unknown. ${configError.message}`);
+    return 3;
+  }
   await printTables(format, [result], [partitionTable, configTable]);
   return 0;
 }

@@ -3,6 +3,7 @@
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
+import { describeCluster } from '../connection/metadata.ts';
 import * as groups from '../groups/groupAdmin.ts';
 import * as shares from '../groups/shareOffsets.ts';
 import type { OpenCluster } from '../openCluster.ts';
@@ -35,6 +36,7 @@ export function createAdminService(open: () => OpenCluster): AdminService {
     deleteGroups: async (...args) => await groups.deleteGroups(open().pool, ...args),
     removeMembers: async (...args) => await groups.removeMembers(open().pool, ...args),
     featureLevel: async (feature) => await featureLevel(open().pool, feature),
+    listDeniedTopics: async (names) => await listDeniedTopics(open().pool, names),
     describeAcls: async () => await acls.describeAcls(open()),
     createAcls: async (...args) => await acls.createAcls(open(), ...args),
     deleteAcls: async (...args) => await acls.deleteAcls(open(), ...args),
@@ -44,6 +46,13 @@ export function createAdminService(open: () => OpenCluster): AdminService {
     describeOpenTransactions: async (...args) => await transactions.describeOpenTransactions(open(), ...args),
     abortTransaction: async (...args) => await transactions.abortTransaction(open(), ...args),
   };
+}
+
+async function listDeniedTopics(pool: ConnectionPool, names: readonly string[]): Promise<readonly string[]> {
+  const validNames = names.filter((name) => /^[\w.-]{1,249}$/.test(name));
+  if (validNames.length === 0) return [];
+  const { errors } = await describeCluster(pool, validNames);
+  return validNames.filter((name) => errors.get(name)?.name === 'TOPIC_AUTHORIZATION_FAILED');
 }
 
 /** Brokers reject an ApiVersions request without a software name and version. */

@@ -3,6 +3,7 @@
 import { UsageError } from '../../base/errors.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { partitionKey } from '../connection/metadata.ts';
+import { explainDeniedTopics } from '../explainDeniedTopics.ts';
 import type { PartitionOffsets, TopicInfo, TopicPartition } from '../model.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
 import { type ReadPosition, rejectEpochSeconds } from './readPosition.ts';
@@ -29,7 +30,7 @@ export interface ReadPlan {
   readonly blocked: readonly TopicPartition[];
 }
 
-export type ReadService = Pick<ClusterService, 'metadata' | 'offsets' | 'offsetsForTime' | 'read'>;
+export type ReadService = Pick<ClusterService, 'admin' | 'metadata' | 'offsets' | 'offsetsForTime' | 'read'>;
 
 /** Each partition buffers at least one batch while the partitions are merged. */
 export const maxMergedPartitions = 5_000;
@@ -42,7 +43,10 @@ const maxListedPartitions = 8;
 export async function planRead(service: ReadService, query: ReadScope): Promise<ReadPlan> {
   const { from, to } = query;
   const { selected, skipped, unmatched } = selectTopics((await service.metadata()).topics, query.topics);
-  if (unmatched.length > 0) throw new UsageError(`topic not found: ${unmatched.join(', ')}`);
+  if (unmatched.length > 0) {
+    const denial = await explainDeniedTopics(service, unmatched);
+    throw new UsageError(denial ?? `topic not found: ${unmatched.join(', ')}`);
+  }
   const partitions = selectPartitions(selected, query);
   const names = selected.map(({ name }) => name);
   // The high watermarks are read first. Otherwise, new messages would look like an open transaction.
@@ -78,6 +82,7 @@ export function describeBlocked({ blocked }: ReadPlan): string | undefined {
 /** Returns a service that also reads the messages of open and aborted transactions. */
 export function withUncommitted(service: ReadService): ReadService {
   return {
+    admin: service.admin,
     metadata: () => service.metadata(),
     offsets: (topics) => service.offsets(topics),
     offsetsForTime: (partitions, timestamp) => service.offsetsForTime(partitions, timestamp),

@@ -27,6 +27,8 @@ function describe(reason: TraceGapReason, topics: string, l10n: Localizer): stri
       return l10n.t('Internal topics and changelogs were not searched: {0}.', topics);
     case 'notFound':
       return l10n.t('No topic matches {0}.', topics);
+    case 'describeDenied':
+      return l10n.t('Topics without Describe permission were not searched: {0}.', topics);
     case 'unauthorized':
       return l10n.t('Topics without Read permission were not searched: {0}.', topics);
     case 'failed':

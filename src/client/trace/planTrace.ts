@@ -20,15 +20,19 @@ const roundGrowth = 8;
 const maxRangesPerRead = 500;
 
 export async function planTrace(
-  service: Pick<ClusterService, 'metadata' | 'offsets'>,
+  service: Pick<ClusterService, 'admin' | 'metadata' | 'offsets'>,
   patterns: readonly string[] | undefined,
   maxMessages: number,
 ): Promise<TracePlan> {
   const cluster = await service.metadata();
   const { selected, skipped, unmatched } = selectTopics(cluster.topics, patterns?.length ? patterns : ['*']);
+  const unlisted = patterns?.length ? unmatched : [];
+  const denied = new Set(await service.admin.listDeniedTopics(unlisted));
   const gaps = [
     ...skipped.map((topic): TraceGap => ({ topic, reason: 'internal' })),
-    ...(patterns?.length ? unmatched : []).map((topic): TraceGap => ({ topic, reason: 'notFound' })),
+    ...unlisted.map(
+      (topic): TraceGap => ({ topic, reason: denied.has(topic) ? 'describeDenied' : 'notFound' }),
+    ),
   ];
   const topics = selected.map(({ name }) => name);
   // The high watermarks are read first. Otherwise, new messages would look like an open transaction.

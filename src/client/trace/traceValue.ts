@@ -56,6 +56,7 @@ export type TraceGapReason =
   | 'internal'
   /** No topic has this name or matches this pattern. */
   | 'notFound'
+  | 'describeDenied'
   | 'unauthorized'
   /** A partition has no leader, or reading failed. */
   | 'failed'
@@ -95,7 +96,7 @@ const embeddedLimits = { maxMessages: 20_000_000, maxBytes: 4 * 1024 * 1024 * 10
  * @throws {KafkaError} if the topics or their offsets cannot be listed
  */
 export async function traceValue(
-  service: Pick<ClusterService, 'profile' | 'metadata' | 'offsets' | 'read'>,
+  service: Pick<ClusterService, 'profile' | 'admin' | 'metadata' | 'offsets' | 'read'>,
   request: TraceRequest,
   options: TraceOptions,
 ): Promise<TraceResult> {

@@ -67,7 +67,8 @@ export type ReadableCluster = Pick<
   ClusterService,
   'profile' | 'eddy' | 'metadata' | 'offsets' | 'read' | 'describeGroups' | 'describeGroup'
 > & {
-  readonly admin: Pick<AdminService, 'listReassignments' | 'describeOpenTransactions'> & TopicDetailsAdmin;
+  readonly admin: Pick<AdminService, 'listDeniedTopics' | 'listReassignments' | 'describeOpenTransactions'> &
+    TopicDetailsAdmin;
 };
 
 /**

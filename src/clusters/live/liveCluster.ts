@@ -21,6 +21,7 @@ import {
   readClusterDetails,
 } from './clusterSnapshot.ts';
 import { type DemandSelector, type MergedDemand, mergeDemands } from './demand.ts';
+import { DeniedTopics } from './deniedTopics.ts';
 import { type ScheduledCluster, Scheduler } from './scheduler/scheduler.ts';
 import { TopicDetailsCache } from './topicDetails.ts';
 import { withSlowWarning } from './withSlowWarning.ts';
@@ -51,6 +52,7 @@ const topicDetailsMaxAgeMs = { local: 2_000, remote: 60_000 };
 
 export class LiveCluster {
   readonly focus: ClusterFocus;
+  readonly deniedTopics = new DeniedTopics(() => this.#clusters.remote && this.#clusters.current?.service);
   readonly #clusters: WatchedCluster;
   readonly #poller = new Poller(
     () => this.#poll(),
@@ -79,6 +81,7 @@ export class LiveCluster {
     this.focus = new ClusterFocus(() => clusters.remote !== undefined, focusSources);
     this.#disposables.addAll(
       this.focus,
+      this.deniedTopics.onDidChange(() => this.#fireChange()),
       this.focus.onDidChange(() => {
         this.#fireChange();
         void this.updateDemand();

@@ -108,6 +108,8 @@ export interface TopicMatches {
   readonly names: readonly string[];
   /** The named topics that do not exist. */
   readonly missing: readonly string[];
+  /** The first of the missing topics that the user may not describe. It may exist. */
+  readonly denied?: string | undefined;
   /** The number of matching topics that are not read, because there are too many. */
   readonly omitted: number;
 }

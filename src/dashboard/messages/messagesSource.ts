@@ -116,8 +116,13 @@ export class MessagesSource {
   followMetadata(): boolean {
     if (!this.#isActive) return false;
     const previous = this.#topics;
-    const { identities, partitions, missing, omitted } = this.#updateTopics();
-    if (omitted !== previous.omitted || missing.length !== previous.missing.length) this.#notify();
+    const { identities, partitions, missing, denied, omitted } = this.#updateTopics();
+    if (
+      omitted !== previous.omitted ||
+      denied !== previous.denied ||
+      missing.length !== previous.missing.length
+    )
+      this.#notify();
     const keepsAll = previous.identities.every((identity) => identities.includes(identity));
     if (keepsAll && identities.length === previous.identities.length) return false;
     const reader = this.#reader;
@@ -208,7 +213,9 @@ export class MessagesSource {
   }
 
   #updateTopics(): QueriedTopics {
-    this.#topics = findQueriedTopics(this.#options.frame.cluster, this.#query);
+    const { frame } = this.#options;
+    const topics = findQueriedTopics(frame.cluster, this.#query);
+    this.#topics = { ...topics, denied: topics.missing.find((name) => frame.isTopicDenied(name)) };
     return this.#topics;
   }
 

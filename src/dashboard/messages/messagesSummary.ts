@@ -19,12 +19,12 @@ interface SummaryInput {
 export function summarizeMessages(input: SummaryInput): MessagesState {
   const { source, selected, filter, columns, hasTypes, schemaProblem } = input;
   const { query, reader, isWaiting, visibleStore: store } = source;
-  const { names, missing, omitted } = source.topics;
+  const { names, missing, denied, omitted } = source.topics;
   const { list } = store;
   const isSubset = reader instanceof SubsetReader;
   return {
     query,
-    topics: { names, missing, omitted },
+    topics: { names, missing, denied, omitted },
     phase: isWaiting ? 'waiting' : (reader?.phase ?? 'idle'),
     read: isSubset ? list.all.length : store.read,
     retained: list.all.length,

@@ -388,9 +388,9 @@ export class PublishSession implements ViewSession {
   #postDraftInfo(): void {
     const { topic, key, keyFormat } = this.#inspectedFields;
     const info = this.#inspectDraft(topic, key, keyFormat);
-    if (info !== undefined) {
-      this.#frame.postIfChanged({ type: 'draftInfo', info });
-    }
+    if (info === undefined) return;
+    const isDenied = !info.exists && this.#frame.isTopicDenied(topic);
+    this.#frame.postIfChanged({ type: 'draftInfo', info: isDenied ? { ...info, isDenied } : info });
   }
 
   #inspectDraft(topic: string, key: string, keyFormat: string): DraftInfo | undefined {

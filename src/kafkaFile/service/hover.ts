@@ -56,7 +56,8 @@ export function describeTopicLayout({ partitions, replicas }: TopicLayout): Loca
   return ['Partitions: {0} · replication factor: {1}', partitions, replicas];
 }
 
-function describeTopic({ name, cluster, layout, lines }: HoveredTopic): readonly LocalizableText[] {
+function describeTopic({ name, cluster, layout, denial, lines }: HoveredTopic): readonly LocalizableText[] {
+  if (denial !== undefined) return [['{0}', denial]];
   if (layout === undefined) return [['Topic "{0}" does not exist on {1}.', name, cluster]];
   return [
     ['{0} on {1}', name, cluster],

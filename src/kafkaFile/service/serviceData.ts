@@ -42,8 +42,10 @@ export interface HoveredTopic {
   readonly name: string;
   readonly cluster: string;
   readonly isSelected: boolean;
-  /** Undefined if the topic does not exist in the cluster. */
+  /** Undefined if the topic does not exist in the cluster, or the user may not describe it. */
   readonly layout: TopicLayout | undefined;
+  /** The text for a missing Describe permission. */
+  readonly denial?: string | undefined;
   /** Descriptions of the topic's messages and consumer groups, as shown in the tree view. */
   readonly lines: readonly string[];
 }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail } from '../../client/model.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
@@ -98,6 +99,9 @@ async function describeTopic(
       at: `${path}:${line + 1}`,
     }));
   const topic = topics.find((candidate) => candidate.name === name);
+  const denial = topic === undefined ? await explainDeniedTopics(service, [name]) : undefined;
+  if (denial !== undefined && code.length === 0) throw new Error(denial);
+  if (denial !== undefined) return { partitions: describeFailure(denial), code };
   if (topic === undefined && code.length === 0) throw notFound('topic', name);
   const sampling = describeSample(cluster, name, {
     root,
@@ -113,7 +117,8 @@ async function describeTopic(
   };
   const [offsets, configs, groups, publishers, key, value] = await Promise.all([
     service.offsets([name]),
-    service.admin.describeTopicConfigs([name]).then(({ values }) => {
+    service.admin.describeTopicConfigs([name]).then(({ values, errors }) => {
+      if (errors.has(name)) return describeFailure(errors.get(name));
       const entries = values
         .get(name)
         ?.filter((entry) => !entry.isDefault || entry.name === 'cleanup.policy');

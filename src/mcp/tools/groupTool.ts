@@ -7,6 +7,7 @@ import {
   planGroupReset,
 } from '../../client/admin/groupOffsets.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
+import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
 import { applyReset } from '../../client/groups/previewReset.ts';
 import { defineTool } from '../tool.ts';
@@ -38,8 +39,10 @@ export const groupTool = defineTool({
       return { bootstrapServers, group, topic, deletedPartitions: partitions };
     }
     const info = findTopicInfo(await service.metadata(), topic);
-    if (info === undefined)
-      throw new Error(`The topic ${topic} does not exist. Call describe for the topics.`);
+    if (info === undefined) {
+      const denial = await explainDeniedTopics(service, [topic]);
+      throw new Error(denial ?? `The topic ${topic} does not exist. Call describe for the topics.`);
+    }
     const partitions = partition === undefined ? undefined : new Set([partition]);
     const offsets = await planGroupReset(service, detail, {
       topic: info,

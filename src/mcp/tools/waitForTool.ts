@@ -6,6 +6,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import { waitForCondition } from '../../client/diagnosis/groupCondition.ts';
+import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { previewMessage } from '../../messages/messagePreview.ts';
 import { MatchCounter } from '../../run/expectations/matchCounter.ts';
 import { isRetriable } from '../../run/expectations/topicOffsets.ts';
@@ -135,8 +136,12 @@ async function findStarts(service: ClusterService, topic: string, requested: str
   const position = parseReadPosition(requested ?? String(mark?.time ?? defaultLookBack), 'from', Date.now());
   const from =
     mark === undefined ? (requested ?? defaultLookBack) : `last publish, ${new Date(mark.time).toJSON()}`;
-  // The service under test may create the topic later.
-  if (!(await service.metadata()).topics.some(({ name }) => name === topic)) return { starts: [], from };
+  if (!(await service.metadata()).topics.some(({ name }) => name === topic)) {
+    const denial = await explainDeniedTopics(service, [topic]);
+    if (denial !== undefined) throw new Error(denial);
+    // The service under test may create the topic later.
+    return { starts: [], from };
+  }
   const marked = mark?.offsets?.filter((offsets) => offsets.topic === topic);
   const { ranges } = await planRead(service, {
     topics: [topic],

@@ -8,6 +8,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { Isolation } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError } from '../../client/errors.ts';
+import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import type { PartitionOffset, TopicInfo } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { RunError } from '../outcome.ts';
@@ -73,8 +74,9 @@ export class TopicWatch {
     // `read_uncommitted` end offsets, which makes it wait for the transaction to end.
     this.#topic = undefined;
     if (await retryRequest(() => this.#catchUp('read_uncommitted'), signal, timeoutMs)) return;
+    const denial = await explainDeniedTopics(this.#options.service, [topic], l10n);
     throw new RunError(
-      l10n.t('Topic "{0}" does not exist. Check its name, or create it before the run.', topic),
+      denial ?? l10n.t('Topic "{0}" does not exist. Check its name, or create it before the run.', topic),
     );
   }
 

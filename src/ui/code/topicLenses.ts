@@ -6,6 +6,7 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';
 import { findNotableMessage, needsAttention } from '../../diagnosis/progress/needsAttention.ts';
 import { messagePositionText } from '../../sidebar/groupLinks.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
@@ -158,6 +159,10 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     cluster: string,
     isOnlyOneOnLine: boolean,
   ): vscode.Command {
+    if (groups === undefined && this.#watch.isDenied(topic)) {
+      const title = this.#l10n.t('{0}: {1}', topic, this.#l10n.t('no Describe permission'));
+      return { title, tooltip: formatDeniedTopic(topic, this.#l10n), command: '' };
+    }
     const warning = this.#watch.statusWarning(topic, this.#l10n);
     const progress = groups?.summary.groups[0]?.progress;
     const note = needsAttention(progress) ? noteText(progress, this.#l10n) : undefined;

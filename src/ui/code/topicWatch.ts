@@ -55,6 +55,11 @@ export class TopicWatch implements vscode.Disposable {
     return this.#summaries?.get(topic);
   }
 
+  /** Returns true if the topic has no summary because the user may not describe it. */
+  isDenied(topic: string): boolean {
+    return this.#live.deniedTopics.has(topic);
+  }
+
   /** Replaces the set of watched topics. */
   setTopics(topics: ReadonlySet<string>): void {
     const hasNewTopic = [...topics].some((topic) => !this.#topics.has(topic));

@@ -6,6 +6,7 @@ import * as vscode from 'vscode';
 import type { Consumption } from '../../client/clusterService.ts';
 import { awaitTopic } from '../../client/consume/awaitTopic.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { TopicChoices } from '../../client/schemas/topicChoices.ts';
@@ -193,6 +194,13 @@ export class Consumers implements vscode.Disposable {
    */
   async #awaitTopic(starting: RunningConsumer, plan: ConsumerPlan): Promise<ConsumerPlan | undefined> {
     const { reference, connection, output, topic: name } = starting;
+    // After a connection error, the consumer waits for the cluster to recover.
+    const denial = await explainDeniedTopics(connection.service, [name], vscode.l10n).catch(() => undefined);
+    if (this.#running.get(blockId(reference)) !== starting) return undefined;
+    if (denial !== undefined) {
+      this.#finish(starting, denial);
+      return undefined;
+    }
     const waiting: RunningConsumer = { ...starting, state: 'running' };
     this.#track(waiting);
     const message = vscode.l10n.t(

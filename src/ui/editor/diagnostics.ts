@@ -6,6 +6,7 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
+import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';
 import { callsFunctions, findBlockProblems, findFileProblems } from '../../kafkaFile/findProblems.ts';
 import { getQuickFixes } from '../../kafkaFile/service/fixes.ts';
 import {
@@ -118,7 +119,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
       const { message, severity } = this.#describeUnknownTopic(topic.text);
       const diagnostic = new vscode.Diagnostic(spanToRange(document, topic), message, severity);
       diagnostic.source = source;
-      diagnostic.code = unknownTopicCode;
+      diagnostic.code = topics.isDenied(topic.text) ? 'topic-denied' : unknownTopicCode;
       return diagnostic;
     });
   }
@@ -127,6 +128,8 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     readonly message: string;
     readonly severity: vscode.DiagnosticSeverity;
   } {
+    if (this.#dependencies.topics.isDenied(name))
+      return { message: formatDeniedTopic(name, vscode.l10n), severity: vscode.DiagnosticSeverity.Warning };
     switch (this.#dependencies.autoCreatesTopics()) {
       case true:
         return {

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import type { Disposable } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/disposable.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 
@@ -13,15 +13,18 @@ const maxAgeMs = 3000;
 export class KnownTopics implements vscode.Disposable {
   readonly #live: LiveCluster;
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #subscription: Disposable;
+  readonly #disposables = new DisposableStore();
   #names: readonly string[] | undefined;
 
-  /** Fires when the set of names changes. */
+  /** Fires when the set of names or a result of `isDenied` changes. */
   readonly onDidChange = this.#changed.event;
 
   constructor(live: LiveCluster) {
     this.#live = live;
-    this.#subscription = live.onDidChange(() => this.#update());
+    this.#disposables.addAll(
+      live.onDidChange(() => this.#update()),
+      live.deniedTopics.onDidChange(() => this.#changed.fire()),
+    );
   }
 
   /** The last known names, including internal topics. Empty while no cluster is connected. */
@@ -35,6 +38,11 @@ export class KnownTopics implements vscode.Disposable {
    */
   get isLoaded(): boolean {
     return this.#names !== undefined;
+  }
+
+  /** Returns true if the name is missing because the user may not describe it. */
+  isDenied(name: string): boolean {
+    return this.#live.deniedTopics.has(name);
   }
 
   topic(name: string): TopicInfo | undefined {
@@ -51,7 +59,7 @@ export class KnownTopics implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscription.dispose();
+    this.#disposables.dispose();
     this.#changed.dispose();
   }
 

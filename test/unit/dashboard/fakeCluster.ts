@@ -188,6 +188,7 @@ export class FakeCluster {
             failures: [],
           })),
         describeOpenTransactions: async () => [],
+        listDeniedTopics: async () => [],
         featureLevel: async () => 1,
         describeBrokerConfigs: async () => ({ values: new Map(), errors: new Map() }),
       } as unknown as AdminService,

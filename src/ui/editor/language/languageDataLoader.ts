@@ -10,6 +10,7 @@ import { DisposableStore } from '../../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { generatedFolders, toFolderGlob } from '../../../base/skippedFolders.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';
 import { createTopicDecoder } from '../../../client/formats/createTopicDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
 import { findSchemaUses } from '../../../kafkaFile/schemaUses.ts';
@@ -149,8 +150,11 @@ export class LanguageDataLoader implements vscode.Disposable {
           ? describePolledUsage(this.#dependencies.live, name, l10n)
           : describeTopicUsage(service, name, l10n),
       ));
+    const explain = (service: ClusterService) => explainDeniedTopics(service, [name], l10n);
+    const denial = layout ? undefined : await this.#queryCluster(request, `denial ${name}`, explain);
     return {
       name,
+      denial,
       cluster: request.cluster.name,
       isSelected: request.isSelected,
       layout,

@@ -48,6 +48,7 @@ describe('LiveCluster', () => {
       return { ...billing, state: 'Empty' };
     },
     admin: {
+      listDeniedTopics: async () => [],
       listReassignments: async () => [],
       describeOpenTransactions: async () => [],
       describeLogDirs: () => Promise.reject(new Error('not used')),

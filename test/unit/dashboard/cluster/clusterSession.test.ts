@@ -54,6 +54,7 @@ describe('ClusterSession', () => {
       view: 'cluster',
       post: (message: DashboardUpdate) => posted.push(message),
       postIfChanged: (message: DashboardUpdate) => posted.push(message),
+      isTopicDenied: () => false,
       clearActionError: () => undefined,
       refreshMetadata: async () => undefined,
       now: () => clock,

@@ -26,7 +26,13 @@ export class FlowHarness {
     const clusters = { current: connection, remote, control: undefined };
     this.live = new LiveCluster({ ...clusters, onDidChange: never, onDidChangeStatus: never });
     const post = (message: DashboardUpdate) => void this.posted.push(message);
-    const frame = { post, postIfChanged: post, clearActionError: () => undefined, now: () => 0 };
+    const frame = {
+      post,
+      postIfChanged: post,
+      isTopicDenied: () => false,
+      clearActionError: () => undefined,
+      now: () => 0,
+    };
     this.session = new FlowSession(
       { ...frame, refreshMetadata: () => this.live.refresh() },
       {

@@ -38,6 +38,7 @@ export class MessagesPage {
       view: 'messages',
       post,
       postIfChanged: post,
+      isTopicDenied: () => false,
       clearActionError: () => undefined,
       poll: async () => undefined,
       notifyActivity: () => undefined,

@@ -48,6 +48,7 @@ describe('MessagesSession', () => {
       view: 'messages',
       post,
       postIfChanged: post,
+      isTopicDenied: () => false,
       clearActionError: () => undefined,
       poll: async () => undefined,
       notifyActivity: () => undefined,
@@ -407,6 +408,15 @@ describe('MessagesSession', () => {
     session.onMetadataUpdate();
     await settle();
     assert.deepEqual([state().phase, rows()], ['live', [0]]);
+  });
+
+  it('reports that the awaited topic is denied', async () => {
+    await send({ type: 'readRecords', query: { ...defaultQuery(), topic: 'salaries' } });
+    await showView('messages');
+    frame.isTopicDenied = () => true;
+    session.onMetadataUpdate();
+    await settle();
+    assert.equal(state().topics.denied, 'salaries');
   });
 
   it('shows all messages of an awaited topic, even when reading from the latest', async () => {

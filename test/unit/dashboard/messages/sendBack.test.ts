@@ -72,6 +72,7 @@ describe('sending dead letters back', () => {
         view: 'messages',
         post,
         postIfChanged: post,
+        isTopicDenied: () => false,
         clearActionError: () => undefined,
         poll: async () => undefined,
         notifyActivity: () => undefined,

@@ -1,0 +1,99 @@
+/** Tests the command line and the MCP server as a user who may only read the topics of one prefix. */
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ClusterClient } from '../../src/client/clusterClient.ts';
+import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
+import { cliPath, connectMcp } from './mcpClient.ts';
+
+const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(
+  join(cliPath, '../package/index.cjs'),
+);
+const denied = /No Describe permission on topic "salaries"/;
+
+describe('a user with few permissions', () => {
+  let cluster: Cluster;
+  let folder: string;
+
+  before(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'eddy-permissions-'));
+    cluster = await startCluster({
+      brokers: 1,
+      topics: { 'shop.orders': { partitions: 2 }, salaries: { partitions: 1 } },
+      sasl: { mechanisms: ['PLAIN'], users: { admin: 'secret', anna: 'secret' } },
+      authorizer: { superUsers: ['admin'] },
+    });
+    const security = { sasl: { mechanism: 'PLAIN', username: 'admin', password: 'secret' } } as const;
+    const client = new ClusterClient({
+      profile: { id: 'x', name: 'x', bootstrapServers: cluster.brokers, security },
+    });
+    const target = { name: 'shop.', isPrefix: true, principal: 'User:anna', host: '*', isDenied: false };
+    for (const type of ['topic', 'group'] as const)
+      await client.admin.createAcls({ ...target, type }, ['Read']);
+    await client.close();
+    await writeFile(
+      join(folder, 'anna.properties'),
+      `bootstrap.servers=${cluster.brokers}\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=anna\nsasl.password=secret\n`,
+    );
+  });
+
+  after(async () => {
+    await cluster.stop();
+    await rm(folder, { recursive: true });
+  });
+
+  function runEddy(command: string): Promise<{ code: unknown; stdout: string; stderr: string }> {
+    const args = [cliPath, ...command.split(' '), '--config', 'anna.properties'];
+    return new Promise((resolve) => {
+      execFile(process.execPath, args, { cwd: folder }, (error, stdout, stderr) =>
+        resolve({ code: error?.code ?? 0, stdout, stderr }),
+      );
+    });
+  }
+
+  for (const [command, message] of [
+    ['read salaries', denied],
+    ['topic describe salaries', denied],
+    ['groups payroll', /No Describe permission on group "payroll"/],
+    ['read shop.refunds', /topic not found: shop\.refunds/],
+    ['groups shop.billing', /consumer group not found: shop\.billing/],
+  ] as const) {
+    it(`${command} exits with 2 and prints the reason`, async () => {
+      const { code, stderr } = await runEddy(command);
+      assert.match(stderr, message);
+      assert.equal(code, 2);
+    });
+  }
+
+  it('topic describe prints the partitions without the configs', async () => {
+    const { code, stdout, stderr } = await runEddy('topic describe shop.orders --format json');
+    const { partitions, configs } = JSON.parse(stdout);
+    assert.deepEqual([code, partitions.length, configs], [3, 2, null]);
+    assert.match(stderr, /No DescribeConfigs permission on topic "shop\.orders"/);
+  });
+
+  it('trace distinguishes a denied topic from a missing one', async () => {
+    const { code, stderr } = await runEddy(
+      'trace order-1 --topic salaries --topic shop.refunds --topic shop.orders',
+    );
+    assert.match(stderr, /without Describe permission were not searched: salaries\./);
+    assert.match(stderr, /No topic matches shop\.refunds/);
+    assert.equal(code, 2);
+  });
+
+  it('the MCP tools name the missing permission', async () => {
+    const mcp = await connectMcp(folder, { args: ['--cluster', 'team=anna.properties'] });
+    try {
+      for (const tool of ['describe', 'read', 'wait_for'])
+        assert.match(await mcp.fail(tool, { cluster: 'team', topic: 'salaries' }), denied);
+      const { configs, partitions } = await mcp.call('describe', { cluster: 'team', topic: 'shop.orders' });
+      assert.match(configs, /No DescribeConfigs permission/);
+      assert.equal(partitions.length, 2);
+    } finally {
+      await mcp.close();
+    }
+  });
+});
