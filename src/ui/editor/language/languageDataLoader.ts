@@ -128,10 +128,14 @@ export class LanguageDataLoader implements vscode.Disposable {
     return { uri, context, cluster, isSelected, registry: isSelected ? current?.registry : undefined };
   }
 
+  #isSelectedRemote({ isSelected }: LookupRequest): boolean {
+    return isSelected && this.#dependencies.clusters.choices.selected !== 'embedded';
+  }
+
   #loadTopics(request: LookupRequest): Promise<ServiceData['topics']> {
     const { live } = this.#dependencies;
     return this.#queryCluster(request, 'topics', async (service) => {
-      if (!isSelectedRemote(request)) return listTopics(await service.metadata());
+      if (!this.#isSelectedRemote(request)) return listTopics(await service.metadata());
       await live.refreshTopics(cacheTtlMs);
       return live.cluster && listTopics(live.cluster);
     });
@@ -146,7 +150,7 @@ export class LanguageDataLoader implements vscode.Disposable {
     const lines =
       layout &&
       (await this.#queryCluster(request, `topic ${name}`, (service) =>
-        isSelectedRemote(request)
+        this.#isSelectedRemote(request)
           ? describePolledUsage(this.#dependencies.live, name, l10n)
           : describeTopicUsage(service, name, l10n),
       ));
@@ -236,10 +240,6 @@ export class LanguageDataLoader implements vscode.Disposable {
     this.#cache.set(name, loaded);
     return loaded;
   }
-}
-
-function isSelectedRemote({ isSelected, cluster }: LookupRequest): boolean {
-  return isSelected && cluster.id !== 'embedded';
 }
 
 /** Returns the schema and data files of the workspace folder, nearest first. */
