@@ -14,6 +14,8 @@ import { RecordSender } from './produce/recordSender.ts';
 const metadataMaxAgeMs = 500;
 /** More topics are read with the complete list, which has pages. */
 const maxNamedTopics = 1_000;
+/** A refresh of single topics reuses the controller, which costs one request per bootstrap server. */
+const controllerMaxAgeMs = 90_000;
 const propagationTimeoutMs = 5_000;
 
 export class OpenCluster {
@@ -42,7 +44,8 @@ export class OpenCluster {
 
   /** @param topics if set, the other topics may be from the cache */
   async metadata(topics?: readonly string[]): Promise<ClusterInfo> {
-    const quorumLeader = await this.#controllerWatch.leader(this.pool.brokers);
+    const maxAgeMs = this.#isPartial(topics) ? controllerMaxAgeMs : 0;
+    const quorumLeader = await this.#controllerWatch.leader(this.pool.brokers, maxAgeMs);
     const leader = quorumLeader === 'denied' ? undefined : quorumLeader;
     // Requests go to the controller first, because it has the newest metadata. A broker in a network
     // partition would keep returning stale metadata.

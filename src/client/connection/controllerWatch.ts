@@ -37,6 +37,7 @@ export class ControllerWatch {
   readonly #pendingQueries = new Map<string, Promise<void>>();
   readonly #unreachable = new Set<string>();
   #firstQueryAtMs: number | undefined;
+  #queriedAtMs = Number.NEGATIVE_INFINITY;
   #deniedAtMs = Number.NEGATIVE_INFINITY;
   /** The time of the first query after the last response that named a leader. */
   #noLeaderSinceMs: number | undefined;
@@ -56,9 +57,13 @@ export class ControllerWatch {
    * - `'denied'` if the user lacks the permission.
    * - undefined before Kafka 3.3. The caller then uses the controller from the Metadata response.
    * @param brokers the brokers to query if all bootstrap servers are down
+   * @param maxAgeMs no query is sent if a leader was reported within this time
    */
-  async leader(brokers: readonly BrokerAddress[]): Promise<number | 'denied' | undefined> {
-    if (!this.#isDenied) {
+  async leader(brokers: readonly BrokerAddress[], maxAgeMs = 0): Promise<number | 'denied' | undefined> {
+    const isRecent =
+      this.#noLeaderSinceMs === undefined && Math.abs(Date.now() - this.#queriedAtMs) < maxAgeMs;
+    if (!this.#isDenied && !isRecent) {
+      this.#queriedAtMs = Date.now();
       const initialServers = this.#serversToQuery(brokers);
       await this.#awaitFirstResponse(initialServers);
       // If the first queries found all bootstrap servers down, the list now includes the other brokers.

@@ -40,9 +40,10 @@ export async function readTransactions(
     readonly admin: Pick<AdminService, 'describeOpenTransactions'>;
   },
   previous: OpenTransactions | undefined,
+  idleIntervalMs = idlePollIntervalMs,
 ): Promise<OpenTransactions> {
   const at = Date.now();
-  if (previous !== undefined && previous.open.length === 0 && at - previous.at < idlePollIntervalMs)
+  if (previous !== undefined && previous.open.length === 0 && at - previous.at < idleIntervalMs)
     return previous;
   try {
     const open = await service.admin.describeOpenTransactions(minAgeMs);

@@ -26,6 +26,8 @@ export interface Candidate {
 
 /** The partitions per round. If a tier has more, its items take turns. */
 const maxPartitions = { opened: 600, visible: 600, active: 1_000, idle: 150, unread: 4_000 };
+/** If all items together have at most this many partitions, each round reads the idle ones too. */
+const maxPartitionsWithoutTurns = 300;
 /** Between the rounds, an item that appears on screen is read only if it is older than this. */
 const maxReusedAgeMs = 30_000;
 /** The complete lists are reloaded at these rates, so their traffic does not depend on their size. */
@@ -65,6 +67,8 @@ export function selectDue(
     );
   const names = [...take('opened'), ...take('visible')];
   if (kind === 'missing') return names;
+  const total = candidates.reduce((sum, { partitionCount }) => sum + Math.max(1, partitionCount), 0);
+  if (total <= maxPartitionsWithoutTurns) return candidates.map(({ name }) => name);
   names.push(...take('active'));
   if (kind === 'full') names.push(...take('idle'));
   if (hasReserve)

@@ -147,9 +147,11 @@ export class Scheduler {
     if (isReload || this.isTopicListDue) this.setTopicList(await service.metadata());
     else if (round.now - this.#topicsAt >= maxMetadataAgeMs)
       await this.#refreshLeaders(this.#listFollowedTopics(round));
+    // While no transaction is open, every second full round lists them.
+    const idleIntervalMs = isReload ? 0 : 1.5 * getFullRoundIntervalMs(this.#cluster);
     const [reassignments, transactions] = await Promise.all([
       readReassignments(service, this.#cluster),
-      readTransactions(service, this.#operations.transactions),
+      readTransactions(service, this.#operations.transactions, idleIntervalMs),
       this.#groups.list(round.now),
     ]);
     this.#operations = { reassignments, transactions };

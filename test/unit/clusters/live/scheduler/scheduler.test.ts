@@ -70,6 +70,12 @@ describe('the scheduler of a shared cluster', () => {
     assert.equal(live.cluster?.topics.length, 1_501);
   });
 
+  it('reads the idle groups of a small cluster in every round', async () => {
+    await start({}, 10, 10);
+    await advanceSeconds(16);
+    assert.equal(fake.count(/^g\d$/), 20);
+  });
+
   it('marks a group as pending until it has been read', async () => {
     await start({}, 600, 600);
     assert.deepEqual([findGroup('g599')?.isPending, findGroup('g599')?.progress], [true, undefined]);
