@@ -244,7 +244,9 @@ export class FetchLoop {
     positions: readonly FetchPosition[],
     sizer: FetchSizer,
   ): Promise<FetchResponse> {
-    const { maxBytes, partitionMaxBytes } = sizer.getSizes(positions.length);
+    // The partitions of the other brokers count too, because their responses use the same link.
+    const partitionCount = this.#positions.size;
+    const { maxBytes, partitionMaxBytes } = sizer.getSizes(partitionCount);
     const topics = groupByTopic(positions).map(({ topic, items }) => ({
       topic,
       topicId: findTopicInfo(cluster, topic)?.id ?? zeroUuid,
@@ -265,7 +267,7 @@ export class FetchLoop {
     });
     const results = response.responses.flatMap(({ partitions }) => partitions);
     const recordSets = results.map(({ records }) => records ?? emptyBuffer);
-    sizer.update(recordSets, performance.now() - startMs, positions.length);
+    sizer.update(recordSets, performance.now() - startMs, partitionCount);
     return response;
   }
 

@@ -19,7 +19,7 @@ const batchPrefixBytes = 12;
 
 export class FetchSizer {
   readonly #limits: FetchSizes;
-  /** The bytes that the partitions of a request share. */
+  /** The bytes that the partitions of a reader share. */
   #budgetBytes = initialBytes;
   /** Except for the first partition, a broker returns nothing if the next batch exceeds the limit (KIP-74). */
   #batchBytes = defaultBatchBytes;

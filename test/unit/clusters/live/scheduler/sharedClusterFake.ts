@@ -26,6 +26,7 @@ export class SharedClusterFake {
     describeGroup: () => this.#reject('describeGroup'),
     describeGroups: () => this.#reject('describeGroups'),
     admin: {
+      listDeniedTopics: async () => [],
       listReassignments: async () => [],
       describeOpenTransactions: async () => [],
       describeLogDirs: () => this.#reject('sizes'),
