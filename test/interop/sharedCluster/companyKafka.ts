@@ -156,11 +156,10 @@ export class CompanyKafka {
   async #publishAndCommit(elapsedMs: number): Promise<void> {
     const topics = [...new Set(this.#groups.map(({ topic }) => topic))];
     const sent = await this.#client.produce(createRecords(topics, Date.now()));
-    const sentByTopic = Map.groupBy(sent, ({ topic }) => topic);
     for (const { groupId, topic, member } of this.#groups) {
       const commitIntervalMs = groupId === minuteGroup ? 60_000 : 5_000;
       if (elapsedMs % commitIntervalMs !== 0) continue;
-      const offsets = (sentByTopic.get(topic) ?? []).map(({ offset }) => offset + 1);
+      const offsets = sent.filter((record) => record.topic === topic).map(({ offset }) => offset + 1);
       if (groupId === stuckGroup) offsets[1] = initialMessages / 2;
       await member.commit(offsets);
     }

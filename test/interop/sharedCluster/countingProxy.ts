@@ -149,8 +149,8 @@ export function countTraffic(exchanges: readonly Exchange[]): TrafficCount {
 
 /** Lists the requests and kilobytes of each API, with the most bytes first. */
 export function describeTrafficByApi(exchanges: readonly Exchange[]): string {
-  return [...Map.groupBy(exchanges, ({ api }) => api)]
-    .map(([api, ofApi]) => ({ api, ...countTraffic(ofApi) }))
+  return [...new Set(exchanges.map(({ api }) => api))]
+    .map((api) => ({ api, ...countTraffic(exchanges.filter((exchange) => exchange.api === api)) }))
     .sort((a, b) => b.bytes - a.bytes)
     .map(({ api, requests, bytes }) => `${api} ${requests} (${Math.ceil(bytes / 1_000)} kB)`)
     .join(', ');
