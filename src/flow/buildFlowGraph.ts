@@ -230,6 +230,7 @@ class GraphBuilder {
 
   #getState(topic: string): TopicNode['state'] {
     if (this.#cluster === undefined) return 'unknown';
+    if (this.#cluster.isDenied?.(topic)) return 'denied';
     return this.#clusterTopics.has(topic) ? 'exists' : 'missing';
   }
 }

@@ -55,8 +55,11 @@ export interface TopicNode {
   readonly type: 'topic';
   readonly id: string;
   readonly name: string;
-  /** `missing`: the code uses the topic, and the cluster lacks it. `unknown`: no cluster is running. */
-  readonly state: 'exists' | 'missing' | 'unknown';
+  /**
+   * `missing`: the code uses the topic, and the cluster lacks it. `unknown`: no cluster is running.
+   * `denied`: the user lacks the Describe permission, so the topic may exist.
+   */
+  readonly state: 'exists' | 'missing' | 'unknown' | 'denied';
   readonly messageCount: number | undefined;
   /** Messages per second. */
   readonly rate: number | undefined;

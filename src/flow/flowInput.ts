@@ -33,6 +33,8 @@ export interface ServiceIds {
 export interface FlowCluster {
   /** All topics. The graph omits the internal ones. */
   readonly topics: readonly FlowTopic[];
+  /** Returns true if `topics` omits the name because the user lacks the Describe permission. */
+  isDenied?(topic: string): boolean;
   readonly groups: readonly FlowGroup[];
   /** Undefined if the cluster does not report publishers. */
   readonly publishers: readonly FlowPublisher[] | undefined;

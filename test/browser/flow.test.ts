@@ -33,7 +33,7 @@ describe('the Flow view', function () {
     await row(/^orderCreated missing/)
       .getByRole('button', { name: 'Create' })
       .click();
-    await row(/^orderCreated exists \d+ 0 /).waitFor();
+    await row(/^orderCreated exists \d+ 0 0 B 7 days /).waitFor();
     const createAll = page.getByRole('button', { name: /^Create missing topics/ });
     await createAll.click();
     await createAll.waitFor({ state: 'hidden' });

@@ -113,6 +113,7 @@ function renderMismatch({ name, mismatchedWith }: TopicNode): TemplateResult | t
 function describeTopic(node: TopicNode): string {
   const { isDeadLetter, rate = 0 } = node;
   if (node.state === 'missing') return l10n.t('missing');
+  if (node.state === 'denied') return l10n.t('no Describe permission');
   if (node.state === 'unknown') return l10n.t('only in the code');
   const numbers = frame.numbers.value;
   const parts = isDeadLetter ? [l10n.t('dead letters: {0}', describeCount(node, numbers).text)] : [];
@@ -135,6 +136,7 @@ function renderTopicAction({
 }: TopicNode): TemplateResult | typeof nothing {
   const link = (text: string, onPress: () => void): TemplateResult =>
     renderLink(text, onPress, `${text}: ${name}`);
+  if (topicState === 'denied') return nothing;
   if (topicState !== 'missing') return link(l10n.t('Publish'), () => openPublish(name));
   if (mismatchedWith !== undefined) return nothing;
   return state.flow.value?.canCreateTopics ? link(l10n.t('Create'), () => createTopics([name])) : nothing;

@@ -26,7 +26,10 @@ import { PublisherWatcher } from './publisherWatcher.ts';
 import { toFlowCluster } from './toFlowCluster.ts';
 
 export interface FlowDependencies extends TopicCreationDependencies {
-  readonly live: Pick<LiveCluster, 'snapshot' | 'failure' | 'watch' | 'updateDemand' | 'focus'>;
+  readonly live: Pick<
+    LiveCluster,
+    'snapshot' | 'failure' | 'watch' | 'updateDemand' | 'focus' | 'deniedTopics'
+  >;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly flowCode: FlowCodeSource;
   assignToService(targets: readonly AssignmentTarget[]): Promise<void>;
@@ -82,6 +85,7 @@ export class FlowSession implements ViewSession {
     this.#outdatedOffsets = live.snapshot?.offsets;
     this.#subscriptions = [
       live.watch((topics, groups) => this.#getDemand(topics, groups)),
+      live.deniedTopics.onDidChange(() => this.sendInitialState()),
       findings.watch(),
       flowCode.onDidChange(() => this.#update()),
     ];
@@ -157,7 +161,7 @@ export class FlowSession implements ViewSession {
     if (connection && snapshot && !isFailing) void this.#readDeadLetters(connection, snapshot, focus);
     const graph = buildFlowGraph({
       ...code,
-      cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings),
+      cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics),
     });
     this.#graph = graph;
     const canCreateTopics =

@@ -16,6 +16,7 @@ export function toFlowCluster(
   snapshot: ClusterSnapshot,
   publishers: readonly FlowPublisher[] | undefined,
   findings: readonly FlowFinding[],
+  deniedTopics: Pick<ReadonlySet<string>, 'has'>,
 ): FlowCluster {
   const { cluster, groups, messageCounts = [], offsetsAt, topicDetails } = snapshot;
   const ifStale = (at: number | undefined): number | undefined => (isStale(snapshot, at) ? at : undefined);
@@ -51,6 +52,7 @@ export function toFlowCluster(
   });
   return {
     topics,
+    isDenied: (name) => !counts.has(name) && deniedTopics.has(name),
     groups: groups.map((group) => ({
       ...withLastWarning(group),
       unreadReason: findUnreadReason(group),

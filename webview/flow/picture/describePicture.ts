@@ -99,6 +99,7 @@ function summarizeTopic(
   format: (count: number) => string,
 ): string {
   if (state === 'missing') return l10n.t('missing');
+  if (state === 'denied') return l10n.t('no Describe permission');
   if (state === 'unknown') return l10n.t('in the code');
   if (outage !== undefined) return describeOutage(outage);
   if (messageCount === undefined) return l10n.t('count unknown');

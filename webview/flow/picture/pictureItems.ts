@@ -108,7 +108,7 @@ function findAction(node: FlowNode, { canCreateTopics }: PictureContext): NodeAc
   }
   if (node.state === 'exists')
     return { hint: l10n.t('Open in Messages'), run: () => openMessages(node.name) };
-  if (!canCreateTopics || node.state === 'unknown' || node.mismatchedWith !== undefined) return undefined;
+  if (!canCreateTopics || node.state !== 'missing' || node.mismatchedWith !== undefined) return undefined;
   return { hint: l10n.t('Create the topic'), run: () => createTopics([node.name]) };
 }
 

@@ -1,0 +1,70 @@
+/** Tests which data the Flow view requests from a large remote cluster. */
+import assert from 'node:assert/strict';
+import { useFakeClock } from '../../fakeClock.ts';
+import { findTopic } from '../../flow/flowSamples.ts';
+import { FakeCluster } from '../fakeCluster.ts';
+import { use } from './fakeFlowCode.ts';
+import { FlowHarness } from './flowHarness.ts';
+
+describe('FlowSession on a shared cluster', () => {
+  const clock = useFakeClock();
+  let cluster: FakeCluster;
+  let flow: FlowHarness;
+  const getCount = (topic: string) => findTopic(flow.last.graph, topic)?.messageCount;
+  const listReadTopics = () => cluster.ranges.map(({ topic }) => topic);
+
+  async function show(...topics: readonly string[]): Promise<void> {
+    await Promise.all([
+      flow.session.receive({ type: 'flowShown', topics, groups: [], detailedTopics: [] }),
+      clock.advance(10_000),
+    ]);
+  }
+
+  beforeEach(async () => {
+    cluster = new FakeCluster();
+    for (let index = 0; index < 120; index++) cluster.topics.set(`other-${index}`, [7]);
+    for (const name of ['orders', 'orders-dlt', 'other-0-dlt']) cluster.topics.set(name, [3]);
+    flow = new FlowHarness(cluster.connection, true);
+    // The fake cluster has no scheduler, which would count the messages in this way.
+    const reader = flow.live.progressReader ?? assert.fail();
+    const countMessages = reader.countMessages.bind(reader);
+    reader.countMessages = (offsets) => countMessages(offsets, { readsMessages: false });
+    await flow.live.focus.setPatterns(['orders']);
+    await Promise.all([flow.open(), clock.advance(1_000)]);
+  });
+
+  afterEach(() => flow.close());
+
+  it('counts the messages of the focus and of the rows on screen', async () => {
+    assert.deepEqual([getCount('orders'), getCount('other-99')], [3, undefined]);
+    assert.equal(flow.last.focus?.outsideTopicCount, 121);
+    await show('other-99');
+    assert.equal(getCount('other-99'), 7);
+  });
+
+  it('does not report a denied topic as missing, or its listener as stopped', async () => {
+    cluster.connection.service.admin.listDeniedTopics = async () => ['salaries'];
+    flow.code.change({
+      locations: [use('payroll', 'reads', 'salaries'), use('shop', 'writes', 'refunds')],
+      serviceIds: [
+        { service: 'payroll', groupIds: ['payroll'], clientIds: [], transactionalIds: [], inferences: [] },
+      ],
+    });
+    await clock.advance(1);
+    const states = ['salaries', 'refunds', 'payroll'].map((name) => flow.getNode(name).state);
+    assert.deepEqual(states, ['denied', 'missing', 'unknown']);
+  });
+
+  it('reads no dead letters outside the focus, even if their topic is on screen', async () => {
+    await show('other-0-dlt');
+    assert.deepEqual(listReadTopics(), ['orders-dlt']);
+  });
+
+  it('does not read a busy dead-letter topic with every poll', async () => {
+    for (let second = 0; second < 50; second++) {
+      cluster.topics.set('orders-dlt', [4 + second]);
+      await clock.advance(1_000);
+    }
+    assert.deepEqual(listReadTopics(), ['orders-dlt', 'orders-dlt']);
+  });
+});
