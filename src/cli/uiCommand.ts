@@ -1,8 +1,10 @@
 /** The `ui` command: serves the dashboard of a cluster to the browser, until it receives a signal. */
+
 import { UsageError } from '../base/errors.ts';
 import { parseClusterArguments } from './clusterCommand.ts';
 import { printError } from './output.ts';
 import { resolveUiProfile } from './ui/connectProfile.ts';
+import { limitMemory } from './ui/limitMemory.ts';
 import { announceUi, parseUiPort } from './uiArguments.ts';
 
 const options = {
@@ -22,5 +24,7 @@ export async function uiCommand(args: readonly string[]): Promise<number> {
   process.once('SIGINT', stop).once('SIGTERM', stop);
   announceUi(ui, values['no-open']);
   printError(`showing the cluster at ${profile.bootstrapServers.join(',')}. Press Ctrl+C to stop`);
+  // The code cache is saved first, because V8 rejects a cache that was created with other flags.
+  setImmediate(limitMemory);
   return 0;
 }
