@@ -1,5 +1,6 @@
 /** The single steps of describing groups, for a caller that retains the results and repeats only some steps. */
-import { findTopicInfo } from './connection/metadata.ts';
+import { metadataApi } from '../protocol/messages/metadata.ts';
+import { describeCluster, findTopicInfo } from './connection/metadata.ts';
 import { type KnownStart, listOffsets } from './consume/offsets.ts';
 import { describeListedGroups, type GroupState, type ListedGroup, listGroups } from './groups/groups.ts';
 import type { PartitionOffsets } from './model.ts';
@@ -7,6 +8,8 @@ import type { OpenCluster } from './openCluster.ts';
 
 /** The calls use the last metadata, regardless of its age. */
 export interface PollingService {
+  /** Logs in to all brokers in parallel, so that the first calls do not wait for one login after another. */
+  connect(): Promise<void>;
   /** With `active`, brokers since Kafka 2.6 omit the groups without members. */
   listGroups(scope: 'all' | 'active'): Promise<readonly ListedGroup[]>;
   /** Omits deleted groups. A group that cannot be described has a `failure`. */
@@ -26,6 +29,11 @@ const activeStates = [
 
 export function createPollingService(open: () => OpenCluster): PollingService {
   return {
+    async connect() {
+      const { pool } = open();
+      const { brokers } = (await describeCluster(pool, [])).cluster;
+      await Promise.all(brokers.map((broker) => pool.version(metadataApi, broker)));
+    },
     async listGroups(scope) {
       const { brokers } = await open().lastMetadata();
       return await listGroups(open().pool, brokers, scope === 'active' ? activeStates : []);

@@ -230,6 +230,7 @@ export class LiveCluster {
   }
 
   async #read(service: ReadableCluster): Promise<void> {
+    this.#connectEarly(service);
     const isScheduled = this.#scheduler !== undefined && this.#watchers.size > 0;
     if (!isScheduled && !(await this.#readTopicList(service))) return;
     if (this.#metadata === undefined || this.#watchers.size === 0) return;
@@ -249,6 +250,13 @@ export class LiveCluster {
     } finally {
       clearTimeout(earlyUpdateTimer);
     }
+  }
+
+  /** A login takes four round trips, so the logins overlap with the first topic list. The poll reports errors. */
+  #connectEarly(service: ReadableCluster): void {
+    const isFirstPoll = this.#metadata === undefined && this.#failure === undefined;
+    if (!isFirstPoll || this.#clusters.remote === undefined || !canSchedule(service)) return;
+    void Promise.allSettled([service.polling.connect(), service.eddy()]);
   }
 
   async #readAll(service: ReadableCluster, cluster: ClusterInfo): Promise<ClusterDetails> {

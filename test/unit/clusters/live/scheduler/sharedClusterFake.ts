@@ -33,6 +33,7 @@ export class SharedClusterFake {
       describeTopicConfigs: () => this.#reject('configs'),
     },
     polling: {
+      connect: async () => undefined,
       listGroups: async (scope) =>
         this.#record(`${scope} groups`, [...this.states])
           .filter(([, state]) => scope === 'all' || state !== 'Empty')
