@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
 import { KafkaError, localError } from '../../../src/client/errors.ts';
 import { noClients } from '../../../src/clusters/embedded/clientWatcher.ts';
 import { ClusterEvents } from '../../../src/clusters/embedded/clusterEvents.ts';
 import type { EmbeddedClusterControl } from '../../../src/clusters/embedded/embeddedClusterControl.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
+import type { Demand } from '../../../src/clusters/live/demand.ts';
 import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
 import { LiveFindings } from '../../../src/clusters/live/liveFindings.ts';
 import type {
@@ -677,6 +679,66 @@ describe('DashboardSession', () => {
     cluster.committed.delete('billing');
     await openPage({ group: 'billing', topic: '' });
     assert.equal(last('group').group, null);
+  });
+
+  describe('on a shared cluster', () => {
+    let getDemand: () => Demand | undefined;
+
+    /** Replaces the snapshot, like a round of the scheduler. */
+    async function runRound(): Promise<void> {
+      const { service } = cluster.connection;
+      const groups = (await service.describeGroups()).map((group) => ({ ...group, at: clock }));
+      const times = { at: clock, topicsAt: clock, offsetsAt: new Map() };
+      const value = {
+        ...times,
+        cluster: await service.metadata(),
+        groups,
+        offsets: [],
+        withoutMajority: false,
+      };
+      Object.defineProperty(live, 'snapshot', { value, configurable: true });
+      cluster.requestCount = 0;
+    }
+
+    beforeEach(async () => {
+      await live.refresh();
+      const watching = mock.method(live, 'watch', () => ({ dispose: () => undefined }));
+      getDemand = () => watching.mock.calls[0]?.arguments[0]?.([], []);
+      await runRound();
+    });
+    afterEach(() => mock.restoreAll());
+
+    it('declares the group only while it is shown, and sends no requests for it', async () => {
+      await openPage();
+      await tick();
+      assert.equal(cluster.requestCount, 0);
+      assert.deepEqual(getDemand()?.openedGroups, ['billing']);
+      await send({ type: 'openView', view: 'publish' });
+      assert.deepEqual(getDemand()?.openedGroups, []);
+      assert.deepEqual(last('cluster').cluster.shared, { topicsAt: 1_000_000, defaultGroup: undefined });
+    });
+
+    it('adds one connected chart point per round', async () => {
+      await openPage();
+      await tick();
+      assert.equal(snapshot().points.length, 0);
+      clock += 7_000;
+      cluster.topics.set(topic, [90, 20, 30]);
+      await runRound();
+      await tick();
+      const [point] = snapshot().points;
+      assert.deepEqual([point?.at, point?.isConnected, point?.produced], [1_008_000, true, 10]);
+    });
+
+    it('repeats neither the look-up of an unlisted group nor the requests of the Cluster view', async () => {
+      const quorum = mock.method(cluster.connection.service.admin, 'describeQuorum');
+      const lookup = mock.method(live, 'describeGroup');
+      await openPage({ group: 'unlisted', topic });
+      await tick();
+      await send({ type: 'openView', view: 'cluster' });
+      for (let second = 0; second < 20; second++) await tick();
+      assert.deepEqual([lookup.mock.callCount(), quorum.mock.callCount()], [1, 1]);
+    });
   });
 
   it('ignores invalid requests', async () => {

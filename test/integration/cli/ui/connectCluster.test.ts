@@ -1,8 +1,13 @@
 /** Tests how `eddy ui` follows the cluster behind an address. */
+
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { ClusterProbe } from '../../../../src/cli/ui/connectProbe.ts';
 import { resolveUiProfile } from '../../../../src/cli/ui/connectProfile.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { DashboardCluster } from '../../../../src/dashboard/dashboardInputs.ts';
+import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { FakeBroker, handleApi } from '../../../unit/client/fakeBroker.ts';
@@ -64,6 +69,35 @@ describe('the cluster of eddy ui', function () {
     });
     assert.equal(produceCount, 0);
     await waitForConnection(cluster, true);
+  });
+
+  it('reports a slow cluster as connecting, and not as stopped', async () => {
+    const silent = createServer((socket) => socket.resume().on('error', () => {}));
+    await once(silent.listen(0, '127.0.0.1'), 'listening');
+    defer(async () => void silent.close());
+    const address = `127.0.0.1:${(silent.address() as AddressInfo).port}`;
+    const { session, last } = (
+      await open({ id: 'terminal', name: '', bootstrapServers: [address] })
+    ).openTab();
+    await session.receive({ type: 'ready', view: 'cluster' });
+    assert.deepEqual([last('cluster')?.cluster.status, last('cluster')?.cluster.name], ['loading', address]);
+  });
+
+  it('probes another Kafka without listing its topics', async () => {
+    const requested: unknown[] = [];
+    const broker: FakeBroker = await FakeBroker.start(
+      handleApi(metadataApi, 7, ({ topics }) => {
+        requested.push(topics);
+        return broker.metadata('t');
+      }),
+    );
+    defer(async () => broker.close());
+    const probe = new ClusterProbe({ id: 'terminal', name: '', bootstrapServers: [broker.address] });
+    defer(() => probe.close());
+    assert.deepEqual(await probe.probe(), await probe.probe());
+    assert.deepEqual(requested, [[]]);
+    broker.close();
+    await eventually('a stopped cluster', async () => (await probe.probe()) === 'stopped' || undefined);
   });
 
   it('keeps the connection while its bootstrap broker is killed', async () => {

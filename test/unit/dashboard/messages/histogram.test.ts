@@ -55,6 +55,20 @@ describe('message histogram', () => {
     assert.ok(cluster.requestCount - before < 12, `${cluster.requestCount - before} requests`);
   });
 
+  it('caches the buckets of an idle partition until it grows', async () => {
+    const cluster = new FakeCluster();
+    cluster.topics.set('orders', [0, 0]);
+    const sampler = new HistogramSampler(cluster.connection.service);
+    await cluster.add([record(0, { timestamp: now - 250_000 }), record(1, { timestamp: now - 1_000 })]);
+    await sampler.sample(request);
+    await cluster.add([record(2, { timestamp: now })]);
+    cluster.requestCount = 0;
+    await sampler.sample(request);
+    assert.ok(cluster.requestCount < 12, `${cluster.requestCount} requests`);
+    await cluster.add([record(0, { partition: 1, timestamp: now - 249_000 })]);
+    assert.equal((await sampler.sample(request))?.counts[0], 2);
+  });
+
   it('covers the whole history of an idle topic, and returns null for an empty one', async () => {
     const cluster = new FakeCluster();
     cluster.topics.set('orders', [0, 0]);

@@ -74,6 +74,13 @@ describe('SendTracker', () => {
     assert.deepEqual(await progressAt(5_000), ['committed', 40, undefined, '']);
   });
 
+  it('does not report that no group reads the topic while a group is still unread', async () => {
+    await tracker.update([{ ...service.group, members: [], partitions: [], isPending: true }]);
+    assert.equal(tracker.progress.length, 0);
+    await tracker.update([]);
+    assert.deepEqual(tracker.progress[0]?.groups, []);
+  });
+
   it('distinguishes a stall on the message from a stall on an earlier one', async () => {
     assert.deepEqual(await progressAt(1, { status: 'not-committing', next: 1 }), ['stuckEarlier', 1, 1, '']);
     assert.equal((await progressAt(60_000))[0], 'waiting');
