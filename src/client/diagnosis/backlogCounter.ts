@@ -94,7 +94,7 @@ export class BacklogCounter {
     );
   }
 
-  /** Reads the parts of the backlogs that are not known yet, and returns their size in bytes. Never rejects. */
+  /** Reads the unknown parts of the backlogs, and returns their size in bytes. Never rejects. */
   async read(backlogs: readonly Backlog[], source: RangeSource, limits = commandLimits): Promise<number> {
     const fetches = this.#planFetches(backlogs, source, limits);
     const sizes = await Promise.all(fetches.map((fetch) => this.#fetch(fetch, source.now, limits)));

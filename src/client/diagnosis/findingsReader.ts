@@ -39,7 +39,7 @@ interface Polling {
 /** After a longer gap between reads, an unchanged value does not prove that nothing has happened. */
 const maxGapMs = 60_000;
 /** Views sample the watched topics at this interval. The first wait leaves time to confirm the stalls. */
-const sampleIntervalMs = 30_000;
+const sampleIntervalMs = 60_000;
 
 /** It retains the state of the rules, so each connection needs its own reader. */
 export class FindingsReader {

@@ -56,7 +56,7 @@ interface PollOptions {
 
 /** The limits of reads in the background. */
 const stallIntervalMs = 8_000;
-const watchedIntervalMs = 60_000;
+const watchedIntervalMs = 120_000;
 const maxBytesPerMs = 5;
 const maxStalledGroups = 1_000;
 /** A control request has a size limit. Above this length, the counts of all topics are requested. */
