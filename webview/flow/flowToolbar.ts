@@ -24,7 +24,7 @@ export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult 
   return html`<div class="bar flow-bar" data-region>
     <p class="flow-headline" title="${lead} ${rest}">${isWarning ? icon('warning', 'warn') : nothing}
       <b class=${isWarning ? 'warn' : ''}>${lead}</b> ${rest}</p>
-    ${renderPath()}${renderButton(snapshot)}${renderNewTopicButton()}${renderFilter()}
+    ${renderPath()}${renderButton({ ...snapshot, graph })}${renderNewTopicButton()}${renderFilter()}
   </div>
   ${renderFocus(snapshot)}
   ${snapshot.assignmentProblems?.map((problem) => html`<p class="flow-file-problem">${icon('warning', 'warn')} ${problem}</p>`)}`;

@@ -1,6 +1,7 @@
 /** Renders the Flow view: the toolbar, the picture and the tables, or the reason why they are empty. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
 import type { FlowGraph } from '../../src/dashboard/dashboardProtocol.ts';
 import { getStartAction } from '../actions.ts';
 import { radioGroup } from '../controls.ts';
@@ -108,9 +109,12 @@ function renderTables(): TemplateResult | typeof nothing {
     { value: 'services', label: l10n.t('Services') },
     { value: 'topics', label: l10n.t('Topics') },
   ] as const;
+  const filter = state.flowFilter.value;
+  // Each table gets a new element, so that it starts with its first and worst row.
+  const rows = html`<div class="flow-rows" @scroll=${reportShown}>${renderTable(table, graph, filter)}</div>`;
   return html`<section class="flow-lower" aria-label=${l10n.t('Tables')} data-region>
     <div class="flow-switch">${radioGroup({ label: l10n.t('Table'), options, value: table, onChoose: selectTable })}</div>
-    <div class="flow-rows" @scroll=${reportShown}>${renderTable(table, graph, state.flowFilter.value)}</div>
+    ${keyed(table, rows)}
   </section>`;
 }
 

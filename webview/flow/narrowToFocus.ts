@@ -2,32 +2,32 @@
 import type { FlowFocus, FlowGraph, FlowNode, FlowReading } from '../../src/dashboard/dashboardProtocol.ts';
 
 /**
- * Retains the services of the workspace, the focus with its readers, and all warnings about groups and
- * topics. Warnings in the focus come first, so that another team's group does not take the headline.
+ * Retains the services of the workspace, the focus with its readers, and topics with a problem. Another
+ * team's stuck group remains only in `readings`, after the warnings in the focus. A large cluster often has
+ * one, and it must not displace the user's application from the picture or the headline.
  */
 export function narrowToFocus(graph: FlowGraph, focus: FlowFocus | undefined): FlowGraph {
   if (!focus?.isNarrowed) return graph;
   const topics = new Set(focus.topics);
   const groups = new Set(focus.groups);
-  const isRetained = ({ groupId, needsAttention }: FlowReading): boolean =>
-    needsAttention || groups.has(groupId);
-  const isOwnWarning = ({ groupId, needsAttention }: FlowReading): boolean =>
-    needsAttention && groups.has(groupId);
   const isSeed = (node: FlowNode): boolean => {
     if (node.type === 'service') return node.origin === 'code';
     return [node, ...node.foldedTopics].some(({ name }) => topics.has(name));
   };
   const seeds = new Set(graph.nodes.filter(isSeed).map(({ id }) => id));
+  const isInside = ({ groupId, service }: FlowReading): boolean => groups.has(groupId) || seeds.has(service);
   const edges = graph.edges.filter(
-    ({ service, topic, readings }) => seeds.has(service) || seeds.has(topic) || readings.some(isRetained),
+    ({ service, topic, readings }) => seeds.has(service) || seeds.has(topic) || readings.some(isInside),
   );
-  const readings = graph.readings
-    .filter((reading) => seeds.has(reading.service) || isRetained(reading))
-    .sort((a, b) => Number(isOwnWarning(b)) - Number(isOwnWarning(a)));
+  const inside = graph.readings.filter(isInside);
+  const outside = graph.readings.filter((reading) => reading.needsAttention && !isInside(reading));
+  const readings = [...inside, ...outside].sort(
+    (a, b) => Number(b.needsAttention) - Number(a.needsAttention),
+  );
   const ids = new Set([
     ...seeds,
     ...edges.flatMap(({ service, topic }) => [service, topic]),
-    ...readings.map(({ service }) => service),
+    ...inside.map(({ service }) => service),
   ]);
   const nodes = graph.nodes.filter((node) => ids.has(node.id) || hasTopicProblem(node));
   return { ...graph, nodes, edges, readings };

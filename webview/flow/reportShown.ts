@@ -3,25 +3,24 @@ import { post } from '../host.ts';
 import { toReadingKey } from './flowRows.ts';
 import * as state from './flowState.ts';
 
-const throttleMs = 150;
+/** Rows that appear briefly while the user scrolls or types cause no requests. */
+const debounceMs = 200;
 /** The limit of each list in a `flowShown` request. */
 const maxShownNames = 500;
 
-let isScheduled = false;
+let timer: ReturnType<typeof setTimeout> | undefined;
 
 /** Call it after a render or a scroll. It sends only changes. */
 export function reportShown(): void {
   // Adding the same listener again has no effect.
   window.addEventListener('resize', reportShown);
-  if (isScheduled) return;
-  isScheduled = true;
-  setTimeout(() => {
-    isScheduled = false;
+  clearTimeout(timer);
+  timer = setTimeout(() => {
     const request = { type: 'flowShown', ...listShown() } as const;
     const json = JSON.stringify(request);
     if (json !== state.reportedJson.value) post(request);
     state.reportedJson.value = json;
-  }, throttleMs);
+  }, debounceMs);
 }
 
 function listShown(): Record<'topics' | 'groups' | 'detailedTopics', string[]> {

@@ -1,5 +1,6 @@
 /** Tests which data the Flow view requests from a large remote cluster. */
 import assert from 'node:assert/strict';
+import { toFlowCluster } from '../../../../src/dashboard/flow/toFlowCluster.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { findTopic } from '../../flow/flowSamples.ts';
 import { FakeCluster } from '../fakeCluster.ts';
@@ -53,6 +54,19 @@ describe('FlowSession on a shared cluster', () => {
     await clock.advance(1);
     const states = ['salaries', 'refunds', 'payroll'].map((name) => flow.getNode(name).state);
     assert.deepEqual(states, ['denied', 'missing', 'unknown']);
+  });
+
+  it('reports the time of a count only if it is old', () => {
+    const offsetsAt = new Map([
+      ['other-0', 1_000],
+      ['other-1', 99_000],
+    ]);
+    const snapshot = { ...(flow.live.snapshot ?? assert.fail()), at: 100_000, offsetsAt };
+    const { topics } = toFlowCluster(snapshot, undefined, [], new Set());
+    assert.deepEqual(
+      topics.flatMap(({ facts }) => facts?.staleAt ?? []),
+      [1_000],
+    );
   });
 
   it('reads no dead letters outside the focus, even if their topic is on screen', async () => {

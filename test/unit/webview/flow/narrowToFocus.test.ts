@@ -42,6 +42,7 @@ describe('Flow with a focus', () => {
 
   it('reports a stuck group outside the focus, but after one inside', () => {
     const other = createGroup('auction', ['ads'], stuck);
+    assert.deepEqual(show(other).names, ['orders', 'refunds', 'shop']);
     assert.equal(show(other).headline.details[0], 'auction: not committing.');
     assert.equal(
       show(other, createGroup('billing', ['orders'], stuck)).headline.details[0],
