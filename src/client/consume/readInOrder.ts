@@ -24,8 +24,11 @@ export async function readInOrder(
   const bytesPerRange = Math.floor(responseBytes / Math.max(1, ranges.length));
   const partitionBytes = Math.max(minPartitionBytes, Math.min(maxPartitionBytes, bytesPerRange));
   let isDone = false;
+  // The first message needs a batch of every partition. On a slow link, reading ahead would delay these.
+  let readAheadBytes = 0;
   const takeNext = async (): Promise<boolean> => {
     const records = isDone ? [] : merge.take();
+    if (records.length > 0) readAheadBytes = partitionBytes;
     isDone ||= records.length > 0 && !(await onRecords(records));
     return !isDone;
   };
@@ -36,7 +39,7 @@ export async function readInOrder(
       merge.add(records);
       return takeNext();
     },
-    shouldFetch: (partition) => merge.blockedBytes(partition) < partitionBytes,
+    shouldFetch: (partition) => merge.blockedBytes(partition) <= readAheadBytes,
     onEnd: (partition) => merge.end(partition),
   });
   await takeNext();
