@@ -1,3 +1,4 @@
+/** Distinguishes a topic that the user may not describe from one that does not exist. */
 import { englishLocalizer, type Localizer } from '../base/localizer.ts';
 import type { AdminService } from './adminService.ts';
 

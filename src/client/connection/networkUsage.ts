@@ -1,3 +1,4 @@
+/** Counts the requests and bytes of each cluster, so that pollers can stay within a budget. */
 import type { ClusterProfile } from '../model.ts';
 
 /** Running totals of Kafka frames, including those of logins. The overhead of TCP and TLS is not counted. */

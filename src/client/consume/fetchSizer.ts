@@ -21,7 +21,7 @@ export class FetchSizer {
   readonly #limits: FetchSizes;
   /** The bytes that the partitions of a reader share. */
   #budgetBytes = initialBytes;
-  /** Except for the first partition, a broker returns nothing if the next batch exceeds the limit (KIP-74). */
+  /** Except for the first partition, a broker returns nothing if a batch exceeds the limit (KIP-74). */
   #batchBytes = defaultBatchBytes;
 
   constructor(limits: FetchSizes) {
