@@ -25,7 +25,8 @@ interface CachedGroup {
 const activeAfterCommitMs = 5 * 60_000;
 /** The assumed size of a group that has not been read. */
 const assumedPartitionCount = 10;
-const maxDescriptionAgeMs = 30_000;
+/** Longer than the interval of full rounds, so that the rounds between them need no extra request. */
+const maxDescriptionAgeMs = 40_000;
 /** Limits the groups per round whose coordinator is looked up with separate requests. */
 const maxLookups = 2;
 const pendingFailure = { name: 'NOT_READ', message: 'The group has not been read yet.', retriable: true };

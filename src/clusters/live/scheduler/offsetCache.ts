@@ -14,7 +14,8 @@ interface CachedTopic {
   readonly partitions: ReadonlyMap<number, PartitionOffsets>;
 }
 
-const maxStartAgeMs = 30_000;
+/** Longer than the interval of full rounds, so that the rounds between them need no extra request. */
+const maxStartAgeMs = 40_000;
 
 export class OffsetCache {
   readonly #polling: PollingService;

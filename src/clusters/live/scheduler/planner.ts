@@ -25,7 +25,7 @@ export interface Candidate {
 }
 
 /** The partitions per round. If a tier has more, its items take turns. */
-const maxPartitions = { opened: 600, visible: 600, active: 1_000, idle: 150, unread: 4_000 };
+const maxPartitions = { opened: 600, visible: 600, active: 1_000, idle: 200, unread: 4_000 };
 /** If all items together have at most this many partitions, each round reads the idle ones too. */
 const maxPartitionsWithoutTurns = 300;
 /** Between the rounds, an item that appears on screen is read only if it is older than this. */
@@ -41,7 +41,7 @@ export function getRoundIntervalMs({ brokers }: ClusterInfo): number {
 
 /** With a single broker, the budget allows every round to be full. */
 export function getFullRoundIntervalMs({ brokers }: ClusterInfo): number {
-  return brokers.length === 1 ? 5_000 : 24_000;
+  return brokers.length === 1 ? 5_000 : 32_000;
 }
 
 export function getTopicListIntervalMs({ topics }: ClusterInfo): number {
