@@ -50,6 +50,8 @@ export function toReadingKey({ groupId, topic }: FlowReading): string {
 
 export function listGroupRows(graph: FlowGraph, filter: string, focused = graph): readonly GroupRow[] {
   const inside = new Set(focused.readings);
+  // The group that the headline names is the first row of its rank.
+  const worst = focused.readings.find(({ needsAttention }) => needsAttention);
   const services = new Map(listServices(graph).map((service) => [service.id, service]));
   const topics = new Map(listTopics(graph).map((topic) => [topic.name, topic]));
   return graph.readings
@@ -61,7 +63,10 @@ export function listGroupRows(graph: FlowGraph, filter: string, focused = graph)
       topic: topics.get(reading.topic ?? ''),
     }))
     .filter(({ reading, service }) => matchesAny([reading.groupId, reading.topic, service?.name], filter))
-    .sort(compareRows);
+    .sort(
+      (a, b) =>
+        a.rank - b.rank || Number(b.reading === worst) - Number(a.reading === worst) || compareRows(a, b),
+    );
 }
 
 export function listServiceRows(

@@ -197,7 +197,7 @@ export class FlowSession implements ViewSession {
     this.#frame.postIfChanged({ type: 'flowPath', path });
   }
 
-  /** Returns false for an Eddy cluster that is shown in full, even if the user has added it as a remote one. */
+  /** Returns false for an Eddy cluster that is shown in full, even if it was added as a remote one. */
   #isShared(focus: FocusSelection | undefined): boolean {
     return focus !== undefined && (focus.isNarrowed || this.#publisherWatcher?.publishers === undefined);
   }
