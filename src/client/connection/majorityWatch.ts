@@ -6,7 +6,7 @@
  * distinguishes a lost majority from a busy cluster or a slow network.
  *
  * Clusters other than Eddy are always assumed to have a majority, because it is unknown how long their
- * elections take.
+ * elections take. They are not polled.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
@@ -27,6 +27,8 @@ export class MajorityWatch {
   readonly #pool: ConnectionPool;
   readonly #quorumPool: ConnectionPool;
   #isWatching = false;
+  /** Undefined until a broker has responded. */
+  #isEddy: boolean | undefined;
   #lastCheckMs = 0;
   /**
    * The time when the pending DescribeQuorum requests were sent. Undefined once a broker has reported a
@@ -54,7 +56,8 @@ export class MajorityWatch {
 
   async #watch(): Promise<void> {
     this.#isWatching = true;
-    while (performance.now() - this.#lastCheckMs < idleTimeoutMs) {
+    this.#isEddy ??= await this.#checkIsEddy().catch(() => undefined);
+    while (this.#isEddy !== false && performance.now() - this.#lastCheckMs < idleTimeoutMs) {
       if (this.#queryStartMs === undefined) void this.#queryQuorum();
       await sleep(pollIntervalMs);
       await this.#measureQuorumDelay().catch(() => {});
@@ -80,8 +83,12 @@ export class MajorityWatch {
     const queryStartMs = this.#queryStartMs;
     if (queryStartMs === undefined) return;
     const elapsedMs = performance.now() - queryStartMs;
+    this.#isEddy = await this.#checkIsEddy();
+    if (this.#queryStartMs === queryStartMs && this.#isEddy) this.#quorumDelayMs = elapsedMs;
+  }
+
+  async #checkIsEddy(): Promise<boolean> {
     const { clusterId } = await this.#pool.request(metadataApi, 'any', { topics: [] });
-    if (this.#queryStartMs === queryStartMs && isEddyCluster({ clusterId: clusterId ?? '' }))
-      this.#quorumDelayMs = elapsedMs;
+    return isEddyCluster({ clusterId: clusterId ?? '' });
   }
 }

@@ -13,6 +13,7 @@ const quorum = { errorCode: 0, errorMessage: null, leaderId: 1, leaderEpoch: 3, 
 
 describe('MajorityWatch', () => {
   let broker: FakeBroker;
+  let quorumRequestCount: number;
   let pools: readonly ConnectionPool[];
 
   afterEach(async () => {
@@ -30,11 +31,15 @@ describe('MajorityWatch', () => {
     maxPolls = 10,
   ): Promise<boolean> {
     let isSilent = false;
+    quorumRequestCount = 0;
     const partition = { ...quorum, partitionIndex: 0, currentVoters: [], observers: [] };
     const leader = { errorCode: 0, errorMessage: null, topics: [{ topicName: '', partitions: [partition] }] };
     broker = await FakeBroker.start(
       handleApi(metadataApi, 7, () => (isSilent ? undefined : { ...broker.metadata('t'), clusterId })),
-      handleApi(describeQuorumApi, 0, () => (reports.leader === true ? leader : undefined)),
+      handleApi(describeQuorumApi, 0, () => {
+        quorumRequestCount += 1;
+        return reports.leader === true ? leader : undefined;
+      }),
     );
     const profile = { id: 'x', name: 'x', bootstrapServers: [broker.address] };
     const [pool, quorumPool] = [
@@ -63,5 +68,6 @@ describe('MajorityWatch', () => {
 
   it('assumes a majority on clusters other than Eddy, where elections may take longer', async () => {
     assert.equal(await pollMajority('MkU3OEVBNTcwNTJENDM2Qg', {}), true);
+    assert.equal(quorumRequestCount, 0);
   });
 });
