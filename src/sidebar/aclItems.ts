@@ -40,6 +40,25 @@ export function aclsNodes(acls: AclsState, l10n: FormattingLocalizer): readonly 
   ];
 }
 
+export function deniedTopicNodes(topics: readonly string[], l10n: FormattingLocalizer): readonly TreeNode[] {
+  if (topics.length === 0) return [];
+  const row = noticeNode('denied topics', {
+    label: l10n.t('Denied topics: {0}', l10n.count(topics.length)),
+    description: l10n.t('no Describe permission'),
+    tooltip: l10n.t(
+      'These topics are in your focus. Without the Describe permission, Eddy cannot check whether they exist.',
+    ),
+    icon: 'lock',
+    collapsible: 'collapsed',
+  });
+  return [
+    {
+      ...row,
+      children: topics.map((label) => noticeNode(`denied topic ${label}`, { label, icon: 'layers' })),
+    },
+  ];
+}
+
 function resourceNode(resource: AclResource, l10n: FormattingLocalizer): TreeNode {
   const { name, isPrefix, rules } = resource;
   const id = `acl ${resource.type} ${isPrefix} ${name}`;

@@ -23,7 +23,7 @@ import type { SavedCluster } from '../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../connection/savedLocation.ts';
 import type { ClientSummary } from '../diagnosis/clientList.ts';
 import type { NodeStatus } from '../server/control.ts';
-import { type AclsState, aclsNodes } from './aclItems.ts';
+import { type AclsState, aclsNodes, deniedTopicNodes } from './aclItems.ts';
 import { activityRows } from './activityRows.ts';
 import { brokersNode } from './brokerItems.ts';
 import type { ConfigsResult } from './configItems.ts';
@@ -40,7 +40,7 @@ import { securityNodes } from './securityItems.ts';
 import type { StreamsTopics } from './streamsTopics.ts';
 import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
-import type { TreeViewOptions } from './viewOptions.ts';
+import { sortByFocus, type TreeViewOptions } from './viewOptions.ts';
 
 export interface ExplorerState {
   /** The status of the embedded cluster, even if another cluster is selected. */
@@ -60,6 +60,8 @@ export interface ExplorerState {
   readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
   readonly activities: readonly RunningActivity[];
+  /** The topics of the workspace that the user may not describe. */
+  readonly deniedTopics?: readonly string[];
   readonly acls: AclsState;
   /** Only an Eddy cluster reports its clients. */
   readonly clients?: readonly ClientSummary[];
@@ -125,14 +127,19 @@ function connectedTree(
 
 /** Returns the rows for the last snapshot, preceded by an error row if a later read failed. */
 function snapshotTree(
-  { failure, snapshot, remote, diagnosis }: ExplorerState,
+  { failure, snapshot, remote, diagnosis, viewOptions }: ExplorerState,
   kind: ConnectedStatus['kind'] | 'remote',
   l10n: FormattingLocalizer,
   createNode: (snapshot: ClusterSnapshot) => TreeNode,
 ): readonly TreeNode[] {
   const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, l10n)];
   if (snapshot !== undefined) {
-    const node = withFindings(createNode(snapshot), diagnosis, snapshot.groups, l10n);
+    const node = withFindings(
+      createNode(snapshot),
+      diagnosis,
+      sortByFocus(snapshot.groups, viewOptions),
+      l10n,
+    );
     if (failure !== undefined) return [...rows, dimNode(node, asOfText(snapshot.at, l10n))];
     return snapshot.withoutMajority ? [noMajorityRow(l10n), node] : [node];
   }
@@ -241,6 +248,7 @@ function clusterChildren(
     brokersNode(cluster, shownTopics, nodes, (owner) => state.configs(owner), l10n),
     ...aclsNodes(state.acls, l10n),
     ...registryNodes(state, l10n),
+    ...deniedTopicNodes(state.deniedTopics ?? [], l10n),
     topicsNode(
       {
         topics: shownTopics,

@@ -77,6 +77,13 @@ export class ClusterFocus {
     return { openedTopics: [...focus.topics], openedGroups: [...focus.ownGroups], groups: [...focus.groups] };
   }
 
+  /** Returns the topics of the workspace that a remote cluster does not list. */
+  listAbsentTopics(topics: readonly TopicInfo[]): readonly string[] {
+    if (!this.#isRemote()) return [];
+    const listed = new Set(topics.map(({ name }) => name));
+    return this.#getWorkspace().topics.filter((name) => name !== '' && !listed.has(name));
+  }
+
   async setPatterns(patterns: readonly string[]): Promise<void> {
     await this.#update({ patterns: [...new Set(patterns)] });
   }

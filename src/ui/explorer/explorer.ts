@@ -298,6 +298,13 @@ export class Explorer implements vscode.Disposable {
     });
   }
 
+  /** The check sends requests, so a hidden view skips it. */
+  #listDeniedTopics(): readonly string[] {
+    const { cluster, focus, deniedTopics } = this.#live;
+    if (cluster === undefined || !this.isVisible) return [];
+    return focus.listAbsentTopics(cluster.topics).filter((name) => deniedTopics.has(name));
+  }
+
   get #pinnedOptions(): TreeViewOptions {
     return { ...this.#viewOptions, pinned: new Set(this.#live.focus.settings.pinned) };
   }
@@ -326,6 +333,7 @@ export class Explorer implements vscode.Disposable {
         focus: snapshot && this.#live.focus.select(snapshot.cluster.topics, snapshot.groups),
       },
       activities: this.#activities.running,
+      deniedTopics: this.#listDeniedTopics(),
       acls: this.#acls.result,
       clients: this.#clients.list.clients,
       registry: this.registry.snapshot,

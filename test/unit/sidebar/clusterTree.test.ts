@@ -5,12 +5,22 @@ import { brokerError } from '../../../src/client/errors.ts';
 import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus.ts';
 import { noSecurity, sanitizeSecuritySettings } from '../../../src/clusters/embedded/embeddedSecurity.ts';
 import { noFindings } from '../../../src/clusters/live/liveFindings.ts';
+import { selectFocus } from '../../../src/clusters/live/selectFocus.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
 import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
-import { createSnapshot, heldPartition, l10n, orders, partition, topic } from './support.ts';
+import {
+  createGroups,
+  createSnapshot,
+  heldPartition,
+  l10n,
+  orders,
+  partition,
+  retrying,
+  topic,
+} from './support.ts';
 
 const running: Extract<ClusterStatus, { readonly kind: 'running' }> = {
   kind: 'running',
@@ -58,6 +68,24 @@ function node(id: string, roots: readonly TreeNode[] = buildTree()): TreeNode {
 describe('cluster tree', () => {
   it('is empty while the cluster is stopped, so that the welcome view shows', () => {
     assert.deepEqual(buildTree({ status: { kind: 'stopped' } }), []);
+  });
+
+  it('lists the groups to check in the focus before those of other teams', () => {
+    const groups = [...'abcdez'].flatMap((groupId) =>
+      createGroups(retrying).map((group) => ({ ...group, groupId })),
+    );
+    const focus = selectFocus([], groups, { pinned: [], patterns: ['z'] }, { topics: [], groups: [] });
+    const tree = buildTree({
+      snapshot: createSnapshot({ groups }),
+      viewOptions: { ...defaultViewOptions, focus },
+    });
+    assert.equal(node('notice groups to check', tree).children[0]?.view.label, 'z');
+  });
+
+  it('names the permission that hides topics of the focus', () => {
+    const row = node('notice denied topics', buildTree({ deniedTopics: ['theirs'] }));
+    assert.equal(row.view.accessibilityLabel, 'Denied topics: 1 · no Describe permission');
+    assert.equal(row.children[0]?.view.label, 'theirs');
   });
 
   it('counts the internal partitions of a leader only while internal topics are shown', () => {
