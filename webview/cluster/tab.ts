@@ -186,10 +186,7 @@ function renderStatus(): TemplateResult {
 }
 
 function getFootnote({ embedded, isControllable }: ClusterView): string {
-  if (!isControllable)
-    return l10n.t(
-      'Kafka does not report its clients. Clients and faults need an embedded or attached Eddy cluster.',
-    );
+  if (!isControllable) return l10n.t('Clients and faults need an embedded or attached Eddy cluster.');
   if (!embedded && !frame.hostCan('editorCommands'))
     return l10n.t('For the timeline and requests, start the cluster with eddy broker --ui');
   if (!embedded)
