@@ -6,8 +6,6 @@ export interface TimeRange {
   readonly until: number;
 }
 
-const maxBuckets = 60;
-
 const second = 1_000;
 const minute = 60 * second;
 const hour = 60 * minute;
@@ -20,8 +18,8 @@ const bucketDurationsMs = [
   ...[1, 2, 7, 14, 30, 90, 365, 3_650].map((count) => count * day),
 ];
 
-/** Returns the shortest duration that covers the range with at most 60 buckets. */
-export function chooseBucketMs({ from, until }: TimeRange): number {
+/** Returns the shortest duration that covers the range with at most `maxBuckets` buckets. */
+export function chooseBucketMs({ from, until }: TimeRange, maxBuckets = 60): number {
   const length = until - from;
   const century = 36_500 * day;
   return (

@@ -22,6 +22,7 @@ export interface HistogramQuery {
   /** If true and the topic has recent records, the range ends at the current time. */
   readonly live: boolean;
   readonly now: number;
+  readonly maxBuckets?: number | undefined;
   /** The records in the list. */
   readonly records: readonly StoredRecord[];
 }
@@ -81,7 +82,7 @@ export class HistogramSampler {
     const chartRange = await findChartRange(this.#service, this.#samples, query, offsets, offsetsAtTime);
     if (chartRange === undefined) return null;
     const { range, live, future, earlyOutlierCount } = chartRange;
-    const stepMs = chooseBucketMs(range);
+    const stepMs = chooseBucketMs(range, query.maxBuckets);
     const times = bucketBoundaries(range, stepMs);
     const boundaries: ReadonlyMap<number, number>[] = [];
     for (let start = 0; start < times.length; start += maxConcurrentRequests) {

@@ -10,6 +10,7 @@ import type { Histogram, TimeRange } from './messagesProtocol.ts';
 const refreshIntervalMs = 2_000;
 /** Each new bar costs one request per partition leader. */
 const sharedRefreshIntervalMs = 30_000;
+const maxSharedBuckets = 20;
 
 type HistogramTarget = Omit<HistogramQuery, 'range' | 'now' | 'records'>;
 
@@ -82,7 +83,8 @@ export class HistogramUpdater {
     }
     this.#isRefreshing = true;
     try {
-      const histogram = await sampler.sample({ ...target, range: this.#range, now, records });
+      const maxBuckets = this.#frame.isScheduled ? maxSharedBuckets : undefined;
+      const histogram = await sampler.sample({ ...target, range: this.#range, now, records, maxBuckets });
       this.#postResult(target, histogram, null);
     } catch (error) {
       const { name, message } = toKafkaError(error);

@@ -10,6 +10,7 @@ const request = { topic: 'orders', partitions: [0, 1], range: null, live: true, 
 describe('message histogram', () => {
   it('chooses a round step that gives at most about sixty buckets', () => {
     assert.equal(chooseBucketMs({ from: 0, until: 5 * 60_000 }), 5_000);
+    assert.equal(chooseBucketMs({ from: 0, until: 5 * 60_000 }, 20), 15_000);
     assert.equal(chooseBucketMs({ from: 0, until: 20_000 }), 1_000);
     assert.equal(chooseBucketMs({ from: 0, until: 7 * 86_400_000 }), 3 * 3_600_000);
     for (const span of [1, 59_999, 3_600_000, 86_400_000, 3e11, 1.7e15]) {
