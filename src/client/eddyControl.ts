@@ -6,7 +6,7 @@ import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ConnectionPool } from './connection/connectionPool.ts';
 import { describeCluster } from './connection/metadata.ts';
 import { type KafkaError, localError, toKafkaError } from './errors.ts';
-import type { ClusterProfile } from './model.ts';
+import type { ClusterInfo, ClusterProfile } from './model.ts';
 
 export interface EddyControl {
   /**
@@ -37,6 +37,11 @@ export class EddyControlClient implements EddyControl {
   /** Returns true if the brokers list the API. The pool never sends a request that a broker does not list. */
   isSupported(): Promise<boolean> {
     return this.#pool.supports(eddyControlApi);
+  }
+
+  /** Returns the metadata without topics. It works on any Kafka, and needs no further login. */
+  async describeBrokers(): Promise<ClusterInfo> {
+    return (await describeCluster(this.#pool, [])).cluster;
   }
 
   async request<Type extends ClusterResponse['type']>(

@@ -3,11 +3,10 @@ import { isPortClosed } from '../../base/isPortClosed.ts';
 import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { BrokerAddress } from '../../client/connection/brokerConnection.ts';
-import { ConnectionPool, parseBrokerAddress } from '../../client/connection/connectionPool.ts';
-import { describeCluster } from '../../client/connection/metadata.ts';
+import { parseBrokerAddress } from '../../client/connection/connectionPool.ts';
+import { EddyControlClient } from '../../client/eddyControl.ts';
 import type { ClusterInfo, ClusterProfile } from '../../client/model.ts';
 import { isThisMachine, readEddyConfigs } from '../../clusters/embedded/probe.ts';
-import { controlClientId, eddyControlApi } from '../../protocol/messages/eddyControl.ts';
 
 export interface ClusterIdentity {
   readonly clusterId: string | undefined;
@@ -26,7 +25,7 @@ export class ClusterProbe {
   /** False if an address belongs to another machine. Such a cluster is never a local Eddy cluster. */
   readonly isLoopback: boolean;
   readonly #client: ClusterClient;
-  readonly #pool: ConnectionPool;
+  readonly #control: EddyControlClient;
   /** The last result, if the cluster is not an Eddy cluster. */
   #other: { readonly identity: ClusterIdentity; readonly at: number } | undefined;
   /** Includes the brokers of the last metadata, because a fault may have stopped the bootstrap server. */
@@ -34,8 +33,7 @@ export class ClusterProbe {
 
   constructor(profile: ClusterProfile) {
     this.#client = new ClusterClient({ profile, clientId: 'eddy-probe' });
-    // Eddy lists its control API only for this client ID.
-    this.#pool = new ConnectionPool(profile, { clientId: controlClientId });
+    this.#control = new EddyControlClient(profile);
     this.#servers = profile.bootstrapServers;
     this.isLoopback = this.#servers.every((server) => isLoopbackHost(parseBrokerAddress(server).host));
   }
@@ -44,7 +42,7 @@ export class ClusterProbe {
   async probe(): Promise<ProbeResult> {
     try {
       // This sends no request while the connection is open.
-      if (!(await this.#pool.supports(eddyControlApi))) return await this.#identifyOther();
+      if (!(await this.#control.isSupported())) return await this.#identifyOther();
       this.#other = undefined;
       return await this.#identify(await this.#client.metadata());
     } catch {
@@ -55,13 +53,13 @@ export class ClusterProbe {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#client.close(), this.#pool.close()]);
+    await Promise.all([this.#client.close(), this.#control.close()]);
   }
 
   /** Requests no topics, because the cluster may be a large one behind a tunnel. */
   async #identifyOther(): Promise<ClusterIdentity> {
     if (this.#other === undefined || Date.now() - this.#other.at >= maxOtherAgeMs) {
-      const { clusterId, brokers } = (await describeCluster(this.#pool, [])).cluster;
+      const { clusterId, brokers } = await this.#control.describeBrokers();
       this.#updateServers(brokers);
       this.#other = { identity: { clusterId, isLocalEddy: false, registryUrl: undefined }, at: Date.now() };
     }

@@ -252,7 +252,7 @@ export class LiveCluster {
     }
   }
 
-  /** A login takes four round trips, so the logins overlap with the first topic list. The poll reports errors. */
+  /** Overlaps the logins, of four round trips each, with the first topic list. The poll reports errors. */
   #connectEarly(service: ReadableCluster): void {
     const isFirstPoll = this.#metadata === undefined && this.#failure === undefined;
     if (!isFirstPoll || this.#clusters.remote === undefined || !canSchedule(service)) return;

@@ -14,7 +14,7 @@ const commitWindowMs = 10_000;
  * idle.
  */
 const idleWindowMs = 5_000;
-/** The window for samples that are several seconds apart. One commit more or less must not look like a trend. */
+/** The window for sparse samples. One commit more or less must not look like a trend. */
 const sparseWindowMs = 60_000;
 const minSpanMs = 900;
 
