@@ -17,13 +17,28 @@ export interface Demand {
 /** Called before each poll, with all known topics and groups. */
 export type DemandSelector = (topics: readonly TopicInfo[], groups: readonly GroupDetail[]) => Demand;
 
-export type MergedDemand = { readonly [Key in keyof Demand]-?: ReadonlySet<string> };
+/** `screenTopics` and `screenGroups` are from the views whose lists fit on a screen. */
+export type MergedDemand = Readonly<
+  Record<keyof Demand | 'screenTopics' | 'screenGroups', ReadonlySet<string>>
+>;
+
+/** A tree cannot know which of its rows are scrolled into view, so it declares more than this. */
+const maxScreenRows = 80;
 
 /** In the result, `topics` and `groups` include the opened ones, which come first. */
 export function mergeDemands(demands: readonly Demand[]): MergedDemand {
   const collect = (...keys: readonly (keyof Demand)[]): ReadonlySet<string> =>
     new Set(keys.flatMap((key) => demands.flatMap((demand) => demand[key] ?? [])));
+  const collectScreens = (key: keyof Demand): ReadonlySet<string> =>
+    new Set(
+      demands
+        .map((demand) => [...new Set(demand[key])])
+        .filter(({ length }) => length <= maxScreenRows)
+        .flat(),
+    );
   return {
+    screenTopics: collectScreens('topics'),
+    screenGroups: collectScreens('groups'),
     topics: collect('openedTopics', 'topics'),
     groups: collect('openedGroups', 'groups'),
     openedTopics: collect('openedTopics'),

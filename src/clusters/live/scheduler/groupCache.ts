@@ -143,20 +143,26 @@ function needsDescription(
 function toCandidate(entry: CachedGroup, demand: MergedDemand, now: number): Candidate {
   const { groupId, isPending, partitions } = entry.group;
   const partitionCount = isPending ? assumedPartitionCount : partitions.length;
-  return { name: groupId, tier: getTier(entry, demand, now), readAt: entry.readAt, partitionCount };
+  return {
+    name: groupId,
+    tier: getTier(entry.group, demand),
+    isActive: isActive(entry, now),
+    readAt: entry.readAt,
+    partitionCount,
+  };
 }
 
-function getTier(
-  { listed, group, committedAt, isUnlisted }: CachedGroup,
-  demand: MergedDemand,
-  now: number,
-): Candidate['tier'] {
-  if (demand.openedGroups.has(group.groupId)) return 'opened';
-  if (demand.groups.has(group.groupId)) return 'visible';
-  if (group.partitions.some(({ topic }) => demand.openedTopics.has(topic))) return 'visible';
-  if (group.failure?.retriable === false && !isUnlisted) return 'idle';
-  if (isUnlisted || group.lastKnown || hasMembers(listed) || hasMembers(group)) return 'active';
-  return committedAt !== undefined && now - committedAt < activeAfterCommitMs ? 'active' : 'idle';
+function getTier({ groupId, partitions }: GroupDetail, demand: MergedDemand): Candidate['tier'] {
+  if (demand.openedGroups.has(groupId)) return 'opened';
+  if (demand.screenGroups.has(groupId)) return 'visible';
+  return partitions.some(({ topic }) => demand.openedTopics.has(topic)) ? 'visible' : 'idle';
+}
+
+function isActive({ listed, group, committedAt, isUnlisted }: CachedGroup, now: number): boolean {
+  if (isUnlisted) return true;
+  if (group.failure?.retriable === false) return false;
+  if (group.lastKnown || hasMembers(listed) || hasMembers(group)) return true;
+  return committedAt !== undefined && now - committedAt < activeAfterCommitMs;
 }
 
 function hasMembers({ state }: { readonly state: string }): boolean {

@@ -45,10 +45,14 @@ export class OffsetCache {
 
   selectDue(cluster: ClusterInfo, demand: MergedDemand, round: Round): readonly string[] {
     const topics = [...demand.topics].flatMap((name) => findTopicInfo(cluster, name) ?? []);
+    const getTier = (name: string): Candidate['tier'] => {
+      if (demand.openedTopics.has(name)) return 'opened';
+      return demand.screenTopics.has(name) || !this.#topics.has(name) ? 'visible' : 'idle';
+    };
     const candidates = topics.map(
       ({ name, partitions }): Candidate => ({
         name,
-        tier: demand.openedTopics.has(name) ? 'opened' : 'visible',
+        tier: getTier(name),
         readAt: this.#topics.get(name)?.at,
         partitionCount: partitions.length,
       }),

@@ -18,7 +18,9 @@ export interface Round {
 /** A topic or a group. */
 export interface Candidate {
   readonly name: string;
-  readonly tier: 'opened' | 'visible' | 'active' | 'idle';
+  readonly tier: 'opened' | 'visible' | 'idle';
+  /** True for a group that can stall or is changing. It is read often, regardless of its tier. */
+  readonly isActive?: boolean;
   /** The time of the last attempt to read it. */
   readonly readAt: number | undefined;
   readonly partitionCount: number;
@@ -69,7 +71,12 @@ export function selectDue(
   if (kind === 'missing') return names;
   const total = candidates.reduce((sum, { partitionCount }) => sum + Math.max(1, partitionCount), 0);
   if (total <= maxPartitionsWithoutTurns) return candidates.map(({ name }) => name);
-  names.push(...take('active'));
+  names.push(
+    ...takeOldest(
+      due.filter(({ isActive }) => isActive),
+      maxPartitions.active,
+    ),
+  );
   if (kind === 'full') names.push(...take('idle'));
   if (hasReserve)
     names.push(

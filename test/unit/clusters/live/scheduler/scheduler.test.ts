@@ -76,6 +76,20 @@ describe('the scheduler of a shared cluster', () => {
     assert.equal(fake.count(/^g\d$/), 20);
   });
 
+  it('lets the rows of a list that exceeds a screen take turns', async () => {
+    await start({ topics: Array.from({ length: 200 }, (_, index) => `t${1_000 + index}`) });
+    assert.equal(live.snapshot?.offsetsAt?.has('t1199'), true);
+    await advanceSeconds(96);
+    assert.equal(fake.count(/^t1199$/), 1);
+  });
+
+  it('reads a group with members in every round, also in a large focus', async () => {
+    await start({ openedGroups: Array.from({ length: 300 }, (_, index) => `g${index}`) });
+    fake.states.set('g299', 'Stable');
+    await advanceSeconds(24);
+    assert.equal(fake.count(/^g299$/), 3);
+  });
+
   it('marks a group as pending until it has been read', async () => {
     await start({}, 600, 600);
     assert.deepEqual([findGroup('g599')?.isPending, findGroup('g599')?.progress], [true, undefined]);
