@@ -4,7 +4,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
-import { listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
+import { groupsByTopic, listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail } from '../../client/model.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
@@ -178,12 +178,14 @@ async function checkName({ service }: ClusterHandle, name: string, root: string)
 }
 
 /** With a topic, returns only its groups, and their progress in it. */
-async function listGroups({ service, findings }: ClusterHandle, topic?: string) {
-  const groups = await findings.progress.addProgress(await service.describeGroups(), {
-    readsMessages: 'stalls',
-  });
-  if (topic === undefined) return groups.map(summarizeGroup);
-  return groups.flatMap((group) => {
+export async function listGroups({ service, findings }: ClusterHandle, topic?: string) {
+  const described = await service.describeGroups();
+  if (topic === undefined)
+    return (await findings.progress.addProgress(described, { readsMessages: 'stalls' })).map(summarizeGroup);
+  // A consumer that has left without a commit appears only in the progress.
+  const estimated = await findings.progress.addProgress(described, { readsMessages: false });
+  const readers = (groupsByTopic(estimated).get(topic) ?? []).map(({ group }) => group);
+  return (await findings.progress.addProgress(readers)).flatMap((group) => {
     const partitions = group.progress?.partitions.filter((item) => item.topic === topic) ?? [];
     const isSubscribed = group.members.some(({ subscribedTopics }) => subscribedTopics?.includes(topic));
     if (partitions.length === 0 && !isSubscribed) return [];
