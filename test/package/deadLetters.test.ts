@@ -179,6 +179,23 @@ describe('dead letters', () => {
     assert.deepEqual([deadLetters, hasDeadLetterGap], [undefined, true]);
   });
 
+  it('does not take a missing key as evidence for one of several equal messages', async () => {
+    await start();
+    await client.produce([Buffer.from('lid'), undefined].map((key) => ({ topic: 'pots', key, value: vase })));
+    await client.produce([{ topic: 'pots-dlt', value: vase }]);
+    assert.equal((await readHistory('pots-dlt', 0)).original, undefined);
+  });
+
+  it('does not link a copy to a message with another key if older messages were not searched', async () => {
+    await start();
+    const failed = { topic: 'pots', key: Buffer.from('lid'), value: vase };
+    const flood = Array.from({ length: maxSearchedMessages }, () => ({ topic: 'pots', value }));
+    await client.produce([failed, ...flood, { ...failed, key: Buffer.from('handle') }]);
+    await client.produce([{ ...failed, topic: 'pots-dlt' }]);
+    assert.equal((await readHistory('pots-dlt', 0)).original, undefined);
+    assert.equal((await readHistory('pots', 4)).hasDeadLetterGap, true);
+  });
+
   it('marks the original in JSON, and only the group that has failed', async () => {
     await start();
     const named = toLetter('pots-dlt', 1);

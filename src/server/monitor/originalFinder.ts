@@ -72,10 +72,12 @@ export class OriginalFinder {
     const equal = candidates.byValueHash.get(hashBytes(letter.value)) ?? [];
     if (equal.length > maxEqualValues) return 'gap';
     let matches = equal.filter(({ timestamp }) => timestamp <= letter.timestamp);
-    if (matches.length === 0) return notFound;
-    if (matches.length > 1) matches = matches.filter((match) => match.keyHash === keyHash);
+    // An application can drop or replace the key, so it is compared only if the value can be ambiguous.
+    const isAmbiguous = matches.length > 1 || candidates.hasOlderMessages;
+    if (isAmbiguous && letter.key !== null) matches = matches.filter((match) => match.keyHash === keyHash);
     const [match, other] = matches;
-    return match === undefined || other !== undefined ? undefined : toOrigin(match, 'value');
+    if (match === undefined) return notFound;
+    return other === undefined ? toOrigin(match, 'value') : undefined;
   }
 
   #findOwner(topic: string): string | undefined {
