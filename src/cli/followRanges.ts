@@ -4,6 +4,7 @@
  */
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isPattern } from '../base/wildcard.ts';
 import { partitionKey } from '../client/connection/metadata.ts';
 import {
   maxMergedPartitions,
@@ -121,8 +122,10 @@ function waitForPartitions(
 ): Promise<readonly PartitionOffset[]> {
   const isSelected = (item: TopicPartition): boolean =>
     scope.partitions?.has(item.partition) !== false && isNew(item);
+  // Only a pattern needs the list of all topics, which is large on a shared cluster.
+  const names = scope.topics.some(isPattern) ? undefined : scope.topics;
   const find = async (): Promise<readonly PartitionOffset[]> => {
-    const topics = selectTopics((await service.metadata()).topics, scope.topics)
+    const topics = selectTopics((await service.metadata(names)).topics, scope.topics)
       .selected.filter(({ name, partitions }) =>
         partitions.some(({ partition }) => isSelected({ topic: name, partition })),
       )

@@ -16,7 +16,7 @@ export async function awaitTopic(
 ): Promise<TopicInfo | undefined> {
   while (shouldWait()) {
     // Errors are ignored, because the cluster may recover.
-    const topics = await service.metadata().then(
+    const topics = await service.metadata([name]).then(
       (cluster) => cluster.topics,
       () => [],
     );

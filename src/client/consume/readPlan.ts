@@ -83,7 +83,7 @@ export function describeBlocked({ blocked }: ReadPlan): string | undefined {
 export function withUncommitted(service: ReadService): ReadService {
   return {
     admin: service.admin,
-    metadata: () => service.metadata(),
+    metadata: (topics) => service.metadata(topics),
     offsets: (topics) => service.offsets(topics),
     offsetsForTime: (partitions, timestamp) => service.offsetsForTime(partitions, timestamp),
     read: (options, handlers) => service.read({ ...options, isolation: 'read_uncommitted' }, handlers),
