@@ -19,7 +19,13 @@ import {
   roundTripMs,
   type ViewVariant,
 } from '../interop/sharedCluster/observedView.ts';
-import { listTeams, stuckGroup, teamTopic, topicsPerTeam } from '../interop/sharedCluster/teams.ts';
+import {
+  listTeams,
+  minuteGroup,
+  stuckGroup,
+  teamTopic,
+  topicsPerTeam,
+} from '../interop/sharedCluster/teams.ts';
 import { connectClient } from './idleGroups.ts';
 import { options } from './options.ts';
 import { peakResidentBytes } from './processes.ts';
@@ -34,12 +40,15 @@ interface Observation {
   readonly startedAtMs: number;
   /** When each stuck group and each of the `screens` first appeared. */
   readonly shownAtMs: ReadonlyMap<string, number>;
+  /** The time from the start until `minuteGroup` was last shown as stuck, or 0 if it never was. */
+  readonly learningMs: number;
   readonly initial: readonly Exchange[];
   readonly steady: readonly Exchange[];
   readonly peakBytes: number;
 }
 
 const initialMs = 180_000;
+/** Includes one reload of the large cluster's topic list. */
 const steadyMinutes = 2;
 /** The starts of the variants must not compete for the CPU. */
 const staggerMs = 8_000;
@@ -115,19 +124,23 @@ async function observe(variant: ViewVariant, browser: Browser): Promise<Observat
   const steadyFromMs = startedAtMs + initialMs;
   const untilMs = steadyFromMs + steadyMinutes * 60_000;
   const shownAtMs = new Map<string, number>();
+  let learningMs = 0;
   try {
     while (performance.now() < untilMs) {
       const lines = await readLines();
       const shown = Object.entries(screens)
         .filter(([, isShown]) => isShown(lines))
         .map(([name]) => name);
-      for (const name of [...shown, ...listStuckGroups(lines)])
+      const stuckGroups = listStuckGroups(lines);
+      if (stuckGroups.includes(minuteGroup)) learningMs = performance.now() - startedAtMs;
+      for (const name of [...shown, ...stuckGroups])
         if (!shownAtMs.has(name)) shownAtMs.set(name, performance.now());
       await sleep(shownAtMs.has('data') ? 1_000 : 50);
     }
     return {
       startedAtMs,
       shownAtMs,
+      learningMs,
       initial: proxy.listExchanges(0, steadyFromMs),
       steady: proxy.listExchanges(steadyFromMs, untilMs),
       peakBytes: processId === undefined ? Number.NaN : peakResidentBytes([processId]),
@@ -162,12 +175,12 @@ async function runLateGroup(servers: string, round: Promise<unknown>): Promise<n
 type RoundResult = Observation & { readonly stalledAtMs: number };
 
 function listFalseAlarms({ shownAtMs, startedAtMs, stalledAtMs }: RoundResult): readonly string[] {
-  const isCorrect = (name: string, atMs: number): boolean => {
+  const isExpected = (name: string, atMs: number): boolean => {
     if (name === lateGroup) return atMs > stalledAtMs;
-    return name === 'data' || name === stuckGroup || name.includes('-late-');
+    return ['data', stuckGroup, minuteGroup].includes(name) || name.includes('-late-');
   };
   return [...shownAtMs]
-    .filter(([name, atMs]) => !isCorrect(name, atMs))
+    .filter(([name, atMs]) => !isExpected(name, atMs))
     .map(([name, atMs]) => `${name} after ${Math.round((atMs - startedAtMs) / 1_000)} s`);
 }
 
@@ -195,11 +208,13 @@ function printTable(view: ViewVariant['view'], results: readonly RoundResult[]):
     30,
     secondsUntil(lateGroup, 'stalledAtMs'),
   );
+  // The interval is known after two commits.
   printMeasure(
-    'false alarms (an outage, or a healthy group shown as stuck)',
-    0,
-    (result) => listFalseAlarms(result).length,
+    'a group that commits once a minute looks stuck until, s',
+    120,
+    ({ learningMs }) => learningMs / 1_000,
   );
+  printMeasure('other false alarms of a stall or an outage', 0, (result) => listFalseAlarms(result).length);
   if (view === 'dashboard')
     printMeasure('peak memory of eddy ui, MB', 200, ({ peakBytes }) => peakBytes / megabyte);
   for (const unit of ['requests', 'bytes'] as const) {

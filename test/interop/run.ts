@@ -24,6 +24,7 @@ const explorer = 'test/interop/explorer/*.test.ts';
 const containers = 'test/interop/containers/*.test.ts';
 const logins = 'test/interop/logins/*.test.ts';
 const browser = 'test/interop/browser/*.test.ts';
+const sharedCluster = 'test/interop/sharedCluster/*.test.ts';
 const diagnosis = 'test/interop/diagnosis/*.test.ts';
 /** The tests of the requests that the explorer, the dashboard and `.kafka` files send to any cluster. */
 const externalClusterTests = [
@@ -61,6 +62,7 @@ const queues: readonly (readonly Step[])[] = [
     ],
     ['Apache Kafka 4.4 with authentication and ACLs: the explorer', () => runTests(eddyCluster(), logins)],
     ['The dashboard of the npm package in a browser', () => runTests(eddyCluster(), browser)],
+    ['Apache Kafka 4.4: the traffic of untouched views', () => runTests(eddyCluster(), sharedCluster)],
   ],
   [
     ['Eddy’s messages against the definitions of Kafka 4.4', checkProtocol],

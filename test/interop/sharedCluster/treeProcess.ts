@@ -5,11 +5,12 @@
  */
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
 import { resolveUiProfile } from '../../../src/cli/ui/connectProfile.ts';
 import { openFolderServices } from '../../../src/cli/ui/folderServices.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { LintThread } from '../../../src/host/lintThread.ts';
-import { l10n, TreeItemCollapsibleState, treeProviders, user, withStubs } from '../../unit/ui/fakeVscode.ts';
+import { TreeItemCollapsibleState, treeProviders, user, withStubs } from '../../unit/ui/fakeVscode.ts';
 
 const { Explorer } = await import('../../../src/ui/explorer/explorer.ts');
 const profile = await resolveUiProfile({ config: process.argv[2] });
@@ -25,7 +26,7 @@ const services = await openFolderServices({
   warn: console.error,
   scanner: new LintThread(join(import.meta.dirname, '../../../dist/lintWorker.cjs')),
 });
-const { access, live, findings } = services.getInputs({ l10n, translations: {} }).cluster;
+const { access, live, findings } = services.getInputs({ l10n: englishFormatter, translations: {} }).cluster;
 const remote = { ...profile, readOnly: true, protocol: 'SASL_PLAINTEXT' };
 const clusters = withStubs({
   get current() {
