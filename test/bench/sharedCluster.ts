@@ -58,7 +58,8 @@ const views = ['dashboard', 'tree'] as const;
 const columns = [
   { title: 'empty folder', size: 'large', hasWorkspace: false },
   { title: 'workspace', size: 'large', hasWorkspace: true },
-  { title: 'same, 150 topics', size: 'small', hasWorkspace: true },
+  { title: 'empty, 150', size: 'small', hasWorkspace: false },
+  { title: 'workspace, 150', size: 'small', hasWorkspace: true },
 ] as const;
 const screens = {
   data: hasData,
@@ -218,16 +219,11 @@ function printTable(view: ViewVariant['view'], results: readonly RoundResult[]):
   if (view === 'dashboard')
     printMeasure('peak memory of eddy ui, MB', 200, ({ peakBytes }) => peakBytes / megabyte);
   for (const unit of ['requests', 'bytes'] as const) {
-    const [, large = Number.NaN, small = Number.NaN] = results.map(
-      ({ steady }) => countTraffic(steady)[unit],
-    );
-    printRow(
-      `growth of the steady ${unit} from 150 to 1,500 topics`,
-      '',
-      checkTarget(large / small, 2),
-      '',
-      '2',
-    );
+    const counts = results.map(({ steady }) => countTraffic(steady)[unit]);
+    const cells = counts
+      .slice(0, 2)
+      .map((large, index) => checkTarget(large / (counts[index + 2] ?? Number.NaN), 2));
+    printRow(`growth of the steady ${unit} from 150 to 1,500 topics`, ...cells, '', '', '2');
   }
 }
 
