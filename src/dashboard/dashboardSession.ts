@@ -111,7 +111,7 @@ export class DashboardSession implements DashboardFrame {
     return this.#view;
   }
 
-  isTopicDenied(name: string): boolean {
+  isTopicDenied(name: string): boolean | undefined {
     return this.cluster !== undefined && this.#deps.live.deniedTopics.has(name);
   }
 

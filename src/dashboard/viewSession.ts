@@ -44,8 +44,8 @@ export interface DashboardFrame {
   readonly isScheduled?: boolean;
   /** The selected view. */
   readonly view: DashboardViewId;
-  /** Returns true if a name is missing from `cluster` because the user may not describe it. */
-  isTopicDenied(name: string): boolean;
+  /** Returns true if `cluster` omits the name for lack of permission, and undefined until that is known. */
+  isTopicDenied(name: string): boolean | undefined;
   post(message: DashboardUpdate): void;
   /** Posts a message unless it equals the last message of its type. */
   postIfChanged(message: DashboardUpdate): void;

@@ -230,8 +230,10 @@ class GraphBuilder {
 
   #getState(topic: string): TopicNode['state'] {
     if (this.#cluster === undefined) return 'unknown';
-    if (this.#cluster.isDenied?.(topic)) return 'denied';
-    return this.#clusterTopics.has(topic) ? 'exists' : 'missing';
+    if (this.#clusterTopics.has(topic)) return 'exists';
+    const { isDenied = () => false } = this.#cluster;
+    if (isDenied(topic) === undefined) return 'unknown';
+    return isDenied(topic) ? 'denied' : 'missing';
   }
 }
 

@@ -56,8 +56,8 @@ export interface TopicNode {
   readonly id: string;
   readonly name: string;
   /**
-   * `missing`: the code uses the topic, and the cluster lacks it. `unknown`: no cluster is running.
-   * `denied`: the user lacks the Describe permission, so the topic may exist.
+   * `missing`: the code uses the topic, and the cluster lacks it. `denied`: the user lacks the Describe
+   * permission, so the topic may exist. `unknown`: no cluster is running, or the permission is not known yet.
    */
   readonly state: 'exists' | 'missing' | 'unknown' | 'denied';
   readonly messageCount: number | undefined;
@@ -153,6 +153,11 @@ export interface FlowEdge {
   readonly readings: readonly FlowReading[];
 }
 
+export interface FlowDeadLetter extends LatestDeadLetter {
+  /** The time of the read, if the topic has changed since then. */
+  readonly staleAt?: number;
+}
+
 export interface FlowGraph {
   /** Sorted by ID, so that an unchanged graph has an unchanged layout. */
   readonly nodes: readonly FlowNode[];
@@ -162,7 +167,7 @@ export interface FlowGraph {
   /** The findings that no reading shows, such as those of publishers, worst first. */
   readonly otherProblems: readonly FlowProblem[];
   /** Newest first. A topic that has not been read is omitted. */
-  readonly latestDeadLetters?: readonly LatestDeadLetter[];
+  readonly latestDeadLetters?: readonly FlowDeadLetter[];
   /** Only an Eddy cluster reports who publishes. */
   readonly publishersFrom: 'traffic' | 'code';
 }

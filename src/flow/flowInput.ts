@@ -33,8 +33,8 @@ export interface ServiceIds {
 export interface FlowCluster {
   /** All topics. The graph omits the internal ones. */
   readonly topics: readonly FlowTopic[];
-  /** Returns true if `topics` omits the name because the user lacks the Describe permission. */
-  isDenied?(topic: string): boolean;
+  /** Returns true if `topics` omits the name for lack of permission, and undefined until that is known. */
+  isDenied?(topic: string): boolean | undefined;
   readonly groups: readonly FlowGroup[];
   /** Undefined if the cluster does not report publishers. */
   readonly publishers: readonly FlowPublisher[] | undefined;

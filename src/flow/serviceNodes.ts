@@ -107,7 +107,8 @@ export class ServiceNodes {
     // Many producers connect only for their first message, and close a connection that is idle.
     if (!isReader) return 'unknown';
     // The group of a denied topic is probably hidden too.
-    if ([...service.topics.reads].some((topic) => this.#cluster?.isDenied?.(topic))) return 'unknown';
+    const { isDenied = () => false } = this.#cluster;
+    if ([...service.topics.reads].some((topic) => isDenied(topic) !== false)) return 'unknown';
     if ((service.ids?.groupIds.length ?? 0) > 0 || clients.size > 0) return 'notRunning';
     // The service may read without a group. Only an Eddy cluster shows that no such client is connected.
     return this.#cluster.publishers === undefined || this.#hasUnassignedClient ? 'unknown' : 'notRunning';

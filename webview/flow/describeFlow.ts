@@ -10,7 +10,7 @@ import type {
   TopicNode,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
-import { describeReadingStatus } from './describeState.ts';
+import { describeReadingStatus, describeReason } from './describeState.ts';
 import { isWorking, listDeadLetters, listServices, listTopics } from './flowRows.ts';
 
 export interface Headline {
@@ -22,6 +22,8 @@ export interface Headline {
 
 export interface FlowCluster extends Pick<ClusterSummary, 'status' | 'staleGroups'> {
   readonly isResponding: boolean;
+  /** True if the graph contains only the focus. */
+  readonly isNarrowed?: boolean | undefined;
 }
 
 const maxListedNames = 3;
@@ -35,7 +37,7 @@ export function describeFlow(graph: FlowGraph, cluster: FlowCluster, numbers: Nu
     const details = [l10n.t('This is the last known state.')];
     return { isWarning: true, lead: l10n.t('The cluster is not responding.'), details };
   }
-  const groups = describeGroups(graph, numbers);
+  const groups = describeGroups(graph, cluster, numbers);
   const warnings = listWarnings(graph, numbers);
   const notes = listNotes(graph, numbers);
   const outages = listOutages(graph, cluster, numbers);
@@ -68,9 +70,11 @@ export function describeForAnnouncement({ readings }: FlowGraph): string {
   return stopped.size === 0 ? attention : `${attention} ${l10n.t('Stopped: {0}.', listNames(stopped))}`;
 }
 
-function describeGroups(graph: FlowGraph, numbers: NumberFormatter): Headline {
+function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: NumberFormatter): Headline {
   const { readings } = graph;
   const total = toGroupIds(readings).size;
+  if (total === 0 && isNarrowed)
+    return { isWarning: false, lead: l10n.t('No known group reads the topics in the focus.'), details: [] };
   if (total === 0) return { isWarning: false, lead: l10n.t('No consumer group is reading.'), details: [] };
   const count = (some: readonly FlowReading[]): [string, string] => [
     numbers.count(toGroupIds(some).size),
@@ -147,13 +151,14 @@ function listWarnings(graph: FlowGraph, numbers: NumberFormatter): string[] {
     warnings.push(l10n.t('Other problems: {0}.', numbers.count(moreProblems.length)));
   for (const { name, mismatchedWith = '' } of listTopics(graph))
     if (name < mismatchedWith) warnings.push(l10n.t('Mismatched topics: {0} and {1}.', name, mismatchedWith));
-  const deadLetters = listTopics(graph)
-    .flatMap((topic): readonly Pick<TopicNode, 'messageCount'>[] =>
+  const deadLetterTopics = listTopics(graph).flatMap(
+    (topic): readonly Pick<TopicNode, 'messageCount' | 'facts'>[] =>
       topic.isDeadLetter ? [topic] : listDeadLetters(topic),
-    )
-    .reduce((sum, { messageCount = 0 }) => sum + messageCount, 0);
-  if (deadLetters > 0) warnings.push(l10n.t('Dead letters: {0}.', numbers.count(deadLetters)));
-  const reason = graph.latestDeadLetters?.[0]?.reason;
+  );
+  const deadLetters = deadLetterTopics.reduce((sum, { messageCount = 0 }) => sum + messageCount, 0);
+  const prefix = deadLetterTopics.some(({ facts }) => facts?.isApproximate) ? '~' : '';
+  if (deadLetters > 0) warnings.push(l10n.t('Dead letters: {0}.', prefix + numbers.count(deadLetters)));
+  const reason = describeReason(graph.latestDeadLetters?.[0]);
   if (deadLetters > 0 && reason !== undefined)
     warnings.push(l10n.t('Latest reason: {0}.', reason.replace(/\.$/, '')));
   return warnings;

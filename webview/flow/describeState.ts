@@ -1,7 +1,13 @@
 /** The labels for the state of a group or a topic, shared by the headline, the picture and the tables. */
 import * as l10n from '@vscode/l10n';
-import type { FlowReading, TopicNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FlowDeadLetter, FlowReading, TopicNode } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeStatus } from '../../src/diagnosis/progress/describeProgress.ts';
+import { formatClock } from '../format.ts';
+
+export function describeReason(letter: FlowDeadLetter | undefined): string | undefined {
+  if (letter?.reason === undefined || letter.staleAt === undefined) return letter?.reason;
+  return `${letter.reason} (${l10n.t('as of {0}', formatClock(letter.staleAt))})`;
+}
 
 export function describeReadingStatus(reading: FlowReading): string {
   if (reading.unreadReason === 'pending') return l10n.t('not loaded yet');

@@ -17,7 +17,11 @@ import { renderLink } from './flowTable.ts';
 export const filterId = 'flow-filter';
 
 export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult {
-  const cluster = { ...frame.cluster.value, isResponding: !state.isStale.value };
+  const cluster = {
+    ...frame.cluster.value,
+    isResponding: !state.isStale.value,
+    isNarrowed: snapshot.focus?.isNarrowed,
+  };
   const graph = state.focusedGraph.value ?? snapshot.graph;
   const { isWarning, lead, details } = describeFlow(graph, cluster, frame.numbers.value);
   const rest = details.join(' ');

@@ -65,7 +65,7 @@ function renderTopics(
   { query, topics }: MessagesState,
 ): TemplateResult | typeof nothing {
   const { names, missing, denied, omitted } = topics;
-  if (denied !== undefined && names.length > 0)
+  if (denied !== undefined && names.length > 0 && omitted === 0)
     return renderWarning(l10n.t('{0}: {1}', denied, l10n.t('no Describe permission')));
   if (!isTopicList(query.topic) || names.length === 0) return nothing;
   const count = numbers.count(names.length);

@@ -113,7 +113,7 @@ function renderTopicStatus(info: DraftInfo): TemplateResult {
   if (info.exists) {
     return html`<span>${l10n.t('partitions: {0}, replicas: {1}', info.partitions, info.replicas)}</span>`;
   }
-  if (info.isDenied) {
+  if (info.access === 'denied') {
     return html`<span class="fact bad">${icon('error')}<span>${l10n.t('no Describe permission')}</span></span>`;
   }
   if (info.creationError !== null && /<[^<>]+>/.test(info.topic)) {
@@ -125,6 +125,7 @@ function renderTopicStatus(info: DraftInfo): TemplateResult {
         >${l10n.t('This topic cannot be created.')} ${info.creationError}</span
       ></span>`;
   }
+  if (info.access === 'unchecked') return html`<span>${l10n.t('Looking up topic {0}…', info.topic)}</span>`;
   if (getSetUpStep() !== undefined) return html`<span>${l10n.t('This topic does not exist yet.')}</span>`;
   return html`<span class="fact warn">${icon('warning')}<span>${l10n.t('This topic does not exist yet.')}</span></span>
     ${button({

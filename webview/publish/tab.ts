@@ -72,7 +72,7 @@ function getDisabledReason(): string | undefined {
   if (topic === '') {
     return l10n.t('Select a topic to publish to');
   }
-  if (info?.isDenied && info.topic === topic)
+  if (info?.access === 'denied' && info.topic === topic)
     return l10n.t(
       'No Describe permission on topic "{0}". Check the name, or ask an administrator of the cluster.',
       topic,
@@ -80,6 +80,7 @@ function getDisabledReason(): string | undefined {
   if (info === null || info.topic !== topic || getSetUpStep() !== undefined) {
     return undefined;
   }
+  if (info.access === 'unchecked') return l10n.t('Looking up topic {0}…', topic);
   if (!info.exists) {
     return l10n.t('Topic {0} does not exist. Create it first.', topic);
   }

@@ -81,6 +81,7 @@ export class LiveCluster {
     this.focus = new ClusterFocus(() => clusters.remote !== undefined, focusSources);
     this.#disposables.addAll(
       this.focus,
+      this.deniedTopics,
       this.deniedTopics.onDidChange(() => this.#fireChange()),
       this.focus.onDidChange(() => {
         this.#fireChange();
@@ -285,7 +286,10 @@ export class LiveCluster {
   }
 
   #collectDemand({ topics }: ClusterInfo, groups: readonly GroupDetail[]): MergedDemand {
-    this.#demand = mergeDemands([...this.#watchers].map(({ select }) => select(topics, groups)));
+    const demands = [...this.#watchers].map(({ select }) => select(topics, groups));
+    // The next complete topic list can be minutes away.
+    if (this.#scheduler !== undefined) demands.push({ topics: this.deniedTopics.listMissing() });
+    this.#demand = mergeDemands(demands);
     return this.#demand;
   }
 

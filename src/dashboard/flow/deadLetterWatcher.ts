@@ -5,14 +5,14 @@ import {
   readLatestDeadLetter,
 } from '../../client/diagnosis/latestDeadLetter.ts';
 import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
-import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
+import type { FlowDeadLetter } from '../../flow/flowGraph.ts';
 import type { SessionConnection } from '../viewSession.ts';
 
 interface Entry {
   /** The topic's ID and offsets at the time of the read. */
   readonly version: string;
   readonly at: number;
-  readonly letter: LatestDeadLetter | undefined;
+  letter: FlowDeadLetter | undefined;
 }
 
 const retryDelayMs = 30_000;
@@ -25,7 +25,7 @@ export class DeadLetterWatcher {
   #lastReadAt = 0;
 
   /** Newest first. */
-  get letters(): readonly LatestDeadLetter[] {
+  get letters(): readonly FlowDeadLetter[] {
     return [...this.#entries.values()]
       .flatMap(({ letter }) => letter ?? [])
       .sort((a, b) => b.timestamp - a.timestamp);
@@ -56,17 +56,20 @@ export class DeadLetterWatcher {
         ({ entry, version }) =>
           entry?.version !== version || (entry.letter === undefined && at - entry.at > retryDelayMs),
       )
-      .sort((a, b) => (a.entry?.at ?? 0) - (b.entry?.at ?? 0))
-      .slice(0, maxDeadLetterTopics);
+      .sort((a, b) => (a.entry?.at ?? 0) - (b.entry?.at ?? 0));
     const isIntervalOver = at - this.#lastReadAt >= sharedIntervalMs;
-    const due = changed.filter(
-      ({ entry }, index) => focus === undefined || entry === undefined || (index === 0 && isIntervalOver),
-    );
+    const due = changed
+      .slice(0, maxDeadLetterTopics)
+      .filter(
+        ({ entry }, index) => focus === undefined || entry === undefined || (index === 0 && isIntervalOver),
+      );
     if (due.length > 0) this.#lastReadAt = at;
+    for (const { entry } of changed.filter((topic) => !due.includes(topic)))
+      if (entry?.letter !== undefined) entry.letter = { ...entry.letter, staleAt: entry.at };
     this.#isReading = true;
     for (const { name, ranges, version } of due)
       this.#entries.set(name, { version, at, letter: await readLatestDeadLetter(service, ranges) });
     this.#isReading = false;
-    return removed.length + due.length > 0;
+    return removed.length + changed.length > 0;
   }
 }

@@ -85,7 +85,7 @@ export class FlowSession implements ViewSession {
     this.#outdatedOffsets = live.snapshot?.offsets;
     this.#subscriptions = [
       live.watch((topics, groups) => this.#getDemand(topics, groups)),
-      live.deniedTopics.onDidChange(() => this.sendInitialState()),
+      live.deniedTopics.onDidChange(() => this.#update()),
       findings.watch(),
       flowCode.onDidChange(() => this.#update()),
     ];

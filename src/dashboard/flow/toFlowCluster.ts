@@ -6,6 +6,7 @@ import {
   type PolledGroup,
   withLastWarning,
 } from '../../clusters/live/clusterSnapshot.ts';
+import type { DeniedTopics } from '../../clusters/live/deniedTopics.ts';
 import type { FlowCluster, FlowFinding, FlowGroup, FlowPublisher } from '../../flow/flowInput.ts';
 
 /**
@@ -16,7 +17,7 @@ export function toFlowCluster(
   snapshot: ClusterSnapshot,
   publishers: readonly FlowPublisher[] | undefined,
   findings: readonly FlowFinding[],
-  deniedTopics: Pick<ReadonlySet<string>, 'has'>,
+  deniedTopics: Pick<DeniedTopics, 'has'>,
 ): FlowCluster {
   const { cluster, groups, messageCounts = [], offsetsAt, topicDetails } = snapshot;
   const ifStale = (at: number | undefined): number | undefined => (isStale(snapshot, at) ? at : undefined);

@@ -115,8 +115,8 @@ export interface DraftInfo {
   readonly nameProblem: TopicNameProblem | null;
   /** The localized reason why this topic may not be created. null if it may be created or already exists. */
   readonly creationError: string | null;
-  /** True if the user may not describe the topic. `exists` is then false, although the topic may exist. */
-  readonly isDenied?: boolean;
+  /** The state of the Describe permission, if the topic may exist although `exists` is false. */
+  readonly access?: 'denied' | 'unchecked';
 }
 
 /** The linter's result for a topic name. */

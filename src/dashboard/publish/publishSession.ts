@@ -389,8 +389,9 @@ export class PublishSession implements ViewSession {
     const { topic, key, keyFormat } = this.#inspectedFields;
     const info = this.#inspectDraft(topic, key, keyFormat);
     if (info === undefined) return;
-    const isDenied = !info.exists && this.#frame.isTopicDenied(topic);
-    this.#frame.postIfChanged({ type: 'draftInfo', info: isDenied ? { ...info, isDenied } : info });
+    const isDenied = !info.exists && topic !== '' && this.#frame.isTopicDenied(topic);
+    const access = isDenied ? 'denied' : 'unchecked';
+    this.#frame.postIfChanged({ type: 'draftInfo', info: isDenied === false ? info : { ...info, access } });
   }
 
   #inspectDraft(topic: string, key: string, keyFormat: string): DraftInfo | undefined {

@@ -159,7 +159,9 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     cluster: string,
     isOnlyOneOnLine: boolean,
   ): vscode.Command {
-    if (groups === undefined && this.#watch.isDenied(topic)) {
+    const isDenied = groups === undefined && this.#watch.isDenied(topic);
+    if (isDenied === undefined) return { title: this.#l10n.t('Looking up topic {0}…', topic), command: '' };
+    if (isDenied) {
       const title = this.#l10n.t('{0}: {1}', topic, this.#l10n.t('no Describe permission'));
       return { title, tooltip: formatDeniedTopic(topic, this.#l10n), command: '' };
     }

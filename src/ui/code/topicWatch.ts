@@ -55,8 +55,8 @@ export class TopicWatch implements vscode.Disposable {
     return this.#summaries?.get(topic);
   }
 
-  /** Returns true if the topic has no summary because the user may not describe it. */
-  isDenied(topic: string): boolean {
+  /** Returns true if the topic has no summary for lack of permission, and undefined until that is known. */
+  isDenied(topic: string): boolean | undefined {
     return this.#live.deniedTopics.has(topic);
   }
 

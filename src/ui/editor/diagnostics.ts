@@ -115,7 +115,10 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
       const usesOtherCluster = profile && checkClusterGuard(clusterAt(file, entry), profile, vscode.l10n);
       return usesOtherCluster ? [] : [shiftSpan(topic, entry.start)];
     });
-    return unknownTopics.slice(0, maxDiagnostics).map((topic) => {
+    const checked = unknownTopics
+      .slice(0, maxDiagnostics)
+      .filter(({ text }) => topics.isDenied(text) !== undefined);
+    return checked.map((topic) => {
       const { message, severity } = this.#describeUnknownTopic(topic.text);
       const diagnostic = new vscode.Diagnostic(spanToRange(document, topic), message, severity);
       diagnostic.source = source;

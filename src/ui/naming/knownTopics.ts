@@ -40,8 +40,8 @@ export class KnownTopics implements vscode.Disposable {
     return this.#names !== undefined;
   }
 
-  /** Returns true if the name is missing because the user may not describe it. */
-  isDenied(name: string): boolean {
+  /** Returns true if the name is missing for lack of permission, and undefined until that is known. */
+  isDenied(name: string): boolean | undefined {
     return this.#live.deniedTopics.has(name);
   }
 

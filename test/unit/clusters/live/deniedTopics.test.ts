@@ -12,20 +12,38 @@ describe('DeniedTopics', () => {
     const topics = new DeniedTopics(() => connection.service);
     const listDenied = () => ['orders', 'salaries'].filter((name) => topics.has(name));
     const render = async () => {
+      const subscription = topics.onDidChange(listDenied);
       listDenied();
-      await clock.advance(1);
+      await clock.advance(1_500);
+      subscription.dispose();
       return listDenied();
     };
     return { requests: listDeniedTopics.mock, connection, topics, render };
   }
 
-  it('checks the names of a view with one request, and reports the change once', async () => {
+  it('checks the names of a view with one request', async () => {
     const { requests, topics, render } = setUp();
+    await render();
     const listener = mock.fn();
     topics.onDidChange(listener);
-    await render();
     mock.timers.tick(60_000);
-    assert.deepEqual([await render(), requests.callCount(), listener.mock.callCount()], [['salaries'], 1, 1]);
+    assert.deepEqual([await render(), requests.callCount(), listener.mock.callCount()], [['salaries'], 1, 0]);
+  });
+
+  it('checks only the name at which the user stops typing', async () => {
+    const { requests, topics } = setUp();
+    let name = '';
+    topics.onDidChange(() => topics.has(name));
+    for (const letter of 'salaries') {
+      name += letter;
+      topics.has(name);
+      await clock.advance(300);
+    }
+    await clock.advance(1_500);
+    assert.deepEqual(
+      requests.calls.map((call) => call.arguments[0]),
+      [['salaries']],
+    );
   });
 
   it('retains the result after a failure, and notices a new permission', async () => {
@@ -43,6 +61,6 @@ describe('DeniedTopics', () => {
     const { connection, topics, render } = setUp();
     await render();
     connection.service = { ...connection.service };
-    assert.equal(topics.has('salaries'), false);
+    assert.equal(topics.has('salaries'), undefined);
   });
 });

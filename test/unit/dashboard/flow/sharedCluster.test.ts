@@ -1,9 +1,11 @@
 /** Tests which data the Flow view requests from a large remote cluster. */
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { toFlowCluster } from '../../../../src/dashboard/flow/toFlowCluster.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { findTopic } from '../../flow/flowSamples.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { record } from '../messages/recordFixtures.ts';
 import { use } from './fakeFlowCode.ts';
 import { FlowHarness } from './flowHarness.ts';
 
@@ -25,6 +27,7 @@ describe('FlowSession on a shared cluster', () => {
     cluster = new FakeCluster();
     for (let index = 0; index < 120; index++) cluster.topics.set(`other-${index}`, [7]);
     for (const name of ['orders', 'orders-dlt', 'other-0-dlt']) cluster.topics.set(name, [3]);
+    await cluster.add([record(2, { topic: 'orders-dlt' })]);
     flow = new FlowHarness(cluster.connection, true);
     // The fake cluster has no scheduler, which would count the messages in this way.
     const reader = flow.live.progressReader ?? assert.fail();
@@ -51,9 +54,27 @@ describe('FlowSession on a shared cluster', () => {
         { service: 'payroll', groupIds: ['payroll'], clientIds: [], transactionalIds: [], inferences: [] },
       ],
     });
-    await clock.advance(1);
-    const states = ['salaries', 'refunds', 'payroll'].map((name) => flow.getNode(name).state);
-    assert.deepEqual(states, ['denied', 'missing', 'unknown']);
+    const getStates = () => ['salaries', 'refunds', 'payroll'].map((name) => flow.getNode(name).state);
+    assert.deepEqual(getStates(), ['unknown', 'unknown', 'unknown']);
+    await clock.advance(1_500);
+    assert.deepEqual(getStates(), ['denied', 'missing', 'unknown']);
+  });
+
+  it('does not check the permission of a topic that the cluster lists', async () => {
+    const check = mock.fn(async () => []);
+    cluster.connection.service.admin.listDeniedTopics = check;
+    cluster.topics.set('other-new', [1]);
+    await clock.advance(10_000);
+    assert.deepEqual([flow.getNode('other-new').state, check.mock.callCount()], ['exists', 0]);
+  });
+
+  it('reports the time of a dead letter until the newer ones are read', async () => {
+    const getStaleTimes = () => flow.last.graph.latestDeadLetters?.map(({ staleAt }) => typeof staleAt);
+    await cluster.add([record(3, { topic: 'orders-dlt' })]);
+    await clock.advance(10_000);
+    assert.deepEqual(getStaleTimes(), ['number']);
+    await clock.advance(30_000);
+    assert.deepEqual(getStaleTimes(), ['undefined']);
   });
 
   it('reports the time of a count only if it is old', () => {

@@ -28,6 +28,24 @@ describe('the headline of the Flow view', () => {
       graphOf([groupReading('ledger', 'a', stuck), groupReading('ledger', 'b', stuck), audit]),
       '! Groups that need attention: 1 of 2. ledger: not committing.',
     ],
+    'does not deny the groups outside the focus': [
+      graphOf([]),
+      'No known group reads the topics in the focus.',
+      { isNarrowed: true },
+    ],
+    'marks a number of dead letters that is estimated from offsets': [
+      {
+        ...graphOf([]),
+        nodes: [
+          topicNode('dlq', {
+            isDeadLetter: true,
+            messageCount: 6,
+            facts: { partitionCount: 1, isApproximate: true },
+          }),
+        ],
+      },
+      '! Dead letters: ~6. No consumer group is reading.',
+    ],
     'names the finding of a group that has caught up': [
       graphOf([
         { ...audit, needsAttention: true, problem: createProblem('audit', 'skipped existing messages') },

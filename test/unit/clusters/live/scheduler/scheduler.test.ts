@@ -50,6 +50,15 @@ describe('the scheduler of a shared cluster', () => {
     assert.deepEqual(counts, [4, 4, 4, 0]);
   });
 
+  it('looks up a topic that a view shows as missing, but not a denied one', async () => {
+    await start();
+    fake.service.admin.listDeniedTopics = async () => ['salaries'];
+    const metadata = mock.method(fake.service, 'metadata');
+    live.onDidChange(() => ['refunds', 'salaries'].map((name) => live.deniedTopics.has(name)));
+    await advanceSeconds(40);
+    assert.deepEqual(metadata.mock.calls.at(-1)?.arguments, [['refunds']]);
+  });
+
   it('reads only the missing topic when the demand changes', async () => {
     await start({ topics: ['t900'] });
     demand = { topics: ['t900', 't901'] };
