@@ -1,4 +1,4 @@
-/** The single steps of describing groups, for a caller that retains the results and repeats only some steps. */
+/** The steps of describing groups, for a caller that retains the results and repeats only some steps. */
 import { metadataApi } from '../protocol/messages/metadata.ts';
 import { describeCluster, findTopicInfo } from './connection/metadata.ts';
 import { type KnownStart, listOffsets } from './consume/offsets.ts';

@@ -1,4 +1,4 @@
-/** Polls a shared cluster in rounds. It reads what the views declare, within a budget of requests and bytes. */
+/** Polls a shared cluster for the data that views declare, within a budget of requests and bytes. */
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { findPartitionInfo, findTopicInfo } from '../../../client/connection/metadata.ts';
 import { getNetworkUsage } from '../../../client/connection/networkUsage.ts';
