@@ -66,7 +66,10 @@ export function getTopicDemand(
   };
 }
 
-/** Returns the time of the oldest part of a summary, unless it is fresh. A missing topic is as old as the topic list. */
+/**
+ * Returns the time of the oldest part of a summary, unless it is fresh. A missing topic is as old as the
+ * topic list.
+ */
 export function findStaleTime(
   snapshot: ClusterSnapshot,
   topic: string,

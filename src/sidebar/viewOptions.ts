@@ -45,7 +45,7 @@ export interface ArrangedRows<Item> {
 }
 
 /**
- * On a remote cluster, only the listed topics are sorted by their message count, because the others are not read.
+ * On a remote cluster, only the listed topics are sorted by message count, because the others are not read.
  * @param getMessageCount Returns the message count of a topic for sorting, or undefined if it is unknown.
  */
 export function arrangeTopics(
