@@ -88,9 +88,8 @@ export class MessageSampler {
   #listDue(state: ClusterState, topics: readonly TopicState[]) {
     const due = [];
     let partitionCount = 0;
-    for (const topic of topics.filter(
-      ({ name }) => state.maySample?.(name) !== false && !isDerivedTopic(name),
-    )) {
+    const sampled = topics.filter(({ name }) => state.maySample?.(name) !== false && !isDerivedTopic(name));
+    for (const topic of sampled) {
       for (let partition = 0; partition < topic.partitionCount; partition++) {
         const range = state.getRange({ topic: topic.name, partition });
         if (range === undefined || range.lastStable <= range.start) continue;

@@ -14,6 +14,7 @@ import type { BoundedRange } from '../consume/readRanges.ts';
 
 /** The messages from an offset up to, but not including, `until`. */
 interface Sample {
+  readonly topic: string;
   until: number;
   count: number;
   sizeBytes: number;
@@ -87,6 +88,10 @@ export class BacklogCounter {
     return { count: sample.count + unread, first: sample.first, isApproximate: unread > 0 };
   }
 
+  removeTopic(topic: string): void {
+    for (const [key, sample] of this.#samples) if (sample.topic === topic) this.#samples.delete(key);
+  }
+
   /** Returns the backlogs that `read` would fetch now. */
   listDue(backlogs: readonly Backlog[], source: RangeSource, limits: ReadLimits): readonly Backlog[] {
     return this.#planFetches(backlogs, source, limits).flatMap((fetch) =>
@@ -130,7 +135,7 @@ export class BacklogCounter {
     const until = getRange(backlog)?.lastStable ?? from;
     if (from >= until) return undefined;
     const isNew = !this.#samples.has(toKey(backlog));
-    const empty = { until: from, count: 0, sizeBytes: 0, first: undefined, at: now };
+    const empty = { topic, until: from, count: 0, sizeBytes: 0, first: undefined, at: now };
     const known = this.#samples.getOrCreate(toKey(backlog), () => empty);
     if (now < (known.retryAt ?? 0)) return undefined;
     const isLarge = until - from > maxSampleOffsets;

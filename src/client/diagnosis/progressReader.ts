@@ -71,6 +71,7 @@ export class ProgressReader {
   readonly #counter: BacklogCounter;
   readonly #stalls = new BoundedMap<string, WaitingPartition[]>(maxStalledGroups);
   #hasMeasured = false;
+  #firstPolledAt: number | undefined;
   #nextStallReadAt = 0;
   #nextWatchedReadAt = 0;
   /** Updates of the model must not overlap. */
@@ -120,6 +121,17 @@ export class ProgressReader {
       for (const stall of stalls) this.#stalls.getOrCreate(stall.group.groupId, () => []).push(stall);
       return consumers;
     });
+  }
+
+  /** Discards the history of a deleted topic, because a new topic with its name reuses its offsets. */
+  removeTopic(topic: string): void {
+    this.#counter.removeTopic(topic);
+    this.#model.observe({ type: 'topicDeleted', topic, at: this.#now() });
+  }
+
+  /** Call it after a failed poll, because consumers cannot commit during an outage. */
+  suspendWaits(): void {
+    this.#model.suspendWaits();
   }
 
   /** Returns the results of the latest poll of each group, as the rules read them. It sends no request. */
@@ -193,6 +205,7 @@ export class ProgressReader {
       if (described.has(formatPartition(item))) return fresh.get(formatPartition(item));
       return polled.getOffsets(item.topic).find(({ partition }) => partition === item.partition);
     };
+    this.#firstPolledAt ??= this.#now();
     const source = this.#createSource({
       openTransactions: polled.openTransactions.map(toTransactionState),
       countPartitions: (topic) =>
@@ -228,6 +241,7 @@ export class ProgressReader {
       ...state,
       now: this.#now(),
       reportsFetches: false,
+      firstPolledAt: this.#firstPolledAt,
       countMessages: ({ topic, partition }, from) =>
         this.#counter.count(
           { topic, partition, from },

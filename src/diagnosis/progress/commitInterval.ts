@@ -6,6 +6,8 @@ const maxCommits = 8;
 const maxIntervalMs = 5 * 60_000;
 
 export class CommitInterval {
+  /** True after two commits in one partition, which enclose a complete interval. */
+  isKnown = false;
   /** The longest wait that each of the latest commits has ended, oldest first. */
   readonly #commits: { readonly at: number; waitedMs: number }[] = [];
 

@@ -13,6 +13,8 @@ export type Verdict = Pick<Progress, 'status' | 'isFine' | 'fact'>;
 export const maxCommitDelayMs = 15_000;
 /** Kafka Streams commits every 30 s by default. */
 const maxStreamsCommitDelayMs = 40_000;
+/** Covers a group that commits once per minute, and the delay of the polls. */
+const maxUnknownIntervalMs = 75_000;
 /** Shorter waits for a transaction are normal. */
 const minBlockedMs = 10_000;
 /** A consumer that has not received a message again for this long is no longer retrying it. */
@@ -107,12 +109,23 @@ export function getMaxCommitDelayMs(group: GroupClients): number {
   return isStreamsApplication(group) ? maxStreamsCommitDelayMs : maxCommitDelayMs;
 }
 
-function getAllowedDelayMs({ group, commitIntervalMs = 0 }: PartitionView): number {
-  return Math.max(getMaxCommitDelayMs(group), 2 * commitIntervalMs);
+function getAllowedDelayMs({ group, commitInterval }: PartitionView): number {
+  return Math.max(getMaxCommitDelayMs(group), 2 * (commitInterval?.durationMs ?? 0));
 }
 
 function isCommitOverdue(view: PartitionView): boolean {
   return (view.history.wait?.ownedMs ?? 0) >= getAllowedDelayMs(view);
+}
+
+/** During the first polls, a group that commits rarely differs from a stuck one only by newer messages. */
+function mayCommitRarely({ source, history, commitInterval }: PartitionView): boolean {
+  const { now, firstPolledAt } = source;
+  if (firstPolledAt === undefined || commitInterval?.isKnown) return false;
+  const { since = now, messageAgeMs } = history.wait ?? {};
+  if (since - firstPolledAt >= maxUnknownIntervalMs) return false;
+  // Without a timestamp or an observed commit, the wait can have any length.
+  if (messageAgeMs === undefined && history.advancedAt === undefined) return false;
+  return Math.max(messageAgeMs ?? 0, now - since) < maxUnknownIntervalMs;
 }
 
 /** Returns true if the offsets and members justify reading the waiting messages of a polled cluster. */
@@ -138,7 +151,7 @@ function checkCommits(view: PartitionView, measurement: Measurement): Verdict | 
   const offset = first?.offset ?? wait.from;
   if (wait.receivedAt !== undefined && wait.ownedMs < maxBackoffMs && isRetryName(history.topic))
     return { status: 'reading', isFine: false, fact: { type: 'backoff', offset, at: wait.receivedAt } };
-  if (!isOverdue) return undefined;
+  if (!isOverdue || mayCommitRarely(view)) return undefined;
   const type = source.reportsFetches && !measurement.isAmbiguous ? 'notReceived' : 'notCommitted';
   const fact = findDelivery(view, measurement) ?? { type, offset, at: wait.since };
   return { status: 'not-committing', isFine: false, fact };

@@ -7,6 +7,7 @@ import type {
   ProgressSource,
 } from '../clusterState.ts';
 import type { Reader } from '../history/reader.ts';
+import type { CommitInterval } from './commitInterval.ts';
 import type { Redelivery } from './groupProgress.ts';
 import { updateLagTrend } from './lagTrend.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
@@ -23,8 +24,8 @@ export interface PartitionView {
   readonly readers: readonly Reader[];
   /** The lag of a share group, which its brokers compute. */
   readonly reportedLag: number | undefined;
-  /** The group's observed commit interval, if the cluster does not report fetches. */
-  readonly commitIntervalMs?: number;
+  /** The group's commit interval. It is learned only if the cluster does not report fetches. */
+  readonly commitInterval?: CommitInterval;
 }
 
 export interface Measurement extends Deliveries {

@@ -115,6 +115,12 @@ export class ProgressModel {
       for (const history of partitions.values()) history.wait = undefined;
   }
 
+  /** Excludes the time between the last update and the next one from all waits. */
+  suspendWaits(): void {
+    for (const { partitions } of this.#groups.values())
+      for (const { wait } of partitions.values()) if (wait !== undefined) wait.ownedAt = undefined;
+  }
+
   #addCommit(activity: CommitSent): void {
     const { at, client, groupId, offset } = activity;
     const group = this.#getGroup(groupId);
@@ -212,7 +218,6 @@ export class ProgressModel {
   #listViews(source: ProgressSource, group: GroupState): readonly PartitionView[] {
     const { groupId, members, state } = group;
     const { partitions, committerId, commitInterval } = this.#getGroup(groupId);
-    const commitIntervalMs = commitInterval.durationMs;
     const offsets = new Map(group.offsets.map((item) => [formatPartition(item), item]));
     const owners = new Map<string, MemberState>();
     for (const item of group.offsets) this.#getPartition(groupId, item, item.offset);
@@ -242,6 +247,7 @@ export class ProgressModel {
         continue;
       }
       history.setCommitted(offset?.offset, source.now);
+      commitInterval.isKnown ||= history.previousAdvancedAt !== undefined;
       if (history.commits.isEmpty) history.commits.add(history.committed, source.now);
       // During a rebalance, the state can still list the assignment of the previous generation.
       if (owner !== undefined && (isSettled || history.consumer === undefined))
@@ -249,7 +255,7 @@ export class ProgressModel {
       history.ownedSince = owner && (history.ownedSince ?? source.now);
       const clientId = history.consumer?.clientId ?? history.manualClientId ?? committerId;
       const readers = clientId === undefined ? [] : this.readers.list(history, clientId, groupId);
-      views.push({ source, group, history, owner, readers, reportedLag: offset?.lag, commitIntervalMs });
+      views.push({ source, group, history, owner, readers, reportedLag: offset?.lag, commitInterval });
     }
     return views;
   }

@@ -8,7 +8,7 @@ import { OtherKafka } from './otherKafka.ts';
 
 function createKafka(changes: Partial<OtherKafka> = {}): OtherKafka {
   const messages = Array.from({ length: 5_000 }, (_, offset) => offset);
-  return Object.assign(new OtherKafka(), { messages, end: 100 }, changes);
+  return Object.assign(new OtherKafka(), { messages, end: 100, messageAgeMs: 600_000 }, changes);
 }
 
 /** Polls every 10 seconds, and returns the last result. */
@@ -66,6 +66,29 @@ describe('the progress of groups on a shared cluster', () => {
     assert.equal((await poll(kafka, 7)).status, 'not-committing');
   });
 
+  it('does not report a group that commits every minute, whenever the polls start', async () => {
+    for (let phase = 0; phase < 6; phase++) {
+      const kafka = createKafka();
+      for (let step = phase; step < 24; step++) {
+        if (step % 6 === 0) kafka.committed = kafka.end;
+        Object.assign(kafka, { end: kafka.end + 20, messageAgeMs: (step % 6) * 10_000 });
+        assert.equal(needsAttention(await poll(kafka)), false, `phase ${phase}, step ${step}`);
+      }
+    }
+  });
+
+  it('reports a stall at a new message without delay, except in the first polls of an unknown group', async () => {
+    const unknown = createKafka({ messageAgeMs: 20_000 });
+    assert.partialDeepStrictEqual(await poll(unknown, 3), { isFine: false, fact: { type: 'oldMessage' } });
+    assert.equal((await poll(unknown, 6)).status, 'not-committing');
+    const frequent = createKafka({ messageAgeMs: 20_000 });
+    for (const committed of [0, 1, 2]) await poll(Object.assign(frequent, { committed }));
+    assert.equal((await poll(frequent, 2)).status, 'not-committing');
+    const quiet = createKafka({ messageAgeMs: 20_000, end: 0 });
+    await poll(quiet, 9);
+    assert.equal((await poll(Object.assign(quiet, { end: 1 }), 3)).status, 'not-committing');
+  });
+
   it('does not learn from a stall that a restart has ended', async () => {
     const kafka = createKafka();
     await poll(kafka, 10);
@@ -103,7 +126,7 @@ describe('the progress of groups on a shared cluster', () => {
       groupId: `stopped-${committed}`,
     }));
     const groups = await kafka.reader.addProgress(await Promise.all([...stopped, kafka.describeGroup()]));
-    assert.equal(groups.at(-1)?.progress?.oldestAgeMs, 1_000);
+    assert.equal(groups.at(-1)?.progress?.oldestAgeMs, 600_000);
   });
 
   it('reports the age of the next message after one reading of one group', async () => {
