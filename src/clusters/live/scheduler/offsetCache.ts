@@ -37,10 +37,13 @@ export class OffsetCache {
     return [...(this.#topics.get(topic)?.partitions.values() ?? [])];
   }
 
-  /** Discards the offsets of topics that were deleted or created again. */
-  prune(cluster: ClusterInfo): void {
-    for (const [topic, { id }] of this.#topics)
-      if (findTopicInfo(cluster, topic)?.id !== id) this.#topics.delete(topic);
+  /** Discards the offsets of topics that were deleted or created again, and returns their names. */
+  prune(cluster: ClusterInfo): readonly string[] {
+    const deleted = [...this.#topics]
+      .filter(([topic, { id }]) => findTopicInfo(cluster, topic)?.id !== id)
+      .map(([topic]) => topic);
+    for (const topic of deleted) this.#topics.delete(topic);
+    return deleted;
   }
 
   selectDue(cluster: ClusterInfo, demand: MergedDemand, round: Round): readonly string[] {

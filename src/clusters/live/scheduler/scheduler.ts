@@ -94,10 +94,13 @@ export class Scheduler {
   async poll(): Promise<ClusterDetails> {
     const usage = getNetworkUsage(this.#service.profile);
     const before = { ...usage };
+    const isReload = this.#isReloadRequested;
     try {
       await this.#runRound();
     } catch (error) {
       this.#fullRoundAt = never;
+      this.#isReloadRequested ||= isReload;
+      this.#host.progressReader.suspendWaits();
       throw error;
     }
     // A user who reads messages must not use up the budget. Automatic fetches have their own limits.
@@ -126,6 +129,7 @@ export class Scheduler {
       if (round.kind === 'full') await this.#startFullRound(round);
       else await this.#groups.list(now);
       await this.#readDue(round);
+      await this.#identifyBlockingTransactions();
     }
     // The demand can depend on the results, for example on the topics of a visible group.
     await this.#readDue({ ...round, kind: 'missing' });
@@ -157,6 +161,17 @@ export class Scheduler {
     this.#operations = { reassignments, transactions };
     // The group list has contacted every broker, so an unreachable one may now be reachable.
     if (this.#cluster.brokers.some(({ unreachable }) => unreachable)) await this.#refreshLeaders([]);
+  }
+
+  /** A transaction that blocks a group can time out before the next regular list. */
+  async #identifyBlockingTransactions(): Promise<void> {
+    const previous = this.#operations.transactions;
+    if (previous === undefined || previous.unavailableReason !== undefined) return;
+    const isNewlyBlocked = ({ progress }: GroupDetail): boolean =>
+      progress?.fact?.type === 'transaction' && progress.fact.at > previous.at;
+    if (!this.#groups.groups.some(isNewlyBlocked)) return;
+    const transactions = await readTransactions(this.#service, previous, 0);
+    this.#operations = { ...this.#operations, transactions };
   }
 
   #listFollowedTopics(round: Round): readonly string[] {
@@ -223,7 +238,7 @@ export class Scheduler {
 
   #setCluster(cluster: ClusterInfo): void {
     this.#cluster = cluster;
-    this.#offsets.prune(cluster);
+    for (const topic of this.#offsets.prune(cluster)) this.#host.progressReader.removeTopic(topic);
     this.#host.onMetadata(cluster);
   }
 }

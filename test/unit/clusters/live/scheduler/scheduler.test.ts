@@ -38,6 +38,14 @@ describe('the scheduler of a shared cluster', () => {
     }
   }
 
+  /** Returns after the first round in which `g0` has a member and a backlog. */
+  async function startConsumer(): Promise<void> {
+    await start({}, 1, 1);
+    Object.assign(fake, { hasMembers: true, end: 100 });
+    fake.states.set('g0', 'Stable');
+    await advanceSeconds(8);
+  }
+
   afterEach(() => live.dispose());
 
   it('reads visible items and groups with members in every round, and no messages', async () => {
@@ -151,6 +159,44 @@ describe('the scheduler of a shared cluster', () => {
     fake.isDown = false;
     await advanceSeconds(10);
     assert.equal(live.failure, undefined);
+  });
+
+  it('repeats a Refresh that has failed', async () => {
+    await start();
+    fake.isDown = true;
+    await live.refresh();
+    fake.isDown = false;
+    await advanceSeconds(10);
+    assert.equal(fake.count(/^topic list$/), 2);
+  });
+
+  it('does not count an outage as a wait for a commit', async () => {
+    await startConsumer();
+    fake.isDown = true;
+    await advanceSeconds(120);
+    fake.isDown = false;
+    await live.updateDemand();
+    assert.equal(findGroup('g0')?.progress?.status, 'reading');
+    await advanceSeconds(16);
+    assert.equal(findGroup('g0')?.progress?.status, 'not-committing');
+  });
+
+  it('discards the stall and the samples of a topic that was created again', async () => {
+    await startConsumer();
+    await advanceSeconds(16);
+    fake.topicGeneration++;
+    await live.refresh();
+    assert.equal(findGroup('g0')?.progress?.status, 'reading');
+    await advanceSeconds(16);
+    assert.equal(fake.count(/^read$/), 2);
+  });
+
+  it('lists the transactions once when an unknown one blocks a group', async () => {
+    await startConsumer();
+    fake.lastStable = fake.committed;
+    await advanceSeconds(48);
+    assert.equal(findGroup('g0')?.progress?.status, 'waiting-for-transaction');
+    assert.equal(fake.count(/^transactions$/), 1);
   });
 
   it('runs fewer rounds if they exceed the budget of bytes', async () => {

@@ -15,20 +15,29 @@ export class SharedClusterFake {
   leader = 1;
   coordinator = 1;
   isDown = false;
+  hasMembers = false;
+  end = 10;
+  /** The start of an open transaction. */
+  lastStable: number | undefined;
+  /** A new value creates all topics again. */
+  topicGeneration = 0;
   #cachedLeader = 1;
 
   readonly service: ScheduledCluster = {
     profile: { id: 'shared', name: 'Shared', bootstrapServers: [] },
     eddy: async () => undefined,
     metadata: async (topics) => this.#record(topics ? 'leaders' : 'topic list', this.#describeCluster()),
-    offsets: () => this.#reject('offsets'),
+    offsets: async (topics) =>
+      this.#record('offsets', topics).flatMap((topic) =>
+        partitions.map((partition) => ({ topic, partition, low: 0, high: this.lastStable ?? this.end })),
+      ),
     read: () => this.#reject('read'),
     describeGroup: () => this.#reject('describeGroup'),
     describeGroups: () => this.#reject('describeGroups'),
     admin: {
       listDeniedTopics: async () => [],
       listReassignments: async () => [],
-      describeOpenTransactions: async () => [],
+      describeOpenTransactions: async () => this.#record('transactions', []),
       describeLogDirs: () => this.#reject('sizes'),
       describeTopicConfigs: () => this.#reject('configs'),
     },
@@ -50,7 +59,7 @@ export class SharedClusterFake {
         this.calls.push(...topics);
         if (this.#cachedLeader !== this.leader) return [];
         return topics.flatMap((topic) =>
-          partitions.map((partition) => ({ topic, partition, low: 0, high: 10 })),
+          partitions.map((partition) => ({ topic, partition, low: 0, high: this.end })),
         );
       },
     },
@@ -77,7 +86,12 @@ export class SharedClusterFake {
       error: undefined,
     };
     const infos = partitions.map((partition) => ({ partition, ...state }));
-    const topics = this.topics.map((name) => ({ name, id: name, internal: false, partitions: infos }));
+    const topics = this.topics.map((name) => ({
+      name,
+      id: `${name} ${this.topicGeneration}`,
+      internal: false,
+      partitions: infos,
+    }));
     return { clusterId: 'company', controllerId: 1, brokers: [1, 2, 3].map(toBroker), topics };
   }
 
@@ -85,13 +99,14 @@ export class SharedClusterFake {
     const state = description?.state ?? this.states.get(groupId) ?? 'Dead';
     const topic = groupId.replace('g', 't');
     const committed = partitions.map((partition) => ({ topic, partition, offset: this.committed }));
+    const member = { memberId: 'a', clientId: 'app', host: '', assignment: [{ topic, partitions }] };
     const group = {
       groupId,
       state,
       protocolType: 'consumer',
       protocol: '',
       coordinator: coordinator.id,
-      members: [],
+      members: this.hasMembers && state === 'Stable' ? [member] : [],
       committed,
     };
     if (coordinator.id === this.coordinator) return group;
