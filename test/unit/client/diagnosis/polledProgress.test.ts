@@ -112,6 +112,13 @@ describe('the progress of groups on a shared cluster', () => {
     assert.equal((await poll(slow)).isFine, true);
   });
 
+  it('does not apply the sample of a deleted topic to a new one', async () => {
+    const kafka = createKafka({ messages: [] });
+    assert.equal((await poll(kafka, 3)).waiting, 0);
+    kafka.reader.removeTopic('orders');
+    assert.partialDeepStrictEqual(await poll(kafka), { waiting: 100, isApproximate: true });
+  });
+
   it('does not count down the lag of a compacted topic', async () => {
     const kafka = createKafka({ state: 'Empty', messages: [8_998, 8_999], end: 9_000 });
     const lags = [];

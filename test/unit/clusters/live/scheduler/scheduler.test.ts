@@ -181,14 +181,12 @@ describe('the scheduler of a shared cluster', () => {
     assert.equal(findGroup('g0')?.progress?.status, 'not-committing');
   });
 
-  it('discards the stall and the samples of a topic that was created again', async () => {
+  it('discards the stall of a topic that was created again', async () => {
     await startConsumer();
     await advanceSeconds(16);
     fake.topicGeneration++;
     await live.refresh();
     assert.equal(findGroup('g0')?.progress?.status, 'reading');
-    await advanceSeconds(16);
-    assert.equal(fake.count(/^read$/), 2);
   });
 
   it('lists the transactions once when an unknown one blocks a group', async () => {
