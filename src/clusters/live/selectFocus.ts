@@ -26,7 +26,7 @@ export interface FocusSelection {
   /** `ownGroups`, and all other groups that read one of the topics. */
   readonly groups: ReadonlySet<string>;
   readonly isEmpty: boolean;
-  /** True if the views start with the focus alone. A small cluster is shown in full until it has a pattern. */
+  /** True if the views start with the focus alone. On a small cluster, that requires a pattern. */
   readonly isNarrowed: boolean;
   /** Excludes internal topics. */
   readonly outsideTopicCount: number;
