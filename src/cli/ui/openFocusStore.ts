@@ -1,4 +1,4 @@
-/** Stores the focus of `eddy ui` in one file per cluster, so that parallel runs do not overwrite each other. */
+/** Stores the focus of `eddy ui` in one file per cluster, so that parallel runs do not conflict. */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { errorMessage } from '../../base/errors.ts';

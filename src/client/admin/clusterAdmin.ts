@@ -1,6 +1,5 @@
 /** Implements `AdminService` by delegating each call to a module in this folder or in `groups/`. */
 
-import { validateTopicName } from '../../naming/validity.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
@@ -50,7 +49,7 @@ export function createAdminService(open: () => OpenCluster): AdminService {
 }
 
 async function listDeniedTopics(pool: ConnectionPool, names: readonly string[]): Promise<readonly string[]> {
-  const validNames = names.filter((name) => validateTopicName(name) === undefined);
+  const validNames = names.filter((name) => /^[\w.-]{1,249}$/.test(name));
   if (validNames.length === 0) return [];
   const { errors } = await describeCluster(pool, validNames);
   return validNames.filter((name) => errors.get(name)?.name === 'TOPIC_AUTHORIZATION_FAILED');
