@@ -86,6 +86,12 @@ describe('remote cluster', function () {
     await page.getByRole('treeitem', { name: /^staging/ }).waitFor();
   });
 
+  it('narrows the tree to the patterns of the focus', async () => {
+    await runCommand(page, 'Eddy: Edit Focus');
+    await fillInputBox(page, 'Add topics and groups', 'ecommerce.payment.*');
+    await page.getByRole('treeitem', { name: /^Topics · 1 of 1 in focus/ }).waitFor();
+  });
+
   it('marks a read-only cluster and rejects changes to it', async () => {
     await runContextMenuItem(page, 'staging', 'Edit Cluster…');
     const title = 'Edit Cluster staging';
