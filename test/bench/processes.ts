@@ -8,7 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
-const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
+export const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 /** The unit of the CPU times in Linux's `/proc`. */
 const ticksPerSecond = 100;
 

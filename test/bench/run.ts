@@ -8,7 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { options, rejectOptions } from './options.ts';
 
-const javaTables = ['compareWithKafka', 'compareWithKfake', 'firstMessage', 'sharedCluster'];
+const javaTables = ['compareWithKafka', 'compareWithKfake', 'firstMessage', 'sharedCluster', 'search'];
 const otherTables = [
   'startup',
   'editor',

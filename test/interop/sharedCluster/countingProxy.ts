@@ -12,7 +12,7 @@ const host = '127.0.0.1';
 const lengthBytes = 4;
 const maxFrameBytes = 256 * 1024 * 1024;
 /** A limited link delivers a large frame in parts, so that it is slow but not silent. */
-const partBytes = 16 * 1024;
+const limitedPartBytes = 16 * 1024;
 const apiNames = new Map(allApis.map(({ key, name }) => [key, name]));
 const apisWithAddresses = new Set(['Metadata', 'FindCoordinator', 'DescribeCluster']);
 
@@ -102,6 +102,7 @@ export class CountingProxy {
       byCorrelationId.delete(correlationId);
       exchange.bytes += frame.length;
       if (apisWithAddresses.has(exchange.api)) this.#replaceAddresses(frame);
+      const partBytes = this.#link.megabitsPerSecond === undefined ? frame.length : limitedPartBytes;
       for (let start = 0; start < frame.length; start += partBytes) {
         const part = frame.subarray(start, start + partBytes);
         toClient(part, this.#reserveLink(part.length));
