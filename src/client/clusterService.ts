@@ -176,7 +176,9 @@ export interface ReadOptions extends IsolationOption {
   /** The maximum size per partition in a fetch response. Defaults to 256 KB. */
   readonly maxPartitionBytes?: number | undefined;
   /** Returns the filter for a batch. Records that it rejects are not delivered. */
-  readonly selectFilter?: ((topic: string, batch: StoredBatch) => RecordFilter | undefined) | undefined;
+  readonly selectFilter?:
+    | ((topic: string, batch: StoredBatch, partition: number, bytes: Buffer) => RecordFilter | undefined)
+    | undefined;
 }
 
 export interface ReadHandlers {

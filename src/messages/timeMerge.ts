@@ -8,9 +8,11 @@ import type { StoredRecord } from './message.ts';
 
 type MergedPartition = Pick<StoredRecord, 'topic' | 'partition'>;
 
-interface PartitionQueue {
+export type MergeItem = Pick<StoredRecord, 'topic' | 'partition' | 'timestamp' | 'size'>;
+
+interface PartitionQueue<Item> {
   /** The pending records start at index `next`. */
-  records: readonly StoredRecord[];
+  records: readonly Item[];
   next: number;
   /** The size of the pending records. */
   bytes: number;
@@ -20,28 +22,28 @@ interface PartitionQueue {
 /** The approximate memory use of a message in addition to its data. */
 const recordOverheadBytes = 300;
 
-export class TimeMerge {
+export class TimeMerge<Item extends MergeItem = StoredRecord> {
   /** The queues by topic and partition. */
-  readonly #queues = new Map<string, Map<number, PartitionQueue>>();
+  readonly #queues = new Map<string, Map<number, PartitionQueue<Item>>>();
   /**
    * The non-empty queues, sorted by the timestamp of their next message. The queue with the oldest message is
    * last.
    */
-  readonly #ready: PartitionQueue[] = [];
+  readonly #ready: PartitionQueue<Item>[] = [];
   /** The number of unfinished partitions whose queue is empty. */
   #emptyCount: number;
 
   constructor(partitions: readonly MergedPartition[]) {
     for (const { topic, partition } of partitions) {
-      const queues = this.#queues.get(topic) ?? new Map<number, PartitionQueue>();
+      const queues = this.#queues.get(topic) ?? new Map<number, PartitionQueue<Item>>();
       this.#queues.set(topic, queues.set(partition, { records: [], next: 0, bytes: 0, isFinished: false }));
     }
     this.#emptyCount = partitions.length;
   }
 
   /** The records must be in offset order within each partition. */
-  add(records: readonly StoredRecord[]): void {
-    const byQueue = new Map<PartitionQueue | undefined, StoredRecord[]>();
+  add(records: readonly Item[]): void {
+    const byQueue = new Map<PartitionQueue<Item> | undefined, Item[]>();
     for (const record of records) addTo(byQueue, this.#findOpenQueue(record), record);
     for (const [queue, added] of byQueue) {
       if (queue === undefined) continue;
@@ -75,12 +77,12 @@ export class TimeMerge {
    * Removes and returns records, oldest first. It stops when the queue of an unfinished partition is empty,
    * because the next record of that partition could be the oldest one.
    */
-  take(): readonly StoredRecord[] {
-    const taken: StoredRecord[] = [];
+  take(): readonly Item[] {
+    const taken: Item[] = [];
     while (this.#emptyCount === 0) {
       const queue = this.#ready.pop();
       if (queue === undefined) break;
-      const record = queue.records[queue.next] as StoredRecord;
+      const record = queue.records[queue.next] as Item;
       taken.push(record);
       queue.next += 1;
       queue.bytes -= record.size + recordOverheadBytes;
@@ -90,22 +92,22 @@ export class TimeMerge {
     return taken;
   }
 
-  #findOpenQueue({ topic, partition }: MergedPartition): PartitionQueue | undefined {
+  #findOpenQueue({ topic, partition }: MergedPartition): PartitionQueue<Item> | undefined {
     const queue = this.#queues.get(topic)?.get(partition);
     return queue?.isFinished ? undefined : queue;
   }
 
-  #insert(queue: PartitionQueue): void {
-    const next = queue.records[queue.next] as StoredRecord;
+  #insert(queue: PartitionQueue<Item>): void {
+    const next = queue.records[queue.next] as Item;
     let index = this.#ready.length;
-    while (index > 0 && isOlder(this.#ready[index - 1] as PartitionQueue, next)) index -= 1;
+    while (index > 0 && isOlder(this.#ready[index - 1] as PartitionQueue<Item>, next)) index -= 1;
     this.#ready.splice(index, 0, queue);
   }
 }
 
 /** Ties go to the first topic by name and then to the lower partition, so that the order is deterministic. */
-function isOlder(queue: PartitionQueue, { timestamp, topic, partition }: StoredRecord): boolean {
-  const next = queue.records[queue.next] as StoredRecord;
+function isOlder(queue: PartitionQueue<MergeItem>, { timestamp, topic, partition }: MergeItem): boolean {
+  const next = queue.records[queue.next] as MergeItem;
   if (next.timestamp !== timestamp) return next.timestamp < timestamp;
   return next.topic === topic ? next.partition < partition : next.topic < topic;
 }

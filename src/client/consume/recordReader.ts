@@ -54,7 +54,7 @@ export function* readFetchedRecords(
       const isSkipped = transaction?.outcome === 'aborted' && options.open === undefined;
       if (!isSkipped && !isControl(batch, 0) && startOffset < until) {
         const info = toStoredBatch(batch);
-        const filter = options.selectFilter?.(topic, info);
+        const filter = options.selectFilter?.(topic, info, partition, batch);
         for (const record of decodeRecords(batch, codecs, undefined, filter)) {
           if (record.offset < startOffset) continue;
           if (record.offset >= until) break;

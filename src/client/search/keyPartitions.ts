@@ -1,0 +1,21 @@
+/** Predicts the partitions of a key. A producer can choose any other partition, too. */
+import { hashKey, hashNames } from '../../diagnosis/keyHashes.ts';
+import type { TopicPartition } from '../model.ts';
+
+/**
+ * Returns the `firstPartitions` of a scan: the choices of Java's partitioner, and then those of the others.
+ * @param partitionCounts the number of partitions by topic
+ * @param encodings the bytes that the key may have
+ */
+export function findKeyPartitions(
+  partitionCounts: ReadonlyMap<string, number>,
+  encodings: readonly Uint8Array[],
+): readonly (readonly TopicPartition[])[] {
+  const hashes = encodings.map(hashKey);
+  return [hashNames.slice(0, 1), hashNames.slice(1)].map((names) =>
+    [...partitionCounts].flatMap(([topic, count]) => {
+      const partitions = new Set(names.flatMap((name) => hashes.map((hash) => hash[name] % count)));
+      return [...partitions].map((partition) => ({ topic, partition }));
+    }),
+  );
+}

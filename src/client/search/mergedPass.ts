@@ -1,0 +1,194 @@
+/** Reads one range per partition, and tests the candidates oldest first in bounded memory. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { StoredRecord } from '../../messages/message.ts';
+import { RecordError } from '../../protocol/recordBatch.ts';
+import type { ClusterService, ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
+import type { BoundedRange } from '../consume/readRanges.ts';
+import type { KafkaError } from '../errors.ts';
+import type { TopicPartition } from '../model.ts';
+import { CandidateQueue } from './candidateQueue.ts';
+import type { ScanState } from './scanState.ts';
+
+/** Returns the number of matches that it accepted. The others remain unsearched. */
+type MatchSink = (matches: readonly StoredRecord[]) => Promise<number> | number;
+
+const responseBytes = 16 * 1024 * 1024;
+/** The limits of the fetch size per partition. The more partitions are read, the smaller the size is. */
+const minPartitionBytes = 16 * 1024;
+const maxPartitionBytes = 256 * 1024;
+const maxPrefilteredPartitionBytes = 1024 * 1024;
+/** The limits for one call of `select`, which may not yield to the event loop. */
+const maxChunkCount = 1_000;
+const maxChunkBytes = 512 * 1024;
+const sliceMs = 10;
+const defaultStallTimeoutMs = 30_000;
+
+export class MergedPass {
+  readonly #state: ScanState;
+  readonly #ranges: readonly BoundedRange[];
+  readonly #sink: MatchSink;
+  readonly #queue: CandidateQueue;
+  #reading: Reading | undefined;
+  /** Resolves when all candidates that were taken from the queue have been tested. Never rejects. */
+  #testing: Promise<void> = Promise.resolve();
+  #thrown: { readonly error: unknown } | undefined;
+  /** The last permanent error. The partitions that it affects end directly after it. */
+  #partitionError: KafkaError | undefined;
+  /** The partition of the batch that was opened last. The error of an unreadable batch does not name it. */
+  #batchPartition: TopicPartition | undefined;
+  #readsAhead: boolean;
+  #advancedAtMs = Date.now();
+
+  constructor(state: ScanState, ranges: readonly BoundedRange[], sink: MatchSink) {
+    this.#state = state;
+    this.#ranges = ranges;
+    this.#sink = sink;
+    this.#queue = new CandidateQueue(state, ranges);
+    // The first message needs a batch of every partition. On a slow link, reading ahead would delay these.
+    this.#readsAhead = state.request.prefilter !== undefined;
+  }
+
+  /**
+   * Returns the unsearched end of each range, which can be empty.
+   * @param rangeBytes the estimated size of the largest range. A larger fetch would read beyond its end.
+   */
+  async run(
+    service: Pick<ClusterService, 'read'>,
+    rangeBytes = responseBytes,
+  ): Promise<readonly BoundedRange[]> {
+    const { signal, prefilter } = this.#state.request;
+    const limitBytes = prefilter === undefined ? maxPartitionBytes : maxPrefilteredPartitionBytes;
+    const shareBytes = Math.min(limitBytes, rangeBytes, responseBytes / this.#ranges.length);
+    const partitionBytes = Math.max(minPartitionBytes, Math.floor(shareBytes));
+    this.#reading = await service.read(
+      this.#createOptions(partitionBytes),
+      this.#createHandlers(partitionBytes),
+    );
+    const close = (): void => void this.#reading?.close();
+    signal?.addEventListener('abort', close);
+    if (!this.#isRunning()) close();
+    await this.#reading.done;
+    signal?.removeEventListener('abort', close);
+    await this.#testing;
+    if (this.#thrown !== undefined) throw this.#thrown.error;
+    return this.#queue.remaining;
+  }
+
+  #createOptions(partitionBytes: number): ReadOptions {
+    return {
+      ranges: this.#ranges,
+      isolation: 'read_committed',
+      maxBytes: responseBytes,
+      maxPartitionBytes: partitionBytes,
+      selectFilter: (topic, batch, partition, bytes) => {
+        this.#batchPartition = { topic, partition };
+        return this.#queue.selectFilter(this.#batchPartition, batch, bytes);
+      },
+    };
+  }
+
+  #createHandlers(readAheadBytes: number): ReadHandlers {
+    return {
+      onRecords: (records) => {
+        this.#queue.add(records);
+        return this.#testNext();
+      },
+      onSkipped: (position) => {
+        this.#queue.skipTo(position);
+        void this.#testNext();
+      },
+      shouldFetch: (partition) =>
+        this.#queue.blockedBytes(partition) <= (this.#readsAhead ? readAheadBytes : 0),
+      onEnd: (partition) => this.#end(partition, this.#partitionError),
+      onError: (error) => this.#onError(error),
+    };
+  }
+
+  #testNext(): Promise<void> {
+    const candidates = this.#queue.take();
+    this.#readsAhead ||= candidates.length > 0;
+    this.#testing = this.#testing.then(() => this.#test(candidates)).catch((error) => this.#throw(error));
+    return this.#testing;
+  }
+
+  async #test(candidates: readonly StoredRecord[]): Promise<void> {
+    let sliceEnd = performance.now() + sliceMs;
+    for (let start = 0; start < candidates.length && this.#isRunning(); ) {
+      const chunk = sliceChunk(candidates, start);
+      start += chunk.length;
+      await this.#testChunk(chunk);
+      if (performance.now() < sliceEnd) continue;
+      await nextTurn();
+      sliceEnd = performance.now() + sliceMs;
+    }
+    // Time spent waiting for slow output does not count as a stall.
+    this.#advancedAtMs = Date.now();
+    this.#state.reportProgress();
+    if (!this.#isRunning()) void this.#reading?.close();
+  }
+
+  async #testChunk(candidates: readonly StoredRecord[]): Promise<void> {
+    const matches = await this.#state.request.select(candidates);
+    if (!this.#isRunning()) return;
+    const rejected = matches[await this.#sink(matches)];
+    for (const candidate of candidates) {
+      if (rejected !== undefined && isSameMessage(candidate, rejected)) return;
+      this.#queue.markSearched(candidate);
+    }
+  }
+
+  #end({ topic, partition }: TopicPartition, error: KafkaError | undefined): void {
+    const position = { topic, partition, offset: Number.POSITIVE_INFINITY };
+    if (error === undefined) this.#queue.skipTo(position);
+    else if (!this.#queue.isReceived(position) && !this.#state.hasFailed(position))
+      this.#state.addFailure({ topic, partition, scope: 'partition', error });
+    this.#queue.end(position);
+    void this.#testNext();
+  }
+
+  #onError(error: KafkaError): void {
+    const { onFailure, stallTimeoutMs = defaultStallTimeoutMs } = this.#state.request;
+    if (error.name === 'OFFSET_OUT_OF_RANGE') {
+      this.#state.hasDeleted = true;
+      return;
+    }
+    if (error.retriable && Date.now() - this.#advancedAtMs <= stallTimeoutMs) return;
+    if (onFailure === undefined) {
+      this.#throw(error);
+    } else if (error.cause instanceof RecordError && this.#batchPartition !== undefined) {
+      this.#state.addFailure({ ...this.#batchPartition, scope: 'batch', error });
+    } else if (error.retriable) {
+      this.#endStalled(error);
+    } else {
+      this.#partitionError = error;
+    }
+  }
+
+  /** Partitions that only waited for the stalled ones have not failed. The next pass continues them. */
+  #endStalled(error: KafkaError): void {
+    const stalled = this.#ranges.filter((range) => this.#queue.blockedBytes(range) === 0);
+    for (const range of stalled) this.#end(range, error);
+    void this.#reading?.close();
+  }
+
+  #throw(error: unknown): void {
+    this.#thrown ??= { error };
+    void this.#reading?.close();
+  }
+
+  #isRunning(): boolean {
+    return this.#thrown === undefined && this.#state.isRunning;
+  }
+}
+
+function sliceChunk(records: readonly StoredRecord[], start: number): readonly StoredRecord[] {
+  const maxEnd = Math.min(records.length, start + maxChunkCount);
+  let end = start;
+  for (let sizeBytes = 0; end < maxEnd && sizeBytes < maxChunkBytes; end++)
+    sizeBytes += records[end]?.size ?? 0;
+  return records.slice(start, end);
+}
+
+function isSameMessage(a: StoredRecord, b: StoredRecord): boolean {
+  return a.offset === b.offset && a.partition === b.partition && a.topic === b.topic;
+}

@@ -1,0 +1,77 @@
+/**
+ * The scanner behind every search for messages. It limits the matches and not the messages that it reads, and
+ * its memory use does not depend on the size of the ranges.
+ */
+import type { StoredRecord } from '../../messages/message.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { partitionKey } from '../connection/metadata.ts';
+import { copyRecord } from '../consume/copyRecord.ts';
+import type { BoundedRange } from '../consume/readRanges.ts';
+import type { TopicPartition } from '../model.ts';
+import { BackwardWindows } from './backwardWindows.ts';
+import { MergedPass } from './mergedPass.ts';
+import type { ScanRequest, ScanResult } from './scanRequest.ts';
+import { ScanState } from './scanState.ts';
+
+/**
+ * Reads only committed messages.
+ * @throws {KafkaError} if a partition cannot be read and the request has no `onFailure`
+ */
+export async function scanRanges(
+  service: Pick<ClusterService, 'read'>,
+  request: ScanRequest,
+): Promise<ScanResult> {
+  const state = new ScanState(request);
+  const windows = new BackwardWindows(state);
+  const deliver = (matches: readonly StoredRecord[]): Promise<number> =>
+    state.deliver(request.isStreaming ? matches : matches.map(copyRecord));
+  let remaining = joinRanges(request.ranges);
+  state.reportProgress();
+  while (state.isRunning) {
+    const next = selectNextRanges(remaining, state);
+    if (next.length === 0) break;
+    const unsearched =
+      request.order === 'newestFirst'
+        ? await windows.searchNext(service, next)
+        : await new MergedPass(state, next, deliver).run(service);
+    const replaced = new Set(next);
+    remaining = joinRanges([...remaining.filter((range) => !replaced.has(range)), ...unsearched]);
+  }
+  return state.finish(remaining);
+}
+
+/** Returns the next range of each partition in the first group that is not finished. */
+function selectNextRanges(remaining: readonly BoundedRange[], state: ScanState): readonly BoundedRange[] {
+  const { order, firstPartitions = [] } = state.request;
+  const next = new Map<string, BoundedRange>();
+  for (const range of remaining) {
+    if (state.hasFailed(range)) continue;
+    if (order === 'newestFirst' || !next.has(toKey(range))) next.set(toKey(range), range);
+  }
+  for (const group of firstPartitions) {
+    const ranges = new Set(group.flatMap((partition) => next.get(toKey(partition)) ?? []));
+    if (ranges.size > 0) return [...ranges];
+  }
+  return [...next.values()];
+}
+
+/** Sorts the ranges, removes the empty ones, and joins the adjacent ones. */
+function joinRanges(ranges: readonly BoundedRange[]): readonly BoundedRange[] {
+  const joined: BoundedRange[] = [];
+  for (const range of ranges.filter(({ offset, until }) => offset < until).sort(compareRanges)) {
+    const last = joined.at(-1);
+    const isAdjacent = last?.until === range.offset && toKey(last) === toKey(range);
+    if (isAdjacent) joined[joined.length - 1] = { ...last, until: range.until };
+    else joined.push(range);
+  }
+  return joined;
+}
+
+function compareRanges(a: BoundedRange, b: BoundedRange): number {
+  if (a.topic !== b.topic) return a.topic < b.topic ? -1 : 1;
+  return a.partition - b.partition || a.offset - b.offset;
+}
+
+function toKey({ topic, partition }: TopicPartition): string {
+  return partitionKey(topic, partition);
+}
