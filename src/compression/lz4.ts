@@ -16,7 +16,7 @@ const minMatchLength = 4;
 
 /** @throws RangeError on malformed input or when the output would exceed `maxBytes` */
 export function decompressLz4(source: Buffer, maxBytes: number): Buffer {
-  const output = new WindowOutput(maxBytes, source.length * 2);
+  const output = new WindowOutput(source, maxBytes);
   let position = 0;
   do position = decompressFrame(source, position, output);
   while (position < source.length);
@@ -52,38 +52,50 @@ function decompressFrame(source: Buffer, start: number, output: WindowOutput): n
     const size = readUint32(source, position);
     position += 4;
     if (size === 0) return position + contentChecksumBytes;
-    const length = size % uncompressedBit;
+    const length = size & ~uncompressedBit;
     if (length > source.length - position) throw new RangeError('LZ4 frame ends inside a block');
-    if (size >= uncompressedBit) output.literal(source, position, length);
-    else decompressBlock(source.subarray(position, position + length), output);
+    if (size >= uncompressedBit) output.literal(position, length, source.length);
+    else decompressBlock(source, position, position + length, output);
     position += length + blockChecksumBytes;
   }
 }
 
-function decompressBlock(source: Buffer, output: WindowOutput): void {
-  let position = 0;
-  const readLength = (nibble: number): number => {
-    let length = nibble;
-    if (nibble < 15) return length;
-    for (;;) {
-      const byte = source[position++];
-      if (byte === undefined) throw new RangeError('LZ4 block ends inside a length');
-      length += byte;
-      if (byte < 255) return length;
-    }
-  };
-  while (position < source.length) {
+function decompressBlock(source: Buffer, start: number, end: number, output: WindowOutput): void {
+  let position = start;
+  while (position < end) {
     const token = source[position++] ?? 0;
-    const literalLength = readLength(token >> 4);
-    output.literal(source, position, literalLength);
+    let literalLength = token >> 4;
+    if (literalLength === 15) {
+      const extra = readExtraLength(source, position, end);
+      position += measureExtraLength(extra);
+      literalLength += extra;
+    }
+    output.literal(position, literalLength, end);
     position += literalLength;
     // The last sequence of a block has only literals.
-    if (position === source.length) return;
-    if (position + 2 > source.length) throw new RangeError('LZ4 block ends inside a distance');
-    const distance = source.readUInt16LE(position);
+    if (position === end) return;
+    if (position + 2 > end) throw new RangeError('LZ4 block ends inside a distance');
+    const distance = (source[position] ?? 0) | ((source[position + 1] ?? 0) << 8);
     position += 2;
-    output.copy(distance, readLength(token & 15) + minMatchLength);
+    let matchLength = token & 15;
+    if (matchLength === 15) {
+      const extra = readExtraLength(source, position, end);
+      position += measureExtraLength(extra);
+      matchLength += extra;
+    }
+    output.copy(distance, matchLength + minMatchLength);
   }
+}
+
+function readExtraLength(source: Buffer, start: number, end: number): number {
+  let last = start;
+  while (source[last] === 255) last++;
+  if (last >= end) throw new RangeError('LZ4 block ends inside a length');
+  return (last - start) * 255 + (source[last] ?? 0);
+}
+
+function measureExtraLength(length: number): number {
+  return ((length / 255) | 0) + 1;
 }
 
 function compressBlock(source: Buffer, start: number, end: number): Buffer {

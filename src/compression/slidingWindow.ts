@@ -3,16 +3,40 @@
  * and a match finder.
  */
 
+/** Below this length, a loop is faster than a call of the native copy. */
+const minNativeCopyBytes = 96;
+/** The loop copies this many bytes in each step, so it can write beyond the requested length. */
+const stepBytes = 8;
+const maxSpareBytes = 2 * 1024 * 1024;
+
+const unsharedMemory = new WeakSet<ArrayBufferLike>();
+let spare: Buffer | undefined;
+
+/** Lets the next `WindowOutput` reuse the memory of these `bytes`. No view of them may be used afterward. */
+export function releaseOutput({ buffer }: Buffer): void {
+  if (unsharedMemory.has(buffer) && buffer.byteLength <= maxSpareBytes) spare = Buffer.from(buffer);
+}
+
 /** An output buffer that grows up to a limit. */
 export class WindowOutput {
+  readonly #source: Buffer;
+  readonly #sourceView: DataView;
   readonly #limit: number;
   #buffer: Buffer;
+  #view: DataView;
+  /** The length up to which a write needs no further check. */
+  #capacity = 0;
   #length = 0;
 
-  /** @param sizeHint the initial capacity, capped at `limit` */
-  constructor(limit: number, sizeHint: number) {
+  /** @param source the compressed data, which contains the literals */
+  constructor(source: Buffer, limit: number) {
+    this.#source = source;
+    this.#sourceView = toDataView(source);
     this.#limit = limit;
-    this.#buffer = Buffer.allocUnsafe(Math.min(limit, Math.max(64, sizeHint)));
+    this.#buffer = spare ?? allocate(Math.min(limit, source.length * 4));
+    spare = undefined;
+    this.#view = toDataView(this.#buffer);
+    this.#capacity = Math.min(limit, this.#buffer.length - stepBytes);
   }
 
   get length(): number {
@@ -24,37 +48,65 @@ export class WindowOutput {
     return this.#buffer.subarray(0, this.#length);
   }
 
-  literal(source: Buffer, start: number, length: number): void {
-    if (length > source.length - start) throw new RangeError('Compressed data ends inside a literal');
-    this.#ensureCapacity(length);
-    this.#length += source.copy(this.#buffer, this.#length, start, start + length);
+  /** Copies `length` bytes of the source, which must end at or before `blockEnd`. */
+  literal(start: number, length: number, blockEnd: number): void {
+    const end = start + length;
+    if (end > blockEnd) throw new RangeError('Compressed data ends inside a literal');
+    const to = this.#extend(length);
+    if (length < minNativeCopyBytes && end + stepBytes <= blockEnd)
+      copyInSteps(this.#sourceView, start, this.#view, to, length);
+    else this.#source.copy(this.#buffer, to, start, end);
   }
 
   /** Copies `length` bytes from `distance` bytes back. The ranges may overlap, which repeats a pattern. */
   copy(distance: number, length: number): void {
     if (distance < 1 || distance > this.#length)
       throw new RangeError('Compressed data refers to a position before its start');
-    this.#ensureCapacity(length);
-    const buffer = this.#buffer;
-    let to = this.#length;
-    this.#length += length;
-    if (distance >= length) {
-      buffer.copyWithin(to, to - distance, to - distance + length);
-      return;
-    }
-    for (let from = to - distance; to < this.#length; from++, to++) buffer[to] = buffer[from] ?? 0;
+    const to = this.#extend(length);
+    if (length < minNativeCopyBytes && distance >= stepBytes)
+      copyInSteps(this.#view, to - distance, this.#view, to, length);
+    else repeat(this.#buffer, to - distance, to, to + length);
   }
 
-  #ensureCapacity(length: number): void {
-    const requiredBytes = this.#length + length;
+  /** Returns the position of the added bytes. */
+  #extend(length: number): number {
+    const start = this.#length;
+    if (start + length > this.#capacity) this.#grow(start + length);
+    this.#length = start + length;
+    return start;
+  }
+
+  #grow(requiredBytes: number): void {
     if (requiredBytes > this.#limit) throw new RangeError(`Decompressed data exceeds ${this.#limit} bytes`);
-    if (requiredBytes <= this.#buffer.length) return;
-    const largerBuffer = Buffer.allocUnsafe(
-      Math.min(this.#limit, Math.max(requiredBytes, this.#buffer.length * 2)),
-    );
+    this.#capacity = Math.min(this.#limit, Math.max(requiredBytes, this.#capacity * 2));
+    const largerBuffer = allocate(this.#capacity);
     this.#buffer.copy(largerBuffer, 0, 0, this.#length);
     this.#buffer = largerBuffer;
+    this.#view = toDataView(largerBuffer);
   }
+}
+
+function allocate(capacity: number): Buffer {
+  const bytes = Buffer.allocUnsafe(capacity + stepBytes);
+  // A small buffer shares Node's pool with other data.
+  if (bytes.length === bytes.buffer.byteLength) unsharedMemory.add(bytes.buffer);
+  return bytes;
+}
+
+function copyInSteps(source: DataView, from: number, target: DataView, to: number, length: number): void {
+  for (let done = 0; done < length; done += stepBytes) {
+    target.setInt32(to + done, source.getInt32(from + done, true), true);
+    target.setInt32(to + done + 4, source.getInt32(from + done + 4, true), true);
+  }
+}
+
+/** Fills `[start, end)` with the pattern `[from, start)`. Each copy doubles the pattern. */
+function repeat(buffer: Buffer, from: number, start: number, end: number): void {
+  for (let to = start; to < end; to += to - from) buffer.copyWithin(to, from, Math.min(to, from + end - to));
+}
+
+function toDataView({ buffer, byteOffset, length }: Buffer): DataView {
+  return new DataView(buffer, byteOffset, length);
 }
 
 /**

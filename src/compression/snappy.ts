@@ -11,9 +11,9 @@ const frameBlockSize = 32 * 1024;
 
 /** @throws RangeError on malformed input or when the output would exceed `maxBytes` */
 export function decompressSnappy(source: Buffer, maxBytes: number): Buffer {
-  const output = new WindowOutput(maxBytes, source.length * 2);
+  const output = new WindowOutput(source, maxBytes);
   if (!source.subarray(0, frameMagic.length).equals(frameMagic)) {
-    decompressBlock(source, output);
+    decompressBlock(source, 0, output);
     return output.bytes;
   }
   let position = frameHeader.length;
@@ -23,7 +23,7 @@ export function decompressSnappy(source: Buffer, maxBytes: number): Buffer {
     position += 4;
     if (size < 0 || size > source.length - position)
       throw new RangeError(`Snappy block has invalid size ${size}`);
-    decompressBlock(source.subarray(position, position + size), output);
+    decompressBlock(source.subarray(position, position + size), position, output);
     position += size;
   }
   return output.bytes;
@@ -41,7 +41,8 @@ export function compressSnappy(source: Buffer): Buffer {
   return Buffer.concat(chunks);
 }
 
-function decompressBlock(source: Buffer, output: WindowOutput): void {
+/** @param origin the position of the block in the compressed data */
+function decompressBlock(source: Buffer, origin: number, output: WindowOutput): void {
   const preamble = readLength(source);
   const end = output.length + preamble.length;
   // Each block has its own window, so a copy must not reach into the previous block.
@@ -51,7 +52,7 @@ function decompressBlock(source: Buffer, output: WindowOutput): void {
     if ((tag & 3) === 0) {
       const extraBytes = Math.max(0, (tag >> 2) - 59);
       const length = (extraBytes === 0 ? tag >> 2 : readLittleEndian(source, position + 1, extraBytes)) + 1;
-      output.literal(source, position + 1 + extraBytes, length);
+      output.literal(origin + position + 1 + extraBytes, length, origin + source.length);
       position += 1 + extraBytes + length;
     } else {
       position = decodeCopyElement(source, position, output, start);

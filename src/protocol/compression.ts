@@ -14,6 +14,8 @@ export interface Compression {
    */
   decompress(codec: CompressionCodec, bytes: Buffer, maxBytes: number): Buffer;
   compress(codec: CompressionCodec, bytes: Buffer): Buffer;
+  /** Allows the reuse of a result of `decompress`. No view of it may be used afterward. */
+  release?(bytes: Buffer): void;
 }
 
 /**

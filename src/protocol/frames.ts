@@ -54,6 +54,18 @@ export class FrameReader {
     }
   }
 
+  /**
+   * Allocates the whole incomplete frame, and returns its missing part. `feed` does not copy a chunk that
+   * was received there. Returns undefined if no frame of a known size is incomplete. A server must not use
+   * this, because it trusts the declared length.
+   */
+  reserveRest(allocate: (sizeBytes: number) => Buffer): Buffer | undefined {
+    if (this.#bufferedBytes < lengthBytes) return undefined;
+    const frameSize = this.#frameSize(this.#partialFrame, 0);
+    if (this.#partialFrame.length < frameSize) this.#moveTo(allocate(frameSize));
+    return this.#partialFrame.subarray(this.#bufferedBytes, frameSize);
+  }
+
   /** Returns the memory of the last `feed` call's frames to the pool. They must not be used afterward. */
   releaseFrames(): void {
     if (this.#completedFrame !== undefined) this.#pool?.release(this.#completedFrame);
@@ -89,12 +101,17 @@ export class FrameReader {
     const bufferedBytes = this.#bufferedBytes + bytes.length;
     if (bufferedBytes > this.#partialFrame.length) {
       const size = Math.min(4 * bufferedBytes, frameSize);
-      const grown = this.#pool?.take(size) ?? Buffer.allocUnsafe(size);
-      this.#partialFrame.copy(grown, 0, 0, this.#bufferedBytes);
-      this.#partialFrame = grown;
+      this.#moveTo(this.#pool?.take(size) ?? Buffer.allocUnsafe(size));
     }
-    bytes.copy(this.#partialFrame, this.#bufferedBytes);
+    const { buffer, byteOffset } = this.#partialFrame;
+    const isInPlace = bytes.buffer === buffer && bytes.byteOffset === byteOffset + this.#bufferedBytes;
+    if (!isInPlace) bytes.copy(this.#partialFrame, this.#bufferedBytes);
     this.#bufferedBytes = bufferedBytes;
+  }
+
+  #moveTo(larger: Buffer): void {
+    this.#partialFrame.copy(larger, 0, 0, this.#bufferedBytes);
+    this.#partialFrame = larger;
   }
 
   /** Returns the size of a frame, including its length prefix. */

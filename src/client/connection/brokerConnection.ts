@@ -2,7 +2,7 @@
  * A connection to one broker: socket, TLS, version negotiation, SASL login and request correlation. When it
  * closes, pending requests fail with the reason. It never reconnects: `ConnectionPool` opens a new one.
  */
-import { connect as connectPlain, type Socket } from 'node:net';
+import { connect as connectPlain, type OnReadOpts, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { Reader } from '../../protocol/bytes.ts';
@@ -16,6 +16,7 @@ import { logIn } from '../auth/login.ts';
 import { brokerError, type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
 import type { NetworkUsage } from './networkUsage.ts';
+import type { ResponseBuffers } from './responseBuffers.ts';
 import { toNodeTlsOptions } from './tlsOptions.ts';
 import { watchSilence } from './watchSilence.ts';
 
@@ -33,6 +34,7 @@ interface ConnectionOptions {
   readonly verify?: (() => Promise<void>) | undefined;
   /** The counters that this connection adds to. */
   readonly usage?: NetworkUsage;
+  readonly buffers?: ResponseBuffers;
 }
 
 /** The timeout for the TCP and TLS handshakes. */
@@ -69,6 +71,7 @@ const unnamedSoftware = { clientSoftwareName: '', clientSoftwareVersion: '' };
 /** The pseudo correlation ID for the connect attempt. Real requests start at 1. */
 const connectCorrelationId = 0;
 const emptyBuffer = Buffer.alloc(0);
+const readBufferBytes = 64 * 1024;
 
 interface PendingRequest {
   readonly resolve: (frame: Buffer) => void;
@@ -101,6 +104,8 @@ export class BrokerConnection {
   #lastRequestAtMs = Date.now();
   #lastReceivedAtMs = 0;
   #lastResponseId = 0;
+  /** The missing part of the response that is being received. */
+  #restOfFrame: Buffer | undefined;
 
   /**
    * Starts connecting immediately.
@@ -109,7 +114,7 @@ export class BrokerConnection {
   constructor(address: BrokerAddress, options: ConnectionOptions) {
     this.#options = options;
     this.#responseTimeoutMs = Math.min(handshakeTimeoutMs, options.requestTimeoutMs);
-    this.#socket = openSocket(address, options.security, () => {
+    this.#socket = openSocket(address, options.security, this.#createDirectReader(), () => {
       this.#socket.setNoDelay(true).setKeepAlive(true, keepAliveDelayMs);
       this.#settle(connectCorrelationId, emptyBuffer);
     });
@@ -232,11 +237,25 @@ export class BrokerConnection {
     pending?.resolve(frame);
   }
 
+  /** Lets the operating system write the rest of a large response directly into its frame. */
+  #createDirectReader(): OnReadOpts {
+    const readBuffer = Buffer.allocUnsafeSlow(readBufferBytes);
+    return {
+      buffer: () => this.#restOfFrame ?? readBuffer,
+      callback: (length) => {
+        // Frames share the memory of their chunk, so a chunk in the reused buffer is copied.
+        this.#receive(this.#restOfFrame?.subarray(0, length) ?? Buffer.from(readBuffer.subarray(0, length)));
+        return true;
+      },
+    };
+  }
+
   #receive(chunk: Buffer): void {
-    const { usage } = this.#options;
+    const { usage, buffers } = this.#options;
     const nowMs = performance.now();
     // Before the ApiVersions response, the peer may be another kind of server that never stops sending.
-    if (this.#versions.size > 0) this.#lastReceivedAtMs = nowMs;
+    const isBroker = this.#versions.size > 0;
+    if (isBroker) this.#lastReceivedAtMs = nowMs;
     if (usage !== undefined) {
       usage.receivedBytes += chunk.length;
       usage.lastReceivedAtMs = nowMs;
@@ -246,6 +265,8 @@ export class BrokerConnection {
         this.#lastResponseId = new Reader(frame).int32();
         this.#settle(this.#lastResponseId, frame);
       });
+      if (isBroker && buffers !== undefined)
+        this.#restOfFrame = this.#frames.reserveRest((sizeBytes) => buffers.take(sizeBytes));
     } catch (error) {
       this.#end(error as Error);
     }
@@ -317,15 +338,19 @@ function toLoginError(code: number, detail: string | null): KafkaError {
   );
 }
 
-/** @param onOpen called after the TCP and TLS handshakes */
+/**
+ * @param onread receives the bytes of a plaintext connection. A TLS connection emits `data` instead.
+ * @param onOpen called after the TCP and TLS handshakes
+ */
 function openSocket(
   { host, port }: BrokerAddress,
   security: ClusterSecurity | undefined,
+  onread: OnReadOpts,
   onOpen: () => void,
 ): Socket {
   const tls = security?.tls;
   return tls === undefined
-    ? connectPlain({ host, port }, onOpen)
+    ? connectPlain({ host, port, onread }, onOpen)
     : connectTls(toNodeTlsOptions(tls, { host, port }), onOpen);
 }
 

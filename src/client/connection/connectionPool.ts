@@ -10,6 +10,7 @@ import type { ClusterProfile } from '../model.ts';
 import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
 import { getNetworkUsage } from './networkUsage.ts';
 import { requireEddyBroker } from './requireEddyBroker.ts';
+import { ResponseBuffers } from './responseBuffers.ts';
 
 interface ConnectionPoolOptions {
   readonly clientId: string;
@@ -39,6 +40,7 @@ const knownBrokers = new WeakMap<ClusterProfile, readonly BrokerAddress[]>();
 const maxConnectAttempts = 5;
 
 export class ConnectionPool {
+  readonly buffers = new ResponseBuffers();
   readonly #profile: ClusterProfile;
   readonly #options: ConnectionPoolOptions;
   readonly #connections = new Map<string, BrokerConnection>();
@@ -146,6 +148,7 @@ export class ConnectionPool {
     this.#connectRetries.abort(this.signal.reason);
     for (const connection of this.#connections.values()) connection.close();
     this.#connections.clear();
+    this.buffers.clear();
   }
 
   /** Fails pending requests with `reason`. Later requests reconnect. */
@@ -206,7 +209,8 @@ export class ConnectionPool {
     const { security, requiresEddy } = this.#profile;
     const verify = requiresEddy ? () => requireEddyBroker(address, security?.tls) : undefined;
     const usage = getNetworkUsage(this.#profile);
-    return new BrokerConnection(address, { clientId, security, requestTimeoutMs, verify, usage });
+    const { buffers } = this;
+    return new BrokerConnection(address, { clientId, security, requestTimeoutMs, verify, usage, buffers });
   }
 }
 
