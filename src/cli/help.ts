@@ -97,6 +97,7 @@ Several topics, or a pattern such as 'orders*', are merged by time, and each mes
   --from earliest           start position: earliest, latest, an offset, a time, or -100 for the newest 100
   --to latest               stop before this offset or time
   --partition 0,2-3         read only these partitions
+  --key KEY                 print only messages with this key; its likely partitions are read and printed first
   --where EXPRESSION        print only messages that match this CEL expression
   --search TEXT             print only messages that contain this text in the key, value or headers
   --max N                   stop after N messages

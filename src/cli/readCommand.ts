@@ -3,12 +3,9 @@
  * it also prints new messages.
  */
 
-import { UsageError } from '../base/errors.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { MessageSelection } from '../client/consume/messageSelection.ts';
-import { readInOrder } from '../client/consume/readInOrder.ts';
-import { describeBlocked, planRead, type ReadService, withUncommitted } from '../client/consume/readPlan.ts';
-import type { BoundedRange, RecordsCallback } from '../client/consume/readRanges.ts';
+import { describeBlocked, planRead, withUncommitted } from '../client/consume/readPlan.ts';
 import type { RecordWithHistory } from '../client/history/historyJson.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import {
@@ -26,12 +23,11 @@ import { createDecoding } from './decoding.ts';
 import { followRanges } from './followRanges.ts';
 import { HistoryLookup } from './historyLookup.ts';
 import { listHistoryCells, writeJsonWithHistory } from './historyText.ts';
-import { LatestPerKey, maxLatestMebibytes } from './latestPerKey.ts';
 import { createTextFormatter } from './messageText.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from './output.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
+import { type ReadPipeline, runPipeline, scanMessages } from './scanMessages.ts';
 
-const recordsPerWrite = 1_000;
 /** A history can have a thousand groups. */
 const historiesPerWrite = 250;
 
@@ -61,16 +57,13 @@ async function read(
     for (let start = 0; start < records.length; start += historiesPerWrite)
       await write(formatRecords(await lookup.addHistories(records.slice(start, start + historiesPerWrite))));
   };
-  const print = async (records: readonly StoredRecord[]): Promise<boolean> => {
-    const selected = selection.select((await decoding?.decode(records)) ?? records);
-    if (query.deliveries) await printHistories(selected);
-    else await write(formatRecords(selected));
-    return !selection.isFull;
+  const pipeline: ReadPipeline = {
+    select: async (records) => selection.select((await decoding?.decode(records)) ?? records),
+    onMatches: (records) => (query.deliveries ? printHistories(records) : write(formatRecords(records))),
+    isFull: () => selection.isFull,
   };
-  const isComplete = query.latestPerKey
-    ? await readLatestPerKey(service, ranges, query, print)
-    : await readInOrder(service, ranges, print);
-  if (!isComplete) printError('some messages were removed from the topic before they could be read');
+  const { hasDeleted } = await scanMessages(service, plan, query, pipeline);
+  if (hasDeleted) printError('some messages were removed from the topic before they could be read');
   for (const warning of selection.takeFieldWarnings()) printError(warning);
   const blockedNote = selection.isFull ? undefined : describeBlocked(plan);
   if (blockedNote !== undefined) printError(`${blockedNote} To read them now, add --uncommitted.`);
@@ -78,7 +71,10 @@ async function read(
   if (query.follow && query.deliveries)
     printError('deliveries are printed once, so a new message is rarely committed yet');
   if (query.follow && !selection.isFull)
-    await followRanges(service, query, plan, { onRecords: print, onInterrupted: decoding?.forgetSchemas });
+    await followRanges(service, query, plan, {
+      onRecords: (records) => runPipeline(pipeline, records),
+      onInterrupted: decoding?.forgetSchemas,
+    });
   for (const warning of [...selection.takeFieldWarnings(), ...selection.filterWarnings()])
     printError(warning);
   for (const { topic, partition } of leaderless)
@@ -86,39 +82,6 @@ async function read(
       `${query.isMultiTopic ? `${topic}: ` : ''}partition ${partition} has no leader, and was not read`,
     );
   return leaderless.length === 0 && !lookup.hasFailed ? 0 : 3;
-}
-
-/**
- * Like `readInOrder`, but delivers only the last message of each key within the time range. The filters apply
- * afterwards, so that an outdated value never appears as the latest one.
- * @throws {UsageError} if the messages do not fit in memory
- */
-async function readLatestPerKey(
-  service: ReadService,
-  ranges: readonly BoundedRange[],
-  query: ReadArguments,
-  onRecords: RecordsCallback,
-): Promise<boolean> {
-  const timeRange = new MessageSelection({
-    ...query,
-    tests: [],
-    where: undefined,
-    max: Number.POSITIVE_INFINITY,
-  });
-  const latest = new LatestPerKey();
-  const isComplete = await readInOrder(service, ranges, (records) => {
-    latest.add(timeRange.select(records));
-    return !latest.isOverLimit && !timeRange.isFull;
-  });
-  if (latest.isOverLimit)
-    throw new UsageError(
-      `--latest-per-key needs more than ${maxLatestMebibytes} MiB for these keys. Read fewer with --partition or --from`,
-    );
-  if (latest.keylessCount > 0) printError(`messages without a key were skipped: ${latest.keylessCount}`);
-  const { records } = latest;
-  for (let start = 0; start < records.length; start += recordsPerWrite)
-    if (!(await onRecords(records.slice(start, start + recordsPerWrite)))) break;
-  return isComplete;
 }
 
 /** The optional columns are last, because `publish` recognises the CSV by the start of its header. */

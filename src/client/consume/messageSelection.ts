@@ -8,6 +8,7 @@ import type { FilterWarning } from '../../messages/evaluationFailure.ts';
 import type { RecordTest } from '../../messages/filter.ts';
 import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import type { StoredRecord } from '../../messages/message.ts';
+import { RecordFields } from '../../messages/recordFields.ts';
 import type { ReadScope } from './readPlan.ts';
 
 export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
@@ -15,6 +16,8 @@ export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
   readonly isMultiTopic: boolean;
   /** A message must pass all of these filters. */
   readonly tests: readonly RecordTest[];
+  /** The exact key after decoding. The `tests` apply only to the messages with this key. */
+  readonly key?: string | undefined;
   /** The expression of `--where`, which is also one of the `tests`. */
   readonly where: string | undefined;
   readonly max: number;
@@ -52,8 +55,8 @@ export class MessageSelection {
   }
 
   select(records: readonly StoredRecord[]): readonly StoredRecord[] {
-    const { from, to, tests } = this.#query;
-    const selectsAll = from.kind !== 'time' && to.kind !== 'time' && tests.length === 0;
+    const { from, to, tests, key } = this.#query;
+    const selectsAll = from.kind !== 'time' && to.kind !== 'time' && tests.length === 0 && key === undefined;
     const matching = selectsAll ? records : records.filter((record) => this.#matches(record));
     const selected = matching.length > this.#remaining ? matching.slice(0, this.#remaining) : matching;
     this.#remaining -= selected.length;
@@ -80,14 +83,16 @@ export class MessageSelection {
    * clocks differ and the offset range can therefore contain messages outside the time range.
    */
   #matches(record: StoredRecord): boolean {
-    const { from, to, tests } = this.#query;
+    const { from, to, tests, key, isMultiTopic } = this.#query;
     if (from.kind === 'time' && !this.#isFollowing && record.timestamp < from.time) return false;
     if (to.kind === 'time' && record.timestamp >= to.time) {
       // With LogAppendTime, timestamps never decrease, so all following messages are past the end too.
-      // Another topic can use CreateTime.
-      this.#isPastEnd ||= record.batch.timestampType === 'LogAppendTime' && !this.#query.isMultiTopic;
+      // Another topic can use CreateTime, and a search for a key reads other partitions afterwards.
+      this.#isPastEnd ||=
+        record.batch.timestampType === 'LogAppendTime' && !isMultiTopic && key === undefined;
       return false;
     }
+    if (key !== undefined && new RecordFields(record).key !== key) return false;
     this.#warningCollector.add(record);
     for (const test of tests) {
       const result = test(record);

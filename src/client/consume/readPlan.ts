@@ -22,6 +22,8 @@ export interface ReadScope {
 
 export interface ReadPlan {
   readonly ranges: readonly BoundedRange[];
+  /** The number of partitions by topic, including those that are not read. */
+  readonly partitionCounts: ReadonlyMap<string, number>;
   /** Partitions without a leader. Their offsets are unknown. */
   readonly leaderless: readonly TopicPartition[];
   /** The internal topics and changelogs that a pattern matches. They are not read. */
@@ -68,7 +70,8 @@ export async function planRead(service: ReadService, query: ReadScope): Promise<
   const blocked = offsets.filter(
     (item) => item.high < Math.min(requestedEnd, watermarks.get(toKey(item)) ?? 0),
   );
-  return { ranges, leaderless, skippedTopics: skipped, blocked };
+  const partitionCounts = new Map(selected.map((topic) => [topic.name, topic.partitions.length]));
+  return { ranges, partitionCounts, leaderless, skippedTopics: skipped, blocked };
 }
 
 /** Returns a note about the partitions that end at an open transaction, if there are any. */

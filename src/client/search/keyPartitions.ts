@@ -19,3 +19,13 @@ export function findKeyPartitions(
     }),
   );
 }
+
+/** Returns the key as UTF-8, and a whole number also as Kafka's long and integer serializers write it. */
+export function listKeyEncodings(key: string): readonly Uint8Array[] {
+  const text = Buffer.from(key);
+  if (!/^-?\d{1,19}$/.test(key)) return [text];
+  const number = BigInt(key);
+  const long = Buffer.alloc(8);
+  long.writeBigInt64BE(BigInt.asIntN(64, number));
+  return number === BigInt.asIntN(32, number) ? [text, long, long.subarray(4)] : [text, long];
+}

@@ -4,7 +4,7 @@ import type { StoredRecord } from '../../messages/message.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
 import type { ClusterService, ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
-import type { KafkaError } from '../errors.ts';
+import { type KafkaError, localError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import { CandidateQueue } from './candidateQueue.ts';
 import type { ScanState } from './scanState.ts';
@@ -37,6 +37,7 @@ export class MergedPass {
   /** The partition of the batch that was opened last. The error of an unreadable batch does not name it. */
   #batchPartition: TopicPartition | undefined;
   #readsAhead: boolean;
+  #hasStalled = false;
   #advancedAtMs = Date.now();
 
   constructor(state: ScanState, ranges: readonly BoundedRange[], sink: MatchSink) {
@@ -71,7 +72,14 @@ export class MergedPass {
     signal?.removeEventListener('abort', close);
     await this.#testing;
     if (this.#thrown !== undefined) throw this.#thrown.error;
-    return this.#queue.remaining;
+    const { remaining } = this.#queue;
+    const isUnfinished = remaining.some(
+      (range) => range.offset < range.until && !this.#state.hasFailed(range),
+    );
+    // Closing the client ends its readings without an error.
+    if (isUnfinished && this.#isRunning() && !this.#hasStalled)
+      throw localError('CLOSED', 'The connection was closed during the search.');
+    return remaining;
   }
 
   #createOptions(partitionBytes: number): ReadOptions {
@@ -166,6 +174,7 @@ export class MergedPass {
 
   /** Partitions that only waited for the stalled ones have not failed. The next pass continues them. */
   #endStalled(error: KafkaError): void {
+    this.#hasStalled = true;
     const stalled = this.#ranges.filter((range) => this.#queue.blockedBytes(range) === 0);
     for (const range of stalled) this.#end(range, error);
     void this.#reading?.close();

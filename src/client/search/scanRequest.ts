@@ -10,7 +10,8 @@ export interface ScanRequest {
   readonly ranges: readonly BoundedRange[];
   /**
    * `oldestFirst` is the order of `TimeMerge`. `newestFirst` searches growing windows at the ends of the
-   * ranges. Its matches are sorted within a window and within a partition, but not across both.
+   * ranges. Its matches are sorted only within a window, because a window covers more time in a quiet
+   * partition. After an abort, the newest part of the last window can remain unsearched.
    */
   readonly order: 'oldestFirst' | 'newestFirst';
   /** Groups of partitions. Each group is searched completely before the next one, and the rest is last. */

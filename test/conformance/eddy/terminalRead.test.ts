@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { Kafka, logLevel } from 'kafkajs';
+import { hashKey } from '../../../src/diagnosis/keyHashes.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
@@ -42,6 +43,26 @@ describe('reading on the command line', () => {
     const uncommitted = await run([...read, '--uncommitted', '--from', '-1']);
     assert.deepEqual([listValues(uncommitted), uncommitted.stderr], [['inside'], '']);
     await transaction.abort();
+  });
+
+  it('reads the partition of a key first, and then the others', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 6);
+    const long = Buffer.from('000000000000002a', 'hex');
+    const key = bytes('order-7');
+    const home = hashKey(key).murmur2 % 6;
+    const timestamp = Date.now();
+    await client.produce([
+      { topic, partition: (home + 1) % 6, key, value: bytes('elsewhere'), timestamp: timestamp - 1_000 },
+      { topic, partition: home, key: bytes('order-77b'), value: bytes('order-7'), timestamp },
+      { topic, partition: home, key, value: bytes('home'), timestamp },
+      { topic, key: long, value: bytes('long'), timestamp },
+    ]);
+    const find = async (...args: readonly string[]): Promise<readonly string[]> =>
+      listValues(await run(['read', topic, '--format', 'json', '--key', ...args]));
+    assert.deepEqual(await find('order-7'), ['home', 'elsewhere']);
+    assert.deepEqual(await find('order-7', '--max', '1'), ['home']);
+    assert.deepEqual(await find('42', '--key-format', 'long'), ['long']);
   });
 
   it('follows added partitions and new matching topics, and repeats no message', async () => {

@@ -1,9 +1,19 @@
 import assert from 'node:assert/strict';
-import type { ClusterService } from '../../../src/client/clusterService.ts';
-import { readInOrder } from '../../../src/client/consume/readInOrder.ts';
-import { record } from '../dashboard/messages/recordFixtures.ts';
+import type { ClusterService } from '../../../../src/client/clusterService.ts';
+import { scanRanges } from '../../../../src/client/search/scanRanges.ts';
+import { record } from '../../dashboard/messages/recordFixtures.ts';
 
-describe('readInOrder', () => {
+describe('a merged pass', () => {
+  it('fails if its reading is closed before the end', async () => {
+    const reading = { done: Promise.resolve(), pause() {}, resume() {}, async close() {} };
+    const ranges = [{ topic: 't', partition: 0, offset: 0, until: 9 }];
+    const scan = scanRanges(
+      { read: async () => reading },
+      { ranges, order: 'oldestFirst', select: (all) => all, onMatches() {} },
+    );
+    await assert.rejects(scan, { name: 'CLOSED' });
+  });
+
   it('reads ahead only after the first message has been delivered', async () => {
     const records = [record(0, { timestamp: 20 }), record(0, { partition: 1, timestamp: 10 })];
     const ranges = records.map(({ topic, partition }) => ({ topic, partition, offset: 0, until: 9 }));
@@ -20,7 +30,10 @@ describe('readInOrder', () => {
       }
       return { done: Promise.resolve(), pause() {}, resume() {}, async close() {} };
     };
-    await readInOrder({ read }, ranges, () => true);
+    await scanRanges(
+      { read },
+      { ranges, order: 'oldestFirst', maxMatches: 1, select: (all) => all, onMatches() {} },
+    );
     assert.deepEqual(fetchable, ['1', '0,1']);
   });
 });
