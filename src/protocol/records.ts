@@ -120,7 +120,7 @@ export interface NewBatch extends BatchHeader {
 
 /**
  * Receives the uncompressed records of a batch. Returns a test that is called for each record in order, or
- * undefined to skip the whole batch.
+ * undefined to skip the whole batch. It must not retain the bytes, because their memory is reused.
  */
 export type RecordFilter = (records: Buffer) => RecordBytesTest | undefined;
 
@@ -157,7 +157,10 @@ export function* decodeRecords(
   const count = readRecordCount(batch, 0);
   const records = decompressRecords(batch.subarray(0, size), compression, maxBytes);
   const test = filter?.(records);
-  if (filter !== undefined && test === undefined) return;
+  if (filter !== undefined && test === undefined) {
+    if (readCompressionCodec(batch, 0) !== 0) compression?.release?.(records);
+    return;
+  }
   const reader = new VarintReader(records);
   if (count < 0 || count * minRecordBytes > reader.remaining) {
     throw RecordError.invalid(`Record batch declares ${count} records in ${reader.remaining} bytes`);

@@ -2,41 +2,30 @@
  * Fetches partitions from their leaders, with one loop per broker, and follows leader changes. Group
  * membership and commits are left to the caller.
  */
-import type { StoredRecord } from '../../messages/message.ts';
-import { zeroUuid } from '../../protocol/bytes.ts';
-import { fetchApi } from '../../protocol/messages/fetch.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import {
   describeCluster,
   findPartitionLeader,
-  findTopicInfo,
   groupByBroker,
-  groupByTopic,
   partitionKey,
   topicError,
 } from '../connection/metadata.ts';
 import { KafkaError, toKafkaError } from '../errors.ts';
-import type { BrokerInfo, ClusterInfo, PartitionOffset, TopicPartition } from '../model.ts';
-import { FetchSizer } from './fetchSizer.ts';
-import { isolationLevels, listOffsets } from './offsets.ts';
+import type { BrokerInfo, ClusterInfo, TopicPartition } from '../model.ts';
+import { BrokerFetcher, type CompletedFetch } from './brokerFetcher.ts';
+import { deliverSlice, type RecordHandlers } from './deliverSlice.ts';
+import type { FetchBuffer, FetchedPart, FetchPosition } from './fetchBuffer.ts';
+import { listOffsets } from './offsets.ts';
 import { readFetchedRecords } from './recordReader.ts';
 
-export interface FetchHandlers {
-  /** Awaited before each record. The record is dropped if its partition is removed in the meantime. */
-  readonly beforeRecord?: () => Promise<void> | undefined;
-  onRecord(record: StoredRecord): void;
+export interface FetchHandlers extends RecordHandlers {
   /**
    * Returns false to pause fetching a partition. Checked before each request and again after each delivery.
    */
   shouldFetch?(partition: TopicPartition): boolean;
-  /**
-   * Called when the position advances to `offset` past entries that consumers never receive, such as
-   * transaction markers.
-   */
-  onSkipped?(position: PartitionOffset): void;
-  /** Called after a response has been delivered. Awaited before the next fetch from that broker. */
+  /** Called after a response or a slice of it was delivered. The broker's loop waits for the result. */
   onFetched?(): Promise<void> | undefined;
   /** Called when a partition has reached its `until` or failed permanently. */
   onEnd?(partition: TopicPartition): void;
@@ -47,40 +36,10 @@ export interface FetchHandlers {
 
 type FetchOptions = Omit<ReadOptions, 'ranges'>;
 
-/** How long a broker may hold a fetch when there are no new records. */
-const maxWaitMs = 500;
-const defaultPartitionBytes = 256 * 1024;
-const defaultBytes = 4 * 1024 * 1024;
 const retryDelayMs = 250;
 const emptyBuffer = Buffer.alloc(0);
 /** A new topic may be missing for this long while its metadata propagates to all brokers. */
 const missingTopicGraceMs = 5_000;
-
-type FetchResponse = Decoded<typeof fetchApi.response>;
-
-/**
- * The next offset to read in a partition. If a partition is removed and added again, it gets a new object, so
- * that responses for the old position can be ignored.
- */
-interface FetchPosition {
-  readonly topic: string;
-  readonly partition: number;
-  /** The end offset (exclusive). If undefined, the partition is read indefinitely. */
-  readonly until?: number | undefined;
-  offset: number;
-  /** The sequence number of the last response that had records for this partition. */
-  lastServed: number;
-  /** True from a reported error until the next successful fetch. */
-  failing?: boolean;
-}
-
-/** The records of one partition in a response. */
-interface PartitionRecords {
-  readonly position: FetchPosition;
-  readonly records: Iterator<StoredRecord>;
-  /** The offset after the last delivered record. */
-  delivered: number;
-}
 
 export class FetchLoop {
   readonly #pool: ConnectionPool;
@@ -109,7 +68,11 @@ export class FetchLoop {
   add(positions: readonly ReadRange[]): void {
     const all = new Map(this.#positions);
     for (const position of positions) {
-      all.set(partitionKey(position.topic, position.partition), { ...position, lastServed: 0 });
+      all.set(partitionKey(position.topic, position.partition), {
+        ...position,
+        lastServed: 0,
+        servedCount: 0,
+      });
     }
     this.#positions = all;
     this.#refresh();
@@ -196,8 +159,7 @@ export class FetchLoop {
 
   /** Fetches from one broker until it leads none of the partitions, or an error suggests a leader change. */
   async #runBrokerLoop(broker: BrokerInfo): Promise<void> {
-    const { maxBytes = defaultBytes, maxPartitionBytes = defaultPartitionBytes } = this.#options;
-    const sizer = new FetchSizer({ maxBytes, partitionMaxBytes: maxPartitionBytes });
+    const fetcher = new BrokerFetcher(this.#pool, broker, this.#options);
     while (!this.#closed) {
       const cluster = this.#cluster;
       const positions = [...this.#positions.values()].filter(
@@ -205,22 +167,18 @@ export class FetchLoop {
           cluster !== undefined &&
           findPartitionLeader(cluster, position.topic, position.partition)?.id === broker.id,
       );
-      // A response can reach its size limit before it includes the last partitions of the request (KIP-74).
-      // For fairness, the partitions that returned records most recently are requested last, as in Kafka's
-      // consumer.
-      const ordered = positions.sort((a, b) => a.lastServed - b.lastServed);
-      if (cluster === undefined || ordered.length === 0) {
+      if (cluster === undefined || positions.length === 0) {
         return;
       }
-      const fetchable = ordered.filter((position) => this.#handlers.shouldFetch?.(position) !== false);
+      const fetchable = positions.filter((position) => this.#isFetchable(position));
       if (fetchable.length === 0) {
         await new Promise<void>((resolve) => this.#wakeUps.push(resolve));
         continue;
       }
       try {
-        const response = await this.#fetch(broker, cluster, fetchable, sizer);
-        const leadersValid = await this.#handleResponse(response, cluster, fetchable);
-        this.#wake();
+        const isBuffered = fetchable.some((position) => fetcher.buffer.has(position));
+        const leadersValid = isBuffered || (await this.#receive(fetcher, cluster, fetchable));
+        await this.#deliver(fetcher.buffer, this.#options.isPipelined ? positions : fetchable);
         this.#markRecovered(fetchable);
         if (!leadersValid) {
           await this.#pause(retryDelayMs);
@@ -238,49 +196,32 @@ export class FetchLoop {
     for (const wake of this.#wakeUps.splice(0)) wake();
   }
 
-  async #fetch(
-    broker: BrokerInfo,
-    cluster: ClusterInfo,
-    positions: readonly FetchPosition[],
-    sizer: FetchSizer,
-  ): Promise<FetchResponse> {
-    // The partitions of the other brokers count too, because their responses use the same link.
-    const partitionCount = this.#positions.size;
-    const { maxBytes, partitionMaxBytes } = sizer.getSizes(partitionCount);
-    const topics = groupByTopic(positions).map(({ topic, items }) => ({
-      topic,
-      topicId: findTopicInfo(cluster, topic)?.id ?? zeroUuid,
-      partitions: items.map((position) => ({
-        partition: position.partition,
-        fetchOffset: position.offset,
-        partitionMaxBytes,
-      })),
-    }));
-    const startMs = performance.now();
-    const response = await this.#pool.request(fetchApi, broker, {
-      maxWaitMs,
-      minBytes: 1,
-      maxBytes,
-      isolationLevel: isolationLevels[this.#options.isolation ?? 'read_uncommitted'],
-      topics,
-      forgottenTopicsData: [],
-    });
-    const results = response.responses.flatMap(({ partitions }) => partitions);
-    const recordSets = results.map(({ records }) => records ?? emptyBuffer);
-    sizer.update(recordSets, performance.now() - startMs, partitionCount);
-    return response;
+  #isFetchable(position: FetchPosition): boolean {
+    return this.#handlers.shouldFetch?.(position) !== false;
   }
 
-  /** Delivers the records, interleaving partitions. Returns false if the leaders must be looked up again. */
-  async #handleResponse(
-    response: FetchResponse,
+  /** Buffers the next response. Returns false if the leaders must be looked up again. */
+  async #receive(
+    fetcher: BrokerFetcher,
     cluster: ClusterInfo,
     positions: readonly FetchPosition[],
+  ): Promise<boolean> {
+    const completed = await fetcher.next(cluster, positions, this.#positions.size);
+    if (!(await this.#handleResponse(completed, fetcher.buffer))) return false;
+    const assigned = positions.filter((position) => this.#isAssigned(position));
+    if (this.#options.isPipelined) await fetcher.prefetch(cluster, assigned, this.#positions.size);
+    return true;
+  }
+
+  /** Returns false if the leaders must be looked up again. */
+  async #handleResponse(
+    { cluster, positions, response }: CompletedFetch,
+    buffer: FetchBuffer,
   ): Promise<boolean> {
     this.#pool.check(response.errorCode);
     let leadersValid = true;
     this.#responseCount++;
-    const sources: PartitionRecords[] = [];
+    const parts: FetchedPart[] = [];
     for (const topic of response.responses) {
       // Older versions return the topic name, and newer versions the topic ID.
       const name = topic.topic || cluster.topics.find((candidate) => candidate.id === topic.topicId)?.name;
@@ -293,51 +234,44 @@ export class FetchLoop {
           continue;
         }
         if (error === undefined) {
-          if ((result.records?.length ?? 0) > 0) position.lastServed = this.#responseCount;
+          const batches = result.records ?? emptyBuffer;
+          if (batches.length === 0) continue;
+          position.lastServed = this.#responseCount;
+          position.servedCount++;
           const { isolation, transactions, selectFilter } = this.#options;
-          const records = readFetchedRecords(position, result.records ?? emptyBuffer, {
+          const records = readFetchedRecords(position, batches, {
             aborted: result.abortedTransactions ?? [],
             open: transactions,
             isolation,
             selectFilter,
           });
-          sources.push({ position, records, delivered: position.offset });
-        } else {
+          parts.push({ position, batches, records });
+        } else if (!buffer.has(position)) {
+          // Buffered records come first. If the error persists, a later fetch returns it again.
           leadersValid = (await this.#recover(position, cluster, error)) && leadersValid;
         }
       }
     }
-    await this.#deliver(sources);
-    await this.#handlers.onFetched?.();
-    for (const position of positions.filter(hasEnded)) this.#end(position);
+    buffer.add(parts);
     return leadersValid;
   }
 
-  async #deliver(sources: readonly PartitionRecords[]): Promise<void> {
-    const assigned = this.#positions;
-    let active = sources.filter(({ position }) => this.#isAssigned(position));
-    while (active.length > 0) {
-      const remaining: (typeof active)[number][] = [];
-      for (const source of active) {
-        const { done, value } = source.records.next();
-        const { topic, partition, offset } = source.position;
-        if (done === true) {
-          if (offset > source.delivered && this.#isAssigned(source.position)) {
-            this.#handlers.onSkipped?.({ topic, partition, offset });
-          }
-          continue;
-        }
-        const ready = this.#handlers.beforeRecord?.();
-        if (ready !== undefined) await ready;
-        if (assigned === this.#positions || this.#isAssigned(source.position)) {
-          this.#handlers.onRecord(value);
-          source.position.offset = value.offset + 1;
-          source.delivered = source.position.offset;
-          remaining.push(source);
-        }
-      }
-      active = remaining;
-    }
+  /** Delivers the buffered records. In a pipelined read, those of paused partitions stay in the buffer. */
+  async #deliver(buffer: FetchBuffer, positions: readonly FetchPosition[]): Promise<void> {
+    const { isPipelined } = this.#options;
+    const isReady = (position: FetchPosition): boolean =>
+      buffer.has(position) && this.#isAssigned(position) && (!isPipelined || this.#isFetchable(position));
+    do {
+      const assigned = this.#positions;
+      await deliverSlice(buffer, positions.filter(isReady), this.#handlers, {
+        isLimited: isPipelined === true,
+        isAssigned: (position) => assigned === this.#positions || this.#isAssigned(position),
+      });
+      await this.#handlers.onFetched?.();
+      for (const position of positions.filter(hasEnded)) this.#end(position);
+      this.#wake();
+      if (isPipelined) await nextTurn();
+    } while (positions.some(isReady));
   }
 
   #isAssigned(position: FetchPosition): boolean {

@@ -28,6 +28,7 @@ import { createTransactionLookup, type TransactionOptions } from './transactionR
 /**
  * Yields the records from `position.offset` up to, but not including, `position.until`. After each batch,
  * `position.offset` moves to the end of the batch. This skips the gaps from compaction and control batches.
+ * With `selectFilter`, it also yields undefined after each batch, so that the caller can pause.
  * @param batches complete batches, possibly followed by a partial one
  * @param options without `options.open`, aborted records are skipped. With it, they are included,
  * and each record has information about its transaction.
@@ -42,13 +43,13 @@ export function* readFetchedRecords(
   },
   batches: Buffer,
   options: TransactionOptions & Pick<ReadOptions, 'selectFilter'> = {},
-): Iterator<StoredRecord> {
+): Iterator<StoredRecord | undefined> {
   const { topic, partition, until = Number.POSITIVE_INFINITY } = position;
   const findTransaction = createTransactionLookup(position, options);
   for (const batchPosition of batchPositions(batches)) {
     const batch = batchView(batches, batchPosition);
     const startOffset = position.offset;
-    const end = batchEndOffset(batch);
+    const end = batchEndOffset(batch, 0);
     try {
       const transaction = findTransaction(batch);
       const isSkipped = transaction?.outcome === 'aborted' && options.open === undefined;
@@ -64,15 +65,27 @@ export function* readFetchedRecords(
     } finally {
       position.offset = Math.max(position.offset, end);
     }
+    if (options.selectFilter !== undefined) yield undefined;
   }
+}
+
+/** Returns the offset after the last complete batch, but at least `offset`. */
+export function findNextFetchOffset(batches: Buffer, offset: number): number {
+  let next = offset;
+  try {
+    for (const position of batchPositions(batches)) next = Math.max(next, batchEndOffset(batches, position));
+  } catch {
+    // `readFetchedRecords` reports the malformed batch after the records before it.
+  }
+  return next;
 }
 
 /**
  * Returns the offset after the batch. Message formats before Kafka 0.11 store the last offset in the field
  * that now holds the base offset.
  */
-function batchEndOffset(batch: Buffer): number {
-  return (readMagic(batch, 0) < 2 ? readBaseOffset(batch, 0) : readLastOffset(batch, 0)) + 1;
+function batchEndOffset(bytes: Buffer, at: number): number {
+  return (readMagic(bytes, at) < 2 ? readBaseOffset(bytes, at) : readLastOffset(bytes, at)) + 1;
 }
 
 function toStoredRecord(

@@ -86,6 +86,7 @@ export class MergedPass {
     return {
       ranges: this.#ranges,
       isolation: 'read_committed',
+      isPipelined: true,
       maxBytes: responseBytes,
       maxPartitionBytes: partitionBytes,
       selectFilter: (topic, batch, partition, bytes) => {

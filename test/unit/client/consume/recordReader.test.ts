@@ -30,7 +30,7 @@ function read(
 ): { records: readonly StoredRecord[]; offsets: readonly number[]; next: number } {
   const cursor = { topic: 't', partition: 0, ...position };
   const iterator = readFetchedRecords(cursor, Buffer.concat(batches), transactions);
-  const records = [...{ [Symbol.iterator]: () => iterator }];
+  const records = [...{ [Symbol.iterator]: () => iterator }].filter((record) => record !== undefined);
   return { records, offsets: records.map(({ offset }) => offset), next: cursor.offset };
 }
 

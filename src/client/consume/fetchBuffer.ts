@@ -1,0 +1,75 @@
+/** Holds the batches that one broker has returned, and decodes them only when they are delivered. */
+import type { StoredRecord } from '../../messages/message.ts';
+import type { ResponseBuffers } from '../connection/responseBuffers.ts';
+import { findNextFetchOffset } from './recordReader.ts';
+
+/**
+ * The next offset to read in a partition. If a partition is removed and added again, it gets a new object, so
+ * that responses for the old position can be ignored.
+ */
+export interface FetchPosition {
+  readonly topic: string;
+  readonly partition: number;
+  /** The end offset (exclusive). If undefined, the partition is read indefinitely. */
+  readonly until?: number | undefined;
+  offset: number;
+  /** The sequence number of the last response that had records for this partition. */
+  lastServed: number;
+  servedCount: number;
+  /** True from a reported error until the next successful fetch. */
+  failing?: boolean;
+}
+
+/** The part of a response for one partition. */
+export interface FetchedPart {
+  readonly position: FetchPosition;
+  readonly batches: Buffer;
+  /** The result of `readFetchedRecords`. */
+  readonly records: Iterator<StoredRecord | undefined>;
+}
+
+interface ResponseUsage {
+  unreadParts: number;
+  /** True if a delivered record may share the memory of the response. */
+  isShared: boolean;
+}
+
+export class FetchBuffer {
+  readonly #memory: ResponseBuffers;
+  readonly #parts = new WeakMap<FetchPosition, (FetchedPart & { readonly usage: ResponseUsage })[]>();
+
+  constructor(memory: ResponseBuffers) {
+    this.#memory = memory;
+  }
+
+  /** @param parts all non-empty parts of one response */
+  add(parts: readonly FetchedPart[]): void {
+    const usage = { unreadParts: parts.length, isShared: false };
+    for (const part of parts)
+      this.#parts.set(part.position, [...(this.#parts.get(part.position) ?? []), { ...part, usage }]);
+  }
+
+  has(position: FetchPosition): boolean {
+    return this.#parts.get(position)?.[0] !== undefined;
+  }
+
+  /** Returns the offset after the buffered batches. */
+  getFetchOffset(position: FetchPosition): number {
+    const parts = this.#parts.get(position) ?? [];
+    return parts.reduce((offset, { batches }) => findNextFetchOffset(batches, offset), position.offset);
+  }
+
+  /** Returns the next record, or undefined after a filtered batch and at the end of a part. */
+  next(position: FetchPosition): StoredRecord | undefined {
+    const parts = this.#parts.get(position) ?? [];
+    const part = parts[0];
+    if (part === undefined) return undefined;
+    const { done, value } = part.records.next();
+    if (value !== undefined) part.usage.isShared = true;
+    if (done !== true) return value;
+    parts.shift();
+    part.usage.unreadParts--;
+    if (part.usage.unreadParts === 0 && !part.usage.isShared) this.#memory.release(part.batches);
+    return undefined;
+  }
+}
