@@ -1,5 +1,5 @@
 /**
- * Tracks the timestamps of the messages that a prefilter rejects in one partition. In a `TimeMerge`, a message
+ * Tracks the timestamps of messages that a prefilter rejects in one partition. In a `TimeMerge`, a message
  * delays all later messages of its partition, so the order of the matches depends on the rejected ones too.
  */
 import {
