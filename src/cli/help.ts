@@ -141,7 +141,7 @@ A traceparent or B3 header matches by its trace ID. Standard error lists what wa
   --origin-topic TOPIC      the topic of that message; with orders, a key also matches orderId in all topics
   --topic NAME              search this topic or pattern; can be repeated; default: all except internal topics
   --deliveries              add the publisher, and whether each group has received, committed or skipped the message
-  --max-scan N              search the newest N messages; default: 1000000, or fewer if they exceed 256 MB
+  --max-scan N              search only the newest N messages, shared equally by the topics; default: all
   --format text             text, or json with one line per message
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
                             EDDY_SCHEMA_REGISTRY_URL or the nearest .eddy/cluster.json

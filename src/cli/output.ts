@@ -1,5 +1,6 @@
 /** Output of the commands. Results go to standard output, and everything else goes to standard error. */
 import { escapeUnprintable } from '../base/textWidth.ts';
+import { clearProgress, hideProgressForOutput } from './terminalProgress.ts';
 
 /**
  * Makes the process exit with code 0 when the next program in a pipeline, such as `head`, closes the pipe.
@@ -30,10 +31,13 @@ export async function writeStdout(text: string | Uint8Array): Promise<void> {
 
 /** Like `writeStdout`, for text with colours. The caller must have escaped all text from the cluster. */
 export async function writeStyled(text: string | Uint8Array): Promise<void> {
-  if (text.length > 0) await new Promise<void>((resolve) => process.stdout.write(text, () => resolve()));
+  if (text.length === 0) return;
+  hideProgressForOutput();
+  await new Promise<void>((resolve) => process.stdout.write(text, () => resolve()));
 }
 
 export function printError(message: string): void {
+  clearProgress();
   process.stderr.write(`eddy: ${escapeControls(message)}\n`);
 }
 

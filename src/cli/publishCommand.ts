@@ -27,6 +27,7 @@ import { isRegistryImplicit } from './resolveCluster.ts';
 import { schemaOptions } from './schemaOptions.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 import { readTerminal } from './terminalInput.ts';
+import { clearProgress, formatMessageCount, showProgress } from './terminalProgress.ts';
 
 /** The state of one run of the command. */
 interface Publishing extends PublishTarget {
@@ -40,6 +41,13 @@ interface Publishing extends PublishTarget {
   readonly topicNames: Promise<readonly string[] | undefined>;
 }
 
+interface ValidatedFile {
+  readonly messageCount: number;
+  /** False if the file is too large for the publisher's queue, and must be read again. */
+  readonly isQueued: boolean;
+}
+
+const progressIntervalMs = 200;
 /** The exit code that shells use for Ctrl+C. */
 const interruptedExitCode = 130;
 
@@ -82,42 +90,44 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     const interrupt = new AbortController();
     const publisher = new StreamPublisher(service, query, interrupt.signal);
     const publishing = { ...query, reading, publisher, interrupt, shapeWarner, topicNames };
-    if (fileName === undefined) return await publish(publishing, true);
-    let isQueued: boolean;
+    if (fileName === undefined) return await publish(publishing);
+    let validated: ValidatedFile;
     try {
-      isQueued = await validateFile(service, fileName, publishing);
+      validated = await validateFile(service, fileName, publishing);
     } catch (error) {
       if (!(error instanceof LineError)) throw error;
       printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
       return 1;
     }
     const rereading = { ...reading, isValidated: true, onWarning: () => {} };
-    return await publish({ ...publishing, reading: rereading }, !isQueued);
+    return await publish({ ...publishing, reading: rereading }, validated);
   });
 }
 
 /**
- * Returns true if all messages are now in the publisher's queue, and false if the file is too large for it
- * and must be read again.
+ * Validates all messages, and queues them in the publisher if they fit.
  * @throws {LineError} for the first invalid message
  */
 async function validateFile(
   service: ClusterService,
   fileName: string,
   publishing: Publishing,
-): Promise<boolean> {
+): Promise<ValidatedFile> {
   const { topic, keepsPartition, reading, publisher } = publishing;
   // An invalid file is reported even if the cluster is unreachable. Sending reports the cluster.
   const limits = await fetchTopicLimits(service, topic).catch(() => undefined);
   let firstMessages: LineMessage[] = [];
   let isQueued = true;
+  let messageCount = 0;
   for await (const batch of readMessageBatches(createReadStream(fileName), reading)) {
     if (limits !== undefined) for (const message of batch) checkLimits(message, limits, keepsPartition);
+    messageCount += batch.length;
+    showProgress(() => `validated ${formatMessageCount(messageCount)}, none sent yet`);
     isQueued &&= publisher.hold(batch);
     if (isQueued && firstMessages.length < maxComparedMessages) firstMessages = firstMessages.concat(batch);
   }
   if (isQueued) (await publishing.shapeWarner)(firstMessages);
-  return isQueued;
+  return { messageCount, isQueued };
 }
 
 /**
@@ -160,14 +170,33 @@ async function sendInput(publishing: Publishing): Promise<LineError | undefined>
   return undefined;
 }
 
-/** @param readsInput false if the publisher has already queued all messages */
-async function publish(publishing: Publishing, readsInput: boolean): Promise<number> {
+/** Sends the queue or the input, and shows the progress unless the user types the messages. */
+async function sendAll(publishing: Publishing, validated?: ValidatedFile): Promise<LineError | undefined> {
+  const { file, publisher } = publishing;
+  const isTyped = file === undefined && process.stdin.isTTY;
+  let shownCount = 0;
+  const timer = setInterval(() => {
+    // While nothing is sent, an earlier program of the pipeline may use the terminal.
+    if (isTyped || publisher.sent === shownCount) return;
+    shownCount = publisher.sent;
+    showProgress(() => `sent ${formatMessageCount(shownCount, validated?.messageCount)}`);
+  }, progressIntervalMs);
+  try {
+    const lineError = validated?.isQueued ? undefined : await sendInput(publishing);
+    await publisher.end();
+    return lineError;
+  } finally {
+    clearInterval(timer);
+    clearProgress();
+  }
+}
+
+async function publish(publishing: Publishing, validated?: ValidatedFile): Promise<number> {
   const { topic, reading, publisher, interrupt } = publishing;
   const [topicNames] = await Promise.all([publishing.topicNames, publishing.shapeWarner]);
   // A second Ctrl+C ends the process.
   process.once('SIGINT', () => interrupt.abort());
-  const lineError = readsInput ? await sendInput(publishing) : undefined;
-  await publisher.end();
+  const lineError = await sendAll(publishing, validated);
   const { failure, sent } = publisher;
   const hasRejectedLine = failure?.line !== undefined;
   if (failure !== undefined && !hasRejectedLine && sent === 0 && isUnreachable(failure.error))
@@ -176,6 +205,8 @@ async function publish(publishing: Publishing, readsInput: boolean): Promise<num
   if (failure !== undefined) printError(formatFailure(failure, topic));
   else if (lineError !== undefined)
     printError(`line ${lineError.line}: ${formatLineError(lineError, reading)}`);
+  if (interrupt.signal.aborted && validated !== undefined)
+    printError(`interrupted after ${formatMessageCount(sent, validated.messageCount)}`);
   await writeStdout(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);
   if (interrupt.signal.aborted) return interruptedExitCode;
   if (failure !== undefined && failure.line === undefined) return isWrongTopic(failure) ? 2 : 3;

@@ -27,6 +27,7 @@ import { createTextFormatter } from './messageText.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from './output.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
 import { type ReadPipeline, runPipeline, scanMessages } from './scanMessages.ts';
+import { formatScanProgress } from './terminalProgress.ts';
 
 /** A history can have a thousand groups. */
 const historiesPerWrite = 250;
@@ -62,8 +63,10 @@ async function read(
     onMatches: (records) => (query.deliveries ? printHistories(records) : write(formatRecords(records))),
     isFull: () => selection.isFull,
   };
-  const { hasDeleted } = await scanMessages(service, plan, query, pipeline);
-  if (hasDeleted) printError('some messages were removed from the topic before they could be read');
+  const result = await scanMessages(service, plan, query, pipeline);
+  if (selection.hasNoMatch && !query.follow && process.stderr.isTTY)
+    printError(`no match; searched ${formatScanProgress(result)}, partitions: ${ranges.length}`);
+  if (result.hasDeleted) printError('some messages were removed from the topic before they could be read');
   for (const warning of selection.takeFieldWarnings()) printError(warning);
   const blockedNote = selection.isFull ? undefined : describeBlocked(plan);
   if (blockedNote !== undefined) printError(`${blockedNote} To read them now, add --uncommitted.`);

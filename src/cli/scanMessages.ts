@@ -3,12 +3,12 @@ import { UsageError } from '../base/errors.ts';
 import { MessageSelection } from '../client/consume/messageSelection.ts';
 import type { ReadPlan, ReadService } from '../client/consume/readPlan.ts';
 import { findKeyPartitions, listKeyEncodings } from '../client/search/keyPartitions.ts';
-import { scanRanges } from '../client/search/scanRanges.ts';
 import type { ScanRequest, ScanResult } from '../client/search/scanRequest.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { LatestPerKey, maxLatestMebibytes } from './latestPerKey.ts';
 import { printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
+import { scanWithProgress } from './scanWithProgress.ts';
 
 export interface ReadPipeline extends Pick<ScanRequest, 'prefilter' | 'select' | 'onMatches'> {
   /** Returns true if no more messages will be selected. */
@@ -44,7 +44,7 @@ function scan(
   firstPartitions?: ScanRequest['firstPartitions'],
 ): Promise<ScanResult> {
   const stop = new AbortController();
-  return scanRanges(service, {
+  return scanWithProgress(service, {
     ...steps,
     ranges,
     order: 'oldestFirst',

@@ -16,10 +16,9 @@ import { looksUnique } from '../client/trace/valueMatcher.ts';
 import { withCluster } from './clusterCommand.ts';
 import { HistoryLookup } from './historyLookup.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from './output.ts';
+import { clearProgress, formatScanProgress, showProgress } from './terminalProgress.ts';
 import { parseTraceArguments, type TraceArguments } from './traceArguments.ts';
 import { formatTraceJson, formatTraceText } from './traceText.ts';
-
-const clearLine = '\r\x1b[K';
 
 export async function traceCommand(args: readonly string[]): Promise<number> {
   const query = parseTraceArguments(args);
@@ -55,26 +54,23 @@ async function trace(
   for (const problem of teamChoices.problems) printError(escapeUnprintable(problem));
   const controller = new AbortController();
   const cancel = (): void => controller.abort();
-  const showProgress = (text: string): void => {
-    if (process.stderr.isTTY) process.stderr.write(`${clearLine}${text}`);
-  };
   process.once('SIGINT', cancel);
   try {
     return await traceValue(service, request, {
       createDecoder: (topic) =>
         createTopicDecoder(topic, { registry, teamChoices, detects: true, l10n: englishLocalizer }),
       signal: controller.signal,
-      onProgress: (progress) => showProgress(formatProgress(progress)),
+      onProgress: (progress) => showProgress(() => formatProgress(progress)),
       maxMessages,
     });
   } finally {
     process.off('SIGINT', cancel);
-    showProgress('');
+    clearProgress();
   }
 }
 
-function formatProgress({ scanned, total, steps }: TraceProgress): string {
-  return `searched ${Math.floor((100 * scanned) / Math.max(1, total))}%, matches: ${steps.length}`;
+function formatProgress({ scanned, total, readBytes, steps }: TraceProgress): string {
+  return `searched ${formatScanProgress({ searchedCount: scanned, totalCount: total, readBytes })}, matches: ${steps.length}`;
 }
 
 function listNotes(

@@ -7,12 +7,14 @@ import { lstat, stat } from 'node:fs/promises';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { errorCode, errorMessage } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
+import { ProgressLine } from '../base/progressLine.ts';
 import type { LintThread } from '../host/lintThread.ts';
 import type { FindingSeverity } from '../naming/convention.ts';
 import { NameLinter } from '../naming/nameLinter.ts';
 import type { TopicUsage } from '../naming/usage.ts';
 import { findWorkTree } from '../workspace/files/ignoreRules.ts';
 import { describeError, type SkippedFile } from '../workspace/files/walk.ts';
+import type { ScanProgress } from '../workspace/folderScan.ts';
 import { formatAsyncApi } from '../workspace/model/asyncApiDocument.ts';
 import { formatMermaidDiagram } from '../workspace/model/mermaidDiagram.ts';
 import { findMismatchedTopics } from '../workspace/model/mismatchedTopics.ts';
@@ -32,7 +34,6 @@ import {
 import { describeUnenforcedConvention, formatPipedAdvice } from './report/conventionAdvice.ts';
 import { formatJsonReport } from './report/jsonReport.ts';
 import type { CheckedName, LintReport } from './report/lintReport.ts';
-import { ProgressLine } from './report/progressLine.ts';
 import { formatSarifReport, getSarifTruncationWarning } from './report/sarifReport.ts';
 import { formatTerminalReport, type TerminalInfo } from './report/terminalReport.ts';
 import {
@@ -84,7 +85,10 @@ export async function runLintCommand(
     const scanner = openScanner(usesCache);
     const progressLine = showsProgress ? new ProgressLine(writeError) : undefined;
     const scan: Scanner['scan'] = (folder, options) =>
-      scanner.scan(folder, { ...options, progress: (progress) => progressLine?.update(progress) });
+      scanner.scan(folder, {
+        ...options,
+        progress: (progress) => progressLine?.update(() => formatProgress(progress)),
+      });
     const scanned = await scanPaths(paths, scan, config).finally(() => {
       progressLine?.clear();
       return scanner.close();
@@ -384,4 +388,9 @@ async function isFilePath(path: string): Promise<boolean> {
 
 function severityRank(severity: FindingSeverity): number {
   return severityRanks[severity] ?? 0;
+}
+
+function formatProgress({ finished, total }: ScanProgress): string {
+  const count = [finished, total].flatMap((number) => number?.toLocaleString('en') ?? []).join(' of ');
+  return `Searching for topic names: ${count} files`;
 }

@@ -105,6 +105,15 @@ export class TimeMerge<Item extends MergeItem = StoredRecord> {
   }
 }
 
+/** Sorts messages as a `TimeMerge` does. */
+export function mergeByTime(records: readonly StoredRecord[]): readonly StoredRecord[] {
+  const byPartition = new Map(records.map((record) => [`${record.topic}/${record.partition}`, record]));
+  const merge = new TimeMerge([...byPartition.values()]);
+  merge.add(records.toSorted((a, b) => a.offset - b.offset));
+  for (const partition of byPartition.values()) merge.end(partition);
+  return merge.take();
+}
+
 /** Ties go to the first topic by name and then to the lower partition, so that the order is deterministic. */
 function isOlder(queue: PartitionQueue<MergeItem>, { timestamp, topic, partition }: MergeItem): boolean {
   const next = queue.records[queue.next] as MergeItem;

@@ -170,6 +170,13 @@ function testLargeTopics(): void {
     }
   });
 
+  it('searches a whole topic in one call, and reports what it searched without a match', async () => {
+    const oldest = await mcp.call('read', { topic: 'bulk', filter: 'value.id == 0' });
+    assert.deepEqual([listValues(oldest), oldest.cursor], [[{ id: 0 }], undefined]);
+    const { notes } = await mcp.call('read', { topic: 'bulk', filter: 'value.id == 1234567' });
+    assert.deepEqual(notes, ['No match. Searched 100,000 of 100,000 messages in the requested range.']);
+  });
+
   it('cuts a message of 1 MB, and a page of many large messages', async () => {
     await send('large', [{ value: 'x'.repeat(1_000_000) }]);
     const [message] = (await mcp.call('read', { topic: 'large' })).untrustedMessages;

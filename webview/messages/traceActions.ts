@@ -18,6 +18,10 @@ export function cancelTrace(): void {
   post({ type: 'cancelTrace' });
 }
 
+export function continueTrace(): void {
+  post({ type: 'continueTrace' });
+}
+
 /** Returns to the list at its previous scroll position. */
 export function closeTrace(): void {
   const top = state.firstVisible.value * state.rowHeight;

@@ -5,7 +5,7 @@ import { ref } from 'lit-html/directives/ref.js';
 import type { TraceState, TraceStepRow } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';
-import type { NumberFormatter } from '../format.ts';
+import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { renderStepDeliveries } from './deliveries.ts';
@@ -14,7 +14,7 @@ import { selectedStep } from './messagesState.ts';
 import { renderRowTime, renderRowValue } from './recordTable.ts';
 import { renderDeliveriesError, renderWithBoldValues } from './statusLine.ts';
 import { formatDelay, isSameDay } from './timeFormat.ts';
-import { cancelTrace, closeTrace, restartTrace, selectStep } from './traceActions.ts';
+import { cancelTrace, closeTrace, continueTrace, restartTrace, selectStep } from './traceActions.ts';
 
 interface TraceInput {
   readonly numbers: NumberFormatter;
@@ -37,11 +37,14 @@ export function renderTraceToolbar(trace: TraceState): TemplateResult {
 
 export function renderTrace(trace: TraceState, input: TraceInput): TemplateResult {
   const { steps, gaps, isRunning, isIncomplete, error } = trace;
+  const counts = [trace.scanned, trace.total, trace.topicCount].map((count) => input.numbers.count(count));
   const message =
     error === null
-      ? l10n.t('No message that was searched has this value.')
+      ? l10n.t('No match. Messages searched: {0} of {1}. Topics: {2}.', ...counts)
       : l10n.t('The trace failed: {0}', error);
-  const action = { label: l10n.t('Trace again'), icon: 'sync' as const, onPress: restartTrace };
+  const action = trace.canContinue
+    ? { label: l10n.t('Continue'), icon: 'search' as const, onPress: continueTrace }
+    : { label: l10n.t('Trace again'), icon: 'sync' as const, onPress: restartTrace };
   const notes = error !== null && steps.length > 0 ? [message, ...gaps] : gaps;
   return html`<div class="trace">
     ${steps.length > 0 || isRunning ? renderTimeline(steps, input) : renderEmptyState({ message, action })}
@@ -60,7 +63,16 @@ export function renderTraceStatus(trace: TraceState, { numbers }: TraceInput): T
         ? html`<span>${icon('loading')}${renderWithBoldValues(l10n.t('searching: {0} of up to {1} messages'), numbers.count(scanned), numbers.count(total))}
           <button type="button" class="mini" @click=${cancelTrace}>${l10n.t('Cancel')} <kbd aria-hidden="true">Esc</kbd></button></span>`
         : renderWithBoldValues(l10n.t('messages searched: {0}'), numbers.count(scanned))
-    }${renderDeliveriesError()}`;
+    }
+    ${renderWithBoldValues(l10n.t('data read: {0}'), formatSize(trace.readBytes, numbers))}
+    ${trace.canContinue ? renderContinue(trace, numbers) : nothing}${renderDeliveriesError()}`;
+}
+
+function renderContinue({ scanned, total, readBytes }: TraceState, numbers: NumberFormatter): TemplateResult {
+  const action = html`<button type="button" class="mini" @click=${continueTrace}>${l10n.t('Continue')}</button>`;
+  if (scanned === 0) return html`<span>${action}</span>`;
+  const estimate = formatSize(Math.round((readBytes / scanned) * (total - scanned)), numbers);
+  return html`<span>${renderWithBoldValues(l10n.t('remaining: about {0}'), estimate)} ${action}</span>`;
 }
 
 function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): TemplateResult {

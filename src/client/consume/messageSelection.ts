@@ -32,6 +32,7 @@ export class MessageSelection {
   readonly #warningCollector: FilterWarningCollector;
   readonly #reportedParts = new Set<string>();
   #remaining: number;
+  #hasSelected = false;
   #isPastEnd = false;
   #isFollowing = false;
 
@@ -39,6 +40,11 @@ export class MessageSelection {
     this.#query = query;
     this.#remaining = query.max;
     this.#warningCollector = new FilterWarningCollector(query.where?.trim() ? [query.where] : []);
+  }
+
+  /** True if the query has a filter or a key, and no message has been selected. */
+  get hasNoMatch(): boolean {
+    return !this.#hasSelected && (this.#query.tests.length > 0 || this.#query.key !== undefined);
   }
 
   /** True if no more messages will be selected. */
@@ -60,6 +66,7 @@ export class MessageSelection {
     const matching = selectsAll ? records : records.filter((record) => this.#matches(record));
     const selected = matching.length > this.#remaining ? matching.slice(0, this.#remaining) : matching;
     this.#remaining -= selected.length;
+    this.#hasSelected ||= selected.length > 0;
     return selected;
   }
 

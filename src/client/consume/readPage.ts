@@ -1,14 +1,17 @@
 /**
- * Reads one page of matching messages from the start or from the end of partition ranges. The scan is bounded
- * in count and time, and the result contains the ranges for the next page.
+ * Reads one page of matching messages from the start or from the end of partition ranges. The result
+ * contains the ranges for the next page.
  */
 import type { StoredRecord } from '../../messages/message.ts';
+import { mergeByTime } from '../../messages/timeMerge.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { joinRanges, scanRanges } from '../search/scanRanges.ts';
+import type { ScanRequest } from '../search/scanRequest.ts';
+import { countOffsets } from '../search/scanState.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
-import { readInOrder } from './readInOrder.ts';
 import type { BoundedRange } from './readRanges.ts';
 
-export interface PageRequest {
+export interface PageRequest extends Pick<ScanRequest, 'prefilter' | 'select' | 'signal'> {
   /** The ranges of one topic. */
   readonly ranges: readonly BoundedRange[];
   /** If true, the page has the newest matches. */
@@ -18,9 +21,6 @@ export interface PageRequest {
   /** The limit for the sum of `measure`. A page always has room for one message. */
   readonly maxSize: number;
   measure(record: StoredRecord): number;
-  /** Decodes the messages and returns the matching ones. */
-  select(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
-  readonly signal: AbortSignal;
 }
 
 export interface Page {
@@ -31,95 +31,96 @@ export interface Page {
   readonly remaining: readonly BoundedRange[];
 }
 
-const maxScannedMessages = 50_000;
-const scanTimeoutMs = 20_000;
-
-/** @throws {KafkaError} */
+/**
+ * After an abort, the page has the matches that were found so far.
+ * @throws {KafkaError}
+ */
 export async function readPage(service: ClusterService, request: PageRequest): Promise<Page> {
   const ranges = request.ranges.filter(hasMessages);
   if (ranges.length === 0) return { records: [], scannedCount: 0, remaining: [] };
-  const page = await (request.isBackward ? readBackward : readForward)(service, { ...request, ranges });
-  return { ...page, remaining: page.remaining.filter(hasMessages) };
+  if (!request.isBackward) return await scanPage(service, request, 'oldestFirst');
+  const hasHoles = new Set(ranges.map(({ partition }) => partition)).size < ranges.length;
+  const read = request.isFiltered || hasHoles ? searchNewest : readNewest;
+  return trimPage(await read(service, { ...request, ranges }), request);
 }
 
-async function readForward(service: ClusterService, request: PageRequest): Promise<Page> {
-  const deadline = performance.now() + scanTimeoutMs;
-  const nextOffsets = new Map<number, number>();
-  const records: StoredRecord[] = [];
-  const fits = createBudget(request);
-  let scannedCount = 0;
-  let isStopped = false;
-  await readInOrder(service, request.ranges, async (batch) => {
-    const matches = new Map((await request.select(batch)).map((match) => [toPosition(match), match]));
-    for (const record of batch) {
-      const match = matches.get(toPosition(record));
-      isStopped = scannedCount === maxScannedMessages || (match !== undefined && !fits(match));
-      if (isStopped) return false;
-      if (match !== undefined) records.push(match);
-      nextOffsets.set(record.partition, record.offset + 1);
-      scannedCount += 1;
-    }
-    isStopped = request.signal.aborted || performance.now() > deadline;
-    return !isStopped;
-  });
-  const rest = request.ranges.map((range) => ({
-    ...range,
-    offset: nextOffsets.get(range.partition) ?? range.offset,
-  }));
-  return { records, scannedCount, remaining: isStopped ? rest : [] };
-}
-
-async function readBackward(service: ClusterService, request: PageRequest): Promise<Page> {
-  const deadline = performance.now() + scanTimeoutMs;
-  const starts = await findScanStarts(service, request);
-  const tails = request.ranges.map((range, index) => ({
-    ...range,
-    offset: starts.get(index) ?? range.until,
-  }));
-  let newest: readonly StoredRecord[] = [];
-  let [scannedCount, matchCount, isStopped] = [0, 0, false];
-  await readInOrder(service, tails, async (batch) => {
-    const matches = await request.select(batch);
-    scannedCount += batch.length;
-    matchCount += matches.length;
-    newest = [...newest, ...matches].slice(-request.maxMessages);
-    isStopped = request.signal.aborted || performance.now() > deadline;
-    return !isStopped;
-  });
-  if (isStopped)
-    throw new Error(
-      `The newest messages could not be searched within ${scanTimeoutMs / 1000} s. Set a start position.`,
-    );
-  const fits = createBudget(request);
-  const records = newest.slice(newest.findLastIndex((record) => !fits(record)) + 1);
-  const remaining = request.ranges.map((range, index) => {
-    // If matches were dropped, the next page scans their offsets again.
-    const first = records.find(({ partition }) => partition === range.partition);
-    return {
-      ...range,
-      until: (matchCount > records.length ? first?.offset : starts.get(index)) ?? range.until,
-    };
-  });
-  // Without a filter, a short page means that only gaps and transaction markers are left.
-  const isExhausted =
-    !request.isFiltered && matchCount === records.length && matchCount < request.maxMessages;
-  return { records, scannedCount, remaining: isExhausted ? [] : remaining };
-}
-
-/** Returns the start offsets by the index of the range. */
-async function findScanStarts(
+async function scanPage(
   service: ClusterService,
-  { ranges, isFiltered, maxMessages }: PageRequest,
-): Promise<ReadonlyMap<number, number>> {
-  const share = Math.ceil(maxScannedMessages / ranges.length);
-  if (isFiltered)
-    return new Map(ranges.map(({ offset, until }, index) => [index, Math.max(offset, until - share)]));
+  request: PageRequest,
+  order: ScanRequest['order'],
+): Promise<Page> {
+  const records: StoredRecord[] = [];
+  const { searchedCount, remaining } = await scanRanges(service, {
+    ...request,
+    order,
+    maxMatches: request.maxMessages,
+    onMatches: (matches) => records.push(...matches),
+  });
+  // Without a filter, the exact count is known. The offsets include transaction markers.
+  return { records, scannedCount: request.isFiltered ? searchedCount : records.length, remaining };
+}
+
+/** Reads only the offsets that the page needs, which are far fewer than a window of the scanner. */
+async function readNewest(service: ClusterService, request: PageRequest): Promise<Page> {
+  const { ranges, maxMessages } = request;
   const offsets = ranges.map(({ offset, until, ...partition }) => ({
     ...partition,
     low: offset,
     high: until,
   }));
-  return await findNewestOffsets(service, offsets, maxMessages);
+  const starts = await findNewestOffsets(service, offsets, maxMessages);
+  const { heads, tails } = splitRanges(ranges, (_, index) => starts.get(index));
+  const page = await scanPage(service, { ...request, ranges: tails, maxSize: Infinity }, 'newestFirst');
+  // A short page means that only gaps and transaction markers are left.
+  if (page.remaining.length === 0 && page.records.length < maxMessages) return page;
+  return { ...page, remaining: joinRanges([...heads, ...page.remaining]) };
+}
+
+/**
+ * The scanner goes back further in time in a quiet partition than in a busy one. A full page is therefore
+ * final only when no unsearched message is newer than its oldest match.
+ */
+async function searchNewest(service: ClusterService, request: PageRequest): Promise<Page> {
+  let page = trimPage(await scanPage(service, request, 'newestFirst'), request);
+  while (page.remaining.length > 0 && page.records[0] !== undefined && !request.signal?.aborted) {
+    const partitions = new Map(page.remaining.map((range) => [range.partition, range]));
+    const found = await service.offsetsForTime([...partitions.values()], page.records[0].timestamp + 1);
+    const starts = new Map(found.map(({ partition, offset }) => [partition, offset]));
+    const { heads, tails } = splitRanges(page.remaining, ({ partition }) => starts.get(partition));
+    const newer = await scanPage(service, { ...request, ranges: tails }, 'newestFirst');
+    const records = [...page.records, ...newer.records];
+    const remaining = [...heads, ...newer.remaining];
+    page = trimPage({ records, remaining, scannedCount: page.scannedCount }, request);
+    if (!newer.records.some((record) => page.records.includes(record))) break;
+  }
+  return { ...page, scannedCount: countOffsets(request.ranges) - countOffsets(page.remaining) };
+}
+
+/** Keeps the newest matches that fit. The next page starts at the last dropped match of each partition. */
+function trimPage(page: Page, request: PageRequest): Page {
+  const sorted = mergeByTime(page.records);
+  const fits = createBudget(request);
+  const start = sorted.findLastIndex((record) => !fits(record)) + 1;
+  const ends = new Map(sorted.slice(0, start).map(({ partition, offset }) => [partition, offset + 1]));
+  const findEnd = ({ partition }: BoundedRange): number => ends.get(partition) ?? 0;
+  const { heads } = splitRanges(request.ranges, findEnd);
+  const { tails } = splitRanges(page.remaining, findEnd);
+  return { ...page, records: sorted.slice(start), remaining: joinRanges([...heads, ...tails]) };
+}
+
+/** Splits each range at an offset, which defaults to its end. The parts can be empty. */
+function splitRanges(
+  ranges: readonly BoundedRange[],
+  findOffset: (range: BoundedRange, index: number) => number | undefined,
+): Record<'heads' | 'tails', readonly BoundedRange[]> {
+  const heads: BoundedRange[] = [];
+  const tails: BoundedRange[] = [];
+  for (const [index, range] of ranges.entries()) {
+    const offset = Math.min(range.until, Math.max(range.offset, findOffset(range, index) ?? range.until));
+    heads.push({ ...range, until: offset });
+    tails.push({ ...range, offset });
+  }
+  return { heads, tails };
 }
 
 /** Returns a function that adds a message to the totals, and reports whether they are within the limits. */
@@ -134,8 +135,4 @@ function createBudget({ maxMessages, maxSize, measure }: PageRequest): (record: 
 
 function hasMessages({ offset, until }: BoundedRange): boolean {
   return offset < until;
-}
-
-function toPosition({ partition, offset }: StoredRecord): string {
-  return `${partition}:${offset}`;
 }

@@ -4,6 +4,7 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { StoredRecord } from '../../messages/message.ts';
+import { mergeByTime } from '../../messages/timeMerge.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { groupByTopic, partitionKey } from '../connection/metadata.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
@@ -40,7 +41,7 @@ export class BackwardWindows {
   ): Promise<readonly BoundedRange[]> {
     const state = this.#state;
     const window = this.#planWindow(ranges);
-    const buffer = new NewestMatches(state.capacity);
+    const buffer = new NewestMatches(state.capacity, state.request.isUnmerged === true);
     const startMs = performance.now();
     const pass = new MergedPass(state, window, (matches) => buffer.add(matches));
     const unread = await pass.run(service, this.#estimateRangeBytes(window));
@@ -88,14 +89,16 @@ export class BackwardWindows {
 /** The newest matches of a window. The offsets of the dropped matches must be searched again. */
 class NewestMatches {
   /** Oldest first. */
-  readonly records: StoredRecord[] = [];
+  records: StoredRecord[] = [];
   /** The offset after the last dropped match, by partition key. */
   readonly droppedUntil = new Map<string, number>();
   addedBytes = 0;
   readonly #maxCount: number;
+  readonly #needsSorting: boolean;
   #droppedBytes = 0;
 
-  constructor(maxCount: number) {
+  constructor(maxCount: number, needsSorting: boolean) {
+    this.#needsSorting = needsSorting;
     this.#maxCount = maxCount;
   }
 
@@ -104,6 +107,7 @@ class NewestMatches {
       this.records.push(copyRecord(match));
       this.addedBytes += estimateMemoryBytes(match);
     }
+    if (this.#needsSorting && matches.length > 0) this.records = [...mergeByTime(this.records)];
     this.drop(Math.max(0, this.records.length - this.#maxCount));
     while (this.records.length > 1 && this.addedBytes - this.#droppedBytes > maxBufferedBytes)
       this.drop(Math.ceil(this.records.length / 10));

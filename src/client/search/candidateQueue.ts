@@ -28,6 +28,8 @@ export class CandidateQueue {
   readonly #state: ScanState;
   readonly #ranges: readonly BoundedRange[];
   readonly #merge: TimeMerge<StoredRecord | MergeItem>;
+  /** The candidates that bypass the merge. */
+  #unmerged: readonly MergeItem[] = [];
   /** The cursors by topic and partition. */
   readonly #cursors = new Map<string, RangeCursor[]>();
   /** The number of messages that went through the prefilter since the last `add`. */
@@ -37,7 +39,7 @@ export class CandidateQueue {
   constructor(state: ScanState, ranges: readonly BoundedRange[]) {
     this.#state = state;
     this.#ranges = ranges;
-    this.#merge = new TimeMerge(ranges);
+    this.#merge = new TimeMerge(state.request.isUnmerged ? [] : ranges);
     for (const range of ranges) {
       const { topic, partition, offset } = range;
       const cursors = this.#cursors.get(topic) ?? [];
@@ -57,7 +59,9 @@ export class CandidateQueue {
     const filter = this.#state.openBatch(range, batch);
     if (filter === undefined) return undefined;
     this.#filteredCount += batch.records;
-    return this.#ranges.length === 1 ? filter : skipped.observe(bytes, filter);
+    return this.#ranges.length === 1 || this.#state.request.isUnmerged
+      ? filter
+      : skipped.observe(bytes, filter);
   }
 
   add(candidates: readonly StoredRecord[]): void {
@@ -73,7 +77,8 @@ export class CandidateQueue {
       if (cursor.pendingCount++ === 0) this.#advance(cursor, offset);
       cursor.receivedUntil = offset + 1;
     }
-    this.#merge.add(items);
+    if (this.#state.request.isUnmerged) this.#unmerged = this.#unmerged.concat(items);
+    else this.#merge.add(items);
   }
 
   /** Records that the partition has no further candidates before the offset. */
@@ -100,7 +105,9 @@ export class CandidateQueue {
 
   /** Removes and returns the candidates whose order is certain. */
   take(): readonly StoredRecord[] {
-    return this.#merge.take().filter((item) => 'offset' in item);
+    const items: readonly (StoredRecord | MergeItem)[] = this.#unmerged.concat(this.#merge.take());
+    this.#unmerged = [];
+    return items.filter((item) => 'offset' in item);
   }
 
   markSearched(candidate: StoredRecord): void {

@@ -56,7 +56,7 @@ function selectNextRanges(remaining: readonly BoundedRange[], state: ScanState):
 }
 
 /** Sorts the ranges, removes the empty ones, and joins the adjacent ones. */
-function joinRanges(ranges: readonly BoundedRange[]): readonly BoundedRange[] {
+export function joinRanges(ranges: readonly BoundedRange[]): readonly BoundedRange[] {
   const joined: BoundedRange[] = [];
   for (const range of ranges.filter(({ offset, until }) => offset < until).sort(compareRanges)) {
     const last = joined.at(-1);

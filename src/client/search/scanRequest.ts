@@ -14,6 +14,11 @@ export interface ScanRequest {
    * partition. After an abort, the newest part of the last window can remain unsearched.
    */
   readonly order: 'oldestFirst' | 'newestFirst';
+  /**
+   * If true, candidates are tested as they arrive, so a slow partition does not hold back the others. Requires
+   * `newestFirst` and a small `maxMatches`, because the buffered matches are sorted repeatedly.
+   */
+  readonly isUnmerged?: boolean | undefined;
   /** Groups of partitions. Each group is searched completely before the next one, and the rest is last. */
   readonly firstPartitions?: readonly (readonly TopicPartition[])[] | undefined;
   /**

@@ -35,6 +35,8 @@ function describe(reason: TraceGapReason, topics: string, l10n: Localizer): stri
       return l10n.t('Some messages could not be read: {0}.', topics);
     case 'limit':
       return l10n.t('Older messages beyond the scan limit were not searched: {0}.', topics);
+    case 'paused':
+      return l10n.t('The trace paused to limit the load on the cluster. Messages not searched: {0}.', topics);
     case 'uncommitted':
       return l10n.t('Messages after the start of an open transaction were not searched: {0}.', topics);
     case 'undecoded':

@@ -1,12 +1,13 @@
 /**
- * Finds the messages that contain a value, in all topics of a cluster. The scan is bounded and reads the
- * newest messages first. `ValueMatcher` has the matching rules.
+ * Finds the messages that contain a value, in all topics of a cluster. The search starts with the newest
+ * messages. `ValueMatcher` has the matching rules.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { RecordDecoder } from '../formats/recordDecoder.ts';
 import { planTrace } from './planTrace.ts';
 import { TraceScan } from './traceScan.ts';
+import { TraceSelector } from './traceSelector.ts';
 
 export type TraceOrigin =
   | { readonly kind: 'key' }
@@ -24,13 +25,18 @@ export interface TraceRequest {
   readonly topics?: readonly string[] | undefined;
 }
 
-export interface TraceOptions {
-  createDecoder(topic: string): TraceDecoder | Promise<TraceDecoder>;
+export interface TraceControls {
   /** Ends the scan. The result then contains the steps that were found so far. */
   readonly signal?: AbortSignal | undefined;
-  /** Called at the start, and then at most ten times per second. */
+  /** Called at the start, at the end, and at most ten times per second in between. */
   onProgress?(progress: TraceProgress): void;
-  /** Replaces the default limits on the number and the total size of the messages to search. */
+  /** The trace pauses after it has read about this much. */
+  readonly maxBytes?: number | undefined;
+}
+
+export interface TraceOptions extends TraceControls {
+  createDecoder(topic: string): TraceDecoder | Promise<TraceDecoder>;
+  /** The topics share this limit equally. By default, all messages are searched. */
   readonly maxMessages?: number | undefined;
 }
 
@@ -47,6 +53,8 @@ export interface TraceStep {
 export interface TraceProgress {
   readonly scanned: number;
   readonly total: number;
+  /** Before decompression. */
+  readonly readBytes: number;
   /** In time order. */
   readonly steps: readonly TraceStep[];
 }
@@ -60,8 +68,10 @@ export type TraceGapReason =
   | 'unauthorized'
   /** A partition has no leader, or reading failed. */
   | 'failed'
-  /** Older messages beyond the limit on the number or the total size. */
+  /** Older messages beyond `maxMessages`. */
   | 'limit'
+  /** The trace has reached `maxBytes`. */
+  | 'paused'
   /** Messages at and after the start of an open transaction. */
   | 'uncommitted'
   /** Messages whose bytes may contain the value, but whose value could not be decoded. */
@@ -84,39 +94,23 @@ export interface TraceResult extends TraceProgress {
   readonly topics: readonly string[];
   /** Everything that was not searched. `describeTraceGaps` formats it. */
   readonly gaps: readonly TraceGap[];
+  /** Continues a cancelled or paused trace. Call it at most once. */
+  readonly resume: ((controls: TraceControls) => Promise<TraceResult>) | undefined;
 }
 
 export const maxTraceValueLength = 1_000;
-
-const remoteLimits = { maxMessages: 1_000_000, maxBytes: 256 * 1024 * 1024 };
-const embeddedLimits = { maxMessages: 20_000_000, maxBytes: 4 * 1024 * 1024 * 1024 };
 
 /**
  * @throws {RangeError} if the value is empty or longer than `maxTraceValueLength`
  * @throws {KafkaError} if the topics or their offsets cannot be listed
  */
 export async function traceValue(
-  service: Pick<ClusterService, 'profile' | 'admin' | 'metadata' | 'offsets' | 'read'>,
+  service: Pick<ClusterService, 'admin' | 'metadata' | 'offsets' | 'read'>,
   request: TraceRequest,
   options: TraceOptions,
 ): Promise<TraceResult> {
   if (request.value === '' || request.value.length > maxTraceValueLength)
     throw new RangeError(`The value to trace must have 1 to ${maxTraceValueLength} characters.`);
-  const defaults = service.profile.id === 'embedded' ? embeddedLimits : remoteLimits;
-  const plan = await planTrace(service, request.topics, options.maxMessages ?? defaults.maxMessages);
-  const maxBytes = options.maxMessages === undefined ? defaults.maxBytes : Number.POSITIVE_INFINITY;
-  const { gaps, ...progress } = await new TraceScan(request, options, plan.reads, maxBytes).run(service);
-  return { ...progress, topics: plan.topics, gaps: mergeGaps([...plan.gaps, ...gaps]) };
-}
-
-/** Returns one gap per topic and reason. */
-function mergeGaps(gaps: readonly TraceGap[]): readonly TraceGap[] {
-  const merged = new Map<string, TraceGap>();
-  for (const gap of gaps) {
-    const key = `${gap.reason} ${gap.topic}`;
-    const first = merged.get(key);
-    const messages = first?.messages && gap.messages && first.messages + gap.messages;
-    merged.set(key, first === undefined ? gap : { ...first, messages });
-  }
-  return [...merged.values()];
+  const plan = await planTrace(service, request.topics, options.maxMessages ?? Number.POSITIVE_INFINITY);
+  return await new TraceScan(service, plan, new TraceSelector(request, options)).run(options);
 }

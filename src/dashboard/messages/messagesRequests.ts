@@ -113,6 +113,6 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('decodeAgain', {}),
   // Traces a field of a record through all topics. If `names` is null, prompts for the field.
   request('startTrace', { position, names: z.nullable(fieldNames) }),
-  request(['restartTrace', 'cancelTrace', 'closeTrace'], {}),
+  request(['restartTrace', 'cancelTrace', 'continueTrace', 'closeTrace'], {}),
   columnsRequest,
 ]);

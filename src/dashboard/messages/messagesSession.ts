@@ -202,6 +202,8 @@ export class MessagesSession implements ViewSession {
         return await this.#decoder.open(this.#selected, request.side);
       case 'startTrace':
         return await this.#startTrace(request.position, request.names);
+      case 'continueTrace':
+        return await this.#trace.resume();
       case 'restartTrace':
         this.#select(null, false);
         return await this.#trace.restart();

@@ -1,10 +1,11 @@
 /** The `read` tool: returns one page of a topic's messages. */
 import { z } from 'zod';
 import { MessageSelection } from '../../client/consume/messageSelection.ts';
-import { readPage } from '../../client/consume/readPage.ts';
+import { type Page, readPage } from '../../client/consume/readPage.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
+import { countOffsets } from '../../client/search/scanState.ts';
 import { exactFieldNames } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { hasCutPart, previewMessage } from '../../messages/messagePreview.ts';
@@ -29,6 +30,8 @@ import {
 
 /** Less than the limit of a result, so that the cursor accounts for every omitted message. */
 const maxPageBytes = 28_000;
+/** Clients cancel a call that takes too long. The cursor continues the search. */
+const timeoutMs = 20_000;
 
 export const readTool = defineTool({
   name: 'read',
@@ -72,7 +75,8 @@ export const readTool = defineTool({
     const preview = (record: StoredRecord) => previewRecord(record, limit);
     const isBackward = args.from === undefined;
     const addHistories = createPageLookup(cluster.service, { ...args, isBackward });
-    const { records, scannedCount, remaining } = await readPage(cluster.service, {
+    const timeout = AbortSignal.timeout(timeoutMs);
+    const page = await readPage(cluster.service, {
       ranges: cursor === undefined ? ranges : applyCursor(ranges, cursor),
       isBackward,
       isFiltered: tests.length > 0 || to.kind === 'time',
@@ -80,8 +84,9 @@ export const readTool = defineTool({
       maxSize: maxPageBytes,
       measure: (record) => Buffer.byteLength(JSON.stringify(preview(record))),
       select: async (batch) => addHistories(selection.select(await decoder.decode(batch))),
-      signal,
+      signal: AbortSignal.any([signal, timeout]),
     });
+    const { records, scannedCount, remaining } = page;
     const mask = (text: string) => secrets.mask(text, [topic]);
     if (part !== undefined) {
       if (records[0]?.offset === part.offset) return readPart(records[0], part, mask);
@@ -97,13 +102,24 @@ export const readTool = defineTool({
       ...listDeliveryNotes(records),
       ...leaderless.map((missing) => `Partition ${missing.partition} has no leader, and was not read.`),
       isCut && 'Long fields were cut, and cannot be published. To get all of one, set partition and part.',
-      remaining.length > 0 &&
-        `The result was cut. For ${isBackward ? 'older' : 'newer'} messages, repeat the call with this cursor.`,
+      tests.length > 0 && records.length === 0 && describeNoMatch(page),
+      remaining.length > 0 && describeCursor(isBackward, timeout.aborted),
     ].filter(Boolean);
     const next = remaining.map((range) => `${range.partition}:${range.offset}-${range.until}`).join();
     return { scannedCount, notes, cursor: next || undefined, untrustedMessages: messages };
   },
 });
+
+function describeNoMatch({ scannedCount, remaining }: Page): string {
+  const counts = [scannedCount, scannedCount + countOffsets(remaining)];
+  return `No match. Searched ${counts.map((count) => count.toLocaleString('en-US')).join(' of ')} messages in the requested range.`;
+}
+
+function describeCursor(isBackward: boolean, isTimedOut: boolean): string {
+  if (isTimedOut)
+    return `The search stopped after ${timeoutMs / 1000} s. To search the rest, repeat the call with this cursor.`;
+  return `The result was cut. For ${isBackward ? 'older' : 'newer'} messages, repeat the call with this cursor.`;
+}
 
 function previewRecord(record: StoredRecord, limit: number): ReturnType<typeof previewMessage> {
   return { ...previewMessage(record, limit === 1 ? 20_000 : undefined, true), ...previewHistory(record) };
@@ -128,11 +144,17 @@ function selectOffset(offset: number) {
   return { from: String(offset), to: String(offset + 1), limit: 1, filter: undefined, cursor: undefined };
 }
 
-/** Limits the ranges to those of the cursor, which has the form `PARTITION:OFFSET-UNTIL,…`. */
+/**
+ * Limits the ranges to those of the cursor, which has the form `PARTITION:OFFSET-UNTIL,…`. A partition can
+ * have several ranges, in ascending order.
+ */
 function applyCursor(ranges: readonly BoundedRange[], cursor: string): readonly BoundedRange[] {
-  const parts = cursor.split(',').map((part) => part.split(/[:-]/).map(Number));
-  return ranges.map((range) => {
-    const [, offset = 0, until = 0] = parts.find(([partition]) => partition === range.partition) ?? [];
+  const unused = new Map(ranges.map((range) => [range.partition, range]));
+  return cursor.split(',').flatMap((part) => {
+    const [partition = 0, offset = 0, until = 0] = part.split(/[:-]/).map(Number);
+    const range = unused.get(partition);
+    if (range === undefined) return [];
+    unused.set(partition, { ...range, offset: Math.max(range.offset, until) });
     return { ...range, offset: Math.max(range.offset, offset), until: Math.min(range.until, until) };
   });
 }

@@ -34,8 +34,16 @@ export const traceTool = defineTool({
     const { createDecoder, problems } = await loadDecoders(cluster, root);
     const request = { value: String(args.value), origin: toOrigin(args.in), topics: args.topics };
     const options = { createDecoder, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) };
-    const { steps, scanned, gaps } = await traceValue(cluster.service, request, options);
+    const { steps, scanned, topics, gaps, resume } = await traceValue(cluster.service, request, options);
     const notes = [...problems, ...describeTraceGaps(gaps, englishLocalizer)];
+    if (steps.length === 0)
+      notes.push(
+        `No match. Messages searched: ${scanned.toLocaleString('en-US')}. Topics: ${topics.length}.`,
+      );
+    if (resume !== undefined)
+      notes.push(
+        `A trace stops after ${timeoutMs / 1000} s. Select fewer topics, or use read with a filter.`,
+      );
     if (steps.length > maxSteps)
       notes.push(`The result was cut to the newest ${maxSteps} matches. Narrow it with in or topics.`);
     const newest = steps.slice(-maxSteps);

@@ -1,9 +1,12 @@
 /** Follows an order through several topics with `trace`, and reads several topics with `read`. */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { text } from 'node:stream/consumers';
 import type { RecordToSend } from '../../../src/messages/message.ts';
+import { waitForProcess } from '../deadline.ts';
 import { cleanUp } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
-import { outputLines, pipe, run } from './terminal.ts';
+import { outputLines, pipe, run, start } from './terminal.ts';
 
 describe('several topics in the terminal', () => {
   const clean = cleanUp();
@@ -73,6 +76,18 @@ describe('several topics in the terminal', () => {
     assert.equal(code, 2);
     assert.match(stderr, /No topic matches no-such-\*/);
     assert.ok(stderr.includes(`scan limit were not searched: ${orders} (4)`), stderr);
+  });
+
+  it('reports how far a read got when Ctrl+C ends it, also if its output is blocked', async () => {
+    const value = bytes('x'.repeat(10_000));
+    await openClient(clean).produce(Array.from({ length: 200 }, () => ({ topic: copies, value })));
+    const reader = start('read', copies, '--format', 'json');
+    assert.ok(reader.stdout !== null && reader.stderr !== null);
+    await once(reader.stdout, 'readable');
+    reader.kill('SIGINT');
+    const errors = await waitForProcess('the exit of read', reader, text(reader.stderr));
+    reader.stdout.destroy();
+    assert.match(errors, /^eddy: interrupted after at least \d+ of 200 messages/);
   });
 
   it('merges topics and patterns by time, and names the topic of each message', async () => {

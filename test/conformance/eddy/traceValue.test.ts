@@ -6,7 +6,12 @@ import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { RecordDecoder } from '../../../src/client/formats/recordDecoder.ts';
-import { type TraceOptions, type TraceResult, traceValue } from '../../../src/client/trace/traceValue.ts';
+import {
+  type TraceDecoder,
+  type TraceOptions,
+  type TraceResult,
+  traceValue,
+} from '../../../src/client/trace/traceValue.ts';
 import { cleanUp, eventually } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 import { PersistentCluster } from './persistentCluster.ts';
@@ -25,7 +30,9 @@ function trace(
 
 describe('traceValue', () => {
   const clean = cleanUp();
-  const count = 3_000;
+  const count = 12_000;
+  const listOffsets = (shelf: number): readonly number[] =>
+    Array.from({ length: count / 1_000 }, (_, index) => index * 1_000 + shelf);
 
   async function createOrders(): Promise<readonly [ClusterService, string]> {
     const client = openClient(clean);
@@ -37,10 +44,10 @@ describe('traceValue', () => {
 
   const offsetsOf = ({ steps }: TraceResult): readonly number[] => steps.map(({ record }) => record.offset);
 
-  it('finds each message once, also at the boundary between two reads', async () => {
+  it('finds each message once, also at the boundary between two windows', async () => {
     const [client, topic] = await createOrders();
     const [first, last] = [await trace(client, '0', [topic]), await trace(client, '999', [topic])];
-    assert.deepEqual([...offsetsOf(first), ...offsetsOf(last)], [0, 1_000, 2_000, 999, 1_999, 2_999]);
+    assert.deepEqual([...offsetsOf(first), ...offsetsOf(last)], [0, 999].flatMap(listOffsets));
     assert.deepEqual([last.scanned, last.total, last.gaps], [count, count, []]);
   });
 
@@ -49,30 +56,63 @@ describe('traceValue', () => {
     const result = await trace(client, '13', [topic], { maxMessages: 1_500 });
     assert.deepEqual(
       [offsetsOf(result), result.gaps],
-      [[2_013], [{ topic, reason: 'limit', messages: 1_500 }]],
+      [[11_013], [{ topic, reason: 'limit', messages: 10_500 }]],
     );
+  });
+
+  it('shares a limit equally between topics, whatever their number of partitions', async () => {
+    const client = openClient(clean);
+    const [wide, busy] = [await createTestTopic(clean, client, 8), await createTestTopic(clean, client, 1)];
+    await client.produce([
+      ...Array.from({ length: 16 }, (_, id) => ({ topic: wide, partition: id % 8, value: bytes('-') })),
+      ...['-', '13', '-', '-'].map((value) => ({ topic: busy, value: bytes(value) })),
+    ]);
+    const result = await trace(client, '13', [wide, busy], { maxMessages: 6 });
+    assert.deepEqual([offsetsOf(result), result.scanned], [[1], 6]);
   });
 
   it('stops at too many matches, and retains the newest ones', async () => {
     const [client, topic] = await createOrders();
     const result = await trace(client, 'NEW', [topic]);
-    assert.deepEqual([result.steps.length, offsetsOf(result)[0]], [1_000, 2_000]);
-    assert.deepEqual(result.gaps, [{ topic, reason: 'tooManyMatches', messages: 2_000 }]);
+    assert.deepEqual([result.steps.length, offsetsOf(result)[0]], [1_000, 11_000]);
+    assert.deepEqual(result.gaps, [{ topic, reason: 'tooManyMatches', messages: 11_000 }]);
   });
 
-  it('returns what it has found when it is cancelled', async () => {
+  it('returns the newest steps when it is cancelled, and finds the others when it is resumed', async () => {
     const [client, topic] = await createOrders();
     const controller = new AbortController();
-    const decode = async <Records>(records: Records): Promise<Records> => {
-      if (JSON.stringify(records).includes('"offset":1013,')) controller.abort();
+    const decode: TraceDecoder['decode'] = async (records) => {
+      if (records.some(({ offset }) => offset === 13)) controller.abort();
       return records;
     };
     const result = await trace(client, '13', [topic], {
       signal: controller.signal,
       createDecoder: () => ({ decode }),
     });
-    assert.deepEqual(offsetsOf(result), [2_013]);
+    assert.deepEqual(offsetsOf(result), listOffsets(13).slice(2));
     assert.deepEqual(result.gaps, [{ topic, reason: 'cancelled', messages: count - result.scanned }]);
+    const paused = await result.resume?.({ maxBytes: 0 });
+    assert.deepEqual(paused?.gaps, [{ ...result.gaps[0], reason: 'paused' }]);
+    const last = await paused?.resume?.({});
+    assert.deepEqual(last && offsetsOf(last), listOffsets(13));
+    assert.deepEqual([last?.scanned, last?.gaps, last?.resume], [count, [], undefined]);
+  });
+
+  it('finds a message while another topic delivers nothing', async () => {
+    const client = openClient(clean);
+    const [slow, fast] = [await createTestTopic(clean, client, 1), await createTestTopic(clean, client, 1)];
+    await client.produce([slow, fast].map((topic) => ({ topic, value: bytes('13') })));
+    const read = client.read.bind(client);
+    client.read = (options, handlers) =>
+      read(options, { ...handlers, shouldFetch: ({ topic }) => topic === fast });
+    const controller = new AbortController();
+    const decode: TraceDecoder['decode'] = async (records) => {
+      setImmediate(() => controller.abort());
+      return records;
+    };
+    const options = { signal: controller.signal, createDecoder: () => ({ decode }) };
+    const { steps, gaps } = await trace(client, '13', [slow, fast], options);
+    assert.deepEqual([steps.length, gaps], [1, [{ topic: slow, reason: 'cancelled', messages: 1 }]]);
   });
 
   it('skips a changelog unless it is named, and reports values that it cannot decode', async () => {

@@ -1,6 +1,12 @@
 /** Runs the trace of the Messages view, and posts its progress and its steps to the webview. */
 import { errorMessage } from '../../../base/errors.ts';
-import { type TraceGap, type TraceProgress, traceValue } from '../../../client/trace/traceValue.ts';
+import {
+  type TraceControls,
+  type TraceGap,
+  type TraceProgress,
+  type TraceResult,
+  traceValue,
+} from '../../../client/trace/traceValue.ts';
 import type { ClusterControl } from '../../../clusters/embedded/clusterControl.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
@@ -30,12 +36,15 @@ interface TraceRun {
   readonly controller: AbortController;
   isRunning: boolean;
   progress: TraceProgress;
-  gaps: readonly TraceGap[];
+  /** Undefined while the search runs, and after a failure. */
+  result: TraceResult | undefined;
   publishers: readonly (string | undefined)[];
   error: string | null;
 }
 
 const maxOfferedFields = 500;
+/** On a remote cluster, the user sees the estimated rest after this much, and decides whether to continue. */
+const maxUnconfirmedBytes = 1024 ** 3;
 
 export class MessageTrace {
   readonly #frame: DashboardFrame;
@@ -78,26 +87,44 @@ export class MessageTrace {
 
   /** Replaces the current trace, and resolves when the search has ended. A failure is shown in the trace. */
   async start(field: TraceField, originTopic: string): Promise<void> {
+    const service = this.#frame.connection?.service;
+    if (service === undefined) return this.close();
     this.cancel();
     const run: TraceRun = {
       field,
       originTopic,
       controller: new AbortController(),
       isRunning: true,
-      progress: { scanned: 0, total: 0, steps: [] },
-      gaps: [],
+      progress: { scanned: 0, total: 0, readBytes: 0, steps: [] },
+      result: undefined,
       publishers: [],
       error: null,
     };
     this.#run = run;
-    this.post();
-    try {
-      await this.#search(run);
-    } catch (error) {
-      run.error = errorMessage(error);
-    }
-    run.isRunning = false;
-    if (run === this.#run) this.post();
+    const request = { value: field.value, origin: field.origin, originTopic };
+    await this.#search(run, (controls) =>
+      traceValue(service, request, {
+        ...controls,
+        maxBytes: service.profile.id === 'embedded' ? undefined : maxUnconfirmedBytes,
+        createDecoder: async (topic) => (await this.#deps.topicSchemas.createDecoder(topic)).decoder,
+      }),
+    );
+  }
+
+  /** Continues a cancelled or paused trace to its end. */
+  async resume(): Promise<void> {
+    const run = this.#run;
+    const resume = run?.result?.resume;
+    if (run === undefined || run.isRunning || resume === undefined) return;
+    this.#run = {
+      ...run,
+      controller: new AbortController(),
+      isRunning: true,
+      result: undefined,
+      publishers: [],
+      error: null,
+    };
+    await this.#search(this.#run, resume);
   }
 
   async restart(): Promise<void> {
@@ -120,30 +147,28 @@ export class MessageTrace {
     this.#frame.post({ type: 'trace', trace: this.#run === undefined ? null : this.#toState(this.#run) });
   }
 
-  async #search(run: TraceRun): Promise<void> {
-    const service = this.#frame.connection?.service;
-    if (service === undefined) return this.close();
-    const { field, originTopic, controller } = run;
-    const result = await traceValue(
-      service,
-      { value: field.value, origin: field.origin, originTopic },
-      {
-        createDecoder: async (topic) => (await this.#deps.topicSchemas.createDecoder(topic)).decoder,
-        signal: controller.signal,
+  async #search(run: TraceRun, search: (controls: TraceControls) => Promise<TraceResult>): Promise<void> {
+    this.post();
+    try {
+      run.result = await search({
+        signal: run.controller.signal,
         onProgress: (progress) => {
           run.progress = progress;
           if (run === this.#run) this.post();
         },
-      },
-    );
-    run.progress = result;
-    run.gaps = result.gaps;
-    run.publishers =
-      (await this.#deps.control()?.findPublishers(result.steps.map(({ record }) => record))) ?? [];
+      });
+      const records = run.result.steps.map(({ record }) => record);
+      run.publishers = (await this.#deps.control()?.findPublishers(records)) ?? [];
+    } catch (error) {
+      run.error = errorMessage(error);
+    }
+    run.isRunning = false;
+    if (run === this.#run) this.post();
   }
 
-  #toState({ field, isRunning, progress, gaps, publishers, error }: TraceRun): TraceState {
-    const { scanned, total, steps } = progress;
+  #toState({ field, isRunning, progress, result, publishers, error }: TraceRun): TraceState {
+    const { scanned, total, readBytes, steps } = progress;
+    const gaps = result?.gaps ?? [];
     const timings = timeSteps(steps.map(({ record }) => record));
     return {
       field: field.label,
@@ -151,6 +176,9 @@ export class MessageTrace {
       isRunning,
       scanned,
       total,
+      readBytes,
+      topicCount: result?.topics.length ?? 0,
+      canContinue: !isRunning && result?.resume !== undefined,
       steps: steps.map(({ record, matchedIn }, index) => ({
         ...(timings[index] as StepTiming),
         record: toRecordRow(record),

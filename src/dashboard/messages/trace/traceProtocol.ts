@@ -15,6 +15,10 @@ export interface TraceState {
   /** The number of offsets that were searched, out of `total`. */
   readonly scanned: number;
   readonly total: number;
+  readonly readBytes: number;
+  /** The number of selected topics. It is set when the search ends. */
+  readonly topicCount: number;
+  readonly canContinue: boolean;
   /** In time order. */
   readonly steps: readonly TraceStepRow[];
   /** Localized descriptions of what was not searched. */

@@ -66,7 +66,7 @@ describe('MessageTrace', () => {
     assert.deepEqual([trace(), page.last('records').records.selected?.index], [null, 2]);
   });
 
-  it('reports what a cancelled trace did not search', async () => {
+  it('reports what a cancelled trace did not search, and continues it', async () => {
     page.cluster.batchSize = 1;
     const running = page.session.receive({ type: 'startTrace', position, names: ['key'] });
     while (page.cluster.readings.size < 2) await Promise.resolve();
@@ -74,6 +74,9 @@ describe('MessageTrace', () => {
     await running;
     assert.equal(trace()?.isIncomplete, true);
     assert.ok(trace()?.gaps.includes('cancelled stock-orders'));
+    assert.equal(trace()?.canContinue, true);
+    await page.send({ type: 'continueTrace' });
+    assert.deepEqual([trace()?.steps.length, trace()?.scanned, trace()?.canContinue], [4, 5, false]);
   });
 
   it('shows a failure, and can be run again', async () => {

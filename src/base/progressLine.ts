@@ -1,7 +1,6 @@
-/** Shows the progress of a long scan in one line of a terminal. */
-import type { ScanProgress } from '../../workspace/folderScan.ts';
+/** Shows the progress of a long task in one line of a terminal. */
 
-/** The time before the line first appears, so that a short scan shows no progress. */
+/** The time before the line first appears, so that a short task shows no progress. */
 const delayMs = 1_000;
 const intervalMs = 100;
 const eraseLine = '\r\u001b[K';
@@ -18,12 +17,18 @@ export class ProgressLine {
     this.#nextUpdateMs = now() + delayMs;
   }
 
-  update({ finished, total }: ScanProgress): void {
+  /** @param format is called only if the line is due */
+  update(format: () => string): void {
     if (this.#now() < this.#nextUpdateMs) return;
     this.#nextUpdateMs = this.#now() + intervalMs;
     this.#isShown = true;
-    const count = [finished, total].flatMap((number) => number?.toLocaleString('en') ?? []).join(' of ');
-    this.#write(`${eraseLine}Searching for topic names: ${count} files`);
+    this.#write(`${eraseLine}${format()}`);
+  }
+
+  /** Erases the line before other output. It appears again when that output pauses. */
+  postpone(): void {
+    this.clear();
+    this.#nextUpdateMs = this.#now() + delayMs;
   }
 
   clear(): void {

@@ -1,0 +1,83 @@
+/** Decodes the candidates of a trace, and selects those that contain its value. */
+import { addTo } from '../../base/multimap.ts';
+import { forEachInSlices } from '../../base/slices.ts';
+import { isReadableText } from '../../messages/bytes.ts';
+import type { StoredRecord } from '../../messages/message.ts';
+import { copyRecord } from '../consume/copyRecord.ts';
+import { BytePrefilter } from './bytePrefilter.ts';
+import type { TraceDecoder, TraceGap, TraceOptions, TraceRequest, TraceStep } from './traceValue.ts';
+import { ValueMatcher } from './valueMatcher.ts';
+
+/** Formats are detected from a topic's first messages, because the candidates alone are a biased sample. */
+const sampleSize = 50;
+const maxSampledBytes = 4 * 1024;
+
+export class TraceSelector {
+  readonly prefilter: BytePrefilter;
+  readonly #matcher: ValueMatcher;
+  readonly #options: Pick<TraceOptions, 'createDecoder'>;
+  readonly #samples = new Map<string, { seen: number; readonly records: StoredRecord[] }>();
+  readonly #decoders = new Map<string, TraceDecoder>();
+  readonly #undecoded = new Map<string, TraceGap>();
+
+  constructor(request: TraceRequest, options: Pick<TraceOptions, 'createDecoder'>) {
+    this.#options = options;
+    this.#matcher = new ValueMatcher(request);
+    this.prefilter = new BytePrefilter(this.#matcher.value);
+  }
+
+  /** The candidates whose value could not be decoded. */
+  get gaps(): readonly TraceGap[] {
+    return [...this.#undecoded.values()];
+  }
+
+  /** Returns the decoded matches in their original order. */
+  async select(records: readonly StoredRecord[], signal: AbortSignal): Promise<readonly StoredRecord[]> {
+    const isRunning = (): boolean => !signal.aborted;
+    const indexesByTopic = new Map<string, number[]>();
+    for (const [index, record] of records.entries()) {
+      this.#addToSample(record);
+      if (this.prefilter.acceptsRecord(record)) addTo(indexesByTopic, record.topic, index);
+    }
+    const matches: (StoredRecord | undefined)[] = [];
+    for (const [topic, indexes] of indexesByTopic) {
+      const candidates = indexes.map((index) => records[index] as StoredRecord);
+      const decoded = await (await this.#getDecoder(topic)).decode(candidates, isRunning);
+      if (!isRunning()) break;
+      const test = ([position, record]: readonly [number, StoredRecord]): void => {
+        if (this.#matcher.match(record) === undefined) this.#countIfUndecoded(record);
+        else matches[indexes[position] as number] = record;
+      };
+      await forEachInSlices([...decoded.entries()], test, isRunning);
+    }
+    return matches.filter((match) => match !== undefined);
+  }
+
+  /** @param record a match that `select` has returned */
+  toStep(record: StoredRecord): TraceStep {
+    return { record, matchedIn: this.#matcher.match(record) as string };
+  }
+
+  #addToSample(record: StoredRecord): void {
+    const sample = this.#samples.get(record.topic) ?? { seen: 0, records: [] };
+    if (sample.seen >= sampleSize) return;
+    this.#samples.set(record.topic, sample);
+    sample.seen += 1;
+    if (record.size <= maxSampledBytes) sample.records.push(copyRecord(record));
+  }
+
+  async #getDecoder(topic: string): Promise<TraceDecoder> {
+    const cached = this.#decoders.get(topic);
+    if (cached !== undefined) return cached;
+    const decoder = await this.#options.createDecoder(topic);
+    this.#decoders.set(topic, decoder);
+    await decoder.decode(this.#samples.get(topic)?.records.splice(0) ?? []);
+    return decoder;
+  }
+
+  #countIfUndecoded({ topic, value, decoded }: StoredRecord): void {
+    if (decoded?.value?.json !== undefined || value === null || isReadableText(value)) return;
+    const { messages = 0, detail = decoded?.value?.reason } = this.#undecoded.get(topic) ?? {};
+    this.#undecoded.set(topic, { topic, reason: 'undecoded', messages: messages + 1, detail });
+  }
+}
