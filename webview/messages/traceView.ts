@@ -43,7 +43,7 @@ export function renderTrace(trace: TraceState, input: TraceInput): TemplateResul
       ? l10n.t('No match. Messages searched: {0} of {1}. Topics: {2}.', ...counts)
       : l10n.t('The trace failed: {0}', error);
   const action = trace.canContinue
-    ? { label: l10n.t('Continue'), icon: 'search' as const, onPress: continueTrace }
+    ? { label: l10n.t('Continue'), icon: 'play' as const, onPress: continueTrace }
     : { label: l10n.t('Trace again'), icon: 'sync' as const, onPress: restartTrace };
   const notes = error !== null && steps.length > 0 ? [message, ...gaps] : gaps;
   return html`<div class="trace">
