@@ -171,7 +171,8 @@ export class MessagesSession implements ViewSession {
         return this.#refilter();
       case 'orderRecords':
         this.#order = request.order;
-        this.#visibleStore.list.sort(orders[request.order]);
+        for (const { list } of new Set([this.#source.store, this.#visibleStore]))
+          list.sort(orders[request.order]);
         return this.#postAll();
       case 'recordsWindow':
         this.#window = { first: request.first, count: request.count };
@@ -298,7 +299,7 @@ export class MessagesSession implements ViewSession {
   async #refilter(): Promise<void> {
     this.#filter.isFiltering = true;
     this.#schedulePost();
-    const isLatest = await this.#visibleStore.refilter(this.#filter.test);
+    const isLatest = await this.#source.refilter(this.#filter.test);
     if (isLatest) {
       this.#filter.isFiltering = false;
       this.#postAll();

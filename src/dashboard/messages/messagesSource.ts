@@ -5,6 +5,7 @@
 
 import type { HistoryService } from '../../client/history/historyReader.ts';
 import type { GroupDetail } from '../../client/model.ts';
+import type { RecordTest } from '../../messages/filter.ts';
 import type { RecordBounds } from '../../messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { findExceptional, findPending } from './deliveries/findSubset.ts';
@@ -147,6 +148,15 @@ export class MessagesSource {
   async stop(): Promise<void> {
     this.#topics = noTopics;
     await this.#enqueue(() => this.#stopReader());
+  }
+
+  /**
+   * Applies a filter to the visible records and to those of a query that is still starting. Returns false if
+   * a newer filter superseded it.
+   */
+  async refilter(test: RecordTest | undefined): Promise<boolean> {
+    const results = await Promise.all([this.#store.refilter(test), this.#previousStore?.refilter(test)]);
+    return !results.includes(false);
   }
 
   /** Reloads the schemas and decodes all records again. The caller must apply the filter again. */
