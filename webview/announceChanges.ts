@@ -43,7 +43,9 @@ export function announceChanges(announcer: Announcer): void {
   });
   announceOnChange(announcer, true, () => {
     const actionResult = messagesResult.value;
-    return actionResult === null || actionResult.kind === 'exporting'
+    return actionResult === null ||
+      actionResult.kind === 'exporting' ||
+      actionResult.kind === 'exportingMatches'
       ? undefined
       : describeActionResult(actionResult, state.numbers.value);
   });

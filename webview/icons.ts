@@ -42,6 +42,7 @@ export type IconName =
   | 'record'
   | 'remove'
   | 'reply'
+  | 'search'
   | 'send'
   | 'server'
   | 'star-full'

@@ -148,7 +148,7 @@ export class RecordList {
   }
 }
 
-function memoryCost({ size, decoded }: StoredRecord): number {
+export function memoryCost({ size, decoded }: StoredRecord): number {
   return size + (decoded?.key?.json?.length ?? 0) + (decoded?.value?.json?.length ?? 0) + recordOverheadBytes;
 }
 

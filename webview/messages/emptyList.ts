@@ -12,6 +12,7 @@ import { changeDraft } from '../publish/publishActions.ts';
 import { describeEmptySubset } from './describeSubset.ts';
 import { changeFilter, changeQuery, startFrom } from './messagesActions.ts';
 import { isSubset } from './messagesState.ts';
+import { describeSearched } from './searchBar.ts';
 import { describeUnevaluated, describeWarnings, showUnevaluated } from './unevaluated.ts';
 
 export function renderEmptyList(records: MessagesState, numbers: NumberFormatter): TemplateResult {
@@ -21,25 +22,33 @@ export function renderEmptyList(records: MessagesState, numbers: NumberFormatter
 }
 
 /** Explains the case in which messages were read but the filter hides them all. */
-function explainFilter(
-  { unevaluated, filterWarnings, retained }: MessagesState,
-  numbers: NumberFormatter,
-): EmptyStateOptions | undefined {
+function explainFilter(records: MessagesState, numbers: NumberFormatter): EmptyStateOptions | undefined {
+  const { unevaluated, filterWarnings, retained, search, isPartial } = records;
+  if (retained === 0 && search === null) return undefined;
+  const message = describeNoMatch(records);
+  const searched =
+    search === null
+      ? l10n.t('Messages searched: {0}.', numbers.count(retained))
+      : describeSearched(search, records, numbers);
   const warnings = describeWarnings(filterWarnings);
   if (warnings === '' && unevaluated !== null && !unevaluated.only) {
     return {
-      message: l10n.t('No messages match the filter.'),
-      detail: describeUnevaluated(unevaluated, numbers),
+      message,
+      detail: `${searched} ${describeUnevaluated(unevaluated, numbers)}`,
       action: { label: l10n.t('Show them'), icon: 'filter', onPress: () => showUnevaluated(true) },
     };
   }
-  return retained === 0
-    ? undefined
-    : {
-        message: l10n.t('No messages match the filter.'),
-        detail: warnings || l10n.t('Messages searched: {0}.', numbers.count(retained)),
-        action: { label: l10n.t('Clear filter'), icon: 'close', onPress: () => changeFilter({ text: '' }) },
-      };
+  const detail = `${searched} ${warnings}`.trim();
+  // The search bar has the primary button while more messages can be searched.
+  if (search === null ? isPartial : search.phase !== 'ended') return { message, detail };
+  const onPress = (): void => changeFilter({ text: '' });
+  return { message, detail, action: { label: l10n.t('Clear filter'), icon: 'close', onPress } };
+}
+
+function describeNoMatch({ search, isPartial }: MessagesState): string {
+  if (search === null && isPartial) return l10n.t('No loaded messages match the filter.');
+  if (search !== null && search.phase !== 'ended') return l10n.t('No matches so far.');
+  return l10n.t('No messages match the filter.');
 }
 
 /** Explains the case in which the start position or the partition selection excludes all messages. */

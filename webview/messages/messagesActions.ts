@@ -169,7 +169,7 @@ export function selectRow(index: number): void {
   lastSelected = { ...position, index, uncommitted: row.uncommitted };
   const previous = state.records.value;
   if (previous !== null) {
-    state.records.value = { ...previous, isPaused: true, selected: lastSelected };
+    state.records.value = { ...previous, isPaused: previous.search === null, selected: lastSelected };
   }
   post({ type: 'selectRecord', position, all: false });
 }
@@ -206,6 +206,7 @@ export function resumeFollowing(): void {
 }
 
 export function togglePause(): void {
+  if (state.records.value?.search) return;
   if (state.records.value?.isPaused === true) {
     resumeFollowing();
   } else {
@@ -218,6 +219,7 @@ export function togglePause(): void {
 export function handleScroll(first: number, count: number): void {
   state.firstVisible.value = first;
   state.visibleCount.value = count;
+  if (state.records.value?.search) return;
   const isPaused = state.records.value?.isPaused === true;
   if (first > 0 && !isPaused && state.pauseReason.value === null) {
     state.pauseReason.value = 'scroll';

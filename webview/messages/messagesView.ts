@@ -25,6 +25,7 @@ import { renderProblemBanner } from './problems.ts';
 import { renderRecordDetail } from './recordDetail.ts';
 import { renderRecordTable } from './recordTable.ts';
 import { renderSchemaBanner } from './schemaLine.ts';
+import { renderSearchBar } from './searchBar.ts';
 import { renderToolbar } from './toolbar.ts';
 import { renderTrace, renderTraceToolbar } from './traceView.ts';
 
@@ -52,6 +53,7 @@ export function renderMessagesView(input: MessagesInput): TemplateResult {
       ${trace === null ? renderToolbar(input) : renderTraceToolbar(trace)}
       <div class="progress ${loading ? 'busy' : ''}" aria-hidden="true"></div>
       ${trace === null ? renderHistogramArea(input) : nothing}
+      ${trace === null ? renderSearchBar(input) : nothing}
       ${renderSchemaBanner(records)}
     </div>
     <div class="main split ${input.detail === null ? '' : 'with-detail'}" id="view" role="tabpanel" aria-labelledby="tab-messages">
@@ -109,6 +111,7 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
   if (total > 0) {
     return html`${island(renderTable)}`;
   }
+  if (records.search?.phase === 'confirming') return html`<div></div>`;
   return renderEmptyList(records, numbers);
 }
 

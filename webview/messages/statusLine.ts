@@ -7,6 +7,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { isTopicList } from '../../src/base/topicList.ts';
 import type { MessagesActionResult, MessagesState } from '../../src/dashboard/dashboardProtocol.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
+import { post } from '../host.ts';
 import { icon } from '../icons.ts';
 import { describeDeliveriesError } from './deliveries.ts';
 import { describeSubsetGap } from './describeSubset.ts';
@@ -40,7 +41,13 @@ export function renderStatusLine(input: StatusInput): TemplateResult {
 }
 
 function renderCounts({ numbers: numberFormatter }: StatusInput, records: MessagesState): TemplateResult {
-  const { phase, read, total, shown, filtering, unsearched } = records;
+  const { phase, read, total, shown, filtering, unsearched, search } = records;
+  if (search !== null)
+    return renderWithBoldValues(
+      l10n.t('{0} of {1} matches shown'),
+      numberFormatter.count(shown),
+      numberFormatter.count(search.matchCount),
+    );
   if (phase === 'loading' && total > 0) {
     return html`<span>${renderWithBoldValues(l10n.t('reading: {0} of up to {1}'), numberFormatter.count(read), numberFormatter.count(total))}
       <button type="button" class="mini" @click=${cancelReading}>${l10n.t('Cancel')} <kbd aria-hidden="true">Esc</kbd></button></span>`;
@@ -96,6 +103,7 @@ function renderLimit(
   records: MessagesState,
 ): TemplateResult | typeof nothing {
   const { phase, limit, limitBytes, isLimitedByBytes, read, query, unsearched } = records;
+  if (records.search !== null) return nothing;
   const formattedLimit = numberFormatter.count(limit);
   // An empty list explains its gap itself.
   if (records.subsetGap !== null && read > 0) return renderWarning(describeSubsetGap(records.subsetGap));
@@ -177,6 +185,9 @@ function describeStartInputError(error: 'offset' | 'time'): string {
 }
 
 export function renderResult({ result, numbers: numberFormatter }: StatusInput): TemplateResult {
+  if (result?.kind === 'exportingMatches')
+    return html`<span>${describeActionResult(result, numberFormatter)}
+      <button type="button" class="mini" @click=${() => post({ type: 'cancelExport' })}>${l10n.t('Cancel')}</button></span>`;
   return result === null
     ? html`<span class="spare">${l10n.t('Does not join a group or commit offsets')}</span>`
     : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, numberFormatter)}</span>`;
@@ -199,6 +210,18 @@ export function describeActionResult(result: MessagesActionResult, numberFormatt
         'Exporting {0} of {1}…',
         numberFormatter.count(result.done),
         numberFormatter.count(result.total),
+      );
+    case 'exportingMatches':
+      return l10n.t(
+        'Exporting matches: {0} ({1}% searched)…',
+        numberFormatter.count(result.count),
+        Math.floor(result.fraction * 100),
+      );
+    case 'exportCancelled':
+      return l10n.t(
+        'Export cancelled. {1} has only the first matches ({0}).',
+        numberFormatter.count(result.count),
+        result.file,
       );
     case 'exported':
       return l10n.t('Messages exported to {1}: {0}', numberFormatter.count(result.count), result.file);

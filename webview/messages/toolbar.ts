@@ -86,7 +86,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
       icon: isPaused ? 'play' : 'debug-pause',
       label: isPaused ? l10n.t('Resume (Space)') : l10n.t('Pause (Space)'),
       onPress: togglePause,
-      disabled: query.topic === '',
+      disabled: query.topic === '' || records?.search != null,
     })}${iconButton({
       icon: 'export',
       label: l10n.t('Export…'),

@@ -8,8 +8,7 @@ import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import { FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { FilterError, MessageFilter, UnevaluatedRecords } from './messagesProtocol.ts';
-
-const maxReasons = 3;
+import { UnevaluatedTally } from './unevaluatedTally.ts';
 
 export class ActiveFilter {
   /** The validation error of the last requested filter. While it is set, the previous filter stays active. */
@@ -97,23 +96,11 @@ export class ActiveFilter {
   }
 
   #buildSummary(records: readonly StoredRecord[]): UnevaluatedRecords | null {
-    const byReason = new Map<string, { readonly reason: EvaluationFailure; count: number }>();
-    let count = 0;
+    const tally = new UnevaluatedTally();
     for (const record of this.#hasUnevaluated ? records : []) {
       const reason = this.#reasons.get(record);
-      if (reason === undefined) continue;
-      count++;
-      const entry = byReason.get(reason.reason);
-      if (entry === undefined) byReason.set(reason.reason, { reason, count: 1 });
-      else entry.count++;
+      if (reason !== undefined) tally.add(reason);
     }
-    const mostCommon = [...byReason.values()].toSorted((a, b) => b.count - a.count);
-    return count === 0 && !this.#onlyUnevaluated
-      ? null
-      : {
-          count,
-          reasons: mostCommon.slice(0, maxReasons).map(({ reason }) => reason),
-          only: this.#onlyUnevaluated,
-        };
+    return tally.summarize(this.#onlyUnevaluated);
   }
 }

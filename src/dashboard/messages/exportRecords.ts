@@ -39,26 +39,56 @@ const chunkLength = 64 * 1024;
  * @param includesTopic Adds the topic of each record as the first field.
  */
 export async function writeRecords(
-  listedRecords: readonly StoredRecord[],
+  records: readonly StoredRecord[],
   format: ExportFormat,
   target: ExportTarget,
   onProgress: (done: number) => void,
   includesTopic = false,
 ): Promise<void> {
-  const records = listedRecords.map(withoutGuesses);
-  const layout = format === 'csv' ? createCsvLayout(records) : layouts[format];
-  const { head, foot, separator, formatRecord } = includesTopic ? withTopic(layout, format) : layout;
-  let chunk: string = head;
-  for (const [index, record] of records.entries()) {
-    chunk += `${index === 0 ? '' : separator}${formatRecord(record)}`;
-    if (chunk.length >= chunkLength) {
-      await target.write(chunk);
-      chunk = '';
-      onProgress(index + 1);
+  const writer = new ExportWriter(target, { format, sample: records, includesTopic });
+  await writer.write(records, onProgress);
+  await writer.end();
+}
+
+interface ExportWriterOptions {
+  readonly format: ExportFormat;
+  /** The records that determine the optional columns of a CSV file. */
+  readonly sample: readonly StoredRecord[];
+  readonly includesTopic: boolean;
+  /** Adds the CSV column `transaction` even if the sample does not need it. */
+  readonly includesUncommitted?: boolean;
+}
+
+/** Writes records that arrive in several parts. */
+export class ExportWriter {
+  count = 0;
+  readonly #target: ExportTarget;
+  readonly #layout: Layout;
+  #chunk: string;
+
+  constructor(target: ExportTarget, options: ExportWriterOptions) {
+    const { format, includesTopic } = options;
+    const layout = format === 'csv' ? createCsvLayout(options) : layouts[format];
+    this.#target = target;
+    this.#layout = includesTopic ? withTopic(layout, format) : layout;
+    this.#chunk = this.#layout.head;
+  }
+
+  async write(records: readonly StoredRecord[], onProgress?: (done: number) => void): Promise<void> {
+    const { separator, formatRecord } = this.#layout;
+    for (const record of records) {
+      this.#chunk += `${this.count++ === 0 ? '' : separator}${formatRecord(withoutGuesses(record))}`;
+      if (this.#chunk.length < chunkLength) continue;
+      await this.#target.write(this.#chunk);
+      this.#chunk = '';
+      onProgress?.(this.count);
       await yieldToEventLoop();
     }
   }
-  await target.write(chunk + foot);
+
+  async end(): Promise<void> {
+    await this.#target.write(this.#chunk + this.#layout.foot);
+  }
 }
 
 /** Scripts read exports, so only the formats that the user chose for keys and values change them. */
@@ -97,11 +127,11 @@ function withTopic(layout: Layout, format: ExportFormat): Layout {
 }
 
 /** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */
-function createCsvLayout(records: readonly StoredRecord[]): Layout {
-  const [head, formatRow] = records.some(isDecoded)
+function createCsvLayout({ sample, includesUncommitted }: ExportWriterOptions): Layout {
+  const [head, formatRow] = sample.some((record) => isDecoded(withoutGuesses(record)))
     ? [decodedCsvHeader, writeDecodedCsvRow]
     : [csvHeader, writeCsvRow];
-  const hasUncommitted = records.some(getUncommittedStatus);
+  const hasUncommitted = includesUncommitted || sample.some(getUncommittedStatus);
   return {
     head: `${byteOrderMark}${head}${hasUncommitted ? ',transaction' : ''}\r\n`,
     separator: '\r\n',

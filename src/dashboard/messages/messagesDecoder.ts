@@ -4,6 +4,7 @@ import { decodeByTopic } from '../../client/formats/decodeByTopic.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { InspectedPayload } from '../../client/schemas/schemaDecoder.ts';
 import type { RecordField } from '../../client/schemas/topicChoices.ts';
+import { isReadableText } from '../../messages/bytes.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordSide } from '../../schema/wire.ts';
@@ -97,4 +98,11 @@ export class MessagesDecoder {
     }
     return (await creation).decoder;
   }
+}
+
+/** Returns true if the field is a key or a value with binary data that was not decoded. */
+export function hasBinaryField(record: StoredRecord, field: RecordField): boolean {
+  if (field !== 'key' && field !== 'value') return false;
+  const bytes = record[field];
+  return bytes !== null && record.decoded?.[field]?.json === undefined && !isReadableText(bytes);
 }

@@ -9,12 +9,14 @@ import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
 import type { SubsetGap } from './deliveries/deliveriesProtocol.ts';
 import type { MessagesQuery, RecordPart, RecordPosition } from './messagesRequests.ts';
+import type { SearchState } from './search/searchProtocol.ts';
 
 export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
 export type { EvaluationFailure, FilterWarning } from '../../messages/evaluationFailure.ts';
 export type { FilterError, MessageFilter } from '../../messages/filter.ts';
 export type { RecordSide } from '../../schema/wire.ts';
+export type { SearchState } from './search/searchProtocol.ts';
 
 /** A message from the host to the Messages view. */
 export type MessagesUpdate =
@@ -79,6 +81,10 @@ export interface MessagesState {
   /** True if any limit caused records to be evicted. */
   readonly hasEvicted: boolean;
   readonly subsetGap: SubsetGap | null;
+  /** True if the topics can have messages that are not loaded, and that a search would cover. */
+  readonly isPartial: boolean;
+  /** While it is set, the list has the matches of the search instead of the loaded records. */
+  readonly search: SearchState | null;
   readonly isPaused: boolean;
   /** The number of matching records that arrived while the list was paused. */
   readonly newer: number;
@@ -265,5 +271,7 @@ export type MessagesActionResult =
   | { readonly kind: 'gone' }
   | { readonly kind: 'untraceable' }
   | { readonly kind: 'exporting'; readonly done: number; readonly total: number }
-  | { readonly kind: 'exported'; readonly count: number; readonly file: string }
+  /** `fraction` is the searched part of the messages, from 0 to 1. */
+  | { readonly kind: 'exportingMatches'; readonly count: number; readonly fraction: number }
+  | { readonly kind: 'exported' | 'exportCancelled'; readonly count: number; readonly file: string }
   | { readonly kind: 'exportFailed'; readonly message: string };

@@ -355,6 +355,6 @@ export class MessagesReader {
 }
 
 /** Returns true if the query has a time range and the record's timestamp is outside it. */
-function isOutsideTimeRange({ timestamp }: StoredRecord, { from }: MessagesQuery): boolean {
+export function isOutsideTimeRange({ timestamp }: StoredRecord, { from }: MessagesQuery): boolean {
   return from.kind === 'time' && from.until !== null && !(timestamp >= from.at && timestamp < from.until);
 }

@@ -82,6 +82,13 @@ const columnsRequest = z.discriminatedUnion('type', [
   request('removeColumn', { path: columnPath }),
 ]);
 
+/** Controls the search of all messages in the query's range, including those that are not loaded. */
+export type SearchRequest = Infer<typeof searchRequest>;
+const searchRequest = z.discriminatedUnion('type', [
+  request('startSearch', { filter: messagesFilter }),
+  request(['stopSearch', 'continueSearch', 'closeSearch'], {}),
+]);
+
 export type MessagesRequest = Infer<typeof messagesRequest>;
 export const messagesRequest = z.discriminatedUnion('type', [
   // Starts reading, unless the same query is already running.
@@ -102,7 +109,7 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('recordsRange', { range: z.nullable(timeRange) }),
   request('copyRecord', { position, part }),
   request('resendRecord', { position }),
-  request('exportRecords', {}),
+  request(['exportRecords', 'cancelExport'], {}),
   // Sends a dead letter to the topic in its headers. If `position` is null, sends all records that are shown.
   request('sendBack', { position: z.nullable(position) }),
   // Prompts for another schema for the selected record's topic, or opens the current one. Without a
@@ -115,4 +122,5 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('startTrace', { position, names: z.nullable(fieldNames) }),
   request(['restartTrace', 'cancelTrace', 'continueTrace', 'closeTrace'], {}),
   columnsRequest,
+  searchRequest,
 ]);

@@ -4,12 +4,16 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
-import { isTopicList } from '../../base/topicList.ts';
 import type { RecordField } from '../../client/schemas/topicChoices.ts';
 import type { Demand } from '../../clusters/live/demand.ts';
-import { isReadableText } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { byOffset, byTime, isSameRecord, type RecordOrder } from '../../messages/recordList.ts';
+import {
+  byOffset,
+  byTime,
+  isSameRecord,
+  type RecordList,
+  type RecordOrder,
+} from '../../messages/recordList.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboardViewState.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
@@ -17,9 +21,8 @@ import { ActiveFilter } from './activeFilter.ts';
 import { type DeadLetterDependencies, DeadLetters } from './deadLetters.ts';
 import { type DeliveryDependencies, DeliveryWatcher } from './deliveries/deliveryWatcher.ts';
 import { HistogramUpdater } from './histogramUpdater.ts';
-import { type InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
+import { hasBinaryField, type InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesState } from './messagesProtocol.ts';
-import { MessagesReader } from './messagesReader.ts';
 import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './messagesRequests.ts';
 import { messagesRequest } from './messagesRequests.ts';
 import { MessagesSource } from './messagesSource.ts';
@@ -28,6 +31,8 @@ import { RecordActions, type RecordActionsDependencies } from './recordActions.t
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore, type StoreBounds } from './recordStore.ts';
 import { toRecordDetail, toRecordRow } from './recordViews.ts';
+import { refreshHistogram } from './refreshHistogram.ts';
+import { SearchController } from './search/searchController.ts';
 import { MessageTrace, type TraceDependencies } from './trace/messageTrace.ts';
 import type { TraceField } from './trace/traceFields.ts';
 import { TypeColumn } from './typeColumn.ts';
@@ -55,6 +60,7 @@ export class MessagesSession implements ViewSession {
   readonly #deadLetters: DeadLetters;
   readonly #histogram: HistogramUpdater;
   readonly #source: MessagesSource;
+  readonly #search: SearchController;
   readonly #trace: MessageTrace;
   readonly #deliveries: DeliveryWatcher;
   #order: MessagesOrder = 'time';
@@ -87,10 +93,18 @@ export class MessagesSession implements ViewSession {
       createStore: (bounds) => this.#createStore(bounds),
       onChange: () => this.#schedulePost(),
     });
+    this.#search = new SearchController({
+      frame,
+      source: this.#source,
+      schemas: dependencies.topicSchemas,
+      getOrder: () => orders[this.#order],
+      onChange: () => this.#schedulePost(),
+      onListReplaced: () => this.#setPaused(false),
+    });
     this.#deliveries = new DeliveryWatcher(frame, dependencies, () => ({
       topics: this.#source.topics.names,
       selected: this.#selected,
-      rows: this.#visibleStore.list.rows(this.#window.first, this.#window.count),
+      rows: this.#list.rows(this.#window.first, this.#window.count),
       steps: this.#trace.isOpen ? this.#trace.records : undefined,
     }));
   }
@@ -102,6 +116,7 @@ export class MessagesSession implements ViewSession {
 
   setActiveView(view: DashboardViewId | null): void {
     this.#source.setActive(view === 'messages');
+    this.#search.setVisible(view !== null);
   }
 
   getDemand(): Demand {
@@ -120,41 +135,35 @@ export class MessagesSession implements ViewSession {
 
   async reconnect(): Promise<void> {
     if (this.#trace.isOpen) this.#closeTrace();
+    this.#search.close();
+    this.#actions.cancelExport();
     await this.#source.stop();
     this.#histogram.reset();
   }
 
   onMetadataUpdate(): void {
     if (!this.#source.followMetadata()) return;
+    this.#search.followMetadata();
     this.#histogram.reset();
     if (!this.#trace.isOpen) this.#clearSelection();
   }
 
   async poll(): Promise<void> {
-    const { isActive, query, topics, reader, visibleStore } = this.#source;
+    const { isActive, query } = this.#source;
     if (isActive) this.#deliveries.refresh();
     if (isActive && query.uncommitted) {
       this.#postAll(); // Post even if no record arrived, because the status of a transaction can change without a new record.
     } else if (this.#hasNewRows) {
       this.#postRows();
     }
-    // A subset does not receive every new record, so its count does not show whether the topic has grown.
-    const followsAll = reader instanceof MessagesReader && reader.phase === 'live';
-    if (isActive && topics.names.length > 0 && !isTopicList(query.topic)) {
-      this.#histogram.refreshIfDue(
-        {
-          topic: query.topic,
-          partitions: topics.partitions.map(({ partition }) => partition),
-          live: query.from.kind !== 'time' || query.from.until === null,
-        },
-        { records: visibleStore.list.all, count: followsAll ? visibleStore.read : undefined },
-      );
-    }
+    refreshHistogram(this.#histogram, this.#source);
   }
 
   async close(): Promise<void> {
     this.#saveSubscription.dispose();
     this.#trace.cancel();
+    this.#search.close();
+    this.#actions.cancelExport();
     await this.#source.stop();
     clearTimeout(this.#timer);
   }
@@ -165,14 +174,16 @@ export class MessagesSession implements ViewSession {
         this.#viewState.topic = request.query.topic;
         return this.#read(request.query);
       case 'filterRecords':
+        this.#search.followFilter(request.filter);
         return this.#filter.change(request.filter) ? this.#refilter() : this.#postAll();
       case 'showUnevaluated':
+        if (this.#search.current !== undefined) return this.#search.restart(request.only);
         this.#filter.showUnevaluated(request.only);
         return this.#refilter();
       case 'orderRecords':
         this.#order = request.order;
-        for (const { list } of new Set([this.#source.store, this.#visibleStore]))
-          list.sort(orders[request.order]);
+        this.#source.sort(orders[request.order]);
+        this.#search.current?.options.list.sort(orders[request.order]);
         return this.#postAll();
       case 'recordsWindow':
         this.#window = { first: request.first, count: request.count };
@@ -183,7 +194,7 @@ export class MessagesSession implements ViewSession {
       case 'selectRecord':
         return this.#select(request.position, request.all);
       case 'cancelRecords':
-        return await this.#source.cancel();
+        return this.#search.current ? this.#search.current.stop() : await this.#source.cancel();
       case 'recordsRange':
         this.#histogram.range = request.range;
         return this.poll();
@@ -193,6 +204,8 @@ export class MessagesSession implements ViewSession {
         return this.#actions.resend(this.#find(request.position));
       case 'exportRecords':
         return await this.#export();
+      case 'cancelExport':
+        return this.#actions.cancelExport();
       case 'sendBack':
         return await this.#sendBack(request.position);
       case 'decodeAs':
@@ -215,14 +228,18 @@ export class MessagesSession implements ViewSession {
       case 'addColumn':
       case 'chooseColumn':
       case 'removeColumn':
-        await this.#columns.change(request, this.#visibleStore.list.shown);
+        await this.#columns.change(request, this.#list.shown);
         return this.#postAll();
+      default:
+        return this.#search.handle(request);
     }
   }
 
   #read(query: MessagesQuery): void {
     const { query: previous, reader } = this.#source;
-    if (JSON.stringify(query) === JSON.stringify(previous) && reader?.isActive) return;
+    const isInUse = reader?.isActive || this.#search.current !== undefined;
+    if (JSON.stringify(query) === JSON.stringify(previous) && isInUse) return;
+    this.#search.close();
     if (query.topic !== previous.topic) {
       this.#histogram.reset();
       this.#typeColumn = new TypeColumn();
@@ -258,11 +275,11 @@ export class MessagesSession implements ViewSession {
   }
 
   async #export(): Promise<void> {
-    const { query, visibleStore } = this.#source;
+    const { topic } = this.#source.query;
     if (!this.#trace.isOpen)
-      return await this.#actions.export(query.topic, visibleStore.list, this.#selected);
+      return await this.#actions.export(topic, this.#list, this.#selected, this.#search.current?.allMatches);
     const { records } = this.#trace;
-    const topics = [...new Set(records.map(({ topic }) => topic))].join(', ');
+    const topics = [...new Set(records.map((record) => record.topic))].join(', ');
     await this.#actions.export(topics, { all: records, shown: records }, this.#selected);
   }
 
@@ -271,25 +288,22 @@ export class MessagesSession implements ViewSession {
     const record = position && this.#find(position);
     if (record === undefined) return this.#actions.reportEvicted();
     if (record !== null) await this.#deadLetters.sendBack([record], false);
-    else await this.#deadLetters.sendBack(this.#visibleStore.list.shown, !hasWholeTopic(this.#buildState()));
+    else
+      await this.#deadLetters.sendBack(
+        this.#list.shown,
+        this.#search.current?.isPartial ?? !hasWholeTopic(this.#source),
+      );
     this.#postRows();
   }
 
   async #decodeAs(field: RecordField): Promise<void> {
-    const isBinary = (record: StoredRecord): boolean => {
-      if (field !== 'key' && field !== 'value') return false;
-      return (
-        record[field] !== null &&
-        record.decoded?.[field]?.json === undefined &&
-        !isReadableText(record[field])
-      );
-    };
-    const record = this.#selected ?? this.#visibleStore.list.all.findLast(isBinary);
+    const record = this.#selected ?? this.#list.all.findLast((listed) => hasBinaryField(listed, field));
     if (await this.#decoder.choose(record, field)) await this.#decodeAgain();
   }
 
   /** Reloads the schemas and decodes all records again. Keeps the list and the selection. */
   async #decodeAgain(): Promise<void> {
+    this.#search.restart();
     await Promise.all([this.#source.decodeAgain(), this.#trace.restart()]);
     this.#selected &&= this.#find(this.#selected);
     this.#postDetail(false);
@@ -333,11 +347,11 @@ export class MessagesSession implements ViewSession {
 
   #find(position: RecordPosition): StoredRecord | undefined {
     const step = this.#trace.records.find((record) => isSameRecord(record, position));
-    return step ?? this.#visibleStore.list.find(position);
+    return step ?? this.#list.find(position);
   }
 
-  get #visibleStore(): RecordStore {
-    return this.#source.visibleStore;
+  get #list(): RecordList {
+    return this.#search.current?.options.list ?? this.#source.visibleStore.list;
   }
 
   /** Schedules an update of the webview. */
@@ -348,17 +362,18 @@ export class MessagesSession implements ViewSession {
   #postAll(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.#typeColumn.update(this.#visibleStore.list.all);
+    this.#typeColumn.update(this.#list.all);
     this.#frame.postIfChanged({ type: 'records', records: this.#buildState() });
     this.#postRows();
   }
 
   #postRows(): void {
-    const { list } = this.#visibleStore;
+    const list = this.#list;
+    const { visibleStore } = this.#source;
     const { first, count } = this.#window;
     const isSent = this.#deadLetters.createSentCheck();
     const items = list.rows(first, count).map((record) => ({
-      ...toRecordRow(record, this.#visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
+      ...toRecordRow(record, visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
       typeName: this.#typeColumn.getName(record),
     }));
     this.#hasNewRows = items.some(({ isNew }) => isNew);
@@ -378,6 +393,7 @@ export class MessagesSession implements ViewSession {
   #buildState(): MessagesState {
     return summarizeMessages({
       source: this.#source,
+      search: this.#search.current,
       selected: this.#selected,
       filter: this.#filter,
       columns: this.#columns.paths,

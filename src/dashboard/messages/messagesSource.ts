@@ -6,7 +6,7 @@
 import type { HistoryService } from '../../client/history/historyReader.ts';
 import type { GroupDetail } from '../../client/model.ts';
 import type { RecordTest } from '../../messages/filter.ts';
-import type { RecordBounds } from '../../messages/recordList.ts';
+import type { RecordBounds, RecordOrder } from '../../messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { findExceptional, findPending } from './deliveries/findSubset.ts';
 import { SubsetReader } from './deliveries/subsetReader.ts';
@@ -157,6 +157,11 @@ export class MessagesSource {
   async refilter(test: RecordTest | undefined): Promise<boolean> {
     const results = await Promise.all([this.#store.refilter(test), this.#previousStore?.refilter(test)]);
     return !results.includes(false);
+  }
+
+  sort(order: RecordOrder): void {
+    this.#store.list.sort(order);
+    this.#previousStore?.list.sort(order);
   }
 
   /** Reloads the schemas and decodes all records again. The caller must apply the filter again. */

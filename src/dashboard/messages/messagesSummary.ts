@@ -6,9 +6,11 @@ import { SubsetReader } from './deliveries/subsetReader.ts';
 import type { MessagesState, TimeRange } from './messagesProtocol.ts';
 import type { MessagesSource } from './messagesSource.ts';
 import { getUncommittedStatus } from './recordViews.ts';
+import type { TopicSearch } from './search/topicSearch.ts';
 
 interface SummaryInput {
   readonly source: MessagesSource;
+  readonly search: TopicSearch | undefined;
   readonly selected: StoredRecord | undefined;
   readonly filter: ActiveFilter;
   readonly columns: readonly string[];
@@ -17,10 +19,10 @@ interface SummaryInput {
 }
 
 export function summarizeMessages(input: SummaryInput): MessagesState {
-  const { source, selected, filter, columns, hasTypes, schemaProblem } = input;
+  const { source, search, selected, filter, columns, hasTypes, schemaProblem } = input;
   const { query, reader, isWaiting, visibleStore: store } = source;
   const { names, missing, denied, omitted } = source.topics;
-  const { list } = store;
+  const { list } = search?.options ?? store;
   const isSubset = reader instanceof SubsetReader;
   return {
     query,
@@ -36,6 +38,8 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     isLimitedByBytes: list.evictedBySize || store.isFullOfBytes,
     hasEvicted: list.hasEvicted,
     subsetGap: isSubset ? reader.gap : null,
+    isPartial: isPartial(source),
+    search: null,
     isPaused: store.isPaused,
     newer: store.newer,
     selected:
@@ -52,21 +56,32 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     hasTypes,
     filterError: filter.error,
     filtering: filter.isFiltering,
-    unevaluated: filter.summarizeUnevaluated(list.all),
+    unevaluated: filter.summarizeUnevaluated(store.list.all),
     filterWarnings: reader?.phase === 'loading' ? [] : filter.warnings,
     span: getTimeSpan(list),
     problems: reader?.problems ?? [],
     schemaProblem,
+    ...search?.summary,
   };
 }
 
 /** Returns true if the unfiltered list contains all messages of the query's topics. */
-export function hasWholeTopic(state: MessagesState): boolean {
-  const { query, phase, read, retained, limit, isLimitedByBytes, problems } = state;
+export function hasWholeTopic({ query, reader, topics, visibleStore: store }: MessagesSource): boolean {
+  const { list, read, bounds } = store;
   const { kind } = query.from;
-  const fromBeginning = kind === 'earliest' || (kind === 'tail' && read < limit && !isLimitedByBytes);
-  const isRead = phase === 'live' && read === retained && problems.length === 0;
-  return fromBeginning && isRead && query.partitions === null && state.topics.omitted === 0;
+  const isLimited = read >= bounds.records || list.evictedBySize || store.isFullOfBytes;
+  const fromBeginning = kind === 'earliest' || (kind === 'tail' && !isLimited);
+  const isRead = reader?.phase === 'live' && read === list.all.length && reader.problems.length === 0;
+  return fromBeginning && isRead && query.partitions === null && topics.omitted === 0;
+}
+
+/** A search cannot reproduce the latest value per key or a subset, so it is not offered for these. */
+function isPartial(source: MessagesSource): boolean {
+  const { query, reader, store } = source;
+  if (reader === undefined || reader instanceof SubsetReader || query.from.kind === 'latestPerKey')
+    return false;
+  if (reader.phase === 'loading') return reader.total >= store.bounds.records;
+  return !hasWholeTopic(source);
 }
 
 /** Returns the earliest and latest timestamps, or null if no record has one. */

@@ -10,7 +10,7 @@ import type { DashboardFrame } from '../viewSession.ts';
 import type { InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';
 import type { RecordPart } from './messagesRequests.ts';
-import { type ExportChoices, type OpenExport, runExport } from './runExport.ts';
+import { type ExportChoices, type MatchSource, type OpenExport, runExport } from './runExport.ts';
 
 export interface RecordActionsDependencies {
   copyText(text: string): Promise<void>;
@@ -26,6 +26,7 @@ export class RecordActions {
   readonly #frame: DashboardFrame;
   readonly #deps: RecordActionsDependencies;
   readonly #decoder: MessagesDecoder;
+  #exportController = new AbortController();
 
   constructor(frame: DashboardFrame, dependencies: RecordActionsDependencies, decoder: MessagesDecoder) {
     this.#decoder = decoder;
@@ -54,12 +55,19 @@ export class RecordActions {
     topic: string,
     { all, shown }: Pick<RecordList, 'all' | 'shown'>,
     selected: StoredRecord | undefined,
+    matches?: MatchSource,
   ): Promise<void> {
     await runExport(
-      { topic, all, shown, selected },
+      { topic, all, shown, selected, matches, signal: this.#exportController.signal },
       (choice) => this.#deps.chooseExport(choice),
       (result) => this.#report(result),
     );
+  }
+
+  /** Ends the exports that read from the cluster. */
+  cancelExport(): void {
+    this.#exportController.abort();
+    this.#exportController = new AbortController();
   }
 
   reportEvicted(): void {

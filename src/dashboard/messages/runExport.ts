@@ -2,10 +2,20 @@
 import { errorMessage } from '../../base/errors.ts';
 import { isTopicList } from '../../base/topicList.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { type ExportFormat, type ExportTarget, writeRecords } from './exportRecords.ts';
+import { type ExportFormat, type ExportTarget, ExportWriter, writeRecords } from './exportRecords.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';
 
-export type ExportScope = 'shown' | 'all' | 'selected';
+export type ExportScope = 'shown' | 'all' | 'selected' | 'matches';
+
+/** All matches of a search, which need not fit in memory. */
+export interface MatchSource {
+  readonly includesUncommitted: boolean;
+  read(
+    write: (matches: readonly StoredRecord[]) => Promise<void>,
+    onProgress: (fraction: number) => void,
+    signal: AbortSignal | undefined,
+  ): Promise<void>;
+}
 
 /** The number of records in each export scope. */
 export interface ExportChoices {
@@ -14,6 +24,8 @@ export interface ExportChoices {
   readonly shown: number;
   readonly all: number;
   readonly selected: RecordLocation | undefined;
+  /** True if a search can have more matches than the list. */
+  readonly hasMoreMatches?: boolean;
 }
 
 interface RecordLocation {
@@ -34,6 +46,9 @@ interface ExportableRecords {
   readonly all: readonly StoredRecord[];
   readonly shown: readonly StoredRecord[];
   readonly selected: StoredRecord | undefined;
+  readonly matches?: MatchSource | undefined;
+  /** Cancels the export of `matches`. */
+  readonly signal?: AbortSignal;
 }
 
 /** Exports the lists as they were at the time of the call. Reports failures as a result, and never throws. */
@@ -43,22 +58,36 @@ export async function runExport(
   report: (result: MessagesActionResult) => void,
 ): Promise<void> {
   const { topic, all, shown, selected } = records;
+  const hasMoreMatches = records.matches !== undefined;
   try {
-    const target = await choose({ topic, all: all.length, shown: shown.length, selected });
-    if (target === undefined) {
-      return;
-    }
-    const scopes = { all, shown, selected: selected === undefined ? [] : [selected] };
-    const recordsToExport = scopes[target.scope];
-    try {
-      const onProgress = (done: number): void =>
-        report({ kind: 'exporting', done, total: recordsToExport.length });
-      await writeRecords(recordsToExport, target.format, target, onProgress, isTopicList(topic));
-    } finally {
-      await target.close();
-    }
-    report({ kind: 'exported', count: recordsToExport.length, file: target.name });
+    const target = await choose({ topic, all: all.length, shown: shown.length, selected, hasMoreMatches });
+    if (target === undefined) return;
+    report(await writeScope(records, target, report).finally(() => target.close()));
   } catch (error) {
     report({ kind: 'exportFailed', message: errorMessage(error) });
   }
+}
+
+async function writeScope(
+  { topic, all, shown, selected, matches, signal }: ExportableRecords,
+  target: OpenExport,
+  report: (result: MessagesActionResult) => void,
+): Promise<MessagesActionResult> {
+  const { scope, format, name: file } = target;
+  const includesTopic = isTopicList(topic);
+  if (scope === 'matches' && matches !== undefined) {
+    const { includesUncommitted } = matches;
+    const writer = new ExportWriter(target, { format, sample: shown, includesTopic, includesUncommitted });
+    await matches.read(
+      (records) => writer.write(records),
+      (fraction) => report({ kind: 'exportingMatches', count: writer.count, fraction }),
+      signal,
+    );
+    await writer.end();
+    return { kind: signal?.aborted ? 'exportCancelled' : 'exported', count: writer.count, file };
+  }
+  const records = { all, shown, matches: shown, selected: selected === undefined ? [] : [selected] }[scope];
+  const onProgress = (done: number): void => report({ kind: 'exporting', done, total: records.length });
+  await writeRecords(records, format, target, onProgress, includesTopic);
+  return { kind: 'exported', count: records.length, file };
 }

@@ -107,7 +107,9 @@ class FakeReading implements Reading {
         await this.#handlers.onRecords(records.slice(at, at + batchSize));
         await nextTurn();
       }
-      if (this.ranges.every(({ until }) => until !== undefined)) await this.close();
+      if (this.ranges.some(({ until }) => until === undefined)) return;
+      if (this.#open) for (const range of this.ranges) this.#handlers.onEnd?.(range);
+      await this.close();
     });
     return this.#deliveryQueue;
   }

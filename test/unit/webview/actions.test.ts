@@ -627,6 +627,8 @@ function messagesState(): MessagesState {
     limitBytes: 1_000_000,
     isLimitedByBytes: false,
     hasEvicted: false,
+    isPartial: false,
+    search: null,
     subsetGap: null,
     topics: { names: [topicName], missing: [], omitted: 0 },
     isPaused: false,

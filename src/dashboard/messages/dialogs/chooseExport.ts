@@ -30,10 +30,11 @@ export async function chooseExport(
 }
 
 function exportItems(
-  { shown, all, selected }: ExportChoices,
+  { shown, all, selected, hasMoreMatches }: ExportChoices,
   l10n: Localizer,
 ): readonly PickItem<ExportSelection>[] {
   const scopes = new Map<ExportScope, string>([['shown', l10n.t('Messages shown ({0})', shown)]]);
+  if (hasMoreMatches) scopes.set('matches', l10n.t('All matches (searches again)'));
   if (all !== shown) scopes.set('all', l10n.t('All loaded messages ({0})', all));
   if (selected !== undefined) {
     scopes.set(

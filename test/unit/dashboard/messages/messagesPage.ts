@@ -1,5 +1,6 @@
 /** A Messages session on a fake cluster, with the updates that it has posted to its webview. */
 import assert from 'node:assert/strict';
+import type { AdminService } from '../../../../src/client/adminService.ts';
 import type { GroupDetail } from '../../../../src/client/model.ts';
 import type { ClusterControl } from '../../../../src/clusters/embedded/clusterControl.ts';
 import type {
@@ -70,6 +71,11 @@ export class MessagesPage {
 
   get rows(): readonly RecordRow[] {
     return this.last('recordRows').rows.items;
+  }
+
+  makeRemote(describeLogDirs: AdminService['describeLogDirs']): void {
+    this.#frame.isScheduled = true;
+    Object.assign(this.cluster.connection.service.admin, { describeLogDirs });
   }
 
   /** Creates topics with one partition each, and notifies the session. */

@@ -20,13 +20,123 @@ describe('a filter that changes while a new query starts', () => {
     await page.cluster.add([record(0), record(1)]);
     await page.read('orders');
     await page.send({ type: 'filterRecords', filter: text('absent') });
-    const { promise, resolve } = Promise.withResolvers<void>();
-    decoderDelay = promise;
+    decoderDelay = new Promise((resolve) => setTimeout(resolve, 1_000));
     await page.read('orders', { kind: 'earliest' });
     await page.send({ type: 'filterRecords', filter: text('') });
-    resolve();
-    await page.settle();
+    await clock.advance(1_000);
     assert.equal(page.rows.length, 2);
     await page.session.close();
+  });
+});
+
+describe('the search of the Messages view', () => {
+  const clock = useFakeClock();
+  let page: MessagesPage;
+  const getState = () => page.last('records').records;
+  const listOffsets = () => page.rows.map(({ offset }) => offset);
+  const search = (filter: MessageFilter) => page.send({ type: 'startSearch', filter });
+  const addOrders = (first: number, count: number) =>
+    page.cluster.add(Array.from({ length: count }, (_, index) => record(first + index)));
+
+  beforeEach(async () => {
+    page = new MessagesPage(clock);
+    await page.createTopics('orders');
+    await addOrders(0, 12);
+    await page.read('orders', { kind: 'latest' });
+  });
+
+  afterEach(() => page.session.close());
+
+  it('is offered only if some messages are not loaded', async () => {
+    assert.equal(getState().isPartial, true);
+    await page.read('orders');
+    assert.equal(getState().isPartial, false);
+  });
+
+  it('stays open until the filter changes', async () => {
+    await search(text('order-1'));
+    await page.send({ type: 'filterRecords', filter: text('order-1') });
+    assert.deepEqual(listOffsets(), [11, 10, 1]);
+    await page.send({ type: 'filterRecords', filter: text('order-2') });
+    assert.equal(getState().search, null);
+  });
+
+  it('finds a late message of a time range', async () => {
+    await page.cluster.add([record(12, { timestamp: 1_000_003 })]);
+    await page.read('orders', { kind: 'time', at: 1_000_002, until: 1_000_004 });
+    await search(text('order'));
+    assert.deepEqual(listOffsets(), [12, 3, 2]);
+  });
+
+  it('counts each message once when it continues after a full list', async () => {
+    await page.cluster.add([record(12, { value: { orderId: 'none' } })]);
+    await addOrders(13, 10_005);
+    await search({ ...text('value.orderId >= 0'), mode: 'expression' });
+    assert.deepEqual([getState().search?.phase, getState().shown], ['full', 10_000]);
+    await page.send({ type: 'continueSearch' });
+    const { search: state, shown, unevaluated } = getState();
+    assert.deepEqual(
+      [state?.searchedCount, state?.matchCount, shown, unevaluated?.count],
+      [10_018, 10_017, 17, 1],
+    );
+    await page.send({ type: 'showUnevaluated', only: true });
+    assert.deepEqual(listOffsets(), [12]);
+  });
+
+  it('reports an error, and continues after it', async () => {
+    page.cluster.isDown = true;
+    await search(text('order-3'));
+    assert.deepEqual([getState().search?.phase, getState().search?.errors.length], ['stopped', 1]);
+    page.cluster.isDown = false;
+    await page.send({ type: 'continueSearch' });
+    assert.deepEqual([listOffsets(), getState().search?.errors], [[3], []]);
+  });
+
+  it('reports the messages that it cannot search', async () => {
+    page.cluster.firstOpenOffsets.set(0, 10);
+    await search(text('order-1'));
+    assert.deepEqual([listOffsets(), getState().search?.unstableCount], [[1], 2]);
+    page.cluster.leaderless.add(0);
+    await search(text('order-1'));
+    assert.deepEqual(getState().search?.errors, ['orders-0: LEADER_NOT_AVAILABLE']);
+  });
+
+  it('includes aborted messages only if the view shows them', async () => {
+    await page.cluster.add([record(12, { transaction: { outcome: 'aborted' } })]);
+    await search(text('order-12'));
+    assert.deepEqual(listOffsets(), []);
+    await page.send({ type: 'readRecords', query: { ...getState().query, uncommitted: true } });
+    await search(text('order-12'));
+    assert.equal(page.rows[0]?.uncommitted, 'aborted');
+  });
+
+  it('reads nothing while the dashboard is hidden', async () => {
+    const started = search(text('order-3'));
+    page.session.setActiveView(null);
+    await started;
+    assert.equal(getState().search?.searchedCount, 0);
+    page.session.setActiveView('messages');
+    await page.settle();
+    assert.deepEqual(listOffsets(), [3]);
+  });
+
+  it('waits for confirmation on a remote cluster if the size exceeds 1 GB', async () => {
+    const replica = { topic: 'orders', partition: 0, bytes: 2 ** 31, lag: 0, future: false };
+    const logDir = { path: '/', error: undefined, totalBytes: 0, usableBytes: 0, replicas: [replica] };
+    page.makeRemote(async () => ({ values: new Map([1, 2].map((id) => [id, [logDir]])), errors: new Map() }));
+    await search(text('order-3'));
+    const { phase, estimatedBytes, searchedCount } = getState().search ?? assert.fail();
+    assert.deepEqual([phase, estimatedBytes, searchedCount], ['confirming', 2 ** 31, 0]);
+    await page.send({ type: 'continueSearch' });
+    assert.deepEqual(listOffsets(), [3]);
+  });
+
+  it('estimates the size from the loaded messages if the log sizes are denied', async () => {
+    page.makeRemote(() => Promise.reject(new Error('denied')));
+    await search(text('order-3'));
+    assert.deepEqual([getState().search?.phase, getState().search?.estimatedBytes], ['confirming', null]);
+    await addOrders(12, 1);
+    await search(text('order-3'));
+    assert.equal(getState().search?.phase, 'ended');
   });
 });
