@@ -21,6 +21,8 @@ const maxPrefilteredPartitionBytes = 1024 * 1024;
 const maxChunkCount = 1_000;
 const maxChunkBytes = 512 * 1024;
 const sliceMs = 10;
+/** Kafka's default limit for the size of a batch. */
+const minUnmergedPartitionBytes = 1024 * 1024;
 const defaultStallTimeoutMs = 30_000;
 
 export class MergedPass {
@@ -59,7 +61,10 @@ export class MergedPass {
   ): Promise<readonly BoundedRange[]> {
     const { signal, prefilter } = this.#state.request;
     const limitBytes = prefilter === undefined ? maxPartitionBytes : maxPrefilteredPartitionBytes;
-    const shareBytes = Math.min(limitBytes, rangeBytes, responseBytes / this.#ranges.length);
+    // Only a merge buffers every partition. A share below the batch size yields one batch per round trip.
+    const minShareBytes = this.#state.request.isUnmerged ? minUnmergedPartitionBytes : 0;
+    const equalShareBytes = Math.max(minShareBytes, responseBytes / this.#ranges.length);
+    const shareBytes = Math.min(limitBytes, rangeBytes, equalShareBytes);
     const partitionBytes = Math.max(minPartitionBytes, Math.floor(shareBytes));
     this.#reading = await service.read(
       this.#createOptions(partitionBytes),
