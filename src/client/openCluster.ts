@@ -1,5 +1,6 @@
 /** Holds the connections to a cluster and a short-lived metadata cache, which all client calls share. */
 import { pollUntil, retry } from '../base/retry.ts';
+import { metadataApi } from '../protocol/messages/metadata.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ConnectionPool } from './connection/connectionPool.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
@@ -45,7 +46,10 @@ export class OpenCluster {
   /** @param topics if set, the other topics may be from the cache */
   async metadata(topics?: readonly string[]): Promise<ClusterInfo> {
     const maxAgeMs = this.#isPartial(topics) ? controllerMaxAgeMs : 0;
-    const quorumLeader = await this.#controllerWatch.leader(this.pool.brokers, maxAgeMs);
+    // The first request has no preferred broker, so its connection can open during the quorum query.
+    const connecting = this.#cached === undefined ? this.pool.supports(metadataApi) : undefined;
+    const querying = this.#controllerWatch.leader(this.pool.brokers, maxAgeMs);
+    const [quorumLeader] = await Promise.all([querying, connecting]);
     const leader = quorumLeader === 'denied' ? undefined : quorumLeader;
     // Requests go to the controller first, because it has the newest metadata. A broker in a network
     // partition would keep returning stale metadata.

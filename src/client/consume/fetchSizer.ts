@@ -12,7 +12,7 @@ const initialBytes = 512 * 1024;
 /** The default `batch.size` of Kafka's producer. */
 const defaultBatchBytes = 16 * 1024;
 const targetResponseMs = 1_500;
-const maxGrowthFactor = 4;
+const maxGrowthFactor = 16;
 /** A batch starts with its base offset (8 bytes) and the length of the rest (4 bytes). */
 const batchLengthOffset = 8;
 const batchPrefixBytes = 12;

@@ -12,11 +12,11 @@ import type { ScanState } from './scanState.ts';
 /** Returns the number of matches that it accepted. The others remain unsearched. */
 type MatchSink = (matches: readonly StoredRecord[]) => Promise<number> | number;
 
-const responseBytes = 16 * 1024 * 1024;
+const responseBytes = 24 * 1024 * 1024;
 /** The limits of the fetch size per partition. The more partitions are read, the smaller the size is. */
 const minPartitionBytes = 16 * 1024;
 const maxPartitionBytes = 256 * 1024;
-const maxPrefilteredPartitionBytes = 1024 * 1024;
+const maxPrefilteredPartitionBytes = 16 * 1024 * 1024;
 /** The limits for one call of `select`, which may not yield to the event loop. */
 const maxChunkCount = 1_000;
 const maxChunkBytes = 512 * 1024;

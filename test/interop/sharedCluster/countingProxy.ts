@@ -95,18 +95,27 @@ export class CountingProxy {
       byCorrelationId.set(frame.readInt32BE(lengthBytes + 4), exchange);
       toBroker(frame, Math.max(exchange.atMs, connectedAtMs));
     });
-    readFrames(broker, (frame) => {
-      const correlationId = frame.readInt32BE(lengthBytes);
+    const send = (bytes: Buffer): void => {
+      const partBytes = this.#link.megabitsPerSecond === undefined ? bytes.length : limitedPartBytes;
+      for (let start = 0; start < bytes.length; start += partBytes) {
+        const part = bytes.subarray(start, start + partBytes);
+        toClient(part, this.#reserveLink(part.length));
+      }
+    };
+    streamResponses(broker, (correlationId, sizeBytes) => {
       const exchange = byCorrelationId.get(correlationId);
       if (exchange === undefined) throw new Error(`No request has the correlation ID ${correlationId}.`);
       byCorrelationId.delete(correlationId);
-      exchange.bytes += frame.length;
-      if (apisWithAddresses.has(exchange.api)) this.#replaceAddresses(frame);
-      const partBytes = this.#link.megabitsPerSecond === undefined ? frame.length : limitedPartBytes;
-      for (let start = 0; start < frame.length; start += partBytes) {
-        const part = frame.subarray(start, start + partBytes);
-        toClient(part, this.#reserveLink(part.length));
-      }
+      exchange.bytes += sizeBytes;
+      if (!apisWithAddresses.has(exchange.api)) return send;
+      const frame = Buffer.alloc(sizeBytes);
+      let filledBytes = 0;
+      return (part) => {
+        filledBytes += part.copy(frame, filledBytes);
+        if (filledBytes < sizeBytes) return;
+        this.#replaceAddresses(frame);
+        send(frame);
+      };
     });
   }
 
@@ -155,6 +164,33 @@ export function describeTrafficByApi(exchanges: readonly Exchange[]): string {
     .sort((a, b) => b.bytes - a.bytes)
     .map(({ api, requests, bytes }) => `${api} ${requests} (${Math.ceil(bytes / 1_000)} kB)`)
     .join(', ');
+}
+
+/**
+ * Passes on the parts of each response as they arrive. Collecting a large response first would add to the delay.
+ * @param onStart returns the receiver of the response's bytes, which include the length prefix
+ */
+function streamResponses(
+  socket: Socket,
+  onStart: (correlationId: number, sizeBytes: number) => (part: Buffer) => void,
+): void {
+  let unread: Buffer = Buffer.alloc(0);
+  let missingBytes = 0;
+  let receive: ((part: Buffer) => void) | undefined;
+  socket.on('data', (chunk: Buffer) => {
+    unread = unread.length === 0 ? chunk : Buffer.concat([unread, chunk]);
+    while (unread.length > 0) {
+      if (missingBytes === 0) {
+        if (unread.length < lengthBytes + 4) return;
+        missingBytes = lengthBytes + unread.readInt32BE(0);
+        receive = onStart(unread.readInt32BE(lengthBytes), missingBytes);
+      }
+      const part = unread.subarray(0, missingBytes);
+      unread = unread.subarray(part.length);
+      missingBytes -= part.length;
+      receive?.(part);
+    }
+  });
 }
 
 /** Passes a copy of each frame, with its length prefix. */
