@@ -23,6 +23,7 @@ import { createDecoding } from './decoding.ts';
 import { followRanges } from './followRanges.ts';
 import { HistoryLookup } from './historyLookup.ts';
 import { listHistoryCells, writeJsonWithHistory } from './historyText.ts';
+import { limitYoungGeneration } from './limitYoungGeneration.ts';
 import { createTextFormatter } from './messageText.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from './output.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
@@ -34,6 +35,7 @@ const historiesPerWrite = 250;
 
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());
+  limitYoungGeneration();
   return await withCluster(query.cluster, (service, registry) => read(service, registry, query));
 }
 
