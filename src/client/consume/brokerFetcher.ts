@@ -17,12 +17,13 @@ export interface CompletedFetch {
   readonly response: Decoded<typeof fetchApi.response>;
 }
 
-type RequestOptions = Pick<ReadOptions, 'isolation' | 'maxBytes' | 'maxPartitionBytes'>;
+type RequestOptions = Pick<ReadOptions, 'isolation' | 'isPipelined' | 'maxBytes' | 'maxPartitionBytes'>;
 
 /** How long a broker may hold a fetch when there are no new records. */
 const maxWaitMs = 500;
 const defaultPartitionBytes = 256 * 1024;
 const defaultBytes = 4 * 1024 * 1024;
+const batchAllowanceBytes = 64 * 1024 * 1024;
 /** Many reads end after their first records. On a slow link, a prefetch would only delay them. */
 const responsesBeforePrefetch = 2;
 
@@ -40,7 +41,8 @@ export class BrokerFetcher {
     this.#pool = pool;
     this.#broker = broker;
     this.#options = options;
-    this.#sizer = new FetchSizer({ maxBytes, partitionMaxBytes: maxPartitionBytes });
+    const allowanceBytes = options.isPipelined ? batchAllowanceBytes : 0;
+    this.#sizer = new FetchSizer({ maxBytes, partitionMaxBytes: maxPartitionBytes }, allowanceBytes);
   }
 
   /**

@@ -19,20 +19,27 @@ const batchPrefixBytes = 12;
 
 export class FetchSizer {
   readonly #limits: FetchSizes;
+  readonly #allowanceBytes: number;
   /** The bytes that the partitions of a reader share. */
   #budgetBytes = initialBytes;
   /** Except for the first partition, a broker returns nothing if a batch exceeds the limit (KIP-74). */
   #batchBytes = defaultBatchBytes;
 
-  constructor(limits: FetchSizes) {
+  /**
+   * @param allowanceBytes the total up to which partitions may exceed their limit to fit a whole batch.
+   * Otherwise, each response would contain only one batch.
+   */
+  constructor(limits: FetchSizes, allowanceBytes = 0) {
+    this.#allowanceBytes = allowanceBytes;
     this.#limits = limits;
   }
 
   getSizes(partitionCount: number): FetchSizes {
     const shareBytes = Math.max(this.#batchBytes, Math.floor(this.#budgetBytes / partitionCount));
+    const allowedBytes = Math.min(this.#batchBytes, Math.floor(this.#allowanceBytes / partitionCount));
     return {
       maxBytes: Math.min(this.#limits.maxBytes, this.#budgetBytes),
-      partitionMaxBytes: Math.min(this.#limits.partitionMaxBytes, shareBytes),
+      partitionMaxBytes: Math.max(allowedBytes, Math.min(this.#limits.partitionMaxBytes, shareBytes)),
     };
   }
 

@@ -39,6 +39,15 @@ describe('FetchSizer', () => {
     assert.equal(sizer.getSizes(partitionCount).maxBytes, 512 * kibibyte);
   });
 
+  it('exceeds the partition limit for whole batches, if one of each partition fits the allowance', () => {
+    const sizer = new FetchSizer(limits, 10_000_000);
+    const batch = Buffer.alloc(400_000);
+    batch.writeInt32BE(batch.length - 12, 8);
+    sizer.update([batch], 1_500, partitionCount);
+    assert.equal(sizer.getSizes(partitionCount).partitionMaxBytes, batch.length);
+    assert.equal(sizer.getSizes(100).partitionMaxBytes, limits.partitionMaxBytes);
+  });
+
   it('leaves room for a whole batch in each partition', () => {
     const sizer = new FetchSizer(limits);
     const batch = Buffer.alloc(100_000);
