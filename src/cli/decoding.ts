@@ -26,6 +26,7 @@ import { isRegistryImplicit } from './resolveCluster.ts';
 
 interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
+  getDecoder(topic: string): RecordDecoder | undefined;
 }
 
 /**
@@ -59,6 +60,7 @@ export async function createDecoding(
   return {
     decode: (records) =>
       decodeByTopic(records, (topic, topicRecords) => getDecoding(topic)?.decode(topicRecords)),
+    getDecoder: (topic) => getDecoding(topic)?.getDecoder(topic),
     forgetSchemas: () => {
       for (const decoding of decodings.values()) decoding?.forgetSchemas();
     },
@@ -123,7 +125,7 @@ function createTopicDecoding(
     }
     return decoded;
   };
-  return { decode, forgetSchemas: () => decoder.forgetSchemas() };
+  return { decode, getDecoder: () => decoder, forgetSchemas: () => decoder.forgetSchemas() };
 }
 
 function hasRegisteredSchema({ decoded }: StoredRecord): boolean {

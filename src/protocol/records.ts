@@ -125,7 +125,7 @@ export interface NewBatch extends BatchHeader {
 export type RecordFilter = (records: Buffer) => RecordBytesTest | undefined;
 
 /** The key, the value and the headers of a record are between `keyStart` and `end`. */
-type RecordBytesTest = (
+export type RecordBytesTest = (
   keyStart: number,
   keyLength: number,
   valueStart: number,

@@ -57,6 +57,20 @@ export function readFrame(
   );
 }
 
+/** Returns false if `bytes[start, end)` has none of the prefixes that `readFrame` detects. */
+export function mayStartFrame(bytes: Uint8Array, start: number, end: number): boolean {
+  if (bytes[start] === 3) return end - start >= 18;
+  if (bytes[start] !== 0 || end - start < 5) return false;
+  // A small long starts with five zeros, and no schema has the ID 0.
+  return end - start > 8 || Boolean(bytes[start + 1] || bytes[start + 2] || bytes[start + 3] || bytes[start + 4]);
+}
+
+/** Returns the bytes that start a header's value if it identifies a schema, or undefined if it never does. */
+export function findSchemaHeaderPrefix(name: string): Uint8Array | undefined {
+  if (name === 'content-type') return new TextEncoder().encode('avro/binary+');
+  return /^__(?:key|value)_schema_id$|^apicurio\./.test(name) ? new Uint8Array() : undefined;
+}
+
 /**
  * Reads the indexes that identify the message within a Protobuf file, from the outermost to the innermost.
  * Returns undefined if they are invalid.

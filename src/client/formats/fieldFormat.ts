@@ -31,6 +31,11 @@ export class FieldFormat {
     this.#current = toNamedFormat(isAuto ? knownName : name, isAuto);
   }
 
+  /** The chosen format, or the one that is detected at present. */
+  get current(): NamedFormat | undefined {
+    return this.#current;
+  }
+
   /** Returns undefined if no format applies to these bytes. */
   formatOf(bytes: Uint8Array): NamedFormat | undefined {
     return this.#appliesToText || !isReadableText(bytes) ? this.#current : undefined;

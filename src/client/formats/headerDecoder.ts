@@ -30,7 +30,7 @@ export class HeaderDecoder {
     const valuesByField = new Map<FieldFormat, Uint8Array[]>();
     for (const { headers } of records) {
       for (const { key, value } of headers) {
-        const field = this.#getField(key);
+        const field = this.getField(key);
         if (field?.detects && value !== null && value.length <= maxHeaderBytes)
           addTo(valuesByField, field, value);
       }
@@ -44,7 +44,7 @@ export class HeaderDecoder {
 
   decode({ headers }: ReceivedRecord): DecodedHeaders | undefined {
     return decodeHeaders(headers, (name, value) => {
-      const field = value.length <= maxHeaderBytes ? this.#getField(name) : undefined;
+      const field = value.length <= maxHeaderBytes ? this.getField(name) : undefined;
       const format = field?.formatOf(value)?.format;
       const usesName = field?.detects || (this.#decodesKnown && format === undefined);
       const knownText = usesName ? decodeKnownHeader(name, value) : undefined;
@@ -53,7 +53,7 @@ export class HeaderDecoder {
     });
   }
 
-  #getField(name: string): FieldFormat | undefined {
+  getField(name: string): FieldFormat | undefined {
     if (!this.#fields.has(name) && this.#fields.size < maxNames)
       this.#fields.set(name, new FieldFormat(this.#formats(name)));
     return this.#fields.get(name);

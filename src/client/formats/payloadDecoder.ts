@@ -37,38 +37,38 @@ const maxSampledBytes = 1024 * 1024;
 
 export class PayloadDecoder {
   readonly #options: PayloadDecoderOptions;
-  readonly #field: FieldFormat;
+  readonly field: FieldFormat;
 
   constructor(options: PayloadDecoderOptions) {
     this.#options = options;
-    this.#field = new FieldFormat(options.format, internalFormats.get(options.topic));
+    this.field = new FieldFormat(options.format, internalFormats.get(options.topic));
   }
 
   /** Updates the detected format. */
   async sample(records: readonly ReceivedRecord[]): Promise<void> {
-    if (!this.#field.detects) return;
+    if (!this.field.detects) return;
     const traits: PayloadTraits[] = [];
-    for (const record of this.#field.pickSample(records)) {
+    for (const record of this.field.pickSample(records)) {
       const bytes = record[this.#options.side];
       if (!bytes?.length || bytes.length > maxSampledBytes) continue;
       traits.push(
         toPayloadTraits(bytes, isReadableText(bytes) ? [] : await this.#listFormats(record, bytes)),
       );
     }
-    this.#field.addToSample(traits);
+    this.field.addToSample(traits);
   }
 
   /** Returns true if `decode` may have a result. It is synchronous, so plain text is skipped quickly. */
   applies(record: ReceivedRecord): boolean {
     const bytes = record[this.#options.side];
-    return bytes !== null && (this.#field.formatOf(bytes) !== undefined || this.#hasSchema(record));
+    return bytes !== null && (this.field.formatOf(bytes) !== undefined || this.#hasSchema(record));
   }
 
   /** Returns undefined if neither a format nor a schema applies. */
   async decode(record: ReceivedRecord): Promise<DecodedPayload | undefined> {
     const { side } = this.#options;
     const bytes = record[side];
-    const named = bytes === null ? undefined : this.#field.formatOf(bytes);
+    const named = bytes === null ? undefined : this.field.formatOf(bytes);
     if (bytes === null || named === undefined || named.format.name === 'schema')
       return await this.#decodeWithSchema(record);
     const decoded = await this.#decodeWithFormat(record, bytes, named.format);

@@ -7,6 +7,7 @@ import type { DecodedPayload } from '../../messages/decoded.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { type InspectedPayload, SchemaDecoder, type SchemaDecoderOptions } from '../schemas/schemaDecoder.ts';
+import type { FieldFormat } from './fieldFormat.ts';
 import { HeaderDecoder, type HeaderFormats } from './headerDecoder.ts';
 import { PayloadDecoder } from './payloadDecoder.ts';
 
@@ -28,13 +29,13 @@ const sliceMs = 12;
 
 export class RecordDecoder {
   readonly #options: DecoderOptions;
-  readonly #schemas: SchemaDecoder;
+  readonly schemas: SchemaDecoder;
   readonly #headers: HeaderDecoder | undefined;
   readonly #payloads: Partial<Record<RecordSide, PayloadDecoder>> = {};
 
   constructor(options: DecoderOptions) {
     this.#options = options;
-    this.#schemas = new SchemaDecoder(options);
+    this.schemas = new SchemaDecoder(options);
     this.#headers =
       options.headerFormats && new HeaderDecoder(options.headerFormats, options.decodesKnownHeaders);
   }
@@ -44,7 +45,7 @@ export class RecordDecoder {
    * messages successfully.
    */
   get schemaProblem(): string | undefined {
-    return this.#schemas.cache.lastProblem;
+    return this.schemas.cache.lastProblem;
   }
 
   /**
@@ -52,7 +53,7 @@ export class RecordDecoder {
    * data assigns the same IDs to different schemas.
    */
   forgetSchemas(): void {
-    this.#schemas.cache.clear();
+    this.schemas.cache.clear();
   }
 
   /**
@@ -94,17 +95,25 @@ export class RecordDecoder {
     // The detected format can have changed since the record was listed.
     const decoded = listed?.isDetected ? listed : await this.#getDecoder(record, side).decode(record);
     if (decoded === undefined) return undefined;
-    if (decoded.format === undefined) return await this.#schemas.inspect(record, side);
+    if (decoded.format === undefined) return await this.schemas.inspect(record, side);
     return { decoded, messages: [], unknownFields: 0, origin: undefined };
   }
 
-  #getDecoder({ topic }: ReceivedRecord, side: RecordSide): PayloadDecoder {
+  getFormat(topic: string, side: RecordSide): FieldFormat {
+    return this.#getDecoder({ topic }, side).field;
+  }
+
+  getHeaderFormat(name: string): FieldFormat | undefined {
+    return this.#headers?.getField(name);
+  }
+
+  #getDecoder({ topic }: Pick<ReceivedRecord, 'topic'>, side: RecordSide): PayloadDecoder {
     const { choices, l10n } = this.#options;
     this.#payloads[side] ??= new PayloadDecoder({
       topic,
       side,
       format: choices[side]?.format,
-      schemas: this.#schemas,
+      schemas: this.schemas,
       l10n,
     });
     return this.#payloads[side];

@@ -31,6 +31,7 @@ export interface CacheOptions {
 export interface KnownSchema {
   readonly schema: Schema;
   readonly info: SchemaInfo;
+  readonly source: SchemaSource;
   /** Set if the schema imports `Any`. */
   readonly anyTypes?: AnyTypeSearch;
 }
@@ -40,6 +41,8 @@ export type SchemaLookup = KnownSchema | { readonly reason: string };
 interface CacheEntry {
   readonly lookup: Promise<SchemaLookup>;
   expiresAtMs: number;
+  /** Set when the schema has been loaded. */
+  source?: SchemaSource;
 }
 
 const maxEntries = 200;
@@ -55,6 +58,15 @@ const timeoutSeconds = 5;
  * of a different ID.
  */
 const maxMisses = 20;
+
+/** An ID is unique only in its context, and the registry derives the context from the whole subject. */
+function toIdKey(subject: string, type: SchemaIdentifier['type'], id: number | string): string {
+  return `${subject} ${type} ${id}`;
+}
+
+function toVersionKey(subject: string, version: number | string): string {
+  return `${subject} version ${version}`;
+}
 
 export class SchemaCache {
   /** The last failure of the registry or of a chosen schema. */
@@ -89,8 +101,7 @@ export class SchemaCache {
         reason: l10n.t('The message refers to schema {0}, but no schema registry is configured.', id),
       };
     }
-    // An ID is unique only in its context, and the registry derives the context from the whole subject.
-    const key = `${subject} ${name.type} ${id}`;
+    const key = toIdKey(subject, name.type, id);
     const cached = this.#getCached(key);
     if (cached !== undefined) return await cached;
     const misses = (this.#misses.get(subject) ?? []).filter((missedAtMs) => missedAtMs > this.#now() - ttlMs);
@@ -118,6 +129,16 @@ export class SchemaCache {
     return lookup;
   }
 
+  /** Returns undefined unless `getByName` has loaded the schema. */
+  peekById(id: number, subject: string): SchemaSource | undefined {
+    return this.#peek(toIdKey(subject, 'id', id));
+  }
+
+  /** Returns undefined unless `getByChoice` has loaded the schema. */
+  peekByChoice({ file, subject = '', version = 'latest' }: SchemaChoice): SchemaSource | undefined {
+    return this.#peek(file ?? toVersionKey(subject, version));
+  }
+
   clear(): void {
     this.#entries.clear();
     this.#misses.clear();
@@ -132,7 +153,7 @@ export class SchemaCache {
         reason: l10n.t('Cannot use subject "{0}", because no schema registry is configured.', subject),
       };
     }
-    const key = `${subject} version ${version}`;
+    const key = toVersionKey(subject, version);
     const load = async (): Promise<SchemaLookup> =>
       (await this.#fetch(registry, () => registry.version(subject, version), choice)) ?? {
         reason: l10n.t('Subject "{0}" (version: {1}) is not in the registry.', subject, version),
@@ -151,6 +172,11 @@ export class SchemaCache {
       }));
     };
     return await (this.#getCached(file) ?? this.#loadAndCache(file, load, false));
+  }
+
+  #peek(key: string): SchemaSource | undefined {
+    const entry = this.#entries.get(key);
+    return entry !== undefined && entry.expiresAtMs > this.#now() ? entry.source : undefined;
   }
 
   #getCached(key: string): Promise<SchemaLookup> | undefined {
@@ -176,6 +202,7 @@ export class SchemaCache {
     const [oldest = key] = this.#entries.keys();
     if (this.#entries.set(key, entry).size > maxEntries) this.#entries.delete(oldest);
     const lookup = await entry.lookup;
+    if ('source' in lookup) entry.source = lookup.source;
     if (!isImmutable || 'reason' in lookup) entry.expiresAtMs = this.#now() + ttlMs;
     return lookup;
   }
@@ -221,7 +248,7 @@ export class SchemaCache {
     const { readSchema } = await import('../../schema/kinds.ts');
     const schema = readSchema(source);
     const info = { kind: schema.kind, name: schema.name, ...origin };
-    if (!importsAny(schema)) return { schema, info };
+    if (!importsAny(schema)) return { schema, info, source };
     const { registry, protoFolders = {} } = this.#options;
     const { protoPaths, root } = choice.protoPaths === undefined ? protoFolders : choice;
     const scope = {
@@ -234,6 +261,6 @@ export class SchemaCache {
     const anyTypes = this.#anyTypeSearches.get(key) ?? new AnyTypeSearch(scope, registry, this.#now);
     this.#anyTypeSearches.set(key, anyTypes);
     await anyTypes.refresh();
-    return { schema: schema.withAnyTypes(anyTypes.find), info, anyTypes };
+    return { schema: schema.withAnyTypes(anyTypes.find), info, source, anyTypes };
   }
 }

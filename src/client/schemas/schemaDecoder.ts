@@ -8,7 +8,7 @@ import type { DecodedPayload } from '../../messages/decoded.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
-import { SchemaError } from '../../schema/schema.ts';
+import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { type RecordSide, readFrame, type SchemaFrame } from '../../schema/wire.ts';
 import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
 import { type CacheOptions, SchemaCache, type SchemaLookup } from './schemaCache.ts';
@@ -74,11 +74,26 @@ export class SchemaDecoder {
   }
 
   hasSchema(record: ReceivedRecord, side: RecordSide): boolean {
+    return record[side] !== null && (this.hasChosenSchema(side) || this.#readFrame(record, side) !== undefined);
+  }
+
+  hasChosenSchema(side: RecordSide): boolean {
     const choice = this.#options.choices[side];
-    return (
-      record[side] !== null &&
-      (choice?.file ?? choice?.subject ?? this.#readFrame(record, side)) !== undefined
-    );
+    return (choice?.file ?? choice?.subject) !== undefined;
+  }
+
+  /**
+   * Returns all schemas that may decode the bytes of a message without a schema header. Returns undefined if
+   * there is none, if one is not loaded, or if the frame has no numeric ID.
+   */
+  peekSources(topic: string, side: RecordSide, bytes: Uint8Array): readonly SchemaSource[] | undefined {
+    const { choices, registry } = this.#options;
+    const name = readFrame(side, bytes, [], registry?.idBytes)?.schema;
+    if (name !== undefined && name.type !== 'id') return undefined;
+    const sources: (SchemaSource | undefined)[] = [];
+    if (this.hasChosenSchema(side)) sources.push(this.cache.peekByChoice(choices[side] ?? {}));
+    if (name && registry) sources.push(this.cache.peekById(name.id, this.#getSubject({ topic }, side)));
+    return sources.length > 0 && sources.every((source) => source !== undefined) ? sources : undefined;
   }
 
   /** Returns true if a header of the record identifies the schema. */
@@ -87,7 +102,7 @@ export class SchemaDecoder {
   }
 
   /** Returns the subject that selects the registry context of the schema IDs. */
-  #getSubject({ topic }: ReceivedRecord, side: RecordSide): string {
+  #getSubject({ topic }: Pick<ReceivedRecord, 'topic'>, side: RecordSide): string {
     return this.#options.choices[side]?.subject ?? `${topic}-${side}`;
   }
 

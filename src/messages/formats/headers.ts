@@ -20,6 +20,12 @@ const integerHeaders: ReadonlySet<string> = new Set([
   'retry_topic-original-timestamp',
 ]);
 
+const uuidHeader = 'kafka_correlationId';
+
+export function isKnownHeader(name: string): boolean {
+  return name === uuidHeader || integerHeaders.has(name);
+}
+
 /**
  * Returns undefined if no header is decoded.
  * @param decodeHeader decodes one header. By default, only the well-known headers are decoded.
@@ -58,7 +64,7 @@ export function decodeHeaderWithFormat(value: Uint8Array, format: PlainFormat): 
 
 /** Returns undefined for an unknown header, and for a number that an application has written as text. */
 export function decodeKnownHeader(name: string, value: Uint8Array): string | undefined {
-  if (name === 'kafka_correlationId') {
+  if (name === uuidHeader) {
     const uuid = decodeWithFormat(value, { name: 'uuid' });
     return 'value' in uuid && !/^[ -~]*$/.test(asBuffer(value).toString('latin1')) ? uuid.value : undefined;
   }

@@ -1,0 +1,68 @@
+/**
+ * Rejects messages by their bytes, before a record, a string or JSON is built. A prefilter never rejects a
+ * match. If a format or schema can hide the searched text, the message remains a candidate.
+ */
+import type { MessageFilter } from '../../messages/filter.ts';
+import { findRequiredTexts } from '../../messages/prefilter/requiredTexts.ts';
+import { RecordError } from '../../protocol/recordBatch.ts';
+import type { RecordBytesTest, RecordFilter } from '../../protocol/records.ts';
+import { VarintReader } from '../../protocol/recordVarints.ts';
+import type { RecordDecoder } from '../formats/recordDecoder.ts';
+import { createConditionTest } from './createConditionTest.ts';
+import { TextCondition } from './textCondition.ts';
+
+interface PrefilterQuery {
+  /** Valid filters. A match passes all of them. */
+  readonly filters: readonly MessageFilter[];
+  /** The exact key after decoding. */
+  readonly key?: string | undefined;
+}
+
+/** Returns the decoder of the candidates, or undefined if the topic is not decoded. */
+export type DecoderLookup = (topic: string) => RecordDecoder | undefined;
+
+/** Returns undefined if the query requires no text, as in `value.amount > 5`. */
+export function createPrefilter(
+  { filters, key }: PrefilterQuery,
+  getDecoder: DecoderLookup,
+): ((topic: string) => RecordFilter) | undefined {
+  const required = filters.flatMap(findRequiredTexts);
+  if (key) required.unshift([{ text: key, ignoresCase: false, part: 'key' }]);
+  if (required.length === 0) return undefined;
+  const conditions = required.map((texts) => new TextCondition(texts));
+  return (topic) => (records) => {
+    const decoder = getDecoder(topic);
+    const tests = conditions.map((condition) => createConditionTest(condition, records, topic, decoder));
+    try {
+      const keyStarts = findCandidates(records, tests);
+      return keyStarts.size === 0 ? undefined : (keyStart) => keyStarts.has(keyStart);
+    } catch (error) {
+      // Decoding reports the malformed record, after it has delivered the records before it.
+      if (error instanceof RecordError) return () => true;
+      throw error;
+    }
+  };
+}
+
+/** Returns the positions of the keys of the records that pass all tests. */
+function findCandidates(records: Buffer, tests: readonly RecordBytesTest[]): ReadonlySet<number> {
+  const keyStarts = new Set<number>();
+  const reader = new VarintReader(records);
+  while (reader.remaining > 0) {
+    const end = reader.varint() + reader.position;
+    reader.skip(1);
+    reader.varlong();
+    reader.varint();
+    const keyLength = Math.max(0, reader.varint());
+    const keyStart = reader.position;
+    reader.skip(keyLength);
+    const valueLength = Math.max(0, reader.varint());
+    const valueStart = reader.position;
+    if (valueStart + valueLength >= end) throw RecordError.invalid('Record is shorter than its contents');
+    reader.skip(end - valueStart);
+    let isCandidate = true;
+    for (const test of tests) isCandidate &&= test(keyStart, keyLength, valueStart, valueLength, end);
+    if (isCandidate) keyStarts.add(keyStart);
+  }
+  return keyStarts;
+}

@@ -1,0 +1,41 @@
+/** Finds the JSON escapes that can hide a text from a byte search. A writer may escape any character. */
+
+/** Tests `[start, end)` of a buffer. The ranges of successive calls must ascend. */
+export type RangeTest = (start: number, end: number) => boolean;
+
+const backslash = 0x5c;
+const letterU = 0x75;
+const shortEscapes: ReadonlyMap<number | undefined, number> = new Map(
+  Array.from('"\\/bfnrt', (letter, index) => [letter.charCodeAt(0), '"\\/\b\f\n\r\t'.charCodeAt(index)]),
+);
+
+export class JsonEscapes {
+  readonly #codeUnits: ReadonlySet<number | undefined>;
+
+  /** @param characters the escapes of other characters are ignored */
+  constructor(characters: string) {
+    this.#codeUnits = new Set(characters.split('').map((unit) => unit.charCodeAt(0)));
+  }
+
+  open(bytes: Buffer): RangeTest {
+    let nextBackslash = -1;
+    return (start, end) => {
+      if (nextBackslash < start) nextBackslash = bytes.indexOf(backslash, start);
+      if (nextBackslash === -1) nextBackslash = bytes.length;
+      for (let index = nextBackslash; index < end; index++)
+        if (bytes[index] === backslash && this.#codeUnits.has(readEscape(bytes, index + 1))) return true;
+      return false;
+    };
+  }
+}
+
+/** The result for invalid hex digits is arbitrary. */
+function readEscape(bytes: Buffer, start: number): number | undefined {
+  if (bytes[start] !== letterU) return shortEscapes.get(bytes[start]);
+  let codeUnit = 0;
+  for (let index = start + 1; index <= start + 4; index++) {
+    const digit = bytes[index] ?? 0;
+    codeUnit = codeUnit * 16 + (digit & 0x0f) + (digit > 0x39 ? 9 : 0);
+  }
+  return codeUnit;
+}
