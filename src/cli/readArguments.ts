@@ -88,6 +88,7 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
     ],
     key: values.key,
     where: values.where,
+    search: values.search,
     max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount('--max', values.max),
     follow: values.follow,
     uncommitted: values.uncommitted,

@@ -61,6 +61,7 @@ async function read(
       await write(formatRecords(await lookup.addHistories(records.slice(start, start + historiesPerWrite))));
   };
   const pipeline: ReadPipeline = {
+    prefilter: selection.createPrefilter((topic) => decoding?.getDecoder(topic)),
     select: async (records) => selection.select((await decoding?.decode(records)) ?? records),
     onMatches: (records) => (query.deliveries ? printHistories(records) : write(formatRecords(records))),
     isFull: () => selection.isFull,

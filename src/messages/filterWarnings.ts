@@ -18,6 +18,8 @@ import { keyAsJson, maxJsonBytes, RecordFields } from './recordFields.ts';
 const sampleSize = 1000;
 /** The number of messages that are searched for the same field name under another parent. */
 const pathSampleSize = 20;
+/** An expression is evaluated for this many messages before a prefilter may skip any. */
+const minEvaluatedCount = 10_000;
 const maxCandidates = 1000;
 const integerFormats: Readonly<Record<number, string>> = { 2: 'short', 4: 'integer', 8: 'long' };
 
@@ -29,6 +31,7 @@ interface Check {
 
 export class FilterWarningCollector {
   readonly #checks: Set<Check>;
+  #missingCount: number;
 
   /** @param expressions valid filter expressions */
   constructor(expressions: readonly string[]) {
@@ -37,13 +40,20 @@ export class FilterWarningCollector {
     const payloads = distinct(references.flatMap(({ numeric }) => numeric)).filter(
       ({ root, steps }) => root !== 'schema' && steps.length === (root === 'headers' ? 1 : 0),
     );
+    this.#missingCount = expressions.length === 0 ? 0 : minEvaluatedCount;
     this.#checks = new Set([
       ...payloads.map((reference) => new NumberCheck(reference)),
       ...fields.map((reference) => new FieldCheck(reference)),
     ]);
   }
 
+  /** True if enough messages were added and no warning is possible any more, so that messages can be skipped. */
+  get isSettled(): boolean {
+    return this.#missingCount <= 0 && this.#checks.size === 0;
+  }
+
   add(record: StoredRecord): void {
+    this.#missingCount--;
     for (const check of this.#checks) {
       if (check.add(record)) this.#checks.delete(check);
     }

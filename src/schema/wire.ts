@@ -62,7 +62,9 @@ export function mayStartFrame(bytes: Uint8Array, start: number, end: number): bo
   if (bytes[start] === 3) return end - start >= 18;
   if (bytes[start] !== 0 || end - start < 5) return false;
   // A small long starts with five zeros, and no schema has the ID 0.
-  return end - start > 8 || Boolean(bytes[start + 1] || bytes[start + 2] || bytes[start + 3] || bytes[start + 4]);
+  return (
+    end - start > 8 || Boolean(bytes[start + 1] || bytes[start + 2] || bytes[start + 3] || bytes[start + 4])
+  );
 }
 
 /** Returns the bytes that start a header's value if it identifies a schema, or undefined if it never does. */

@@ -5,10 +5,12 @@
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { FilterWarning } from '../../messages/evaluationFailure.ts';
-import type { RecordTest } from '../../messages/filter.ts';
+import type { MessageFilter, RecordTest } from '../../messages/filter.ts';
 import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { RecordFields } from '../../messages/recordFields.ts';
+import { createPrefilter, type DecoderLookup } from '../search/createPrefilter.ts';
+import type { ScanRequest } from '../search/scanRequest.ts';
 import type { ReadScope } from './readPlan.ts';
 
 export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
@@ -20,6 +22,8 @@ export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
   readonly key?: string | undefined;
   /** The expression of `--where`, which is also one of the `tests`. */
   readonly where: string | undefined;
+  /** The text of `--search`, which is the last of the `tests`. */
+  readonly search?: string | undefined;
   readonly max: number;
 }
 
@@ -58,6 +62,29 @@ export class MessageSelection {
    */
   follow(): void {
     this.#isFollowing = true;
+  }
+
+  /**
+   * Derives a prefilter from the first of key, expression and text. A later one could hide messages that the
+   * expression cannot evaluate.
+   */
+  createPrefilter(getDecoder: DecoderLookup): ScanRequest['prefilter'] {
+    const { key, where, search = '', to } = this.#query;
+    const filter: MessageFilter = {
+      text: where || search,
+      mode: where ? 'expression' : 'text',
+      matchCase: false,
+    };
+    const prefilter = createPrefilter({ key, filters: key === undefined ? [filter] : [] }, getDecoder);
+    if (prefilter === undefined) return undefined;
+    return (topic, batch) => {
+      if (key !== undefined) return prefilter(topic);
+      // The first message after the end time ends such a read, even if it does not match.
+      if (to.kind === 'time' && batch.timestampType === 'LogAppendTime') return undefined;
+      // After one failure, more are likely, and only evaluating every message counts them all.
+      const maySkip = this.#warningCollector.isSettled && this.#filterErrorCounts.size === 0;
+      return maySkip ? prefilter(topic) : undefined;
+    };
   }
 
   select(records: readonly StoredRecord[]): readonly StoredRecord[] {

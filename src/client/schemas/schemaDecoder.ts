@@ -74,7 +74,9 @@ export class SchemaDecoder {
   }
 
   hasSchema(record: ReceivedRecord, side: RecordSide): boolean {
-    return record[side] !== null && (this.hasChosenSchema(side) || this.#readFrame(record, side) !== undefined);
+    return (
+      record[side] !== null && (this.hasChosenSchema(side) || this.#readFrame(record, side) !== undefined)
+    );
   }
 
   hasChosenSchema(side: RecordSide): boolean {

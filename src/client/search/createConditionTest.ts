@@ -46,7 +46,11 @@ export function createConditionTest(
   };
 }
 
-function createPayloadTest(search: BatchSearch, side: RecordSide, decoder: RecordDecoder | undefined): RangeTest {
+function createPayloadTest(
+  search: BatchSearch,
+  side: RecordSide,
+  decoder: RecordDecoder | undefined,
+): RangeTest {
   const { condition, bytes, topic, hasText } = search;
   if (!condition.appliesTo(side)) return never;
   const readsField = condition.readsFieldOf(side);
@@ -60,14 +64,19 @@ function createPayloadTest(search: BatchSearch, side: RecordSide, decoder: Recor
   const hasChosenSchema = decoder.schemas.hasChosenSchema(side);
   const hasFormat = field.current !== undefined;
   return (start, end) => {
-    if (!hasChosenSchema && !mayStartFrame(bytes, start, end)) return testText(start, end) || testFormat(start, end);
+    if (!hasChosenSchema && !mayStartFrame(bytes, start, end))
+      return testText(start, end) || testFormat(start, end);
     // Data with a known schema is not detected as another format, except within a windowed key.
     return testSchemaData(start, end) || ((hasFormat || side === 'key') && testFormat(start, end));
   };
 }
 
 /** The test returns true if a format may decode the bytes to a searched text. */
-function createFormatTest({ condition, bytes }: BatchSearch, field: FieldFormat, isValue: boolean): RangeTest {
+function createFormatTest(
+  { condition, bytes }: BatchSearch,
+  field: FieldFormat,
+  isValue: boolean,
+): RangeTest {
   const isBinary: RangeTest = (start, end) => {
     if (isValue && end - start > maxScalarBytes && looksLikeObject(bytes, start, end)) return false;
     return !isPrintableAscii(bytes, start, end) && !isReadableText(bytes.subarray(start, end));
@@ -89,7 +98,11 @@ function createFormatTest({ condition, bytes }: BatchSearch, field: FieldFormat,
   };
 }
 
-function createSchemaTest({ condition, bytes, topic }: BatchSearch, side: RecordSide, { schemas }: RecordDecoder): RangeTest {
+function createSchemaTest(
+  { condition, bytes, topic }: BatchSearch,
+  side: RecordSide,
+  { schemas }: RecordDecoder,
+): RangeTest {
   let hasText: RangeTest | undefined;
   /** The schema ID of the previous record, or -1 if it had no frame. */
   let previousId: number | undefined;
@@ -139,7 +152,8 @@ function createHeaderTest(search: BatchSearch, name: string, decoder: RecordDeco
   const field = condition.appliesTo('headers') ? decoder.getHeaderFormat(name) : undefined;
   const testFormat = field === undefined ? never : createFormatTest(search, field, false);
   if (schemaPrefix !== undefined)
-    return (start, end) => schemaPrefix.every((byte, index) => bytes[start + index] === byte) || testFormat(start, end);
+    return (start, end) =>
+      schemaPrefix.every((byte, index) => bytes[start + index] === byte) || testFormat(start, end);
   if (!condition.fitsScalar || !isKnownHeader(name)) return testFormat;
   return (start, end) =>
     testFormat(start, end) || condition.isIn(decodeKnownHeader(name, bytes.subarray(start, end)) ?? '');

@@ -80,6 +80,7 @@ export const readTool = defineTool({
       ranges: cursor === undefined ? ranges : applyCursor(ranges, cursor),
       isBackward,
       isFiltered: tests.length > 0 || to.kind === 'time',
+      prefilter: selection.createPrefilter(() => decoder),
       maxMessages: limit,
       maxSize: maxPageBytes,
       measure: (record) => Buffer.byteLength(JSON.stringify(preview(record))),

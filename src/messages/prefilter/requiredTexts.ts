@@ -22,7 +22,9 @@ export type TextAlternatives = readonly RequiredText[];
 /** The part of the message that each variable comes from. */
 type Variables = ReadonlyMap<unknown, SearchedPart | undefined>;
 
-const messageVariables: Variables = new Map((['key', 'value', 'headers'] as const).map((part) => [part, part]));
+const messageVariables: Variables = new Map(
+  (['key', 'value', 'headers'] as const).map((part) => [part, part]),
+);
 const maxConditions = 4;
 const maxAlternatives = 200;
 /** A double has 15 exact digits, so at least 7 more follow these in a number that is rounded to it. */
@@ -75,14 +77,19 @@ function analyzeMethodCall({ args }: CelNode, variables: Variables): readonly Te
   return requireIn(receiver, [withExactCase(first.args)], variables);
 }
 
-function requireIn(path: CelNode, texts: readonly SearchedText[], variables: Variables): readonly TextAlternatives[] {
+function requireIn(
+  path: CelNode,
+  texts: readonly SearchedText[],
+  variables: Variables,
+): readonly TextAlternatives[] {
   const part = variables.get(rootVariable(path));
   if (part === undefined) return [];
   return toConditions(texts.map((text) => ({ ...text, part, isJson: true, readsField: path.args !== part })));
 }
 
 function toConditions(texts: TextAlternatives): readonly TextAlternatives[] {
-  const isUsable = texts.length > 0 && texts.length <= maxAlternatives && texts.every(({ text }) => text !== '');
+  const isUsable =
+    texts.length > 0 && texts.length <= maxAlternatives && texts.every(({ text }) => text !== '');
   return isUsable ? [texts] : [];
 }
 

@@ -28,7 +28,9 @@ export function maySchemaGenerate(source: SchemaSource, text: string): boolean {
   // Protobuf's JSON names have no underscores.
   const vocabulary = `${builtInWords} ${foldCase(schemaText).replaceAll('_', '')}`;
   if (token.split(/[^\p{L}\d]/u).every((word) => vocabulary.includes(word))) return true;
-  return source.kind === 'AVRO' ? mayAvroFormat(schemaText, token) : mayProtobufFormat(source, schemaText, token);
+  return source.kind === 'AVRO'
+    ? mayAvroFormat(schemaText, token)
+    : mayProtobufFormat(source, schemaText, token);
 }
 
 function mayAvroFormat(schemaText: string, token: string): boolean {
@@ -41,7 +43,8 @@ function mayAvroFormat(schemaText: string, token: string): boolean {
 function mayProtobufFormat({ references }: SchemaSource, schemaText: string, token: string): boolean {
   if (/\b(?:Any|FieldMask)\b/.test(schemaText)) return true;
   const imports = schemaText.match(/(?<=["'])[^"'\s]+\.proto(?=["'])/g) ?? [];
-  if (imports.some((path) => !simpleImport.test(path) && references.every(({ name }) => name !== path))) return true;
+  if (imports.some((path) => !simpleImport.test(path) && references.every(({ name }) => name !== path)))
+    return true;
   // Bytes are shown as Base64.
   return /\b(?:bytes|BytesValue)\b/.test(schemaText) && /^[a-z\d+/=]*$/.test(token);
 }

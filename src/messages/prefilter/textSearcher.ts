@@ -27,7 +27,8 @@ export class TextSearcher {
   constructor(texts: readonly SearchedText[], isJson: boolean) {
     const spellings = texts.map(listCharacterVariants);
     const patterns = spellings.map((characters) => characters.flatMap((variants) => this.#encode(variants)));
-    if (patterns.every(({ length }) => length >= minPatternBytes)) this.#searcher = new ByteSearcher(patterns);
+    if (patterns.every(({ length }) => length >= minPatternBytes))
+      this.#searcher = new ByteSearcher(patterns);
     if (isJson) this.#escapes = new JsonEscapes(spellings.flat(2).join(''));
   }
 
