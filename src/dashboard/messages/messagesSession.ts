@@ -216,13 +216,12 @@ export class MessagesSession implements ViewSession {
         return await this.#decoder.open(this.#selected, request.side);
       case 'startTrace':
         return await this.#startTrace(request.position, request.names);
-      case 'continueTrace':
-        return await this.#trace.resume();
       case 'restartTrace':
         this.#select(null, false);
         return await this.#trace.restart();
       case 'cancelTrace':
-        return this.#trace.cancel();
+      case 'continueTrace':
+        return request.type === 'cancelTrace' ? this.#trace.cancel() : await this.#trace.resume();
       case 'closeTrace':
         return this.#closeTrace();
       case 'addColumn':
