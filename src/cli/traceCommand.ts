@@ -15,6 +15,7 @@ import {
 import { looksUnique } from '../client/trace/valueMatcher.ts';
 import { withCluster } from './clusterCommand.ts';
 import { HistoryLookup } from './historyLookup.ts';
+import { limitYoungGeneration } from './limitYoungGeneration.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from './output.ts';
 import { clearProgress, formatScanProgress, showProgress } from './terminalProgress.ts';
 import { parseTraceArguments, type TraceArguments } from './traceArguments.ts';
@@ -22,6 +23,7 @@ import { formatTraceJson, formatTraceText } from './traceText.ts';
 
 export async function traceCommand(args: readonly string[]): Promise<number> {
   const query = parseTraceArguments(args);
+  limitYoungGeneration();
   return await withCluster(query.cluster, async (service, registry) => {
     const result = await trace(service, registry, query);
     const lookup = new HistoryLookup(service, printError);

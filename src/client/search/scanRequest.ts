@@ -15,7 +15,7 @@ export interface ScanRequest {
    */
   readonly order: 'oldestFirst' | 'newestFirst';
   /**
-   * If true, candidates are tested as they arrive, so a slow partition does not hold back the others. Requires
+   * If true, candidates are tested as they arrive, so a slow partition does not delay the others. Requires
    * `newestFirst` and a small `maxMatches`, because the buffered matches are sorted repeatedly.
    */
   readonly isUnmerged?: boolean | undefined;

@@ -1,7 +1,7 @@
 /** Pages backward through a topic with a busy and a quiet partition. */
 import assert from 'node:assert/strict';
-import { readPage } from '../../../src/client/consume/readPage.ts';
 import type { BoundedRange } from '../../../src/client/consume/readRanges.ts';
+import { readPage } from '../../../src/client/search/readPage.ts';
 import { cleanUp } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 

@@ -5,11 +5,11 @@
 import type { StoredRecord } from '../../messages/message.ts';
 import { mergeByTime } from '../../messages/timeMerge.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { joinRanges, scanRanges } from '../search/scanRanges.ts';
-import type { ScanRequest } from '../search/scanRequest.ts';
-import { countOffsets } from '../search/scanState.ts';
-import { findNewestOffsets } from './newestOffsets.ts';
-import type { BoundedRange } from './readRanges.ts';
+import { findNewestOffsets } from '../consume/newestOffsets.ts';
+import type { BoundedRange } from '../consume/readRanges.ts';
+import { joinRanges, scanRanges } from './scanRanges.ts';
+import type { ScanRequest } from './scanRequest.ts';
+import { countOffsets } from './scanState.ts';
 
 export interface PageRequest extends Pick<ScanRequest, 'prefilter' | 'select' | 'signal'> {
   /** The ranges of one topic. */
