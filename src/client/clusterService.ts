@@ -176,8 +176,8 @@ export interface ReadOptions extends IsolationOption {
   /** The maximum size per partition in a fetch response. Defaults to 256 KB. */
   readonly maxPartitionBytes?: number | undefined;
   /**
-   * If true, the next fetch is sent before a response is decoded, and a response is delivered in slices, between
-   * which the event loop runs. A partition that `shouldFetch` pauses is not decoded further.
+   * If true, the next fetch is sent before a response is decoded, and a response is delivered in slices.
+   * The event loop runs between them. A partition that `shouldFetch` pauses is not decoded further.
    */
   readonly isPipelined?: boolean | undefined;
   /** Returns the filter for a batch. Records that it rejects are not delivered. */
