@@ -52,12 +52,19 @@ export class VarintReader {
 
   /** Reads a 64-bit zigzag varint. Throws if a JavaScript number cannot represent the value exactly. */
   varlong(): number {
-    // Most lengths and deltas have one byte, which needs no floating-point arithmetic.
+    // Most lengths and deltas have one or two bytes, which need no floating-point arithmetic.
     const first = this.#position < this.#end ? (this.#buffer[this.#position] as number) : 128;
     if (first < 128) {
       this.#position++;
       return (first >>> 1) ^ -(first & 1);
     }
+    const second = this.#position + 1 < this.#end ? (this.#buffer[this.#position + 1] as number) : 128;
+    if (second >= 128) return this.#readLongVarint(first);
+    this.#position += 2;
+    return ((second << 6) | ((first & 127) >>> 1)) ^ -(first & 1);
+  }
+
+  #readLongVarint(first: number): number {
     let value = 0;
     let scale = 1;
     for (let length = 0; length < 10; length++) {

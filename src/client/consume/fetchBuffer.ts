@@ -1,6 +1,7 @@
 /** Holds the batches that one broker has returned, and decodes them only when they are delivered. */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ResponseBuffers } from '../connection/responseBuffers.ts';
+import { copyRecord } from './copyRecord.ts';
 import { findNextFetchOffset } from './recordReader.ts';
 
 /**
@@ -32,7 +33,13 @@ interface ResponseUsage {
   unreadParts: number;
   /** True if a delivered record may share the memory of the response. */
   isShared: boolean;
+  /** The remaining size of the records that are copied, so that a few matches do not prevent reuse. */
+  copyBudgetBytes: number;
 }
+
+const maxCopiedFraction = 1 / 8;
+/** The fixed cost of copying a record, as a size. */
+const copyOverheadBytes = 512;
 
 export class FetchBuffer {
   readonly #memory: ResponseBuffers;
@@ -42,9 +49,14 @@ export class FetchBuffer {
     this.#memory = memory;
   }
 
-  /** @param parts all non-empty parts of one response */
-  add(parts: readonly FetchedPart[]): void {
-    const usage = { unreadParts: parts.length, isShared: false };
+  /**
+   * @param parts all non-empty parts of one response
+   * @param isFiltered true if a filter may reject most records
+   */
+  add(parts: readonly FetchedPart[], isFiltered: boolean): void {
+    const sizeBytes = parts.reduce((sum, { batches }) => sum + batches.length, 0);
+    const copyBudgetBytes = isFiltered ? sizeBytes * maxCopiedFraction : 0;
+    const usage = { unreadParts: parts.length, isShared: false, copyBudgetBytes };
     for (const part of parts)
       this.#parts.set(part.position, [...(this.#parts.get(part.position) ?? []), { ...part, usage }]);
   }
@@ -65,11 +77,19 @@ export class FetchBuffer {
     const part = parts[0];
     if (part === undefined) return undefined;
     const { done, value } = part.records.next();
-    if (value !== undefined) part.usage.isShared = true;
-    if (done !== true) return value;
+    if (done !== true) return value && copyOrShare(value, part.usage);
     parts.shift();
     part.usage.unreadParts--;
     if (part.usage.unreadParts === 0 && !part.usage.isShared) this.#memory.release(part.batches);
     return undefined;
   }
+}
+
+function copyOrShare(record: StoredRecord, usage: ResponseUsage): StoredRecord {
+  const isDecompressed = record.batch !== undefined && record.batch.compression !== 'none';
+  if (isDecompressed) return record;
+  usage.copyBudgetBytes -= record.size + copyOverheadBytes;
+  if (usage.copyBudgetBytes >= 0) return copyRecord(record);
+  usage.isShared = true;
+  return record;
 }

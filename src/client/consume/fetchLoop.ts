@@ -252,7 +252,7 @@ export class FetchLoop {
         }
       }
     }
-    buffer.add(parts);
+    buffer.add(parts, this.#options.selectFilter !== undefined);
     return leadersValid;
   }
 

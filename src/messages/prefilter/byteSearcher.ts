@@ -15,6 +15,7 @@ export class ByteSearcher {
   readonly #stride: number;
   /** For each pair of bytes, bit n is set if a pattern has that pair at position n. */
   readonly #pairPositions = new Uint16Array(256 * 256);
+  #last: { readonly bytes: Uint8Array; readonly view: DataView } | undefined;
 
   /** @param patterns each has at least `minPatternBytes` */
   constructor(patterns: readonly BytePattern[]) {
@@ -28,8 +29,11 @@ export class ByteSearcher {
   test(bytes: Uint8Array, start: number, end: number): boolean {
     const stride = this.#stride;
     const table = this.#pairPositions;
+    const view = this.#getView(bytes);
     for (let index = start + stride; index < end; index += stride) {
-      let positions = table[((bytes[index - 1] as number) << 8) | (bytes[index] as number)] as number;
+      index = skipUnknownPairs(view, table, index, end, stride);
+      if (index >= end) break;
+      let positions = table[view.getUint16(index - 1, true)] as number;
       while (positions !== 0) {
         const position = 31 - Math.clz32(positions);
         if (this.#matchesAt(bytes, index - 1 - position, end)) return true;
@@ -39,10 +43,17 @@ export class ByteSearcher {
     return false;
   }
 
+  /** A view reads a pair in one step. All records of a batch share it. */
+  #getView(bytes: Uint8Array): DataView {
+    if (this.#last?.bytes !== bytes)
+      this.#last = { bytes, view: new DataView(bytes.buffer, bytes.byteOffset, bytes.length) };
+    return this.#last.view;
+  }
+
   #addPairs(pattern: BytePattern, position: number): void {
     for (const first of pattern[position] ?? []) {
       for (const second of pattern[position + 1] ?? []) {
-        const pair = (first << 8) | second;
+        const pair = first | (second << 8);
         this.#pairPositions[pair] = (this.#pairPositions[pair] ?? 0) | (1 << position);
       }
     }
@@ -57,4 +68,17 @@ export class ByteSearcher {
     }
     return false;
   }
+}
+
+/** Returns the index of the next pair that is in the table. V8 optimizes a loop without calls much better. */
+function skipUnknownPairs(
+  view: DataView,
+  table: Uint16Array,
+  start: number,
+  end: number,
+  stride: number,
+): number {
+  let index = start;
+  while (index < end && table[view.getUint16(index - 1, true)] === 0) index += stride;
+  return index;
 }

@@ -90,6 +90,20 @@ describe('a pipelined read', () => {
     assert.deepEqual(fetchOffsets, [0, 0]);
   });
 
+  it('copies rare matches, so that they do not retain their responses', async () => {
+    await start(10);
+    const delivered: StoredRecord[] = [];
+    await read(
+      [0],
+      { onRecords: (records) => void delivered.push(...records) },
+      (_, batch) => () => () => batch.baseOffset % 10 === 0,
+    );
+    assert.deepEqual(
+      delivered.map(({ value }) => [value?.at(-1), value?.buffer.byteLength]),
+      [0, 10, 20, 30].map((offset) => [offset, valueBytes]),
+    );
+  });
+
   for (const header of [{}, { codec: 2 }, { codec: 3 }] as const) {
     it(`reuses memory, except that of delivered records: ${JSON.stringify(header)}`, async () => {
       await start(2, header);
