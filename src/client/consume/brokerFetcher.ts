@@ -24,6 +24,7 @@ const maxWaitMs = 500;
 const defaultPartitionBytes = 256 * 1024;
 const defaultBytes = 4 * 1024 * 1024;
 const batchAllowanceBytes = 64 * 1024 * 1024;
+const minCapBytes = 6 * 1024 * 1024;
 /** Many reads end after their first records. On a slow link, a prefetch would only delay them. */
 const responsesBeforePrefetch = 2;
 
@@ -34,6 +35,8 @@ export class BrokerFetcher {
   readonly #options: RequestOptions;
   readonly #sizer: FetchSizer;
   #prefetched: Promise<CompletedFetch> | undefined;
+  #isInFlight = false;
+  #capBytes = minCapBytes;
 
   constructor(pool: ConnectionPool, broker: BrokerInfo, options: RequestOptions) {
     const { maxBytes = defaultBytes, maxPartitionBytes = defaultPartitionBytes } = options;
@@ -54,6 +57,9 @@ export class BrokerFetcher {
     positions: readonly FetchPosition[],
     partitionCount: number,
   ): Promise<CompletedFetch> {
+    // Large responses help only if decoding waits for the link. Unless reused, they pile up as garbage.
+    if (!this.buffer.isReusable) this.#capBytes = minCapBytes;
+    else if (this.#isInFlight) this.#capBytes *= 2;
     const completed = this.#prefetched ?? this.#fetch(cluster, positions, partitionCount);
     this.#prefetched = undefined;
     return completed;
@@ -85,7 +91,8 @@ export class BrokerFetcher {
     // For fairness, the partitions that returned records most recently are requested last, as in Kafka's
     // consumer.
     const ordered = positions.toSorted((a, b) => a.lastServed - b.lastServed);
-    const { maxBytes, partitionMaxBytes } = this.#sizer.getSizes(partitionCount);
+    const capBytes = this.#options.isPipelined ? this.#capBytes : undefined;
+    const { maxBytes, partitionMaxBytes } = this.#sizer.getSizes(partitionCount, capBytes);
     const topics = groupByTopic(ordered).map(({ topic, items }) => ({
       topic,
       topicId: findTopicInfo(cluster, topic)?.id ?? zeroUuid,
@@ -95,6 +102,7 @@ export class BrokerFetcher {
         partitionMaxBytes,
       })),
     }));
+    this.#isInFlight = true;
     const startMs = performance.now();
     const response = await this.#pool.request(fetchApi, this.#broker, {
       maxWaitMs,
@@ -104,6 +112,7 @@ export class BrokerFetcher {
       topics,
       forgottenTopicsData: [],
     });
+    this.#isInFlight = false;
     const results = response.responses.flatMap(({ partitions }) => partitions);
     const recordSets = results.map(({ records }) => records).filter((records) => records !== null);
     this.#sizer.update(recordSets, performance.now() - startMs, partitionCount);

@@ -42,6 +42,8 @@ const maxCopiedFraction = 1 / 8;
 const copyOverheadBytes = 512;
 
 export class FetchBuffer {
+  /** False if delivered records share the memory of the response that was read last. */
+  isReusable = true;
   readonly #memory: ResponseBuffers;
   readonly #parts = new WeakMap<FetchPosition, (FetchedPart & { readonly usage: ResponseUsage })[]>();
 
@@ -79,6 +81,7 @@ export class FetchBuffer {
     const { done, value } = part.records.next();
     if (done !== true) return value && copyOrShare(value, part.usage);
     parts.shift();
+    this.isReusable = !part.usage.isShared;
     part.usage.unreadParts--;
     if (part.usage.unreadParts === 0 && !part.usage.isShared) this.#memory.release(part.batches);
     return undefined;

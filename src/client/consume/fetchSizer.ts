@@ -34,11 +34,13 @@ export class FetchSizer {
     this.#limits = limits;
   }
 
-  getSizes(partitionCount: number): FetchSizes {
-    const shareBytes = Math.max(this.#batchBytes, Math.floor(this.#budgetBytes / partitionCount));
+  /** @param capBytes a further limit for the bytes that the partitions share */
+  getSizes(partitionCount: number, capBytes = Number.POSITIVE_INFINITY): FetchSizes {
+    const budgetBytes = Math.min(this.#budgetBytes, capBytes);
+    const shareBytes = Math.max(this.#batchBytes, Math.floor(budgetBytes / partitionCount));
     const allowedBytes = Math.min(this.#batchBytes, Math.floor(this.#allowanceBytes / partitionCount));
     return {
-      maxBytes: Math.min(this.#limits.maxBytes, this.#budgetBytes),
+      maxBytes: Math.min(this.#limits.maxBytes, budgetBytes),
       partitionMaxBytes: Math.max(allowedBytes, Math.min(this.#limits.partitionMaxBytes, shareBytes)),
     };
   }

@@ -27,6 +27,12 @@ describe('FetchSizer', () => {
     assert.deepEqual(sizer.getSizes(partitionCount), limits);
   });
 
+  it('divides a cap among the partitions', () => {
+    const sizer = new FetchSizer(limits);
+    transfer(sizer, 100_000);
+    assert.deepEqual(sizer.getSizes(10, 1_000_000), { maxBytes: 1_000_000, partitionMaxBytes: 100_000 });
+  });
+
   it('shrinks after one response when the link slows down', () => {
     const sizer = new FetchSizer(limits);
     transfer(sizer, 100_000);
