@@ -4,10 +4,12 @@
  */
 import { asBuffer } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
+import { ByteSearcher } from '../../messages/prefilter/byteSearcher.ts';
+import { JsonEscapes } from '../../messages/prefilter/jsonEscapes.ts';
 import type { RecordFilter } from '../../protocol/records.ts';
 
-/** JSON writers escape different characters, but none escapes these. */
-const neverEscaped = /^[\w .:@-]*$/;
+/** A shorter value occurs in most batches by chance. */
+const minSelectiveLength = 4;
 /**
  * Values that a schema can store without their text: enum symbols, booleans, Protobuf's default 0, decimals,
  * dates, times and Base64.
@@ -16,11 +18,12 @@ const derivedValue = /^(?:[A-Z_][A-Z\d_]*|[A-Za-z_]+|0|-?\d+\.\d+)$|^\d{4}-\d\d-
 /** A JSON object or printable ASCII. Shorter binary data can consist of printable bytes by chance. */
 const textField = /^\{".*\}$|^[ -~]{8,}$/s;
 
-/**
- * The data is searched as Latin-1 text, because a regular expression finds all encodings in one fast pass.
- */
+/** A batch that may contain the value is searched as Latin-1 text, to check the word boundaries. */
 export class BytePrefilter {
   readonly #value: string;
+  /** Rejects a whole batch without building a string. Numbers have too many short encodings for it. */
+  readonly #searcher: ByteSearcher | undefined;
+  readonly #escapes: JsonEscapes;
   /** Matches any encoding of the value. */
   readonly #inBinary: RegExp;
   /** Matches the value as a whole word. */
@@ -31,30 +34,38 @@ export class BytePrefilter {
 
   constructor(value: string) {
     const isHex = /^[\da-f-]{16,}$/.test(value);
-    const texts = (isHex ? [value, value.toUpperCase()] : [value]).map((text) =>
-      toPattern(Buffer.from(text)),
-    );
-    const escapes = neverEscaped.test(value) ? [] : ['\\\\'];
+    const isNumber = /^-?\d+(?:\.\d+)?$/.test(value);
+    const spellings = (isHex ? [value, value.toUpperCase()] : [value]).map((text) => Buffer.from(text));
+    const texts = spellings.map(toPattern);
+    const exponents = isNumber ? [toExponentPattern(value)] : [];
     const encodings = [
       Buffer.from(value, 'utf16le').subarray(0, -1),
       ...(isHex ? [Buffer.from(value.replaceAll('-', ''), 'hex')] : []),
       ...(/^-?\d{1,20}$/.test(value) ? encodeInteger(BigInt(value)) : []),
-      ...(/^-?\d+(?:\.\d+)?$/.test(value) ? encodeFloatingPoint(Number(value)) : []),
+      ...(isNumber ? encodeFloatingPoint(Number(value)) : []),
     ].filter(({ length }) => length > 0);
     // In binary data, the length prefix of a longer text can be a digit. Zeros can pad a trace ID.
     const words = texts.map((text) => (value.length < 8 ? `${text}(?<![\\da-z]${text})` : text));
-    this.#inBinary = new RegExp([...words, ...escapes, ...new Set(encodings.map(toPattern))].join('|'), 'g');
+    this.#inBinary = new RegExp(
+      [...words, ...exponents, ...new Set(encodings.map(toPattern))].join('|'),
+      'g',
+    );
     // Zeros can follow a decimal number.
     const wordEnd = value.includes('.') ? '' : '(?![\\da-z])';
-    this.#inText = new RegExp([...words.map((word) => word + wordEnd), ...escapes].join('|'));
+    this.#inText = new RegExp([...words.map((word) => word + wordEnd), ...exponents].join('|'));
     this.#value = value;
     this.#isDerived = derivedValue.test(value);
     this.#acceptsAll = /^[[{]/.test(value);
+    this.#escapes = new JsonEscapes(spellings.join(''));
+    const patterns = [...spellings, ...encodings].map((bytes) => Array.from(bytes, (byte) => [byte]));
+    if (!isNumber && !this.#isDerived && patterns.every(({ length }) => length >= minSelectiveLength))
+      this.#searcher = new ByteSearcher(patterns);
   }
 
   /** The first stage, which runs before the records of a batch are parsed. */
   readonly filterBatch: RecordFilter = (records) => {
-    if (this.#acceptsAll) return () => true;
+    if (this.#acceptsAll || this.#hasEscape(records)) return () => true;
+    if (this.#searcher?.test(records, 0, records.length) === false) return undefined;
     const text = records.toString('latin1');
     let matchEnd = this.#findMatchEnd(text, 0);
     if (matchEnd > text.length && !this.#isDerived) return undefined;
@@ -83,9 +94,14 @@ export class BytePrefilter {
     // Five zero bytes start a small long, because no schema has the ID 0.
     if (buffer.length === 8 && buffer.readUIntBE(0, 5) === 0)
       return String(buffer.readUInt32BE(4)) === this.#value;
+    if (this.#hasEscape(buffer)) return true;
     const text = buffer.toString('latin1');
     if (textField.test(text)) return this.#inText.test(text);
     return acceptsAnyBinary || this.#findMatchEnd(text, 0) <= text.length;
+  }
+
+  #hasEscape(bytes: Buffer): boolean {
+    return this.#escapes.open(bytes)(0, bytes.length);
   }
 
   /** Returns a position beyond the text if there is no match. */
@@ -104,6 +120,12 @@ function isNumberSize(length: number): boolean {
 
 function toPattern(bytes: Buffer): string {
   return bytes.toString('hex').replace(/../g, '\\x$&');
+}
+
+/** Matches the significant digits before an exponent. Java writes the double 12500000 as `1.25E7`. */
+function toExponentPattern(number: string): string {
+  const digits = number.replace(/\D/g, '').replace(/^0+|0+$/g, '') || '0';
+  return `${[...digits].join('\\.?')}[.0]{0,32}[eE][+-]?\\d{1,3}[\\s,\\]}]`;
 }
 
 function encodeFloatingPoint(value: number): readonly Buffer[] {

@@ -4,6 +4,8 @@
 export type RangeTest = (start: number, end: number) => boolean;
 
 const backslash = 0x5c;
+/** Escapes are often close together, and a loop over this many bytes is faster than a call of `indexOf`. */
+const nearbyBytes = 24;
 const letterU = 0x75;
 const shortEscapes: ReadonlyMap<number | undefined, number> = new Map(
   Array.from('"\\/bfnrt', (letter, index) => [letter.charCodeAt(0), '"\\/\b\f\n\r\t'.charCodeAt(index)]),
@@ -20,13 +22,20 @@ export class JsonEscapes {
   open(bytes: Buffer): RangeTest {
     let nextBackslash = -1;
     return (start, end) => {
-      if (nextBackslash < start) nextBackslash = bytes.indexOf(backslash, start);
-      if (nextBackslash === -1) nextBackslash = bytes.length;
-      for (let index = nextBackslash; index < end; index++)
-        if (bytes[index] === backslash && this.#codeUnits.has(readEscape(bytes, index + 1))) return true;
+      if (nextBackslash < start) nextBackslash = findBackslash(bytes, start);
+      for (; nextBackslash < end; nextBackslash = findBackslash(bytes, nextBackslash + 1))
+        if (this.#codeUnits.has(readEscape(bytes, nextBackslash + 1))) return true;
       return false;
     };
   }
+}
+
+/** Returns the length if there is none. */
+function findBackslash(bytes: Buffer, start: number): number {
+  const nearbyEnd = Math.min(bytes.length, start + nearbyBytes);
+  for (let index = start; index < nearbyEnd; index++) if (bytes[index] === backslash) return index;
+  const index = bytes.indexOf(backslash, nearbyEnd);
+  return index === -1 ? bytes.length : index;
 }
 
 /** The result for invalid hex digits is arbitrary. */

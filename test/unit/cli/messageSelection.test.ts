@@ -29,6 +29,20 @@ describe('MessageSelection', () => {
   const range = ['--from', '1790000000010', '--to', '1790000000020'];
   const [before, inside, after] = [1_790_000_000_000, 1_790_000_000_015, 1_790_000_000_020];
 
+  it('prefilters an expression only after a sample without warnings or failures', () => {
+    const [json, text] = records('CreateTime', inside, inside) as [StoredRecord, StoredRecord];
+    const sample = Array.from({ length: 10_000 }, () => json);
+    const prefiltersAfter = (where: string, evaluated: readonly StoredRecord[]): boolean => {
+      const selection = select('--where', where);
+      selection.select(evaluated);
+      return selection.createPrefilter(() => undefined)?.('orders', json.batch) !== undefined;
+    };
+    assert.equal(prefiltersAfter('value.at == 4711', sample), true);
+    assert.equal(prefiltersAfter('value.at == 4711', [json]), false);
+    assert.equal(prefiltersAfter('value.at == 4711', [...sample, text]), false);
+    assert.equal(prefiltersAfter('value.missing == 4711', sample), false);
+  });
+
   it('keeps reading past the end of a time range for CreateTime timestamps', () => {
     const selection = select(...range);
     assert.deepEqual(timestamps(selection.select(records('CreateTime', before, inside, after, inside))), [

@@ -52,6 +52,16 @@ const uuid = '123e4567-e89b-12d3-a456-426614174000';
 
 describe('the matching rules of a trace', () => {
   it(
+    'matches a string whose letters are escaped',
+    expectMatches({ value: 'ORD-20931' }, [[{ value: Buffer.from('{"id":"\\u004fRD-20931"}') }, 'value.id']]),
+  );
+
+  it(
+    'matches a number with an exponent',
+    expectMatches({ value: '12500000' }, [[{ value: Buffer.from('{"id":1.25E7}') }, 'value.id']]),
+  );
+
+  it(
     'matches whole values of any type',
     expectMatches({ value: '13' }, [
       [{ key: '13' }, 'key'],
