@@ -2,9 +2,9 @@
 
 import { UsageError } from '../base/errors.ts';
 import { isPattern } from '../base/wildcard.ts';
-import type { SelectionQuery } from '../client/consume/messageSelection.ts';
 import type { ReadScope } from '../client/consume/readPlan.ts';
 import { parseReadPosition } from '../client/consume/readPosition.ts';
+import type { SelectionQuery } from '../client/search/messageSelection.ts';
 import type { RecordTest } from '../messages/filter.ts';
 import { compileFilter, type MessageFilter } from '../messages/filter.ts';
 import type { RecordSide } from '../schema/wire.ts';

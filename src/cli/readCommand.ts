@@ -4,10 +4,10 @@
  */
 
 import type { ClusterService } from '../client/clusterService.ts';
-import { MessageSelection } from '../client/consume/messageSelection.ts';
 import { describeBlocked, planRead, withUncommitted } from '../client/consume/readPlan.ts';
 import type { RecordWithHistory } from '../client/history/historyJson.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
+import { MessageSelection } from '../client/search/messageSelection.ts';
 import {
   csvHeader,
   decodedCsvHeader,

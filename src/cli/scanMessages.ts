@@ -1,8 +1,8 @@
 /** Runs the scan of the `read` command, which ends at the offsets that were current at its start. */
 import { UsageError } from '../base/errors.ts';
-import { MessageSelection } from '../client/consume/messageSelection.ts';
 import type { ReadPlan, ReadService } from '../client/consume/readPlan.ts';
 import { findKeyPartitions, listKeyEncodings } from '../client/search/keyPartitions.ts';
+import { MessageSelection } from '../client/search/messageSelection.ts';
 import type { ScanRequest, ScanResult } from '../client/search/scanRequest.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { LatestPerKey, maxLatestMebibytes } from './latestPerKey.ts';

@@ -1,9 +1,9 @@
 /** The `read` tool: returns one page of a topic's messages. */
 import { z } from 'zod';
-import { MessageSelection } from '../../client/consume/messageSelection.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
+import { MessageSelection } from '../../client/search/messageSelection.ts';
 import { type Page, readPage } from '../../client/search/readPage.ts';
 import { countOffsets } from '../../client/search/scanState.ts';
 import { exactFieldNames } from '../../messages/jsonLine.ts';

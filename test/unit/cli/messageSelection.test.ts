@@ -1,7 +1,7 @@
 /** Tests which messages `eddy read` prints and when it stops reading. */
 import assert from 'node:assert/strict';
 import { parseReadArguments } from '../../../src/cli/readArguments.ts';
-import { MessageSelection } from '../../../src/client/consume/messageSelection.ts';
+import { MessageSelection } from '../../../src/client/search/messageSelection.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 
 function select(...args: readonly string[]): MessageSelection {

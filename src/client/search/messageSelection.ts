@@ -9,9 +9,9 @@ import type { MessageFilter, RecordTest } from '../../messages/filter.ts';
 import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { RecordFields } from '../../messages/recordFields.ts';
-import { createPrefilter, type DecoderLookup } from '../search/createPrefilter.ts';
-import type { ScanRequest } from '../search/scanRequest.ts';
-import type { ReadScope } from './readPlan.ts';
+import type { ReadScope } from '../consume/readPlan.ts';
+import { createPrefilter, type DecoderLookup } from './createPrefilter.ts';
+import type { ScanRequest } from './scanRequest.ts';
 
 export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
   /** True if several topics or a pattern were requested, even if the pattern matches only one topic. */
