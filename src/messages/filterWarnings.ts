@@ -47,7 +47,7 @@ export class FilterWarningCollector {
     ]);
   }
 
-  /** True if enough messages were added and no warning is possible any more, so that messages can be skipped. */
+  /** True if enough messages were added and no warning is possible, so that messages can be skipped. */
   get isSettled(): boolean {
     return this.#missingCount <= 0 && this.#checks.size === 0;
   }

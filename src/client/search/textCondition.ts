@@ -1,4 +1,4 @@
-/** One condition of a prefilter: a message must contain one of several texts. All batches of a search share it. */
+/** One condition of a prefilter: a message must contain one of several texts. */
 import type { SearchedPart, TextAlternatives } from '../../messages/prefilter/requiredTexts.ts';
 import { findStoredText, maySchemaGenerate } from '../../messages/prefilter/schemaTexts.ts';
 import { TextSearcher } from '../../messages/prefilter/textSearcher.ts';

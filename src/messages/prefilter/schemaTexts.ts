@@ -1,6 +1,6 @@
 /**
- * Decides whether a text in decoded JSON must also be in the encoded bytes. Avro and Protobuf store strings as
- * UTF-8. Names and enum symbols come from the schema, and numbers, times and bytes are formatted.
+ * Decides whether a text in decoded JSON must also be in the encoded bytes. Avro and Protobuf store strings
+ * as UTF-8. Names and enum symbols come from the schema, and numbers, times and bytes are formatted.
  */
 import type { SchemaSource } from '../../schema/schema.ts';
 import { findLongest } from './textSearcher.ts';
