@@ -135,8 +135,8 @@ export class SchemaCache {
   }
 
   /** Returns undefined unless `getByChoice` has loaded the schema. */
-  peekByChoice({ file, subject = '', version = 'latest' }: SchemaChoice): SchemaSource | undefined {
-    return this.#peek(file ?? toVersionKey(subject, version));
+  peekByChoice({ file, subject = '', version }: SchemaChoice): SchemaSource | undefined {
+    return this.#peek(file ?? toVersionKey(subject, version ?? 'latest'));
   }
 
   clear(): void {

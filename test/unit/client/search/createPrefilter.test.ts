@@ -66,7 +66,7 @@ function readRecords(partition: number, batches: Buffer, filter?: RecordFilter):
   const records = readFetchedRecords({ topic: 't', partition, offset: 0 }, batches, {
     selectFilter: () => filter,
   });
-  return [...records].filter((record) => record !== undefined);
+  return Array.from({ [Symbol.iterator]: () => records }).filter((record) => record !== undefined);
 }
 
 function createDecoder(choices: DecoderOptions['choices']): RecordDecoder {

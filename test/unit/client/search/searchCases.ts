@@ -67,7 +67,7 @@ const versions = sources.map(
     references: [],
   }),
 );
-const schemas = versions.map((version) => readSchema(version));
+const schemas = sources.map((source) => readSchema({ ...source, references: [] }));
 
 export class ParcelRegistry extends FakeRegistry {
   override async findSchema(name: SchemaIdentifier): Promise<SubjectVersion | undefined> {
