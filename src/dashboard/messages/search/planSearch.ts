@@ -1,7 +1,10 @@
 /** Determines the offsets that a search reads, and estimates their size. */
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import type { TopicPartition } from '../../../client/model.ts';
+import { findKeyPartitions, listKeyEncodings } from '../../../client/search/keyPartitions.ts';
+import type { MessageFilter } from '../../../messages/filter.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
+import { findExactKey } from '../../../messages/prefilter/findExactKey.ts';
 import type { SessionConnection } from '../../viewSession.ts';
 import type { MessagesFrom } from '../messagesRequests.ts';
 import { fetchPartitionBounds, type PartitionBounds, toPartitionKey } from '../partitionBounds.ts';
@@ -46,6 +49,21 @@ export async function planSearch(
   const available = new Set(bounds.map(toPartitionKey));
   const leaderless = partitions.filter((partition) => !available.has(toPartitionKey(partition)));
   return { stages: [inRange, afterRange], bounds, leaderless };
+}
+
+/**
+ * Returns the partitions to search first if the filter requires one key.
+ * @param partitions all partitions of the topics
+ */
+export function findFirstPartitions(
+  filter: MessageFilter,
+  partitions: readonly TopicPartition[],
+): readonly (readonly TopicPartition[])[] | undefined {
+  const key = findExactKey(filter);
+  if (key === undefined) return undefined;
+  const counts = new Map<string, number>();
+  for (const { topic } of partitions) counts.set(topic, (counts.get(topic) ?? 0) + 1);
+  return findKeyPartitions(counts, listKeyEncodings(key));
 }
 
 /**

@@ -10,7 +10,7 @@ import type { MessagesState } from '../messagesProtocol.ts';
 import type { MatchSource } from '../runExport.ts';
 import { UnevaluatedTally } from '../unevaluatedTally.ts';
 import { FilterScan, type FilterScanOptions, type FoundRecord } from './filterScan.ts';
-import { estimateSearchBytes, planSearch, type SearchPlan } from './planSearch.ts';
+import { estimateSearchBytes, findFirstPartitions, planSearch, type SearchPlan } from './planSearch.ts';
 import type { SearchPhase, SearchState } from './searchProtocol.ts';
 
 interface TopicSearchOptions extends FilterScanOptions {
@@ -145,6 +145,10 @@ export class TopicSearch {
       const { remaining, end, hasDeleted } = await this.#scan.run({
         ranges,
         order: 'newestFirst',
+        firstPartitions:
+          this.options.query.partitions === null
+            ? findFirstPartitions(this.options.filter, this.options.topics.partitions)
+            : undefined,
         maxSize: maxListedBytes - listedSize,
         measure: (record) => this.#measure(record),
         onMatches: (found) => this.#add(found),
