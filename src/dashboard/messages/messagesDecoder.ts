@@ -57,6 +57,12 @@ export class MessagesDecoder {
     await Promise.all(topics.map((topic) => this.#getDecoder(topic)));
   }
 
+  async getDecoders(topics: readonly string[]): Promise<ReadonlyMap<string, RecordDecoder>> {
+    return new Map(
+      await Promise.all(topics.map(async (topic) => [topic, await this.#getDecoder(topic)] as const)),
+    );
+  }
+
   /** Stops decoding. Records in progress remain undecoded. */
   stop(): void {
     this.#active = undefined;

@@ -1,6 +1,7 @@
 /** Runs the scanner with the filter, the time range and the formats of the Messages view. */
 
 import { forEachInSlices } from '../../../base/slices.ts';
+import { createPrefilter } from '../../../client/search/createPrefilter.ts';
 import { scanRanges } from '../../../client/search/scanRanges.ts';
 import type { ScanRequest, ScanResult } from '../../../client/search/scanRequest.ts';
 import type { EvaluationFailure, FilterWarning } from '../../../messages/evaluationFailure.ts';
@@ -19,6 +20,8 @@ export interface FilterScanOptions {
   readonly topics: QueriedTopics;
   readonly filter: MessageFilter;
   readonly test: RecordTest;
+  /** If true, the search finds the records that the filter cannot evaluate. */
+  readonly onlyUnevaluated: boolean;
   readonly decoder: MessagesDecoder;
 }
 
@@ -33,6 +36,7 @@ export interface FoundRecord extends StoredRecord {
 export class FilterScan {
   readonly #options: FilterScanOptions;
   readonly #warningCollector: FilterWarningCollector;
+  #hasFailure = false;
 
   constructor(options: FilterScanOptions) {
     const { mode, text } = options.filter;
@@ -49,10 +53,21 @@ export class FilterScan {
     const { service, query } = this.#options;
     const read: SearchClient['read'] = (options, handlers) =>
       service.read({ ...options, transactions: query.uncommitted ? new Map() : undefined }, handlers);
+    const prefilter = await this.#createPrefilter();
     return await scanRanges(
       { read },
-      { ...request, select: (records) => this.#select(records, request.signal) },
+      { ...request, prefilter, select: (records) => this.#select(records, request.signal) },
     );
+  }
+
+  /** A warning or an evaluation failure suspends the prefilter, because their reports need every message. */
+  async #createPrefilter(): Promise<ScanRequest['prefilter']> {
+    const { filter, decoder, topics, onlyUnevaluated } = this.#options;
+    if (onlyUnevaluated) return undefined;
+    const decoders = await decoder.getDecoders(topics.names);
+    const prefilter = createPrefilter({ filters: [filter] }, (topic) => decoders.get(topic));
+    if (prefilter === undefined) return undefined;
+    return (topic) => (this.#warningCollector.isSettled && !this.#hasFailure ? prefilter(topic) : undefined);
   }
 
   async #select(
@@ -65,6 +80,7 @@ export class FilterScan {
     const visit = (record: StoredRecord): void => {
       this.#warningCollector.add(record);
       const result = test(record);
+      this.#hasFailure ||= typeof result === 'object';
       if (result === true) found.push(record);
       else if (result !== false) found.push({ ...record, failure: result });
     };

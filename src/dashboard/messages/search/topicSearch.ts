@@ -16,8 +16,6 @@ import type { SearchPhase, SearchState } from './searchProtocol.ts';
 interface TopicSearchOptions extends FilterScanOptions {
   /** Receives the matches. */
   readonly list: RecordList;
-  /** If true, the search finds the records that the filter cannot evaluate. */
-  readonly onlyUnevaluated: boolean;
   /** If true, a large search waits for confirmation. */
   readonly isRemote: boolean;
   readonly startedAt: number;
