@@ -209,10 +209,9 @@ function printTable(view: ViewVariant['view'], results: readonly RoundResult[]):
     30,
     secondsUntil(lateGroup, 'stalledAtMs'),
   );
-  // The interval is known after two commits.
   printMeasure(
     'a group that commits once a minute looks stuck until, s',
-    120,
+    0,
     ({ learningMs }) => learningMs / 1_000,
   );
   printMeasure('other false alarms of a stall or an outage', 0, (result) => listFalseAlarms(result).length);

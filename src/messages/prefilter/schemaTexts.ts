@@ -49,7 +49,7 @@ function mayProtobufFormat({ references }: SchemaSource, schemaText: string, tok
   return /\b(?:bytes|BytesValue)\b/.test(schemaText) && /^[a-z\d+/=]*$/.test(token);
 }
 
-/** A text without JSON's punctuation lies within one name, string or number. */
+/** A text without JSON's punctuation is inside one name, string or number. */
 function findLongestToken(text: string): string {
   return findLongest(text.split(/["\\{}[\],:]/));
 }

@@ -50,7 +50,7 @@ export function summarizeReading(
   const rankLag = ({ waiting }: FlowReading): number => waiting ?? 0.5;
   const slowest = others.reduce((a, b) => (rankLag(b) > rankLag(a) ? b : a), worst);
   const status = worst.isUnmeasured ? describeReadingStatus(worst) : describeNotableStatus(worst, l10n);
-  // Beside a warning icon, the label has no room for "unknown".
+  // Next to a warning icon, the label has no room for "unknown".
   const isTooLong = worst.needsAttention && slowest.waiting === undefined;
   const lag = isTooLong ? l10n.t('lag {0}', '?') : describeLag(slowest, formatShortCount);
   return { lag, status: worst.problem?.label ?? status };
