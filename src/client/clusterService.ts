@@ -178,6 +178,7 @@ export interface ReadOptions extends IsolationOption {
   /**
    * If true, the next fetch is sent before a response is decoded, and a response is delivered in slices.
    * The event loop runs between them. A partition that `shouldFetch` pauses is not decoded further.
+   * Missing leaders and retriable partition errors are reported too, so that a search can time out.
    */
   readonly isPipelined?: boolean | undefined;
   /** Returns the filter for a batch. Records that it rejects are not delivered. */

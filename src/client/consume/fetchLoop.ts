@@ -3,6 +3,7 @@
  * membership and commits are left to the caller.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { errorCodes } from '../../protocol/errors.ts';
 import type { ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import {
@@ -12,7 +13,7 @@ import {
   partitionKey,
   topicError,
 } from '../connection/metadata.ts';
-import { KafkaError, toKafkaError } from '../errors.ts';
+import { brokerError, KafkaError, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, TopicPartition } from '../model.ts';
 import { BrokerFetcher, type CompletedFetch } from './brokerFetcher.ts';
 import { deliverSlice, type RecordHandlers } from './deliverSlice.ts';
@@ -40,6 +41,7 @@ const retryDelayMs = 250;
 const emptyBuffer = Buffer.alloc(0);
 /** A new topic may be missing for this long while its metadata propagates to all brokers. */
 const missingTopicGraceMs = 5_000;
+const noLeaderMessage = 'A partition has no leader. Try again when its brokers are running.';
 
 export class FetchLoop {
   readonly #pool: ConnectionPool;
@@ -113,6 +115,8 @@ export class FetchLoop {
         if (this.#startBrokerLoops()) {
           return;
         }
+        if (this.#options.isPipelined)
+          this.#report(brokerError(errorCodes.LEADER_NOT_AVAILABLE, noLeaderMessage));
       } catch (error) {
         this.#fail(error, [...this.#positions.values()]);
       }
@@ -267,8 +271,10 @@ export class FetchLoop {
         isLimited: isPipelined === true,
         isAssigned: (position) => assigned === this.#positions || this.#isAssigned(position),
       });
+      // During `onFetched`, the loop of a new leader can advance a position past undelivered records.
+      const ended = positions.filter(hasEnded);
       await this.#handlers.onFetched?.();
-      for (const position of positions.filter(hasEnded)) this.#end(position);
+      for (const position of ended) this.#end(position);
       this.#wake();
       if (isPipelined) await nextTurn();
     } while (positions.some(isReady));
@@ -281,10 +287,8 @@ export class FetchLoop {
   /** Handles a partition error. Returns true if reading can continue with the known leaders. */
   async #recover(position: FetchPosition, cluster: ClusterInfo, error: KafkaError): Promise<boolean> {
     if (error.name !== 'OFFSET_OUT_OF_RANGE') {
-      if (!error.retriable) {
-        this.#report(error);
-        this.#end(position);
-      }
+      if (!error.retriable || this.#options.isPipelined) this.#report(error);
+      if (!error.retriable) this.#end(position);
       return !error.retriable;
     }
     const [range] = await listOffsets(this.#pool, cluster, [position]);

@@ -40,6 +40,7 @@ export class MergedPass {
   #batchPartition: TopicPartition | undefined;
   #readsAhead: boolean;
   #hasStalled = false;
+  #isTesting = false;
   #advancedAtMs = Date.now();
 
   constructor(state: ScanState, ranges: readonly BoundedRange[], sink: MatchSink) {
@@ -126,6 +127,7 @@ export class MergedPass {
   }
 
   async #test(candidates: readonly StoredRecord[]): Promise<void> {
+    this.#isTesting = true;
     let sliceEnd = performance.now() + sliceMs;
     for (let start = 0; start < candidates.length && this.#isRunning(); ) {
       const chunk = sliceChunk(candidates, start);
@@ -136,6 +138,7 @@ export class MergedPass {
       sliceEnd = performance.now() + sliceMs;
     }
     // Time spent waiting for slow output does not count as a stall.
+    this.#isTesting = false;
     this.#advancedAtMs = Date.now();
     this.#state.reportProgress();
     if (!this.#isRunning()) void this.#reading?.close();
@@ -166,7 +169,8 @@ export class MergedPass {
       this.#state.hasDeleted = true;
       return;
     }
-    if (error.retriable && Date.now() - this.#advancedAtMs <= stallTimeoutMs) return;
+    const isStalled = !this.#isTesting && Date.now() - this.#advancedAtMs > stallTimeoutMs;
+    if (error.retriable && !isStalled) return;
     if (onFailure === undefined) {
       this.#throw(error);
     } else if (error.cause instanceof RecordError && this.#batchPartition !== undefined) {

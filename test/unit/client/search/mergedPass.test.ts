@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import type { ClusterService } from '../../../../src/client/clusterService.ts';
+import type { ClusterService, ReadHandlers } from '../../../../src/client/clusterService.ts';
+import { localError } from '../../../../src/client/errors.ts';
 import { scanRanges } from '../../../../src/client/search/scanRanges.ts';
 import { record } from '../../dashboard/messages/recordFixtures.ts';
 
@@ -12,6 +13,27 @@ describe('a merged pass', () => {
       { ranges, order: 'oldestFirst', select: (all) => all, onMatches() {} },
     );
     await assert.rejects(scan, { name: 'CLOSED' });
+  });
+
+  it('does not count the wait for its output as a stall', async () => {
+    const match = record(0);
+    let readHandlers: ReadHandlers | undefined;
+    const read: ClusterService['read'] = async (_options, handlers) => {
+      readHandlers = handlers;
+      await handlers.onRecords([match]);
+      return { done: Promise.resolve(), pause() {}, resume() {}, async close() {} };
+    };
+    const { end } = await scanRanges(
+      { read },
+      {
+        ranges: [{ topic: match.topic, partition: 0, offset: 0, until: 1 }],
+        order: 'oldestFirst',
+        stallTimeoutMs: -1,
+        select: (all) => all,
+        onMatches: () => readHandlers?.onError(localError('NETWORK', 'The connection was reset.')),
+      },
+    );
+    assert.equal(end, 'complete');
   });
 
   it('reads ahead only after the first message has been delivered', async () => {
