@@ -177,6 +177,17 @@ function testLargeTopics(): void {
     assert.deepEqual(notes, ['No match. Searched 100,000 of 100,000 messages in the requested range.']);
   });
 
+  it('finds a decoded key among the messages that the prefilter tests', async () => {
+    const messages = Array.from({ length: 60_000 }, (_, id) => {
+      const key = Buffer.alloc(4);
+      key.writeInt32BE(id);
+      return { key, value: `{"id":${id}}` };
+    });
+    await send('counters', messages);
+    const result = await mcp.call('read', { topic: 'counters', keyFormat: 'integer', filter: 'key == 471' });
+    assert.deepEqual(listValues(result), [{ id: 471 }]);
+  });
+
   it('cuts a message of 1 MB, and a page of many large messages', async () => {
     await send('large', [{ value: 'x'.repeat(1_000_000) }]);
     const [message] = (await mcp.call('read', { topic: 'large' })).untrustedMessages;

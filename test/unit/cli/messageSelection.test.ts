@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { parseReadArguments } from '../../../src/cli/readArguments.ts';
 import { MessageSelection } from '../../../src/client/search/messageSelection.ts';
+import { codecs } from '../../../src/compression/codecs.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
+import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
 
 function select(...args: readonly string[]): MessageSelection {
   return new MessageSelection(parseReadArguments(['orders', ...args], 0));
@@ -41,6 +43,20 @@ describe('MessageSelection', () => {
     assert.equal(prefiltersAfter('value.at == 4711', [json]), false);
     assert.equal(prefiltersAfter('value.at == 4711', [...sample, text]), false);
     assert.equal(prefiltersAfter('value.missing == 4711', sample), false);
+  });
+
+  it('prefilters by --key from the first message, even with an expression', () => {
+    const [{ batch }] = records('CreateTime', inside) as [StoredRecord];
+    const keys = ['order-7', 'order-8'].map((key) => Buffer.from(key));
+    const bytes = encodeBatch({
+      records: keys.map((key) => ({ key, value: Buffer.from('{"of":"order-7"}') })),
+    });
+    const selection = select('--key', 'order-7', '--where', 'value.at == 4711');
+    const prefilter = selection.createPrefilter(() => undefined)?.('orders', batch);
+    const candidates = Array.from(decodeRecords(bytes, codecs, undefined, prefilter), ({ key }) =>
+      String(key),
+    );
+    assert.deepEqual(candidates, ['order-7']);
   });
 
   it('keeps reading past the end of a time range for CreateTime timestamps', () => {
