@@ -225,6 +225,10 @@ export function describeActionResult(result: MessagesActionResult, numberFormatt
       );
     case 'exported':
       return l10n.t('Messages exported to {1}: {0}', numberFormatter.count(result.count), result.file);
+    case 'exportIncomplete': {
+      const exported = describeActionResult({ ...result, kind: 'exported' }, numberFormatter);
+      return `${l10n.t('Some messages were deleted before the search reached them.')} ${exported}`;
+    }
     case 'exportFailed':
       return l10n.t('Export failed: {0}', result.message);
   }

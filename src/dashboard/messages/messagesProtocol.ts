@@ -274,4 +274,6 @@ export type MessagesActionResult =
   /** `fraction` is the searched part of the messages, from 0 to 1. */
   | { readonly kind: 'exportingMatches'; readonly count: number; readonly fraction: number }
   | { readonly kind: 'exported' | 'exportCancelled'; readonly count: number; readonly file: string }
+  /** Some messages were deleted before the export reached them. */
+  | { readonly kind: 'exportIncomplete'; readonly count: number; readonly file: string }
   | { readonly kind: 'exportFailed'; readonly message: string };

@@ -14,7 +14,7 @@ export interface MatchSource {
     write: (matches: readonly StoredRecord[]) => Promise<void>,
     onProgress: (fraction: number) => void,
     signal: AbortSignal | undefined,
-  ): Promise<void>;
+  ): Promise<{ readonly hasDeleted: boolean }>;
 }
 
 /** The number of records in each export scope. */
@@ -77,14 +77,23 @@ async function writeScope(
   const includesTopic = isTopicList(topic);
   if (scope === 'matches' && matches !== undefined) {
     const { includesUncommitted } = matches;
-    const writer = new ExportWriter(target, { format, sample: shown, includesTopic, includesUncommitted });
-    await matches.read(
-      (records) => writer.write(records),
-      (fraction) => report({ kind: 'exportingMatches', count: writer.count, fraction }),
+    // The list can be empty, so the first matches also determine the columns of a CSV file.
+    const createWriter = (first: readonly StoredRecord[]): ExportWriter =>
+      new ExportWriter(target, { format, sample: [...shown, ...first], includesTopic, includesUncommitted });
+    let writer: ExportWriter | undefined;
+    const { hasDeleted } = await matches.read(
+      async (records) => {
+        if (records.length === 0) return;
+        writer ??= createWriter(records);
+        await writer.write(records);
+      },
+      (fraction) => report({ kind: 'exportingMatches', count: writer?.count ?? 0, fraction }),
       signal,
     );
+    writer ??= createWriter([]);
     await writer.end();
-    return { kind: signal?.aborted ? 'exportCancelled' : 'exported', count: writer.count, file };
+    if (signal?.aborted) return { kind: 'exportCancelled', count: writer.count, file };
+    return { kind: hasDeleted ? 'exportIncomplete' : 'exported', count: writer.count, file };
   }
   const records = { all, shown, matches: shown, selected: selected === undefined ? [] : [selected] }[scope];
   const onProgress = (done: number): void => report({ kind: 'exporting', done, total: records.length });

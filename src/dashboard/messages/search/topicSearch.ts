@@ -95,7 +95,7 @@ export class TopicSearch {
     const read: MatchSource['read'] = async (write, onProgress, signal) => {
       if (plan.leaderless[0] !== undefined) throw new Error(describeLeaderless(plan.leaderless[0]));
       this.stop();
-      await this.#scan.run({
+      return await this.#scan.run({
         ranges: plan.stages.flat(),
         order: 'oldestFirst',
         isStreaming: true,

@@ -12,6 +12,7 @@ import type {
 import { DashboardViewState } from '../../../../src/dashboard/dashboardViewState.ts';
 import type { TopicSchemas } from '../../../../src/dashboard/messages/messagesDecoder.ts';
 import { MessagesSession } from '../../../../src/dashboard/messages/messagesSession.ts';
+import type { OpenExport } from '../../../../src/dashboard/messages/runExport.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
@@ -21,8 +22,9 @@ export class MessagesPage {
   readonly cluster = new FakeCluster();
   readonly session: MessagesSession;
   readonly copied: string[] = [];
-  /** The JSON Lines of all exports. */
+  /** The text of all exports. */
   exported = '';
+  exportOptions: Partial<OpenExport> = {};
   control: Pick<ClusterControl, 'findPublishers'> | undefined;
   /** Lets pending work finish, and lets the session post its next update. */
   readonly settle: () => Promise<void>;
@@ -58,6 +60,7 @@ export class MessagesPage {
           this.exported += text;
         },
         close: async () => undefined,
+        ...this.exportOptions,
       }),
       sendBackDialogs: noDialogs,
       traceDialogs,

@@ -1,6 +1,10 @@
 /** Tests the filter of the Messages view beyond the loaded messages. */
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { KafkaError } from '../../../../src/client/errors.ts';
+import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import type { MessageFilter } from '../../../../src/messages/filter.ts';
+import { avroOrder, bytes, FakeRegistry, orderJson } from '../../client/schemas/orders.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { MessagesPage } from './messagesPage.ts';
 import { noSchemas } from './noSchemas.ts';
@@ -138,5 +142,58 @@ describe('the search of the Messages view', () => {
     await addOrders(12, 1);
     await search(text('order-3'));
     assert.equal(getState().search?.phase, 'ended');
+  });
+});
+
+describe('an Avro search that waits for confirmation', () => {
+  const clock = useFakeClock();
+  const count = 1_000;
+  let page: MessagesPage;
+
+  beforeEach(async () => {
+    const decoder = new RecordDecoder({ registry: new FakeRegistry(), choices: {}, l10n: englishLocalizer });
+    page = new MessagesPage(clock, { createDecoder: async () => ({ decoder, problems: [] }) });
+    page.cluster.batchSize = 250;
+    await page.createTopics('orders');
+    const value = bytes(`00 00000001 ${avroOrder}`);
+    await page.cluster.add(Array.from({ length: count }, (_, offset) => record(offset, { value })));
+    await page.read('orders', { kind: 'latest' });
+    page.makeRemote(() => Promise.reject(new Error('denied')));
+    await page.send({ type: 'startSearch', filter: text(orderJson) });
+  });
+
+  afterEach(() => page.session.close());
+
+  it('exports decoded matches as CSV although the list is empty', async () => {
+    page.exportOptions = { scope: 'matches', format: 'csv' };
+    await page.send({ type: 'exportRecords' });
+    const decodedCell = orderJson.replaceAll('"', '""');
+    assert.equal(page.exported.split('\r\n').filter((row) => row.includes(decodedCell)).length, count);
+  });
+
+  it('leaves valid JSON and closes its reading when the export is cancelled', async () => {
+    const write = async (chunk: string): Promise<void> => {
+      page.exported += chunk;
+      await page.session.receive({ type: 'cancelExport' });
+    };
+    page.exportOptions = { scope: 'matches', format: 'json', name: 'a.json', write };
+    const readingCount = page.cluster.readings.size;
+    await page.send({ type: 'exportRecords' });
+    const { length } = JSON.parse(page.exported);
+    assert.ok(length > 0 && length < count);
+    assert.deepEqual(page.last('recordsResult').result, {
+      kind: 'exportCancelled',
+      count: length,
+      file: 'a.json',
+    });
+    assert.equal(page.cluster.readings.size, readingCount);
+  });
+
+  it('reports that messages were deleted during the export', async () => {
+    const error = new KafkaError({ code: 1, name: 'OFFSET_OUT_OF_RANGE', retriable: false, message: '' });
+    const write = async (): Promise<void> => [...page.cluster.readings].at(-1)?.fail(error);
+    page.exportOptions = { scope: 'matches', write };
+    await page.send({ type: 'exportRecords' });
+    assert.equal(page.last('recordsResult').result?.kind, 'exportIncomplete');
   });
 });
