@@ -107,7 +107,7 @@ describe('eddy ui on a cluster that is not a local Eddy cluster', function () {
           return tab.getOutput().includes(text) || undefined;
         };
         await tab.session.receive({ type: 'ready', view: name === 'sendBack' ? 'messages' : 'flow' });
-        if (name === 'flowCreateTopics') await eventually('the missing topic', isShown('"missing"'));
+        if (name === 'flowCreateTopics') await eventually('the missing topic', isShown('"state":"missing"'));
         if (name === 'sendBack') {
           const query = {
             topic: position.topic,
