@@ -144,6 +144,8 @@ export function isReplaying({ group, readers, backlog, isOwned }: Stall, now: nu
 /** Finds an outlier that a consumer has neither retried nor committed. */
 function findSilentFailure(stall: Stall, consumers: Consumers, now: number): Symptom | undefined {
   const { backlog, readers, client, group, ownedSince = now } = stall;
+  // Eddy's own consumers accept any content.
+  if (client.family === 'eddy') return undefined;
   const open = readers.filter(({ connection }) => !connection.isClosed);
   const last = readers.at(-1);
   if (last !== undefined && open.length === 0) return findCrash(stall, last, consumers);

@@ -185,6 +185,13 @@ describe('poll-timeout', () => {
 });
 
 describe('never-commits', () => {
+  it('does not blame the message at which a practice consumer was stopped', () => {
+    const scenario = new ConsumerScenario('eddy').publish(10).poison().start().fetch(0).commit(10);
+    scenario.run(2);
+    scenario.stop().run(30);
+    assert.deepEqual([...scenario.reported], []);
+  });
+
   for (const fetches of [[10], [10, 10, 10, 10, 10]])
     it(`ignores ${fetches.length} deliveries to another group just after the consumer has left`, () => {
       const scenario = new ConsumerScenario('kafkajs').publish(10).start().fetch(0).commit(10);
