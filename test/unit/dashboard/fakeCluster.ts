@@ -108,7 +108,9 @@ class FakeReading implements Reading {
         await nextTurn();
       }
       if (this.ranges.some(({ until }) => until === undefined)) return;
-      if (this.#open) for (const range of this.ranges) this.#handlers.onEnd?.(range);
+      // Tests of lag set end offsets without storing records. Such a range must not count as read.
+      if (this.#open && this.#options.isPipelined)
+        for (const range of this.ranges) this.#handlers.onEnd?.(range);
       await this.close();
     });
     return this.#deliveryQueue;
