@@ -20,6 +20,7 @@ import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
 import { isJsonBytes } from '../../messages/jsonScanner.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
+import type { MessageOverrides } from '../../messages/messageOverrides.ts';
 import {
   type MessageParseResult,
   type ParsedMessage,
@@ -36,6 +37,7 @@ export interface LineMessage extends MessageToSend {
 }
 
 export interface MessageReaderOptions {
+  readonly overrides?: MessageOverrides | undefined;
   /** Undefined for a stream, such as standard input. */
   readonly fileName: string | undefined;
   /** If undefined, the format is detected. With `json`, each item must be in the message format. */
