@@ -15,6 +15,7 @@ import {
   isMessageArray,
   maxSampleLines,
 } from '../../messages/fileLayout.ts';
+import type { InputFormat } from '../../messages/inputFormat.ts';
 import { findJsonError, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
 import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
 import { isJsonBytes } from '../../messages/jsonScanner.ts';
@@ -41,7 +42,7 @@ export interface MessageReaderOptions {
   /** Undefined for a stream, such as standard input. */
   readonly fileName: string | undefined;
   /** If undefined, the format is detected. With `json`, each item must be in the message format. */
-  readonly format?: 'json' | 'csv' | 'text' | undefined;
+  readonly format?: InputFormat | undefined;
   /** If false, a file that is neither JSON nor CSV is rejected. Otherwise, each of its lines is a value. */
   readonly allowsText: boolean;
   /** If true, the same input was read before, so values are not checked for valid JSON again. */
@@ -51,6 +52,8 @@ export interface MessageReaderOptions {
   readonly l10n: Localizer;
   /** Called at most once for each kind of warning. */
   onWarning(text: string): void;
+  /** Called once before the first message, with the detected or chosen format. */
+  onFormat?(format: InputFormat): void;
 }
 
 const maxBatchMessages = 2000;

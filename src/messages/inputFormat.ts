@@ -1,0 +1,34 @@
+/** The formats in which a file or a stream of messages can be read. */
+
+/** The other tools whose files can be published, by the name that `--format` takes. */
+export const toolNames = {
+  kcat: 'kcat',
+  rpk: 'rpk',
+  kaf: 'kaf',
+  kafkactl: 'kafkactl',
+  kafbat: 'Kafbat UI',
+  akhq: 'AKHQ',
+  'redpanda-console': 'Redpanda Console',
+  confluent: 'Confluent for VS Code',
+} as const;
+
+export type ToolFormat = keyof typeof toolNames;
+
+/**
+ * - `json`: each JSON item is a message with the fields of Eddy's export.
+ * - `values`: each JSON item is sent whole.
+ * - `text`: each line is a value.
+ */
+export type InputFormat = 'json' | 'values' | 'csv' | 'text' | ToolFormat;
+
+export const inputFormats: readonly InputFormat[] = [
+  'json',
+  'values',
+  'csv',
+  'text',
+  ...(Object.keys(toolNames) as ToolFormat[]),
+];
+
+export function isToolFormat(format: string | undefined): format is ToolFormat {
+  return format !== undefined && Object.hasOwn(toolNames, format);
+}
