@@ -2,6 +2,7 @@
  * The `publish` command: sends the messages of a file or of standard input, in order. It validates a whole
  * file before it sends the first message. It stops at the first failure and reports it.
  */
+
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { UsageError } from '../base/errors.ts';
@@ -17,7 +18,8 @@ import {
 import { MissingEncoderError } from '../client/produce/payloadEncoders.ts';
 import { loadPublishEncoders } from '../client/produce/publishEncoders.ts';
 import { createShapeWarner, maxComparedMessages } from '../client/produce/shapeWarner.ts';
-import { checkLimits, fetchTopicLimits } from '../client/produce/topicLimits.ts';
+import { createTimestampWarner, withoutTimestamps } from '../client/produce/timestampWarner.ts';
+import { checkLimits, fetchTopicLimits, type TopicLimits } from '../client/produce/topicLimits.ts';
 import { describeKafkaError } from '../connection/failure.ts';
 import { FileSyntaxError, LineError } from '../messages/lineError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
@@ -37,6 +39,10 @@ interface Publishing extends PublishTarget {
   readonly publisher: StreamPublisher;
   readonly interrupt: AbortController;
   readonly shapeWarner: Promise<(batch: readonly LineMessage[]) => void>;
+  /** Returns undefined if the cluster is unreachable. The result is cached. */
+  loadLimits(): Promise<TopicLimits | undefined>;
+  /** Removes the timestamps for `--timestamp now`, or else warns about them. */
+  prepareTimestamps(batch: readonly LineMessage[]): Promise<readonly LineMessage[]>;
   /** The topics that existed before, if known. */
   readonly topicNames: Promise<readonly string[] | undefined>;
 }
@@ -54,6 +60,7 @@ const interruptedExitCode = 130;
 const options = {
   'keep-partition': { type: 'boolean', default: false },
   format: { type: 'string' },
+  timestamp: { type: 'string' },
   ...schemaOptions,
   'key-format': { type: 'string' },
   'value-format': { type: 'string' },
@@ -69,6 +76,8 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const query = { topic, file: file === '-' ? undefined : file, keepsPartition: values['keep-partition'] };
   const format =
     values.format === undefined ? undefined : parseFormat(values.format, ['json', 'csv', 'text']);
+  if (values.timestamp !== undefined && values.timestamp !== 'now')
+    throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   const onImplicitRegistry = isRegistryImplicit(values) ? printError : undefined;
   return await withCluster(values, async (service, registry) => {
@@ -89,11 +98,12 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     );
     const interrupt = new AbortController();
     const publisher = new StreamPublisher(service, query, interrupt.signal);
-    const publishing = { ...query, reading, publisher, interrupt, shapeWarner, topicNames };
+    const checks = createTopicChecks(service, topic, values.timestamp === 'now');
+    const publishing = { ...query, ...checks, reading, publisher, interrupt, shapeWarner, topicNames };
     if (fileName === undefined) return await publish(publishing);
     let validated: ValidatedFile;
     try {
-      validated = await validateFile(service, fileName, publishing);
+      validated = await validateFile(fileName, publishing);
     } catch (error) {
       if (!(error instanceof LineError)) throw error;
       printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
@@ -104,18 +114,43 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   });
 }
 
+function createTopicChecks(
+  service: ClusterService,
+  topic: string,
+  usesCurrentTime: boolean,
+): Pick<Publishing, 'loadLimits' | 'prepareTimestamps'> {
+  let limits: Promise<TopicLimits | undefined> | undefined;
+  let warn: ((batch: readonly LineMessage[]) => void) | undefined;
+  const loadLimits = (): Promise<TopicLimits | undefined> => {
+    limits ??= fetchTopicLimits(service, topic).catch(() => undefined);
+    return limits;
+  };
+  return {
+    loadLimits,
+    async prepareTimestamps(batch) {
+      if (batch.every(({ timestamp }) => timestamp === undefined)) return batch;
+      if (usesCurrentTime) return withoutTimestamps(batch);
+      warn ??= createTimestampWarner({
+        retentionMs: (await loadLimits())?.retentionMs,
+        nowMs: Date.now(),
+        l10n: englishLocalizer,
+        onWarning: (line, text) =>
+          printError(`warning: line ${line}: ${text} To use the current time, add --timestamp now.`),
+      });
+      warn(batch);
+      return batch;
+    },
+  };
+}
+
 /**
  * Validates all messages, and queues them in the publisher if they fit.
  * @throws {LineError} for the first invalid message
  */
-async function validateFile(
-  service: ClusterService,
-  fileName: string,
-  publishing: Publishing,
-): Promise<ValidatedFile> {
-  const { topic, keepsPartition, reading, publisher } = publishing;
+async function validateFile(fileName: string, publishing: Publishing): Promise<ValidatedFile> {
+  const { keepsPartition, reading, publisher } = publishing;
   // An invalid file is reported even if the cluster is unreachable. Sending reports the cluster.
-  const limits = await fetchTopicLimits(service, topic).catch(() => undefined);
+  const limits = await publishing.loadLimits();
   let firstMessages: LineMessage[] = [];
   let isQueued = true;
   let messageCount = 0;
@@ -123,7 +158,8 @@ async function validateFile(
     if (limits !== undefined) for (const message of batch) checkLimits(message, limits, keepsPartition);
     messageCount += batch.length;
     showProgress(() => `validated ${formatMessageCount(messageCount)}, none sent yet`);
-    isQueued &&= publisher.hold(batch);
+    const prepared = await publishing.prepareTimestamps(batch);
+    isQueued &&= publisher.hold(prepared);
     if (isQueued && firstMessages.length < maxComparedMessages) firstMessages = firstMessages.concat(batch);
   }
   if (isQueued) (await publishing.shapeWarner)(firstMessages);
@@ -159,7 +195,7 @@ async function sendInput(publishing: Publishing): Promise<LineError | undefined>
   try {
     for await (const batch of readMessageBatches(terminal?.chunks ?? input, reading)) {
       warnAboutShape(batch);
-      await publisher.add(batch);
+      await publisher.add(await publishing.prepareTimestamps(batch));
       if (publisher.failure !== undefined) break;
     }
   } catch (error) {
@@ -208,6 +244,8 @@ async function publish(publishing: Publishing, validated?: ValidatedFile): Promi
   if (interrupt.signal.aborted && validated !== undefined)
     printError(`interrupted after ${formatMessageCount(sent, validated.messageCount)}`);
   await writeStdout(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);
+  if (publisher.sentTombstones > 0)
+    printError(`tombstones (null values): ${publisher.sentTombstones} of ${sent}`);
   if (interrupt.signal.aborted) return interruptedExitCode;
   if (failure !== undefined && failure.line === undefined) return isWrongTopic(failure) ? 2 : 3;
   return failure === undefined && lineError === undefined ? 0 : 1;

@@ -42,6 +42,7 @@ interface NumberedBatch {
   readonly messages: PackedMessages;
   /** The line number of each message. */
   readonly lines: number[];
+  readonly tombstoneIndexes: number[];
 }
 
 export class StreamPublisher {
@@ -56,6 +57,8 @@ export class StreamPublisher {
   #hasEnded = false;
   /** The number of acknowledged messages. */
   sent = 0;
+  /** The number of tombstones among the acknowledged messages. */
+  sentTombstones = 0;
   /** The first failure or cancellation. Nothing is sent after it. */
   failure: StreamPublishFailure | undefined;
 
@@ -106,10 +109,11 @@ export class StreamPublisher {
     let batch = this.#queue.at(-1);
     for (const message of messages) {
       if (batch === undefined || batch.messages.sizeBytes >= maxBatchBytes) {
-        batch = { messages: new PackedMessages(), lines: [] };
+        batch = { messages: new PackedMessages(), lines: [], tombstoneIndexes: [] };
         this.#queue.push(batch);
       }
       batch.messages.add(message, this.#target.keepsPartition ? message.partition : undefined);
+      if (message.value === null) batch.tombstoneIndexes.push(batch.lines.length);
       batch.lines.push(message.line);
     }
   }
@@ -137,7 +141,7 @@ export class StreamPublisher {
     clearTimeout(timer);
   }
 
-  async #sendBatch({ messages, lines }: NumberedBatch): Promise<void> {
+  async #sendBatch({ messages, lines, tombstoneIndexes }: NumberedBatch): Promise<void> {
     if (this.#signal?.aborted) {
       this.failure = { error: cancelledError(), line: undefined, first: 0, last: 0, sent: 0 };
       return;
@@ -145,10 +149,12 @@ export class StreamPublisher {
     try {
       await this.#service.producePacked(this.#target.topic, messages, { signal: this.#signal });
       this.sent += messages.count;
+      this.sentTombstones += tombstoneIndexes.length;
     } catch (thrown) {
       const { acknowledged = [], record = -1 } = thrown instanceof SendError ? thrown : {};
       const sent = acknowledged.filter(Boolean).length;
       this.sent += sent;
+      this.sentTombstones += tombstoneIndexes.filter((index) => acknowledged[index]).length;
       const [first, last] = [lines[0] ?? 0, lines.at(-1) ?? 0];
       this.failure = { error: toKafkaError(thrown), line: lines[record], first, last, sent };
     }

@@ -2,8 +2,10 @@
  * Parses the values of `from`, `partitions`, `every`, `headers`, `@partition`, `@timestamp` and `@acks`. It
  * is lenient in the same cases as "Tools for Apache Kafka".
  */
+
 import { parseDuration } from '../base/duration.ts';
 import { findSimilarName } from '../base/findSimilarName.ts';
+import { parseDate } from '../base/parseDate.ts';
 import {
   createProblem,
   type KafkaFileProblem,
@@ -148,7 +150,7 @@ export function readPartition(text: string): ValueOrProblem<number> {
  */
 export function readTimestamp(text: string): ValueOrProblem<number> {
   const isDate = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d))?$/.test(text);
-  const timestamp = /^\d+$/.test(text) ? Number(text) : isDate ? Date.parse(text) : Number.NaN;
+  const timestamp = /^\d+$/.test(text) ? Number(text) : isDate ? parseDate(text) : Number.NaN;
   if (Number.isSafeInteger(timestamp)) {
     return { value: timestamp };
   }

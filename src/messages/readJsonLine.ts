@@ -2,7 +2,9 @@
  * Reads a message in the format of `jsonLine.ts` from UTF-8 bytes. Only the members that need a conversion
  * are parsed. Other keys and values share the memory of the input.
  */
+
 import { isObject } from '../base/isObject.ts';
+import { parseDate } from '../base/parseDate.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { isDecodingOfHeader } from './formats/headers.ts';
 import { jsonChecksum } from './jsonChecksum.ts';
@@ -207,8 +209,13 @@ function parseTimestamp(timestamp: unknown): number | undefined {
   if (timestamp === undefined) return undefined;
   if (timestamp === null) return -1;
   const time =
-    typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp) ? Date.parse(timestamp) : timestamp;
+    typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp) ? parseDate(timestamp) : timestamp;
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
+  if (typeof timestamp === 'string' && Number.isNaN(time))
+    throw new InvalidMessageError(
+      'The timestamp {0} is not a valid date. Check the month, day and time.',
+      timestamp.slice(0, 40),
+    );
   throw new InvalidMessageError('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');
 }
 

@@ -1,5 +1,7 @@
 /** Parses and formats times for the Messages view. */
+
 import { parseTimeAgo } from '../../src/base/duration.ts';
+import { parseDate } from '../../src/base/parseDate.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { fromTimeParts, toTimeParts } from '../timeZone.ts';
 
@@ -16,7 +18,7 @@ export function parseTime(text: string, now: number): number | undefined {
   }
   const hasZone = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d)$/.test(trimmed);
   if (hasZone) {
-    const time = Date.parse(trimmed);
+    const time = parseDate(trimmed);
     return Number.isNaN(time) ? undefined : time;
   }
   return parseLocalTime(trimmed, now);

@@ -1,8 +1,10 @@
 /**
  * Parses the value of `--from` and `--to`: `earliest`, `latest`, an offset, a time, or the newest N messages.
  */
+
 import { parseTimeAgo } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
+import { parseDate } from '../../base/parseDate.ts';
 
 export type ReadPosition =
   | { readonly kind: 'earliest' | 'latest' }
@@ -47,16 +49,8 @@ function parseTime(text: string, now: number): number | undefined {
     /^(\d{4}-\d\d-\d\d)?(?:(?:^|[T ])(\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:?\d\d)?)?$/.exec(text) ??
     [];
   if (date === undefined && clock === undefined) return undefined;
-  const time = Date.parse(`${date ?? today(now)}T${clock ?? '00:00'}${zone}`);
-  return Number.isNaN(time) || (date !== undefined && !isValidDate(date)) ? undefined : time;
-}
-
-/**
- * JavaScript accepts February 30 and treats it as March 2. To detect this, the date is parsed, formatted
- * again and compared with the input.
- */
-function isValidDate(date: string): boolean {
-  return new Date(`${date}T00:00Z`).toISOString().startsWith(date);
+  const time = parseDate(`${date ?? today(now)}T${clock ?? '00:00'}${zone}`);
+  return Number.isNaN(time) ? undefined : time;
 }
 
 function today(now: number): string {

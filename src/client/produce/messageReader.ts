@@ -60,7 +60,7 @@ const maxBatchMessages = 2000;
 const maxListedFields = 5;
 const noEncoders: PayloadEncoders = new Map();
 
-type WarningKind = 'json' | 'seconds' | 'fields' | 'edited' | 'rounded' | 'unchecked';
+type WarningKind = 'json' | 'fields' | 'edited' | 'rounded' | 'unchecked';
 
 /**
  * Yields the messages in batches.
@@ -256,16 +256,6 @@ class MessageReader {
         line,
       );
       this.#warn('unchecked', text);
-    }
-    const { timestamp = 0 } = message;
-    // As seconds, this range is 2001 to 2286. As milliseconds, it ends in April 1970.
-    if (timestamp >= 1e9 && timestamp < 1e10 && !this.#warnings.has('seconds')) {
-      const text = l10n.t(
-        'The timestamp {0} in line {1} seems to be in seconds. Kafka reads it as milliseconds, a date in 1970, so retention may delete the message soon. Multiply it by 1000.',
-        timestamp,
-        line,
-      );
-      this.#warn('seconds', text);
     }
   }
 

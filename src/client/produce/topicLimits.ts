@@ -11,6 +11,8 @@ export interface TopicLimits {
   readonly partitionCount: number | undefined;
   /** True if the topic does not exist, and the brokers do not create topics automatically. */
   readonly mustBeCreated: boolean;
+  /** Undefined if it is unknown or unlimited, or does not depend on the timestamps that a producer sets. */
+  readonly retentionMs?: number | undefined;
 }
 
 /**
@@ -31,7 +33,28 @@ export async function fetchTopicLimits(service: ClusterService, topic: string): 
     requiresKey: find('cleanup.policy', 'log.cleanup.policy')?.includes('compact') === true,
     partitionCount,
     mustBeCreated: partitionCount === undefined && find('auto.create.topics.enable') === 'false',
+    retentionMs: readRetentionMs(find),
   };
+}
+
+/** In the order of precedence. */
+const retentionUnitsMs = {
+  'retention.ms': 1,
+  'log.retention.ms': 1,
+  'log.retention.minutes': 60_000,
+  'log.retention.hours': 3_600_000,
+};
+
+function readRetentionMs(
+  find: (...names: readonly string[]) => string | null | undefined,
+): number | undefined {
+  if (!find('cleanup.policy', 'log.cleanup.policy')?.includes('delete')) return undefined;
+  if (find('message.timestamp.type', 'log.message.timestamp.type') === 'LogAppendTime') return undefined;
+  for (const [name, unitMs] of Object.entries(retentionUnitsMs)) {
+    const value = find(name);
+    if (value) return Number(value) < 0 ? undefined : Number(value) * unitMs;
+  }
+  return undefined;
 }
 
 /** @throws {LineError} if the topic would reject the message */

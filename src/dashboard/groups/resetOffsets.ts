@@ -1,4 +1,5 @@
 /** The Reset Offsets dialog. It prompts for the new position, shows a preview and applies it. */
+import { parseDate } from '../../base/parseDate.ts';
 import type { ResetRow, ResetTarget } from '../../client/groups/offsetReset.ts';
 import { applyReset, previewReset } from '../../client/groups/previewReset.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
@@ -73,9 +74,9 @@ async function promptForResetTarget(host: HostDialogs, title: string): Promise<R
     case 'time': {
       const prompt = l10n.t('Date and time, for example {0}', new Date().toISOString());
       const validate = (text: string) =>
-        Number.isNaN(Date.parse(text)) ? l10n.t('Enter a valid date and time.') : undefined;
+        Number.isNaN(parseDate(text)) ? l10n.t('Enter a valid date and time.') : undefined;
       const result = await promptText(host, { prompt, value: new Date().toISOString(), validate }, position);
-      return toResetTarget(result, (text) => ({ kind: 'time', timestamp: Date.parse(text) }));
+      return toResetTarget(result, (text) => ({ kind: 'time', timestamp: parseDate(text) }));
     }
     case 'offset': {
       const validate = integerValidator(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));

@@ -1,8 +1,11 @@
 /** The `publish` tool: validates all messages, and then sends them. */
+
 import { z } from 'zod';
 import { errorMessage } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { SendError } from '../../client/produce/sendError.ts';
 import { createShapeWarner } from '../../client/produce/shapeWarner.ts';
+import { createTimestampWarner } from '../../client/produce/timestampWarner.ts';
 import { checkLimits, fetchTopicLimits } from '../../client/produce/topicLimits.ts';
 import { LineError } from '../../messages/lineError.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
@@ -47,6 +50,12 @@ export const publishTool = defineTool({
     const onWarning = (index: number, text: string) =>
       warnings.push(`messages[${index}]: ${toArgumentNames(text)}`);
     (await createShapeWarner(service, registry, topic, onWarning, root))(messages);
+    createTimestampWarner({
+      retentionMs: limits.retentionMs,
+      nowMs: Date.now(),
+      l10n: englishLocalizer,
+      onWarning: (index, text) => onWarning(index, `${text} To use the current time, omit timestamp.`),
+    })(messages);
     const mark = await capturePublishMark(service);
     const sent = await service.produce(messages, { signal }).catch((error: unknown) => {
       const indexes = groupByOutcome(error, messages.length);

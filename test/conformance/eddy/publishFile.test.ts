@@ -45,6 +45,25 @@ describe('eddy publish with a file', () => {
     ]);
   });
 
+  it('warns about expired timestamps, replaces them on request, and counts tombstones', async () => {
+    const [topic, copy] = [
+      await createTopic({ 'retention.ms': '-1' }),
+      await createTopic({ 'retention.ms': '7200000' }),
+    ];
+    const text = 'key,value,timestamp\na,1,2020-05-01\nb,,2020-05-01\n';
+    const tombstoneNote = 'eddy: tombstones (null values): 1 of 2\n';
+    assert.equal((await publish(topic, 'a.csv', text)).stderr, tombstoneNote);
+    assert.equal((await publish(copy, 'a.csv', text, '--timestamp', 'now')).stderr, tombstoneNote);
+    assert.equal(
+      outputLines(await run(['read', copy, '--from', '2021-01-01', '--format', 'json'])).length,
+      2,
+    );
+    const { stdout, stderr } = await publish(copy, 'a.csv', text);
+    assert.equal(stdout, `2 messages sent to ${copy}\n`);
+    assert.match(stderr, /^eddy: warning: line 2: .* retention of 2 h.* --timestamp now/);
+    assert.equal((await publish(copy, 'a.csv', text, '--timestamp', 'today')).code, 2);
+  });
+
   it('reports that it has created a topic, and names a similar one', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);

@@ -74,13 +74,6 @@ describe('message files in JSON', () => {
     for (const text of ['{"a":1}\n', '{\n"a":1\n}', '{"a":1}\n{"a"', '1\n2', ''])
       assert.equal(splitJsonLines(text), undefined);
   });
-
-  it('warns once about timestamps in seconds', async () => {
-    const line = (timestamp: number) => `{"timestamp":${timestamp},"value":"a"}\n`;
-    assert.match(await readWarnings('a.jsonl', line(1790000000).repeat(2)), /^.* line 1 .* in seconds.*$/);
-    assert.match(await readWarnings('a.csv', 'timestamp,value\n1790000000,a'), /line 2 .* in seconds/);
-    assert.equal(await readWarnings('a.jsonl', line(1790000000000) + line(1000)), '');
-  });
 });
 
 describe('messages with an extra field', () => {
