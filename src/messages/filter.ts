@@ -11,6 +11,9 @@ import { type DecodedPayload, decodedText } from './decoded.ts';
 import type { EvaluationFailure } from './evaluationFailure.ts';
 import { compileExpression } from './expression.ts';
 import type { StoredRecord } from './message.ts';
+import { mayBeEscaped, resolveOptionalEscapes } from './prefilter/jsonEscapes.ts';
+
+type TextTest = (text: string) => boolean;
 
 const maxSearchedBytes = 1024 * 1024;
 
@@ -46,7 +49,7 @@ export function compileFilter({ text, mode, matchCase }: MessageFilter): Compile
   }
   switch (mode) {
     case 'text':
-      return { test: matchCase ? contains(text) : containsIgnoringCase(text.toLowerCase()) };
+      return { test: compileText(text, matchCase) };
     case 'regex':
       return compileRegex(text, matchCase);
     case 'expression':
@@ -54,18 +57,28 @@ export function compileFilter({ text, mode, matchCase }: MessageFilter): Compile
   }
 }
 
-function contains(needle: string): RecordTest {
-  return (record) => matchesAnyField(record, (text) => text.includes(needle));
+function compileText(text: string, matchCase: boolean): RecordTest {
+  const lowerText = text.toLowerCase();
+  const contains: TextTest = matchCase
+    ? (field) => field.includes(text)
+    : (field) => field.toLowerCase().includes(lowerText);
+  const test = mayBeEscaped(text) ? alsoUnescaped(contains) : contains;
+  return (record) => matchesAnyField(record, test);
 }
 
-function containsIgnoringCase(needle: string): RecordTest {
-  return (record) => matchesAnyField(record, (text) => text.toLowerCase().includes(needle));
+function alsoUnescaped(test: TextTest): TextTest {
+  return (text) => {
+    if (test(text)) return true;
+    const unescaped = resolveOptionalEscapes(text);
+    return unescaped.length < text.length && test(unescaped);
+  };
 }
 
 function compileRegex(text: string, matchCase: boolean): CompiledFilter {
   try {
     const regex = RE2JS.compile(text, matchCase ? 0 : RE2JS.CASE_INSENSITIVE);
-    return { test: (record) => matchesAnyField(record, (field) => regex.test(field)) };
+    const test = alsoUnescaped((field) => regex.test(field));
+    return { test: (record) => matchesAnyField(record, test) };
   } catch (error) {
     const message = errorMessage(error);
     return {
@@ -75,10 +88,7 @@ function compileRegex(text: string, matchCase: boolean): CompiledFilter {
 }
 
 /** Tests the value, the key, and the name and value of each header. */
-function matchesAnyField(
-  { key, value, headers, decoded }: StoredRecord,
-  test: (text: string) => boolean,
-): boolean {
+function matchesAnyField({ key, value, headers, decoded }: StoredRecord, test: TextTest): boolean {
   return (
     (value !== null && test(searchedText(value, decoded?.value))) ||
     (key !== null && test(searchedText(key, decoded?.key))) ||

@@ -11,6 +11,22 @@ const shortEscapes: ReadonlyMap<number | undefined, number> = new Map(
   Array.from('"\\/bfnrt', (letter, index) => [letter.charCodeAt(0), '"\\/\b\f\n\r\t'.charCodeAt(index)]),
 );
 
+/**
+ * Returns true if a common JSON writer escapes a character of the text: Python does so for all beyond ASCII, Go
+ * for `&`, and PHP for `/`. A text search for other texts, such as IDs, skips the escapes to save time.
+ */
+export function mayBeEscaped(text: string): boolean {
+  return /[^\w .,:@-]/.test(text);
+}
+
+/** Resolves `\uXXXX` and `\/`. The text does not have to be valid JSON. */
+export function resolveOptionalEscapes(text: string): string {
+  if (!text.includes('\\')) return text;
+  return text.replace(/\\\\|(?:\\u[\da-fA-F]{4}|\\\/){1,1000}/g, (escapes) =>
+    escapes === '\\\\' ? escapes : JSON.parse(`"${escapes}"`),
+  );
+}
+
 export class JsonEscapes {
   readonly #codeUnits: ReadonlySet<number | undefined>;
 

@@ -2,6 +2,7 @@
 import { parseExpression } from '../expression.ts';
 import { type CelNode, childNodes, rootVariable } from '../expressionTree.ts';
 import type { MessageFilter } from '../filter.ts';
+import { mayBeEscaped } from './jsonEscapes.ts';
 import { findRegexLiterals } from './regexLiterals.ts';
 import type { SearchedText } from './textSearcher.ts';
 
@@ -10,7 +11,7 @@ export type SearchedPart = 'key' | 'value' | 'headers';
 export interface RequiredText extends SearchedText {
   /** Undefined if the text can be in any part. */
   readonly part?: SearchedPart;
-  /** True if the filter parses the part as JSON. */
+  /** True if the filter resolves JSON escapes. */
   readonly isJson?: boolean;
   /** True if the filter reads a field, which fails unless the part is an object. */
   readonly readsField?: boolean;
@@ -39,8 +40,11 @@ const roundedDigits = '9999';
 export function findRequiredTexts({ text, mode, matchCase }: MessageFilter): readonly TextAlternatives[] {
   if (text.trim() === '') return [];
   if (mode === 'expression') return analyze(parseExpression(text), messageVariables);
-  if (mode === 'regex') return toConditions(findRegexLiterals(text, !matchCase));
-  return [[{ text: matchCase ? text : text.toLowerCase(), ignoresCase: !matchCase }]];
+  if (mode === 'regex')
+    return toConditions(findRegexLiterals(text, !matchCase).map((literal) => ({ ...literal, isJson: true })));
+  return [
+    [{ text: matchCase ? text : text.toLowerCase(), ignoresCase: !matchCase, isJson: mayBeEscaped(text) }],
+  ];
 }
 
 function analyze(node: CelNode, variables: Variables): readonly TextAlternatives[] {
