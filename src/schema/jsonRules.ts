@@ -64,10 +64,24 @@ export function valueRule<Value>(
   return { schema, check: (node, name) => (isValid(node) ? [] : mismatchAt(node, name, expected)) };
 }
 
-export const boolean = valueRule<boolean>(
+/** Like `valueRule`, for a number or boolean. The message mentions quotes if the value has them. */
+function unquotedRule<Value>(
+  schema: SchemaKeywords,
+  isValid: (node: JsonNode) => boolean,
+  expected: LocalizableText,
+): JsonRule<Value> {
+  const withHint: LocalizableText = (l10n) => l10n.t('{0}, without quotes', expected(l10n));
+  const check: JsonRule['check'] = (node, name) => {
+    if (isValid(node)) return [];
+    return mismatchAt(node, name, node.type === 'string' ? withHint : expected);
+  };
+  return { schema, check };
+}
+
+export const boolean = unquotedRule<boolean>(
   { type: 'boolean' },
   (node) => node.type === 'boolean',
-  (l10n) => l10n.t('true or false, without quotes'),
+  (l10n) => l10n.t('true or false'),
 );
 
 export const onlyTrue = valueRule<true>(
@@ -77,11 +91,11 @@ export const onlyTrue = valueRule<true>(
 );
 
 export function integer(min: number, max: number): JsonRule<number> {
-  return valueRule(
+  return unquotedRule(
     { type: 'integer', minimum: min, maximum: max },
     (node) =>
       node.type === 'number' && Number.isInteger(node.value) && node.value >= min && node.value <= max,
-    (l10n) => l10n.t('a whole number from {0} to {1}, without quotes', min, max),
+    (l10n) => l10n.t('a whole number from {0} to {1}', min, max),
   );
 }
 

@@ -1,5 +1,7 @@
 /** Flattens YAML to settings as Spring does: `a: {b: [c, d]}` becomes `a.b = c,d`. */
-import type { Document as YamlDocument } from 'yaml';
+import type { ErrorCode, Document as YamlDocument } from 'yaml';
+import { describeYamlError } from '../../base/describeYamlError.ts';
+import { englishLocalizer, type LocalizableText } from '../../base/localizer.ts';
 import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 
 /** Mapping keys and list indexes. */
@@ -10,9 +12,11 @@ export class YamlSyntaxError extends Error {
   /** The file name without its folder. */
   readonly file: string;
   readonly line: number;
+  readonly describe: LocalizableText;
 
-  constructor(message: string, file: string, line: number) {
-    super(message);
+  constructor(describe: LocalizableText, file: string, line: number) {
+    super(describe(englishLocalizer));
+    this.describe = describe;
     this.file = file;
     this.line = line;
   }
@@ -27,16 +31,20 @@ export async function readYaml({ name, text }: ConfigFile): Promise<readonly Con
   const normalizedText = normalizeIndentation(text);
   const documents = parseAllDocuments(normalizedText, options);
   if (!Array.isArray(documents)) return [new Map()];
-  const fail = (message: string, offset: number): never => {
+  const fail = (code: ErrorCode, offset: number): never => {
     const { line, col } = lineCounter.linePos(offset);
-    throw new YamlSyntaxError(`${message} at line ${line}, column ${col}`, name, line);
+    throw new YamlSyntaxError(
+      (l10n) => l10n.t('Invalid YAML at line {0}, column {1}. {2}', line, col, describeYamlError(code, l10n)),
+      name,
+      line,
+    );
   };
   return documents.map((document) => {
     const error = document.errors.find((candidate) => !isFilteredByMaven(normalizedText, candidate));
-    if (error !== undefined) fail(withoutContent(error.message), error.pos[0]);
+    if (error !== undefined) fail(error.code, error.pos[0]);
     visit(document, {
       Alias: (_, alias) => {
-        if (alias.resolve(document) === undefined) fail('Unresolved alias', alias.range?.[0] ?? 0);
+        if (alias.resolve(document) === undefined) fail('BAD_ALIAS', alias.range?.[0] ?? 0);
       },
     });
     const settings = new Map<string, SettingValue>();
@@ -47,11 +55,6 @@ export async function readYaml({ name, text }: ConfigFile): Promise<readonly Con
     });
     return settings;
   });
-}
-
-/** Removes the source line and the offending token from the library's message. */
-function withoutContent(message: string): string {
-  return message.replace(/ at line \d+, column \d+:\n.*$/s, '').replace(/: .*$/s, '');
 }
 
 /** Text that is copied from web pages is often indented with non-breaking spaces. */

@@ -1,6 +1,7 @@
 /** Loads the services of Compose files, with their variables, anchors, `include` and `extends` resolved. */
 import { dirname, join, resolve } from 'node:path';
 import type * as Yaml from 'yaml';
+import { describeYamlError } from '../../base/describeYamlError.ts';
 import { isObject } from '../../base/isObject.ts';
 import {
   type Attributes,
@@ -160,10 +161,10 @@ class ServiceLoader {
     if (error !== undefined)
       throw new ComposeError((l10n) =>
         l10n.t(
-          '{0}:{1}: invalid YAML ({2}).',
+          '{0}:{1}: invalid YAML. {2}',
           name,
           text.slice(0, error.pos[0]).split('\n').length,
-          error.code,
+          describeYamlError(error.code, l10n),
         ),
       );
     try {

@@ -44,10 +44,7 @@ describe('checkClusterFile', () => {
   it('translates every part of a message', async () => {
     assert.deepEqual(
       (await check('{ "topic": {}, "terminalVariables": 1 }', marking)).map(({ message }) => message),
-      [
-        '<Unknown key "topic". <Did you mean "topics"?>>',
-        '<"terminalVariables" must be <true or false, without quotes>.>',
-      ],
+      ['<Unknown key "topic". <Did you mean "topics"?>>', '<"terminalVariables" must be <true or false>.>'],
     );
   });
 });

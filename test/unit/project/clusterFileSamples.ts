@@ -42,7 +42,7 @@ export const invalidClusterFiles: readonly (readonly [content: unknown, message:
   [[], /^The file must be an object/],
   [{ topic: {} }, /^Unknown key "topic"\. Did you mean "topics"\?$/],
   [{ constructor: 1 }, /^Unknown key "constructor"\. The allowed keys are: brokers, port,/],
-  [{ brokers: 10 }, /^"brokers" must be a whole number from 1 to 9/],
+  [{ brokers: 10 }, /^"brokers" must be a whole number from 1 to 9\.$/],
   [{ port: '9092' }, /without quotes/],
   [{ configs: { a: ['b'] } }, /^"configs\.a" must be a string, a number or a boolean/],
   [{ topics: ['orders'] }, /^"topics" must be an object such as/],

@@ -91,7 +91,7 @@ async function openOrNotify(
     );
     void showFileMessage('warning', [notFoundMessage, ...importMessages].join(' '), { uri });
   } catch (error) {
-    const reason = errorMessage(error);
+    const reason = error instanceof YamlSyntaxError ? error.describe(vscode.l10n) : errorMessage(error);
     // The error can be in a base file or an imported file.
     const location = error instanceof YamlSyntaxError ? error : { file, line: 1 };
     const message = vscode.l10n.t('Cannot read {0}: {1}', location.file, reason);

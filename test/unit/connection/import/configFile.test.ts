@@ -325,7 +325,7 @@ spring.config: { activate.on-profile: prod, import: prod.properties }
   it('rejects invalid YAML without quoting a possible password', async () => {
     for (const value of ['*hidden', '|hidden', '|5 hidden', '"hidden', '"a" hidden', '`hidden']) {
       await assert.rejects(readCandidates(yml(`a: 1\npassword: ${value}\nb: 2\n`)), (error: Error) => {
-        assert.match(error.message, /^\w.* at line \d, column \d+$/);
+        assert.match(error.message, /^Invalid YAML at line \d, column \d+\. [A-Z].+\.$/);
         assert.doesNotMatch(error.message, /hidden/);
         return true;
       });

@@ -255,7 +255,12 @@ services:
     '',
   );
   for (const [title, text, message] of [
-    ['invalid YAML', 'services:\n  a: "hunter2\n', /compose\.yaml:\d: invalid YAML \(\w+\)\.$/],
+    [
+      'invalid YAML',
+      'services:\n  a: "hunter2\n',
+      /compose\.yaml:\d: invalid YAML\. A closing quote[a-z ,]+\.$/,
+    ],
+    ['a YAML key without a colon', 'services:\n  a: 1\n  b\n  c: 2\n', /:3: invalid YAML\. .*colon/],
     ['an alias without an anchor', 'services: *missing', /alias has no anchor/],
     [
       'a file without a broker',
