@@ -99,6 +99,7 @@ function createTopicDecoding(
     teamChoices,
     override,
     detects,
+    detectsConnectJson: query.format === 'text',
     l10n: englishLocalizer,
   });
   const report = (message: string): void => printError(query.isMultiTopic ? `${topic}: ${message}` : message);

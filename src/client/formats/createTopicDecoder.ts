@@ -7,9 +7,9 @@ import {
   type SchemaChoice,
   type TopicChoices,
 } from '../schemas/topicChoices.ts';
-import { RecordDecoder } from './recordDecoder.ts';
+import { type DecoderOptions, RecordDecoder } from './recordDecoder.ts';
 
-export interface TopicDecoderOptions {
+export interface TopicDecoderOptions extends Pick<DecoderOptions, 'detectsConnectJson'> {
   readonly registry: RegistryService | undefined;
   readonly teamChoices: TopicChoices;
   readonly l10n: Localizer;
@@ -43,6 +43,7 @@ export function createTopicDecoder(topic: string, options: TopicDecoderOptions):
     l10n,
     skipsLarge,
     decodesKnownHeaders,
+    detectsConnectJson: options.detectsConnectJson,
     choices: { key: choose('key'), value: choose('value') },
     headerFormats: (name) => choose(`header:${name}`)?.format,
     protoFolders: teamChoices,

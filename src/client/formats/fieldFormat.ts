@@ -1,5 +1,6 @@
 /** Holds the format of one field of a topic: its keys, its values, or the headers with one name. */
-import { isReadableText } from '../../messages/bytes.ts';
+import { asBuffer, isReadableText } from '../../messages/bytes.ts';
+import { namesLogicalType, startsLikeConnectJson } from '../../messages/formats/connectJson.ts';
 import { guessFormat, type PayloadTraits } from '../../messages/formats/detection.ts';
 import { parseReadFormat, type ReadFormat } from '../../messages/formats/readFormats.ts';
 
@@ -10,6 +11,7 @@ export interface NamedFormat {
   readonly isDetected: boolean;
 }
 
+const detectedConnectJson = toNamedFormat('connect-json', true);
 const sampleSize = 100;
 /** A full sample is renewed slowly, so that detection costs little and still follows a change of format. */
 const renewalsPerBatch = 5;
@@ -17,6 +19,8 @@ const renewalsPerBatch = 5;
 export class FieldFormat {
   /** True if the format is `auto`. */
   readonly detects: boolean;
+  /** True if `auto` includes `connect-json`. Each message contains its schema, so no sample is needed. */
+  readonly detectsConnectJson: boolean;
   #current: NamedFormat | undefined;
   #appliesToText = true;
   #sample: readonly PayloadTraits[] = [];
@@ -25,9 +29,10 @@ export class FieldFormat {
    * @param name the chosen format. Without a valid one, schemas decide.
    * @param knownName the format that `auto` selects without looking at a sample
    */
-  constructor(name: string | undefined, knownName?: string) {
+  constructor(name: string | undefined, knownName?: string, detectsConnectJson = false) {
     const isAuto = name === 'auto';
     this.detects = isAuto && knownName === undefined;
+    this.detectsConnectJson = this.detects && detectsConnectJson;
     this.#current = toNamedFormat(isAuto ? knownName : name, isAuto);
   }
 
@@ -38,6 +43,8 @@ export class FieldFormat {
 
   /** Returns undefined if no format applies to these bytes. */
   formatOf(bytes: Uint8Array): NamedFormat | undefined {
+    const isEnvelope = this.detectsConnectJson && startsLikeConnectJson(bytes, 0, bytes.length);
+    if (isEnvelope && namesLogicalType(asBuffer(bytes))) return detectedConnectJson;
     return this.#appliesToText || !isReadableText(bytes) ? this.#current : undefined;
   }
 

@@ -3,6 +3,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { isJsonFormat } from '../../messages/formats/readFormats.ts';
 import type { ReceivedRecord, StoredRecord } from '../../messages/message.ts';
 import { pickExampleRecord, toFreshExample } from '../../messages/shape/freshExample.ts';
 import { summarizeShape, type TopicShape, type TypeShape } from '../../messages/shape/topicShape.ts';
@@ -47,7 +48,7 @@ export async function loadTopicShape(
     if (sample.length === 0) return undefined;
     const sampleOther = (name: string) => sampleTopic(service, name, { readTimeoutMs: failureTimeoutMs });
     const [records, check] = await Promise.all([
-      decoder.decode(sample),
+      decoder.decode(sample).then((decoded) => decoded.map(withStoredJson)),
       // The check costs requests, and a comparison does not need it.
       avoidsFailed ? loadFailureCheck({ service, sample: sampleOther }, topic) : undefined,
     ]);
@@ -60,6 +61,16 @@ export async function loadTopicShape(
       .then(resolve, () => resolve(undefined))
       .finally(() => clearTimeout(timer));
   });
+}
+
+/** A new message must resemble the stored JSON, in which a date of Kafka Connect is a number. */
+function withStoredJson(record: StoredRecord): StoredRecord {
+  const { decoded } = record;
+  if (decoded === undefined) return record;
+  const [key, value] = [decoded.key, decoded.value].map((side) =>
+    isJsonFormat(side?.format) ? undefined : side,
+  );
+  return { ...record, decoded: { ...decoded, key, value } };
 }
 
 async function summarizeTopic(

@@ -4,6 +4,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ValueOrProblem } from '../../kafkaFile/syntax.ts';
 import { decodeLosslessText, isReadableText } from '../../messages/bytes.ts';
 import type { DecodedPayload } from '../../messages/decoded.ts';
+import { ConnectJsonDecoder } from '../../messages/formats/connectJson.ts';
 import { createFormatProblem, decodeToJson, isPlainFormat } from '../../messages/formats/decodeToJson.ts';
 import {
   findWindow,
@@ -11,19 +12,21 @@ import {
   type PayloadTraits,
   toPayloadTraits,
 } from '../../messages/formats/detection.ts';
-import type { ReadFormat } from '../../messages/formats/readFormats.ts';
+import { isJsonFormat, type ReadFormat } from '../../messages/formats/readFormats.ts';
 import { formatWindowedKey, splitWindowedKey, type WindowKind } from '../../messages/formats/windowedKey.ts';
 import { base64Json } from '../../messages/jsonLine.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
+import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { SchemaDecoder } from '../schemas/schemaDecoder.ts';
-import { FieldFormat } from './fieldFormat.ts';
+import { FieldFormat, type NamedFormat } from './fieldFormat.ts';
 import { decodeInternalRecord } from './internalTopics.ts';
 
 export interface PayloadDecoderOptions {
   readonly topic: string;
   readonly side: RecordSide;
   readonly format: string | undefined;
+  readonly detectsConnectJson: boolean | undefined;
   readonly schemas: SchemaDecoder;
   readonly l10n: Localizer;
 }
@@ -37,11 +40,16 @@ const maxSampledBytes = 1024 * 1024;
 
 export class PayloadDecoder {
   readonly #options: PayloadDecoderOptions;
+  readonly #connectJson = new ConnectJsonDecoder();
   readonly field: FieldFormat;
 
   constructor(options: PayloadDecoderOptions) {
     this.#options = options;
-    this.field = new FieldFormat(options.format, internalFormats.get(options.topic));
+    this.field = new FieldFormat(
+      options.format,
+      internalFormats.get(options.topic),
+      options.detectsConnectJson,
+    );
   }
 
   /** Updates the detected format. */
@@ -71,7 +79,12 @@ export class PayloadDecoder {
     const named = bytes === null ? undefined : this.field.formatOf(bytes);
     if (bytes === null || named === undefined || named.format.name === 'schema')
       return await this.#decodeWithSchema(record);
-    const decoded = await this.#decodeWithFormat(record, bytes, named.format);
+    const isJson = isJsonFormat(named.format.name);
+    // A schema also produces JSON, so `json` works for a topic of either kind.
+    if (isJson && this.#hasSchema(record)) return await this.#decodeWithSchema(record);
+    const decoded = isJson
+      ? this.#decodeJson(bytes, named)
+      : await this.#decodeWithFormat(record, bytes, named.format);
     if (named.isDetected && decoded?.json === undefined) return await this.#decodeWithSchema(record);
     return decoded && { ...decoded, format: named.name, isDetected: named.isDetected };
   }
@@ -85,6 +98,18 @@ export class PayloadDecoder {
   async #decodeWithSchema(record: ReceivedRecord): Promise<DecodedPayload | undefined> {
     const { schemas, side } = this.#options;
     return this.#hasSchema(record) ? await schemas.decode(record, side) : undefined;
+  }
+
+  #decodeJson(bytes: Uint8Array, { format, isDetected }: NamedFormat): DecodedPayload | undefined {
+    const text = decodeLosslessText(bytes) ?? '';
+    const json = format.name === 'connect-json' ? this.#connectJson.decode(text) : undefined;
+    if (json !== undefined) return { json };
+    if (isDetected) return undefined;
+    const { node } = parseJson(text);
+    if (node === undefined) return this.#toDecoded({ problem: createFormatProblem(format.name) });
+    // In an export, these would look like a tombstone and like text without quotes.
+    if (node.type === 'null' || node.type === 'string') return undefined;
+    return { json: printJson(node) };
   }
 
   async #decodeWithFormat(

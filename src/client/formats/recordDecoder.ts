@@ -16,6 +16,8 @@ export interface DecoderOptions extends SchemaDecoderOptions {
   readonly headerFormats?: HeaderFormats | undefined;
   /** If true, well-known headers are decoded even if `headerFormats` has no format for them. */
   readonly decodesKnownHeaders?: boolean;
+  /** If true, `auto` includes `connect-json`. Set it only for display, because scripts expect the stored JSON. */
+  readonly detectsConnectJson?: boolean | undefined;
   /** Skips large payloads to keep lists fast and small. `inspect` still decodes them. */
   readonly skipsLarge?: boolean;
 }
@@ -108,11 +110,12 @@ export class RecordDecoder {
   }
 
   #getDecoder({ topic }: Pick<ReceivedRecord, 'topic'>, side: RecordSide): PayloadDecoder {
-    const { choices, l10n } = this.#options;
+    const { choices, detectsConnectJson, l10n } = this.#options;
     this.#payloads[side] ??= new PayloadDecoder({
       topic,
       side,
       format: choices[side]?.format,
+      detectsConnectJson,
       schemas: this.schemas,
       l10n,
     });

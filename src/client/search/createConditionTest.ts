@@ -3,6 +3,7 @@
  * the decoder detects formats and loads schemas during the search.
  */
 import { isReadableText } from '../../messages/bytes.ts';
+import { namesLogicalType, startsLikeConnectJson } from '../../messages/formats/connectJson.ts';
 import { decodeToJson, isPlainFormat } from '../../messages/formats/decodeToJson.ts';
 import { decodeKnownHeader, isKnownHeader } from '../../messages/formats/headers.ts';
 import type { RangeTest } from '../../messages/prefilter/jsonEscapes.ts';
@@ -61,11 +62,12 @@ function createPayloadTest(
   const field = decoder.getFormat(topic, side);
   const testFormat = createFormatTest(search, field, side === 'value');
   const testSchemaData = createSchemaTest(search, side, decoder);
+  const testConnectJson = field.detectsConnectJson ? createConnectJsonTest(search) : never;
   const hasChosenSchema = decoder.schemas.hasChosenSchema(side);
   const hasFormat = field.current !== undefined;
   return (start, end) => {
     if (!hasChosenSchema && !mayStartFrame(bytes, start, end))
-      return testText(start, end) || testFormat(start, end);
+      return testText(start, end) || testFormat(start, end) || testConnectJson(start, end);
     // Data with a known schema is not detected as another format, except within a windowed key.
     return testSchemaData(start, end) || ((hasFormat || side === 'key') && testFormat(start, end));
   };
@@ -95,6 +97,17 @@ function createFormatTest(
     if ('problem' in result) return end > start;
     validSize = end - start;
     return condition.isIn(result.value);
+  };
+}
+
+/** Decoding changes only the decimals, times, escapes and whitespace of an envelope. */
+function createConnectJsonTest({ condition, bytes }: BatchSearch): RangeTest {
+  let hasText: RangeTest | undefined;
+  return (start, end) => {
+    if (!startsLikeConnectJson(bytes, start, end)) return false;
+    if (condition.fitsNumberOrTime) return namesLogicalType(bytes.subarray(start, end));
+    hasText ??= condition.inSchemaData.open(bytes);
+    return hasText(start, end);
   };
 }
 

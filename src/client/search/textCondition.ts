@@ -1,6 +1,6 @@
 /** One condition of a prefilter: a message must contain one of several texts. */
 import type { SearchedPart, TextAlternatives } from '../../messages/prefilter/requiredTexts.ts';
-import { findStoredText, maySchemaGenerate } from '../../messages/prefilter/schemaTexts.ts';
+import { findStoredText, fitsNumberOrTime, maySchemaGenerate } from '../../messages/prefilter/schemaTexts.ts';
 import { TextSearcher } from '../../messages/prefilter/textSearcher.ts';
 import type { SchemaSource } from '../../schema/schema.ts';
 
@@ -11,6 +11,7 @@ export class TextCondition {
   readonly inSchemaData: TextSearcher;
   /** True if a formatted number or UUID can contain one of the texts. */
   readonly fitsScalar: boolean;
+  readonly fitsNumberOrTime: boolean;
   readonly #texts: TextAlternatives;
   readonly #isStoredBySchema = new WeakMap<SchemaSource, boolean>();
 
@@ -20,6 +21,7 @@ export class TextCondition {
     this.#texts = texts;
     this.inText = new TextSearcher(texts, parsesJson);
     this.inSchemaData = new TextSearcher(storedTexts, true);
+    this.fitsNumberOrTime = texts.some(({ text }) => fitsNumberOrTime(text));
     this.fitsScalar = texts.some(
       ({ text }) => /^[\da-f.+-]*$/i.test(text) || '-infinity nan'.includes(text.toLowerCase()),
     );

@@ -4,7 +4,15 @@ import { createProblem, type ValueOrProblem } from '../../kafkaFile/syntax.ts';
 import { formatValues } from '../../kafkaFile/vocabulary.ts';
 import { type WindowKind, windowKinds } from './windowedKey.ts';
 
-const simpleFormats = ['auto', 'bytes', 'protobuf-raw', 'consumer-offsets', 'transaction-state'] as const;
+const jsonFormats = ['json', 'connect-json'] as const;
+const simpleFormats = [
+  'auto',
+  'bytes',
+  ...jsonFormats,
+  'protobuf-raw',
+  'consumer-offsets',
+  'transaction-state',
+] as const;
 
 export type ReadFormat =
   | DataFormat
@@ -17,6 +25,11 @@ export const readFormatNames: readonly string[] = [
   ...simpleFormats,
   ...windowKinds,
 ];
+
+/** Returns true for the formats whose bytes are JSON text. */
+export function isJsonFormat(name: string | undefined): boolean {
+  return jsonFormats.some((format) => format === name);
+}
 
 /** Parses a format such as `long`, `string(hex)` or `windowed(uuid)`. */
 export function parseReadFormat(text: string): ValueOrProblem<ReadFormat> {

@@ -17,6 +17,11 @@ export function findStoredText(text: string): string {
   return findLongestToken(text).replace(/^(?:u?0{0,2}[01]?[\da-f]|[nrtu])/i, '');
 }
 
+/** Returns true if the text can be part of a formatted number, date or time. */
+export function fitsNumberOrTime(text: string): boolean {
+  return numberOrTime.test(foldCase(findLongestToken(text)));
+}
+
 /** Returns true if decoding may produce the text from other bytes. In doubt, it returns true. */
 export function maySchemaGenerate(source: SchemaSource, text: string): boolean {
   const token = foldCase(findLongestToken(text));

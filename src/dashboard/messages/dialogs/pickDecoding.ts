@@ -128,6 +128,10 @@ function formatItems({ host, side, userChoice, current }: DecodingOptions): read
     ...['latin1', 'utf16le', 'base64'].map((encoding) => toItem(`string(${encoding})`, '')),
     toItem('protobuf-raw', l10n.t('Protobuf without a schema, with field numbers.')),
   ];
+  if (side === 'key' || side === 'value')
+    plainItems.push(
+      toItem('connect-json', l10n.t('JSON of Kafka Connect or Debezium, with readable decimals and dates.')),
+    );
   const windowDescriptions = {
     windowed: l10n.t('Kafka Streams key with a time window.'),
     'session-windowed': l10n.t('Kafka Streams key with a session window.'),

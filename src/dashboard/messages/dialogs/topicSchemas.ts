@@ -47,6 +47,7 @@ export function createTopicSchemas({ host, cluster, project }: DashboardInputs):
         teamChoices: projectChoices,
         override,
         detects: true,
+        detectsConnectJson: true,
         skipsLarge: true,
         l10n: host.l10n,
       });
