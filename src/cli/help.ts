@@ -155,11 +155,20 @@ Exit codes: 0 success, also without a match, 2 invalid arguments, 3 a cluster re
   publish: {
     summary: 'publish messages from a file or standard input',
     usage: '[options] TOPIC [FILE]',
-    text: `Publishes the messages in FILE: JSON Lines, a JSON array, one formatted JSON value, CSV with a "value" column,
+    text: `Publishes the messages in FILE: JSON Lines, a JSON array, one formatted JSON value, CSV with a header line,
 or plain lines. If any message in the file is invalid or too large, nothing is sent. On standard input, each line
 is a value, unless the input is formatted JSON or the JSON or CSV output of eddy read.
 
   --format json|csv|text    input format; text sends each line unchanged as a value; default: detected
+  --key TEXT                use this key for each message
+  --key-field PATH          take the key from this JSON field or CSV column, such as customer.id
+  --key-separator TEXT      split each line into key and value, as Kafka's console tools do; '\\t' is a tab
+  --parse-headers           each line starts with name:value,name:value and a tab
+  --null-marker TEXT        the text in a line that means null; the console consumer prints null
+  --header NAME=VALUE       set this header in each message; can be repeated
+  --workspace DIR           the code whose message type gives CSV columns their types, if the topic has no
+                            schema; default: the current folder, if it has .git, .eddy or a build file
+  --partition N             send each message to this partition
   --keep-partition          use the partition of each message; default: by key, as in the Java producer
   --key-format FORMAT       encode keys in this format; --value-format does the same for values;
                             default: the topic's format in the nearest .eddy/schemas.json
@@ -174,6 +183,7 @@ ${exitCodes}`,
     examples: [
       'orders orders.jsonl',
       'orders orders.csv --key-format long',
+      'orders rows.csv --key-field id --header source=test',
       'orders orders.jsonl --value-schema order.avsc',
     ],
   },

@@ -21,15 +21,18 @@ import { createShapeWarner, maxComparedMessages } from '../client/produce/shapeW
 import { createTimestampWarner, withoutTimestamps } from '../client/produce/timestampWarner.ts';
 import { checkLimits, fetchTopicLimits, type TopicLimits } from '../client/produce/topicLimits.ts';
 import { describeKafkaError } from '../connection/failure.ts';
+import { inputFormats } from '../messages/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../messages/lineError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
 import { printError, writeStdout } from './output.ts';
+import { overrideOptions, parseOverrides } from './publishOverrides.ts';
 import { isRegistryImplicit } from './resolveCluster.ts';
 import { schemaOptions } from './schemaOptions.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 import { readTerminal } from './terminalInput.ts';
 import { clearProgress, formatMessageCount, showProgress } from './terminalProgress.ts';
+import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
 
 /** The state of one run of the command. */
 interface Publishing extends PublishTarget {
@@ -61,6 +64,8 @@ const options = {
   'keep-partition': { type: 'boolean', default: false },
   format: { type: 'string' },
   timestamp: { type: 'string' },
+  workspace: { type: 'string' },
+  ...overrideOptions,
   ...schemaOptions,
   'key-format': { type: 'string' },
   'value-format': { type: 'string' },
@@ -73,9 +78,10 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   if (topic === undefined)
     throw new UsageError('publish requires a topic, for example: publish orders orders.jsonl');
   if (extra.length > 0) throw new UsageError(`publish takes one file; unexpected: ${extra.join(' ')}`);
-  const query = { topic, file: file === '-' ? undefined : file, keepsPartition: values['keep-partition'] };
-  const format =
-    values.format === undefined ? undefined : parseFormat(values.format, ['json', 'csv', 'text']);
+  const overrides = parseOverrides(values);
+  const keepsPartition = values['keep-partition'] || overrides.partition !== undefined;
+  const query = { topic, file: file === '-' ? undefined : file, keepsPartition };
+  const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
   if (values.timestamp !== undefined && values.timestamp !== 'now')
     throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
@@ -84,6 +90,8 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     const reading: MessageReaderOptions = {
       fileName,
       format,
+      overrides,
+      findRowTypes: createWorkspaceRowTypeFinder(topic, registry, values.workspace),
       allowsText: true,
       encoders: await loadPublishEncoders({ ...values, onImplicitRegistry }, topic, registry),
       l10n: englishLocalizer,

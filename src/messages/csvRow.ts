@@ -3,7 +3,7 @@
  * a formula. An empty cell is null, `""` is an empty string, and binary data is `{"base64":"…"}`.
  */
 import { decodeLosslessText } from './bytes.ts';
-import { type CsvCell, type CsvTable, findCsvTable } from './csvText.ts';
+import { type CsvCell, type CsvTable, findCsvTable, isPadded } from './csvText.ts';
 import { jsonChecksum } from './jsonChecksum.ts';
 import { isJson } from './jsonDocument.ts';
 import {
@@ -135,13 +135,12 @@ export interface CsvMessage {
  */
 export function* readCsvMessages(table: CsvTable): Generator<CsvMessage> {
   const names = table.names.map((name) => name.toLowerCase());
-  // Spaces around the column names indicate that the cells are padded too.
-  const isPadded = table.header.cells.some(({ text, isQuoted }) => !isQuoted && /^ +\S|\S +$/.test(text));
+  const trims = isPadded(table);
   const column = (name: string): ((cells: readonly CsvCell[]) => CsvCell) => {
     const index = names.indexOf(name);
     return (cells) => {
       const cell = index < 0 ? emptyCell : (cells[index] as CsvCell);
-      return isPadded && !cell.isQuoted ? { ...cell, text: cell.text.trim() } : cell;
+      return trims && !cell.isQuoted ? { ...cell, text: cell.text.trim() } : cell;
     };
   };
   const [partition, offset, timestamp] = [column('partition'), column('offset'), column('timestamp')];

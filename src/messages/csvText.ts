@@ -7,6 +7,8 @@ import { FileSyntaxError } from './lineError.ts';
 export interface CsvCell {
   readonly text: string;
   readonly isQuoted: boolean;
+  /** True if there are spaces outside the quotes. */
+  readonly isPadded?: true;
 }
 
 export interface CsvRow {
@@ -47,7 +49,7 @@ export function findCsvTable(
   for (const { 0: lineText, index } of text.matchAll(/[^\n]*\n?/g)) {
     line += 1;
     if ((line === 1 && declared !== null) || !/[^\s,;"]/.test(lineText)) continue;
-    const first = /^(?:"(?:[^"]|"")*"|[^,;\t"\r\n]*)([,;\t])/.exec(text.slice(index, index + 4096))?.[1];
+    const first = /^(?: *"(?:[^"]|"")*" *|[^,;\t"\r\n]*)([,;\t])/.exec(text.slice(index, index + 4096))?.[1];
     for (const separator of new Set([declared?.[1] ?? first ?? ',', '|'])) {
       const parseRows = (): Generator<CsvRow> => parseCsvRows(text, separator, index, line);
       const [header] = parseRows();
@@ -59,6 +61,11 @@ export function findCsvTable(
     if (++titleLines === maxHeaderCandidates) break;
   }
   return undefined;
+}
+
+/** Spaces around the column names indicate that the cells are padded too. */
+export function isPadded({ header }: CsvTable): boolean {
+  return header.cells.some((cell) => cell.isPadded || (!cell.isQuoted && /^ +\S|\S $/.test(cell.text)));
 }
 
 /** Returns the number of cells up to the last one that is not blank. */
@@ -105,20 +112,32 @@ function* parseCsvRows(
     let isBroken = false;
     const start = position;
     for (let isLast = false; !isLast; ) {
-      const quotedEndIndex = text[position] === '"' ? findQuotedEnd(text, position) : undefined;
-      const endIndex = findCellEnd(text, quotedEndIndex ?? position, separator);
-      cells.push(
-        quotedEndIndex === undefined
-          ? { text: text.slice(position, endIndex), isQuoted: false }
-          : { text: unquoteCell(text, position, quotedEndIndex), isQuoted: true },
-      );
-      isBroken ||= quotedEndIndex === undefined ? text[position] === '"' : endIndex > quotedEndIndex;
+      const quoteIndex = skipPadding(text, position, separator);
+      const quotedEnd = text[quoteIndex] === '"' ? findQuotedEnd(text, quoteIndex) : undefined;
+      let endIndex = findCellEnd(text, quotedEnd ?? position, separator);
+      const isClosed = quotedEnd !== undefined && skipPadding(text, quotedEnd, separator) === endIndex;
+      // After a space, a quote that does not enclose the whole cell is text.
+      const startsWithQuote = text[position] === '"';
+      isBroken ||= startsWithQuote && !isClosed;
+      if (quotedEnd !== undefined && (isClosed || startsWithQuote)) {
+        const cell = { text: unquoteCell(text, quoteIndex, quotedEnd), isQuoted: true };
+        cells.push(startsWithQuote && endIndex === quotedEnd ? cell : { ...cell, isPadded: true });
+      } else {
+        if (quotedEnd !== undefined) endIndex = findCellEnd(text, position, separator);
+        cells.push({ text: text.slice(position, endIndex), isQuoted: false });
+      }
       isLast = text[endIndex] !== separator;
       position = endIndex + (text[endIndex] === '\r' ? 2 : 1);
     }
     yield { line, cells, isBroken };
     line += countLineFeeds(text, start, position);
   }
+}
+
+function skipPadding(text: string, start: number, separator: string): number {
+  let index = start;
+  while (text.charCodeAt(index) === 0x20 && separator !== ' ') index++;
+  return index;
 }
 
 /** Returns the index of the next separator or line ending, or else the length of the text. */

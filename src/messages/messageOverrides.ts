@@ -24,3 +24,8 @@ export function parseHeaderOption(text: string): RecordHeader | undefined {
   const index = text.indexOf('=');
   return index < 1 ? undefined : { key: text.slice(0, index), value: Buffer.from(text.slice(index + 1)) };
 }
+
+/** Returns true if the input is read as lines of Kafka's console tools, whatever it looks like. */
+export function splitsLines({ keySeparator, parsesHeaders, nullMarker }: MessageOverrides): boolean {
+  return keySeparator !== undefined || parsesHeaders === true || nullMarker !== undefined;
+}

@@ -6,11 +6,12 @@
 import { basename, resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../base/localizer.ts';
-import { countCells, findCsvTable } from '../messages/csvText.ts';
+import { readCsvObjects } from '../messages/csvObjects.ts';
+import { findCsvTable } from '../messages/csvText.ts';
 import { detectFileLayout, formatOfName } from '../messages/fileLayout.ts';
 import { type JsonItem, splitJsonDocument } from '../messages/jsonDocument.ts';
 import { LineError } from '../messages/lineError.ts';
-import { type JsonNode, objectNode, parseJson, stringNode } from '../schema/exactJson.ts';
+import { type JsonNode, parseJson } from '../schema/exactJson.ts';
 import { readTextFile } from './textFile.ts';
 
 interface FileRow {
@@ -58,12 +59,7 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
 
 function* csvRows(text: string): Generator<FileRow> {
   const table = findCsvTable(text);
-  const names = table?.names.map(stringNode) ?? [];
-  for (const row of table?.rows() ?? []) {
-    if (countCells(row) === 0) continue;
-    const members = names.map((name, index) => ({ name, value: stringNode(row.cells[index]?.text ?? '') }));
-    yield { line: row.line, data: objectNode(members) };
-  }
+  if (table !== undefined) yield* readCsvObjects(table);
 }
 
 function* lineRows(text: string): Generator<FileRow> {

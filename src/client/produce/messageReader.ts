@@ -4,7 +4,11 @@
  */
 import type { Localizer } from '../../base/localizer.ts';
 import { truncateText } from '../../kafkaFile/syntax.ts';
+import { ConsoleLineReader } from '../../messages/consoleLineReader.ts';
+import { findObjectTable } from '../../messages/csvObjects.ts';
 import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../messages/csvRow.ts';
+import type { CsvTable } from '../../messages/csvText.ts';
+import type { RowType } from '../../messages/csvTypes.ts';
 import {
   areKeyedMessages,
   detectFileLayout,
@@ -21,7 +25,7 @@ import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
 import { isJsonBytes } from '../../messages/jsonScanner.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
-import type { MessageOverrides } from '../../messages/messageOverrides.ts';
+import { type MessageOverrides, splitsLines } from '../../messages/messageOverrides.ts';
 import {
   type MessageParseResult,
   type ParsedMessage,
@@ -30,7 +34,10 @@ import {
 } from '../../messages/readJsonLine.ts';
 import { InputText, notTextError } from './inputText.ts';
 import { LineCursor } from './lineBlocks.ts';
+import { OverridingEncoder } from './overridingEncoder.ts';
 import { encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';
+import { readRowValues } from './readRowValues.ts';
+import { toRowType } from './rowTypes.ts';
 
 export interface LineMessage extends MessageToSend {
   /** The first line of the message, starting at 1. */
@@ -39,6 +46,8 @@ export interface LineMessage extends MessageToSend {
 
 export interface MessageReaderOptions {
   readonly overrides?: MessageOverrides | undefined;
+  /** Called only for CSV rows that become objects, and only if the value's encoder has no schema. */
+  readonly findRowTypes?: (() => Promise<readonly RowType[]>) | undefined;
   /** Undefined for a stream, such as standard input. */
   readonly fileName: string | undefined;
   /** If undefined, the format is detected. With `json`, each item must be in the message format. */
@@ -91,11 +100,15 @@ export async function* readMessageBatches(
 class MessageReader {
   readonly #input: InputText;
   readonly #options: MessageReaderOptions;
+  /** Undefined without overrides, so that other input is read at full speed. */
+  readonly #overriding: OverridingEncoder | undefined;
   readonly #warnings = new Set<WarningKind>();
 
   constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
-    const { fileName, l10n, onWarning } = options;
+    const { fileName, l10n, onWarning, encoders, overrides = {} } = options;
     this.#options = options;
+    const hasOverrides = Object.values(overrides).some((value) => value !== undefined);
+    this.#overriding = hasOverrides ? new OverridingEncoder(overrides, encoders) : undefined;
     this.#input = new InputText(chunks, fileName === undefined, (encoding) =>
       onWarning(l10n.t('The input was read as {0}. If characters look wrong, save it as UTF-8.', encoding)),
     );
@@ -104,10 +117,12 @@ class MessageReader {
   /** Yields the messages of each block. Each result must be consumed before the next one is requested. */
   async *read(): AsyncGenerator<Iterable<LineMessage>> {
     const input = this.#input;
+    const { overrides = {} } = this.#options;
     try {
+      if (splitsLines(overrides)) return yield* this.#readConsoleLines(overrides);
       const layout = this.#chooseLayout(await input.readSample());
       if (layout === 'json') return yield this.#readDocument(await input.readAll());
-      if (layout === 'csv') return yield this.#readCsv(await input.readAll());
+      if (layout === 'csv') return yield await this.#readCsv(await input.readAll());
       const isRaw = this.#options.format === 'text' || (layout === 'text' && !input.hasUtf16Bom);
       for await (const block of isRaw ? input.readBytes() : input.readUtf8())
         yield layout === 'messageLines' ? this.#readMessageLines(block) : this.#readValues(block, layout);
@@ -148,17 +163,39 @@ class MessageReader {
     }
   }
 
+  async *#readConsoleLines(overrides: MessageOverrides): AsyncGenerator<Iterable<LineMessage>> {
+    const input = this.#input;
+    const { format, encoders, l10n, onWarning, onFormat } = this.#options;
+    if ((await input.readSample()) === undefined && format !== 'text') throw notTextError();
+    onFormat?.('text');
+    const reader = new ConsoleLineReader(overrides, (template, line) => onWarning(l10n.t(template, line)));
+    const encoder = new OverridingEncoder(overrides, encoders);
+    function* readBlock(block: Buffer): Generator<LineMessage> {
+      for (const cursor = new LineCursor(block); cursor.next(); ) {
+        const [line, bytes] = [input.line++, block.subarray(cursor.start, cursor.end)];
+        if (bytes.length > 0) yield withLine(encoder.encodePlain(reader.read(bytes, line), line), line);
+      }
+    }
+    const isRaw = format === 'text' && !input.hasUtf16Bom;
+    for await (const block of isRaw ? input.readBytes() : input.readUtf8()) yield readBlock(block);
+  }
+
   *#readValues(block: Buffer, layout: 'text' | 'valueLines'): Generator<LineMessage> {
-    const { encoders = noEncoders, isValidated } = this.#options;
+    const { encoders = noEncoders, isValidated, overrides } = this.#options;
+    const skipsBlank = layout === 'valueLines' || overrides?.keyField !== undefined;
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
-      if (layout === 'valueLines' && cursor.isBlank()) continue;
+      if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);
       if (layout === 'valueLines' && !isValidated) this.#checkJson(value, line);
-      if (encoders.size === 0) yield { line, value };
-      else if (value.length > 0 || !encoders.has('value'))
-        yield { line, value: encodeValue(value, encoders, line) };
+      if (value.length > 0 || !encoders.has('value')) yield this.#toValueMessage(value, line);
     }
+  }
+
+  #toValueMessage(value: Buffer, line: number): LineMessage {
+    if (this.#overriding !== undefined) return withLine(this.#overriding.encodePlain({ value }, line), line);
+    const { encoders = noEncoders } = this.#options;
+    return { line, value: encoders.size === 0 ? value : encodeValue(value, encoders, line) };
   }
 
   /** A file such as a log can mix JSON and other text, unless its name indicates JSON. */
@@ -172,12 +209,12 @@ class MessageReader {
 
   /** The first item decides whether the items are messages or values. */
   *#readDocument(text: string): Generator<LineMessage> {
-    const { format, encoders = noEncoders } = this.#options;
+    const { format } = this.#options;
     const hasMessages = format === 'json' || this.#startsWithMessage(text);
     for (const { line, json } of splitJsonDocument(text)) {
       if (hasMessages) yield this.#toMessage(readJsonText(json), line);
       else if (json.startsWith('"')) yield this.#toMessage(readJsonText(`{"value":${json}}`), line);
-      else yield { line, value: encodeValue(Buffer.from(json), encoders, line) };
+      else yield this.#toValueMessage(Buffer.from(json), line);
     }
   }
 
@@ -207,18 +244,32 @@ class MessageReader {
     this.#warn('fields', text);
   }
 
-  *#readCsv(text: string): Generator<LineMessage> {
-    const { l10n, onWarning } = this.#options;
-    if (text.trim() === '') return;
-    const table = findMessageTable(text);
+  async #readCsv(text: string): Promise<Iterable<LineMessage>> {
+    const { fileName = '', format, encoders, findRowTypes, l10n, onWarning } = this.#options;
+    if (text.trim() === '') return [];
+    const messageTable = format === 'values' ? undefined : findMessageTable(text);
+    const table = messageTable ?? findObjectTable(text, format === 'csv' || formatOfName(fileName) === 'csv');
     if (table === undefined)
       throw new FileSyntaxError(
         1,
-        'A CSV file needs a first line that names its columns, one of them "value".',
+        'A CSV file needs a first line that names its columns. A name cannot be a number, a date or JSON.',
       );
-    const unknown = listUnknownColumns(table);
     if (table.hasTitle)
       onWarning(l10n.t('The text above the header in line {0} is ignored.', table.header.line));
+    if (messageTable !== undefined) return this.#readMessageRows(messageTable);
+    const schema = encoders?.get('value')?.schema;
+    return this.#readObjectRows(table, schema === undefined ? await findRowTypes?.() : [toRowType(schema)]);
+  }
+
+  *#readObjectRows(table: CsvTable, types: readonly RowType[] = []): Generator<LineMessage> {
+    const { l10n, onWarning } = this.#options;
+    for (const { line, json } of readRowValues(table, types, l10n, onWarning))
+      yield this.#toValueMessage(Buffer.from(json), line);
+  }
+
+  *#readMessageRows(table: CsvTable): Generator<LineMessage> {
+    const { l10n, onWarning } = this.#options;
+    const unknown = listUnknownColumns(table);
     if (unknown.length > 0) onWarning(l10n.t('These columns are ignored: {0}.', unknown.join(', ')));
     for (const { line, parsed } of readCsvMessages(table)) yield this.#toMessage(parsed, line);
   }
@@ -230,7 +281,8 @@ class MessageReader {
       if (isSyntaxError) throw new FileSyntaxError(line, template, ...values);
       throw new LineError(line, template, ...values);
     }
-    const message = encoders === undefined ? parsed.message : encodeMessage(parsed, encoders, line);
+    let message = this.#overriding?.encodeParsed(parsed, line);
+    message ??= encoders === undefined ? parsed.message : encodeMessage(parsed, encoders, line);
     this.#warnAboutMessage(parsed, message, line);
     return withLine(message, line);
   }
@@ -250,7 +302,9 @@ class MessageReader {
       );
     if (editedSides.length > 0 && !this.#warnings.has('edited'))
       this.#warn('edited', l10n.t('Edited keys and values are encoded again, first in line {0}.', line));
-    if (isUnchecked && encoded === message && !this.#warnings.has('unchecked')) {
+    const keepsBytes =
+      encoded.value === message.value && (encoded.key === message.key || this.#overriding !== undefined);
+    if (isUnchecked && keepsBytes && !this.#warnings.has('unchecked')) {
       const text = l10n.t(
         'Line {0} has no checksum. Its "exactKey" or "exactValue" is sent, even if "key" or "value" was edited.',
         line,

@@ -1,0 +1,40 @@
+/** Finds the types for the columns of a CSV file: the topic's schema, or else the message types in the code. */
+import type { RowType } from '../../messages/csvTypes.ts';
+import type { PayloadSchema, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
+import { rankSources } from '../../messages/shape/listeners.ts';
+import { schemaKindNames } from '../../schema/schema.ts';
+import type { EncoderContext, TopicEncoder } from '../schemas/encoder.ts';
+import { loadTopicEncoders } from './topicEncoders.ts';
+
+/** Returns a function that searches once, on its first call, because most files need no types. */
+export function createRowTypeFinder(
+  topic: string,
+  loadContext: () => Promise<EncoderContext>,
+  findPayloads: () => Promise<TopicPayloads | undefined>,
+): () => Promise<readonly RowType[]> {
+  const find = async (): Promise<readonly RowType[]> => {
+    const loaded = await loadTopicEncoders(topic, await loadContext(), ['value']);
+    const schema = 'encoders' in loaded ? loaded.encoders.get('value')?.schema : undefined;
+    if (schema !== undefined) return [toRowType(schema)];
+    return rankSources((await findPayloads())?.payloads ?? []).map(({ typeName, value }) => ({
+      name: typeName,
+      fields: Object.entries(value?.properties ?? {}).flatMap(([field, type]) =>
+        [field, ...(type['x-aliases'] ?? [])].map((name) => ({
+          name,
+          type: formatPayloadType(type),
+          symbols: type.enum?.filter((symbol) => typeof symbol === 'string') ?? [],
+        })),
+      ),
+    }));
+  };
+  let found: Promise<readonly RowType[]> | undefined;
+  return () => (found ??= find());
+}
+
+export function toRowType(schema: TopicEncoder): RowType {
+  return { name: schema.name ?? schemaKindNames[schema.kind], fields: schema.fieldsAt([]) };
+}
+
+function formatPayloadType({ type, anyOf = [] }: PayloadSchema): string {
+  return type ?? anyOf.map(formatPayloadType).join(' | ');
+}
