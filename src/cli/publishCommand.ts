@@ -21,7 +21,7 @@ import { createShapeWarner, maxComparedMessages } from '../client/produce/shapeW
 import { createTimestampWarner, withoutTimestamps } from '../client/produce/timestampWarner.ts';
 import { checkLimits, fetchTopicLimits, type TopicLimits } from '../client/produce/topicLimits.ts';
 import { describeKafkaError } from '../connection/failure.ts';
-import { inputFormats } from '../messages/inputFormat.ts';
+import { type InputFormat, inputFormats, isToolFormat, toolNames } from '../messages/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../messages/lineError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
@@ -93,6 +93,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       overrides,
       findRowTypes: createWorkspaceRowTypeFinder(topic, registry, values.workspace),
       allowsText: true,
+      onFormat: format === undefined ? printDetectedFormat : () => {},
       encoders: await loadPublishEncoders({ ...values, onImplicitRegistry }, topic, registry),
       l10n: englishLocalizer,
       onWarning: (text) => printError(`warning: ${escapeUnprintable(text)}`),
@@ -117,7 +118,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
       return 1;
     }
-    const rereading = { ...reading, isValidated: true, onWarning: () => {} };
+    const rereading = { ...reading, isValidated: true, onWarning: () => {}, onFormat: () => {} };
     return await publish({ ...publishing, reading: rereading }, validated);
   });
 }
@@ -182,6 +183,13 @@ async function isRegularFile(file: string): Promise<boolean> {
   const stats = await stat(file).catch(() => undefined);
   if (stats === undefined || stats.isDirectory()) throw new UsageError(`file not found: ${file}`);
   return stats.isFile();
+}
+
+function printDetectedFormat(format: InputFormat): void {
+  if (isToolFormat(format))
+    printError(
+      `detected the format of ${toolNames[format]}. To send each object whole, add --format values.`,
+    );
 }
 
 function formatLineError(error: LineError, { format }: MessageReaderOptions): string {

@@ -16,7 +16,13 @@ import {
 } from './jsonLine.ts';
 import { FileSyntaxError } from './lineError.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
-import { type MessageParseResult, readJsonText, readTextFields, type TextFields } from './readJsonLine.ts';
+import {
+  type MessageParseResult,
+  parseHeadersJson,
+  readJsonText,
+  readTextFields,
+  type TextFields,
+} from './readJsonLine.ts';
 
 export const csvHeader = 'timestamp,partition,offset,key,value,headers,size';
 export const decodedCsvHeader = `${csvHeader},exactKey,exactValue`;
@@ -233,7 +239,7 @@ function toMessageJson(row: MessageRow): string {
 
 function parseJsonCell(line: number, column: string, json: string): unknown {
   try {
-    return JSON.parse(json);
+    return column === 'headers' ? parseHeadersJson(json) : JSON.parse(json);
   } catch {
     throw new FileSyntaxError(line, 'The cell in column "{0}" is not valid JSON.', column);
   }

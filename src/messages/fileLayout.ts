@@ -1,9 +1,11 @@
 /** Detects how the messages of a file or a stream are laid out, from its name and its first lines. */
 import { parseJson } from '../schema/exactJson.ts';
 import { csvHeader, findMessageTable } from './csvRow.ts';
-import { isJson } from './jsonDocument.ts';
+import type { ToolFormat } from './inputFormat.ts';
+import { checkFirstValue, isJson } from './jsonDocument.ts';
 import { isMessageLine, looksLikeMessage } from './jsonLine.ts';
 import { RawJson } from './rawJson.ts';
+import { detectTool } from './tools/toolLayouts.ts';
 
 /**
  * - `text`: each line is a value, also an empty line.
@@ -45,14 +47,37 @@ export function detectFileLayout(sample: string, format: ReturnType<typeof forma
 }
 
 /**
- * Detects the layout of a stream from its first line, because the next line may not arrive for a long time.
+ * Detects the layout of a stream from its first line or JSON value, because the next line may not arrive for a long time.
  * A stream is plain text unless that line is clearly the start of something else.
  */
 export function detectStreamLayout(sample: string): FileLayout {
   const [first = ''] = listSampleLines(sample);
+  if (!isJson(first) && startsWithValue(sample)) return 'json';
   if (isJson(first) ? isMessageLine(first) : looksLikeMessage(first)) return 'messageLines';
   if (first === '[' || first === '{') return 'json';
   return first.startsWith(csvHeader) ? 'csv' : 'text';
+}
+
+/** A short unfinished value is text, because users send truncated JSON to test their consumers. */
+function startsWithValue(sample: string): boolean {
+  const state = checkFirstValue(sample);
+  const lines = listSampleLines(sample);
+  if (checkFirstValue(lines[0] ?? '') !== 'open') return false;
+  return state === 'complete' || (state === 'open' && lines.length === maxSampleLines);
+}
+
+/** Returns the tool of an export with one message per line. kcat's status lines start with "%". */
+export function detectToolOfLines(sample: string): ToolFormat | undefined {
+  const lines = listSampleLines(sample);
+  const tool = detectTool(lines.filter((line) => !line.startsWith('% ')));
+  return tool === 'kcat' || !lines[0]?.startsWith('% ') ? tool : undefined;
+}
+
+/** Returns true if the sample is one array of another tool's messages. */
+export function isToolArray(sample: string): boolean {
+  const list = /^\s*\[/.test(sample) ? RawJson.scan(Buffer.from(sample)) : undefined;
+  const items = list?.entries.slice(0, maxSampleLines).map((entry) => list.textOf(entry));
+  return detectTool(items ?? []) !== undefined;
 }
 
 /**

@@ -61,6 +61,15 @@ export function findJsonError(text: string): string | undefined {
   }
 }
 
+/** Returns the state of the array or object at the start of a text. An `open` one is valid so far. */
+export function checkFirstValue(text: string): 'complete' | 'open' | 'invalid' {
+  if (!/^\s*[[{]/.test(text)) return 'invalid';
+  const error = findJsonError(text);
+  if (error === undefined || /after JSON at position \d/.test(error)) return 'complete';
+  const position = Number(/in JSON at position (\d+)/.exec(error)?.[1]);
+  return error.startsWith('Unexpected end') || position >= text.length ? 'open' : 'invalid';
+}
+
 export function isJson(text: string): boolean {
   return findJsonError(text) === undefined;
 }

@@ -78,16 +78,42 @@ export function escapeUnsafeCharacters(json: string): string {
 /** Returns true if the line is in the message format. Otherwise, the whole line is a value. */
 export function isMessageLine(line: string): boolean {
   const parsed = parseObject(line);
-  return 'value' in parsed && listUnknownFields(Object.keys(parsed)).length === 0;
+  return 'value' in parsed && listForeignFields(parsed).length === 0;
 }
 
 /** Returns the fields that prevent an object with a "key" and a "value" from being a message. */
 export function listExtraFields(json: string): readonly string[] {
   const parsed = parseObject(json);
-  return 'key' in parsed && 'value' in parsed ? listUnknownFields(Object.keys(parsed)) : [];
+  return 'key' in parsed && 'value' in parsed ? listForeignFields(parsed) : [];
 }
 
 type Fields = Readonly<Record<string, unknown>>;
+
+/** The fields of an export that are not sent, with a pattern for the JSON that exports write. */
+const metadataPatterns: Readonly<Record<string, RegExp>> = {
+  topic: /^"[\w.-]*"$/,
+  offset: /^"?(?:\d*|-1)"?$/,
+  size: /^"?\d*"?$/,
+  transaction: /^"(?:aborted|open|)"$/,
+  keySchema: /^\{/,
+};
+const metadataNames = Object.keys(metadataPatterns);
+
+/** Returns the fields with a name or a value that no export writes. */
+function listForeignFields(fields: Fields): readonly string[] {
+  const mismatched = metadataNames.filter((name) => {
+    const value = fields[name] ?? null;
+    return value !== null && !metadataPatterns[name]?.test(isObject(value) ? '{}' : JSON.stringify(value));
+  });
+  return [...listUnknownFields(Object.keys(fields)), ...mismatched];
+}
+
+/** Returns true if a field with the name of an export's field is not sent, and may be the user's data. */
+export function isDroppedField(name: string, members: Pick<ReadonlySet<string>, 'has'>): boolean {
+  if (name === 'transaction') return true;
+  if (name !== 'offset' && name !== 'topic' && name !== 'size') return false;
+  return !members.has('partition') || !members.has('offset');
+}
 
 function parseObject(json: string): Fields {
   try {

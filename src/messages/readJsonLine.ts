@@ -224,9 +224,37 @@ function readHeaders(json: RawJson): readonly RecordHeader[] {
   if (entry === undefined) return none;
   const pairs = json.readStringPairs(entry);
   if (pairs === undefined || (json.startsWith(entry, '{') && changesAsObject(pairs)))
-    return parseHeaders(json.parse(entry));
+    return parseHeaders(parseHeadersJson(json.textOf(entry)));
   for (const { key } of pairs) checkText(key, 'headers');
   return pairs;
+}
+
+/** Like `JSON.parse`, but a header value that is a number or a boolean becomes its source text. */
+export function parseHeadersJson(json: string): unknown {
+  const headers: unknown = JSON.parse(json);
+  if (typeof headers !== 'object' || headers === null || !/[:,]\s*[-\dtf]/.test(json)) return headers;
+  const quoted = listHeaderItems(JSON.parse(quoteScalars(json)));
+  return listHeaderItems(headers).map((item, index) => {
+    const isScalar = typeof item[1] === 'number' || typeof item[1] === 'boolean';
+    return isScalar ? item.with(1, quoted[index]?.[1]) : item;
+  });
+}
+
+/** Returns the name, the value and the optional decoded text of each header. */
+function listHeaderItems(headers: object): readonly (readonly unknown[])[] {
+  if (!Array.isArray(headers)) return Object.entries(headers);
+  return headers.map((item: unknown) => {
+    if (Array.isArray(item)) return item;
+    return isObject(item) ? [item.key, item.value] : [];
+  });
+}
+
+function quoteScalars(json: string): string {
+  let isInString = false;
+  return json.replace(/\\.|"|-?\d[\d.eE+-]*|true|false/g, (token) => {
+    if (token === '"') isInString = !isInString;
+    return isInString || token === '"' ? token : `"${token}"`;
+  });
 }
 
 /** In a parsed object, numeric names come first, and each name occurs once. */
@@ -241,10 +269,13 @@ function parseHeaders(headers: unknown): readonly RecordHeader[] {
   if (headers === null || headers === '') return none;
   const template = '"{0}" must be a list of name and value pairs, such as [["source", "web"]].';
   if (typeof headers !== 'object') throw new InvalidMessageError(template, 'headers');
-  const items: readonly unknown[] = Array.isArray(headers) ? headers : Object.entries(headers);
-  return items.map((item) => {
-    const [key, value, text] = Array.isArray(item) ? item : isObject(item) ? [item.key, item.value] : [];
-    if (typeof key !== 'string' || !isBytesJson(value)) throw new InvalidMessageError(template, 'headers');
+  return listHeaderItems(headers).map(([key, value, text]) => {
+    if (typeof key !== 'string' || value === undefined) throw new InvalidMessageError(template, 'headers');
+    if (!isBytesJson(value))
+      throw new InvalidMessageError(
+        'The header "{0}" must be text, a number, true, false or null. Write JSON as a string.',
+        key,
+      );
     checkText(key, 'headers');
     const bytes = parseBytes(value, 'headers');
     if (text !== undefined && (bytes === null || !isDecodingOfHeader(String(text), key, bytes))) {

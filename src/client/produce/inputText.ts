@@ -5,6 +5,7 @@
 import { isAscii, isUtf8 } from 'node:buffer';
 import { decodeText, encodingNames, type TextEncoding } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
+import { checkFirstValue } from '../../messages/jsonDocument.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import { LineCursor, maxBufferedMb, readLineBlocks } from './lineBlocks.ts';
 
@@ -34,15 +35,18 @@ export class InputText {
 
   /**
    * Returns the first lines, or undefined for an archive or UTF-32. Call it once, before the other methods.
+   * @param awaitsJson if true, the sample of a stream continues until its first JSON value ends
    */
-  async readSample(): Promise<string | undefined> {
+  async readSample(awaitsJson = false): Promise<string | undefined> {
     for (let blockCount = 1; ; blockCount++) {
       const { value, done } = await this.#blocks.next();
       if (done) break;
       this.#head = Buffer.concat([this.#head, value]);
       // A block can be one long line. The second block shows whether other lines follow.
       const isFull = this.#head.length >= sampleBytes && blockCount > 1;
-      if (isFull || (this.#isStream && /\S/.test(value.toString()))) break;
+      if (isFull) break;
+      if (!this.#isStream || !/\S/.test(value.toString())) continue;
+      if (!awaitsJson || checkFirstValue(this.#head.toString().trimStart()) !== 'open') break;
     }
     // In UTF-16 LE, a block ends in the middle of the line feed.
     const isSplit = this.#head.length % 2 === 1 && this.#head.at(-1) === 0x0a && this.#head.includes(0);
@@ -65,8 +69,11 @@ export class InputText {
     yield* this.#blocks;
   }
 
-  /** Yields blocks of lines in UTF-8, with LF or CRLF line endings. */
-  async *readUtf8(): AsyncGenerator<Buffer> {
+  /**
+   * Yields blocks of lines in UTF-8, with LF or CRLF line endings.
+   * @param allowsBinary if true, JSON with other bytes is unchanged, unless it is text in a legacy encoding
+   */
+  async *readUtf8(allowsBinary = false): AsyncGenerator<Buffer> {
     if (this.#encoding?.startsWith('utf16')) return yield Buffer.from(await this.readAll());
     for await (const block of this.readBytes()) {
       if (isUtf8(block)) {
@@ -76,7 +83,13 @@ export class InputText {
       }
       const decoded =
         this.#isStream || this.#encoding === 'utf8' ? undefined : decodeText(block, this.#encoding);
-      if (decoded === undefined || decoded.encoding === 'utf8') {
+      const isInvalid = decoded === undefined || decoded.encoding === 'utf8';
+      if (allowsBinary && (isInvalid || /\\u00[01]/.test(decoded.text))) {
+        this.#encoding ??= 'utf8';
+        yield block;
+        continue;
+      }
+      if (isInvalid) {
         yield block.subarray(0, findInvalidLineStart(block));
         throw invalidUtf8Error(this.line);
       }

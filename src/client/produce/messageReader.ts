@@ -13,25 +13,30 @@ import {
   areKeyedMessages,
   detectFileLayout,
   detectStreamLayout,
+  detectToolOfLines,
   type FileLayout,
   formatOfName,
   hasLaterMessages,
   isMessageArray,
+  isToolArray,
   maxSampleLines,
 } from '../../messages/fileLayout.ts';
-import type { InputFormat } from '../../messages/inputFormat.ts';
+import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
 import { findJsonError, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
-import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
+import { isDroppedField, isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
 import { isJsonBytes } from '../../messages/jsonScanner.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { type MessageOverrides, splitsLines } from '../../messages/messageOverrides.ts';
+import { RawJson } from '../../messages/rawJson.ts';
 import {
   type MessageParseResult,
   type ParsedMessage,
   readJsonLine,
   readJsonText,
 } from '../../messages/readJsonLine.ts';
+import { readToolMessage } from '../../messages/tools/readToolMessage.ts';
+import { detectTool } from '../../messages/tools/toolLayouts.ts';
 import { InputText, notTextError } from './inputText.ts';
 import { LineCursor } from './lineBlocks.ts';
 import { OverridingEncoder } from './overridingEncoder.ts';
@@ -67,9 +72,13 @@ export interface MessageReaderOptions {
 
 const maxBatchMessages = 2000;
 const maxListedFields = 5;
+/** Limits the warnings for a file that has new field names in every line. */
+const maxIgnoredFields = 20;
 const noEncoders: PayloadEncoders = new Map();
 
-type WarningKind = 'json' | 'fields' | 'edited' | 'rounded' | 'unchecked';
+type WarningKind = 'json' | 'fields' | 'edited' | 'rounded' | 'unchecked' | `tool: ${string}`;
+
+const layoutFormats = { text: 'text', csv: 'csv', valueLines: 'values', messageLines: 'json' } as const;
 
 /**
  * Yields the messages in batches.
@@ -103,6 +112,7 @@ class MessageReader {
   /** Undefined without overrides, so that other input is read at full speed. */
   readonly #overriding: OverridingEncoder | undefined;
   readonly #warnings = new Set<WarningKind>();
+  readonly #ignoredFields = new Set<string>();
 
   constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
     const { fileName, l10n, onWarning, encoders, overrides = {} } = options;
@@ -120,8 +130,16 @@ class MessageReader {
     const { overrides = {} } = this.#options;
     try {
       if (splitsLines(overrides)) return yield* this.#readConsoleLines(overrides);
-      const layout = this.#chooseLayout(await input.readSample());
+      const sample = await input.readSample(this.#options.format !== 'text');
+      const tool = this.#findToolOfLines(sample);
+      if (tool !== undefined) {
+        this.#options.onFormat?.(tool);
+        for await (const block of input.readUtf8(tool === 'kcat')) yield this.#readToolLines(block, tool);
+        return;
+      }
+      const layout = this.#chooseLayout(sample);
       if (layout === 'json') return yield this.#readDocument(await input.readAll());
+      this.#options.onFormat?.(layoutFormats[layout]);
       if (layout === 'csv') return yield await this.#readCsv(await input.readAll());
       const isRaw = this.#options.format === 'text' || (layout === 'text' && !input.hasUtf16Bom);
       for await (const block of isRaw ? input.readBytes() : input.readUtf8())
@@ -131,6 +149,13 @@ class MessageReader {
     }
   }
 
+  #findToolOfLines(sample: string | undefined): ToolFormat | undefined {
+    const { format } = this.#options;
+    if (sample === undefined) return undefined;
+    if (format === undefined) return detectToolOfLines(sample);
+    return isToolFormat(format) && detectFileLayout(sample, 'json') !== 'json' ? format : undefined;
+  }
+
   /** @param sample undefined if the input cannot be text */
   #chooseLayout(sample: string | undefined): FileLayout {
     const { fileName, format, allowsText, l10n, onWarning } = this.#options;
@@ -138,6 +163,11 @@ class MessageReader {
     if (sample === undefined) throw notTextError();
     if (format === 'csv') return format;
     if (format === 'json') return detectFileLayout(sample, format) === 'json' ? 'json' : 'messageLines';
+    if (isToolFormat(format) || isToolArray(sample)) return 'json';
+    if (format === 'values') {
+      const nameFormat = formatOfName(fileName ?? '') ?? 'json';
+      return detectFileLayout(sample, nameFormat) === 'json' ? 'json' : 'valueLines';
+    }
     const layout =
       fileName === undefined ? detectStreamLayout(sample) : detectFileLayout(sample, formatOfName(fileName));
     if (layout !== 'text' && layout !== 'valueLines') return layout;
@@ -154,6 +184,28 @@ class MessageReader {
       onWarning(l10n.t(template, isCsv ? 'csv' : 'json'));
     }
     return layout;
+  }
+
+  *#readToolLines(block: Buffer, tool: ToolFormat): Generator<LineMessage> {
+    const { l10n } = this.#options;
+    for (const cursor = new LineCursor(block); cursor.next(); ) {
+      const line = this.#input.line++;
+      const bytes = block.subarray(cursor.start, cursor.end);
+      if (tool === 'kcat' && bytes.toString('latin1', 0, 2) === '% ')
+        this.#warn('tool: status', l10n.t('Status lines of kcat are skipped, first in line {0}.', line));
+      else if (!cursor.isBlank()) yield this.#readToolMessage(bytes, tool, line);
+    }
+  }
+
+  #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): LineMessage {
+    const { encoders = noEncoders, l10n } = this.#options;
+    const parsed = readToolMessage(bytes, {
+      tool,
+      line,
+      hasEncoder: (side) => encoders.has(side),
+      onNote: (template) => this.#warn(`tool: ${template}`, l10n.t(template, toolNames[tool], line)),
+    });
+    return this.#toMessage(parsed, line);
   }
 
   *#readMessageLines(block: Buffer): Generator<LineMessage> {
@@ -209,28 +261,34 @@ class MessageReader {
 
   /** The first item decides whether the items are messages or values. */
   *#readDocument(text: string): Generator<LineMessage> {
-    const { format } = this.#options;
-    const hasMessages = format === 'json' || this.#startsWithMessage(text);
+    const format = this.#options.format ?? this.#detectItemFormat(text);
+    this.#options.onFormat?.(format);
     for (const { line, json } of splitJsonDocument(text)) {
-      if (hasMessages) yield this.#toMessage(readJsonText(json), line);
+      if (format === 'json') yield this.#toMessage(readJsonText(json), line);
+      else if (isToolFormat(format)) yield this.#readToolMessage(Buffer.from(json), format, line);
       else if (json.startsWith('"')) yield this.#toMessage(readJsonText(`{"value":${json}}`), line);
       else yield this.#toValueMessage(Buffer.from(json), line);
     }
   }
 
   /** @throws {FileSyntaxError} if only the first item is not a message */
-  #startsWithMessage(text: string): boolean {
-    let first: JsonItem | undefined;
-    const others: string[] = [];
+  #detectItemFormat(text: string): InputFormat {
+    const isArray = /^\s*\[/.test(text);
+    const items: JsonItem[] = [];
     for (const item of splitJsonDocument(text)) {
-      if (first === undefined && isMessageLine(item.json)) return true;
-      if (first === undefined) first = item;
-      else if (others.push(item.json) === maxSampleLines - 1) break;
+      if (items.push(item) === maxSampleLines) break;
+      // Outside an array, the messages before an invalid one are still returned.
+      if (!isArray && items.length === 1 && isMessageLine(item.json)) break;
     }
-    if (first === undefined) return false;
-    if (areKeyedMessages(others)) throw notMessageError(first);
+    const [first] = items;
+    if (first === undefined) return 'values';
+    const texts = items.map(({ json }) => json);
+    const tool = detectTool(texts);
+    if (tool !== undefined) return tool;
+    if (isMessageLine(first.json)) return 'json';
+    if (areKeyedMessages(texts.slice(1))) throw notMessageError(first);
     this.#warnAboutExtraFields(first);
-    return false;
+    return 'values';
   }
 
   #warnAboutExtraFields({ line, json }: JsonItem): void {
@@ -289,12 +347,8 @@ class MessageReader {
 
   #warnAboutMessage(parsed: ParsedMessage, encoded: MessageToSend, line: number): void {
     const { l10n } = this.#options;
-    const { message, editedSides, isUnchecked, unknownFields } = parsed;
-    if (unknownFields.length > 0 && !this.#warnings.has('fields'))
-      this.#warn(
-        'fields',
-        l10n.t('These fields are ignored, first in line {0}: {1}.', line, formatFields(unknownFields)),
-      );
+    const { message, editedSides, isUnchecked } = parsed;
+    this.#warnAboutIgnoredFields(parsed, line);
     if (parsed.isRestored && !this.#warnings.has('rounded'))
       this.#warn(
         'rounded',
@@ -311,6 +365,19 @@ class MessageReader {
       );
       this.#warn('unchecked', text);
     }
+  }
+
+  #warnAboutIgnoredFields({ unknownFields, members }: ParsedMessage, line: number): void {
+    let names = unknownFields;
+    if (members instanceof RawJson)
+      for (const { name } of members.entries)
+        if (isDroppedField(name, members) && !names.includes(name)) names = [...names, name];
+    if (names.length === 0 || this.#ignoredFields.size >= maxIgnoredFields) return;
+    const newNames = names.filter((name) => !this.#ignoredFields.has(name));
+    if (newNames.length === 0) return;
+    for (const name of newNames) this.#ignoredFields.add(name);
+    const { l10n, onWarning } = this.#options;
+    onWarning(l10n.t('These fields are ignored, first in line {0}: {1}.', line, formatFields(newNames)));
   }
 
   #warn(kind: WarningKind, text: string): void {

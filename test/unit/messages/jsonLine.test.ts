@@ -70,7 +70,7 @@ describe('writeJsonLine and readJsonLine', () => {
       ['{"value":"a","timestamp":"yesterday"}', /timestamp/],
       ['{"value":"a","headers":"a=1"}', /headers/],
       ['{"value":"a","headers":7}', /headers/],
-      ['{"value":"a","headers":[["a",1]]}', /headers/],
+      ['{"value":"a","headers":[["a"]]}', /headers/],
       ['{"value":{"base64":"AA="}}', /base64/],
       ['{"value":"\\ud800"}', /surrogate/],
     ];

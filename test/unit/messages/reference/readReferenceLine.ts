@@ -107,7 +107,12 @@ function parseHeaders(headers: unknown): readonly RecordHeader[] {
   const items: readonly unknown[] = Array.isArray(headers) ? headers : Object.entries(headers);
   return items.map((item) => {
     const [key, value, text] = Array.isArray(item) ? item : isObject(item) ? [item.key, item.value] : [];
-    if (typeof key !== 'string' || !isBytesJson(value)) throw new InvalidMessageError(template, 'headers');
+    if (typeof key !== 'string' || value === undefined) throw new InvalidMessageError(template, 'headers');
+    if (!isBytesJson(value))
+      throw new InvalidMessageError(
+        'The header "{0}" must be text, a number, true, false or null. Write JSON as a string.',
+        key,
+      );
     checkText(key, 'headers');
     const bytes = parseBytes(value, 'headers', '');
     if (text !== undefined && (bytes === null || !isDecodingOfHeader(String(text), key, bytes))) {
