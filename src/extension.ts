@@ -15,6 +15,7 @@ import { StoppedActivities } from './clusters/live/stoppedActivities.ts';
 import { DashboardViewState } from './dashboard/dashboardViewState.ts';
 import { Example } from './dashboard/example/example.ts';
 import { PracticePool } from './dashboard/groups/practicePool.ts';
+import { PublishedFiles } from './dashboard/publish/publishedFiles.ts';
 import { LintThread } from './host/lintThread.ts';
 import { TemplateFunctionLoader } from './run/templates.ts';
 import { registerActivities } from './ui/activities/activityCommands.ts';
@@ -101,7 +102,15 @@ function createServices(context: vscode.ExtensionContext) {
   const practice = new PracticePool(activities, live);
   const disposables = { log, local, clusters, live, findings, topics, conventions, names, naming, explorer };
   context.subscriptions.push(...Object.values(disposables));
-  return { ...disposables, remotes, keys, activities, practice, payloads };
+  return {
+    ...disposables,
+    remotes,
+    keys,
+    activities,
+    practice,
+    payloads,
+    publishedFiles: new PublishedFiles(),
+  };
 }
 
 /**
@@ -109,7 +118,7 @@ function createServices(context: vscode.ExtensionContext) {
  */
 function registerFeatures(context: vscode.ExtensionContext, services: ReturnType<typeof createServices>) {
   const { log, clusters, remotes, keys, live, explorer, activities, practice } = services;
-  const { topics, conventions, names, naming, findings, payloads } = services;
+  const { topics, conventions, names, naming, findings, payloads, publishedFiles } = services;
   const { workspaceState } = context;
   const recreationNotice = new TopicRecreationNotice(live, clusters);
   context.subscriptions.push(recreationNotice);
@@ -126,7 +135,6 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
   });
   const sources = { topics, conventions, names };
   const shared = { clusters, live, practice, activities, dashboardState: new DashboardViewState() };
-  const autoCreatesTopics = () => clusters.autoCreatesTopics;
   const onClusterChanged = () => void topicsChanged();
   return {
     ...registerClusterCommands(context, clusters, log),
@@ -145,7 +153,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
     ...topicCommands({ clusters, explorer, recreationNotice, nameRules: () => naming.rules() }),
-    ...topicActions(clusters),
+    ...topicActions(clusters, publishedFiles),
     ...groupActions,
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),
@@ -157,6 +165,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       payloads,
       templates,
       example,
+      publishedFiles,
       nameRules: naming,
       openNamingSettings,
       onDidSelectRow: explorer.onDidSelect,
@@ -169,7 +178,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       payloads,
       templates,
       activities,
-      autoCreatesTopics,
+      autoCreatesTopics: () => clusters.autoCreatesTopics,
     }),
     ...registerFindings(context, services, sources),
     ...registerNaming(context, sources),

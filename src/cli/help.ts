@@ -169,6 +169,7 @@ is a value, unless the input is formatted JSON or the JSON or CSV output of eddy
   --workspace DIR           the code whose message type gives CSV columns their types, if the topic has no
                             schema; default: the current folder, if it has .git, .eddy or a build file
   --partition N             send each message to this partition
+  --timestamp now           use the current time; default: the timestamp of each message
   --keep-partition          use the partition of each message; default: by key, as in the Java producer
   --key-format FORMAT       encode keys in this format; --value-format does the same for values;
                             default: the topic's format in the nearest .eddy/schemas.json

@@ -94,6 +94,7 @@ function clusterDependencies({ cluster }: DashboardInputs) {
     findings,
     practice,
     activities,
+    publishedFiles: cluster.publishedFiles,
     example: example ?? noExample,
     isExampleTopic: (topic) => example?.view?.topic === topic,
     connection: () => access.current,

@@ -2,6 +2,7 @@
  * The inputs of `createDashboardSession`. The editor and `eddy ui` each provide a host, a cluster and a
  * project. Several sessions can share the cluster and the project.
  */
+
 import type { Disposable } from '../base/disposable.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../client/consume/practiceConsumer.ts';
@@ -22,6 +23,7 @@ import type { DashboardHost, FileLine } from './host/dashboardHost.ts';
 import type { AdvisorDependencies } from './publish/draftAdvisor.ts';
 import type { TopicNameRules } from './publish/inspectDraft.ts';
 import type { LargeValueStore } from './publish/largeValueStore.ts';
+import type { PublishedFiles } from './publish/publishedFiles.ts';
 
 export interface DashboardInputs {
   readonly host: DashboardHost;
@@ -42,6 +44,7 @@ export interface DashboardCluster {
   readonly findings: LiveFindings;
   readonly practice: PracticePool;
   readonly activities: Activities;
+  readonly publishedFiles: PublishedFiles;
   /** The example runs only on the cluster with the ID `embedded`. */
   readonly example?: Example;
   /** Called after a topic is created or a message is sent, so that a tree can refresh. */

@@ -138,6 +138,6 @@ export function formatOffsetRanges(result: PublishResult): readonly string[] {
   );
 }
 
-function countSent(result: PublishResult): number {
+export function countSent(result: PublishResult): number {
   return result.partitions.reduce((sum, range) => sum + range.count, 0);
 }

@@ -10,6 +10,7 @@ import { formatClock, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { renderGroupProgress } from '../progress/groupProgress.ts';
 import {
+  countSent,
   describeHistoryDetail,
   describeReplicas,
   formatSendDuration,
@@ -56,16 +57,16 @@ function renderEntry(send: PublishResult, numbers: NumberFormatter): TemplateRes
   const { className, iconName } = getResultStyle(send);
   const detail = describeHistoryDetail(send, numbers);
   const replicas = describeReplicas(send);
-  const name =
-    send.copies > 1 ? l10n.t('{0} messages', numbers.count(send.copies)) : send.key || l10n.t('no key');
+  const name = describeContent(send, numbers);
+  const hasNoName = send.copies === 1 && send.key === '' && send.file === undefined;
   return html`<div class="item" role="listitem">
     ${icon(iconName, className)}
     <span class="mono">${formatClock(send.at)}</span>
-    <span class="mono cut ${send.copies === 1 && send.key === '' ? 'muted' : ''}">${name}</span>
+    <span class="mono cut ${hasNoName ? 'muted' : ''}" title=${name}>${name}</span>
     <span class="where">${renderDestination(send)}</span>
     ${iconButton({
       icon: 'edit',
-      label: send.draft === null ? l10n.t('Too large to edit again') : l10n.t('Edit and publish again'),
+      label: getEditLabel(send),
       disabled: send.draft === null,
       onPress: () => editAgain(send),
     })}
@@ -76,9 +77,28 @@ function renderEntry(send: PublishResult, numbers: NumberFormatter): TemplateRes
         ? nothing
         : html`<span title=${l10n.t('In-sync replicas when the message was published (lowest value of all partitions)')}>${replicas}</span>`
     }<span>${formatSendDuration(send, numbers)}</span></span>
+    ${renderFileCounts(send, numbers)}
     ${send.warnings?.map((warning) => html`<span class="difference cut" title=${warning}>${warning}</span>`)}
     ${renderGroupProgress(send, numbers)}
   </div>`;
+}
+
+function describeContent({ file, copies, key }: PublishResult, numbers: NumberFormatter): string {
+  if (file !== undefined) return file.name;
+  return copies > 1 ? l10n.t('{0} messages', numbers.count(copies)) : key || l10n.t('no key');
+}
+
+function getEditLabel({ file, draft }: PublishResult): string {
+  if (file !== undefined) return l10n.t('A file cannot be edited in the form');
+  return draft === null ? l10n.t('Too large to edit again') : l10n.t('Edit and publish again');
+}
+
+function renderFileCounts(send: PublishResult, numbers: NumberFormatter): TemplateResult | typeof nothing {
+  if (send.file === undefined) return nothing;
+  const { tombstoneCount } = send.file;
+  const sent = l10n.t('Sent: {0} of {1}', numbers.count(countSent(send)), numbers.count(send.copies));
+  const tombstones = tombstoneCount > 0 ? l10n.t('Tombstones: {0}', numbers.count(tombstoneCount)) : '';
+  return html`<span class="l2"><span>${sent}</span><span>${tombstones}</span></span>`;
 }
 
 function renderDestination(send: PublishResult): TemplateResult {

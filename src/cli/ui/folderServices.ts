@@ -13,6 +13,7 @@ import type { DashboardClusterAccess, DashboardInputs } from '../../dashboard/da
 import { Example } from '../../dashboard/example/example.ts';
 import { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { DashboardHost } from '../../dashboard/host/dashboardHost.ts';
+import { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
 import { openBackgroundScanner } from '../../lint/folderIndexes.ts';
 import { mergeServerOptions } from '../../project/mergeServerOptions.ts';
 import type { FolderScanner } from '../../workspace/workspaceIndex.ts';
@@ -49,6 +50,7 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
     getProfileId: () => cluster.choices.selected,
   });
   const activities = new Activities();
+  const publishedFiles = new PublishedFiles();
   const practice = new PracticePool(activities, live);
   const access = toAccess(cluster, project, options);
   const state = new Map<string, unknown>();
@@ -84,7 +86,7 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
       findingsByTranslations.set(key, findings);
       const onChanged = () => void live.refresh();
       return {
-        cluster: { access, live, findings, practice, activities, example, onChanged },
+        cluster: { access, live, findings, practice, activities, publishedFiles, example, onChanged },
         project: project.toDashboardProject(l10n),
       };
     },

@@ -2,6 +2,7 @@
  * Publishes the messages of a file. The whole file is parsed first and then sent in batches. It shows no
  * dialogs.
  */
+
 import { setImmediate as turn } from 'node:timers/promises';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import {
@@ -11,8 +12,11 @@ import {
   isReadableText,
   trimPartialCharacter,
 } from '../../messages/bytes.ts';
+import type { InputFormat } from '../../messages/inputFormat.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
+import type { KafkaError } from '../errors.ts';
+import type { SentRecord } from '../model.ts';
 import { type LineMessage, type MessageReaderOptions, readMessageBatches } from './messageReader.ts';
 import { Publisher } from './publisher.ts';
 import { checkLimits, type TopicLimits } from './topicLimits.ts';
@@ -23,6 +27,8 @@ export interface FileMessages {
   readonly messages: readonly LineMessage[];
   /** The first messages before encoding, so that they are readable. */
   readonly preview: readonly LineMessage[];
+  /** The detected or chosen format. */
+  readonly format: InputFormat | undefined;
   readonly warnings: readonly string[];
 }
 
@@ -32,7 +38,7 @@ export interface FileMessages {
  */
 export async function readMessages(
   bytes: Uint8Array,
-  options: Pick<MessageReaderOptions, 'fileName' | 'encoders' | 'l10n'>,
+  options: Omit<MessageReaderOptions, 'allowsText' | 'onWarning' | 'onFormat'>,
   limits: TopicLimits,
   signal: AbortSignal,
 ): Promise<FileMessages | undefined> {
@@ -43,18 +49,27 @@ export async function readMessages(
   const messages: LineMessage[] = [];
   const warnings: string[] = [];
   const onWarning = (text: string): void => void warnings.push(text);
-  for await (const batch of readMessageBatches(chunks(), { ...options, allowsText: false, onWarning })) {
+  let { format } = options;
+  const onFormat = (found: InputFormat): void => {
+    format = found;
+  };
+  for await (const batch of readMessageBatches(chunks(), {
+    ...options,
+    allowsText: false,
+    onWarning,
+    onFormat,
+  })) {
     for (const message of batch) checkLimits(message, limits, false);
     messages.push(...batch);
     await turn();
     if (signal.aborted) return undefined;
   }
-  if (!options.encoders?.size) return { messages, preview: messages, warnings };
+  if (!options.encoders?.size) return { messages, preview: messages, format, warnings };
   const preview: LineMessage[] = [];
   const unencoded = { ...options, encoders: undefined, allowsText: false, onWarning: () => {} };
   for await (const batch of readMessageBatches(chunks(), unencoded))
     if (preview.push(...batch) > maxPreviewRows) break;
-  return { messages, preview, warnings };
+  return { messages, preview, format, warnings };
 }
 
 export interface SendMessagesOptions {
@@ -66,7 +81,8 @@ export interface SendMessagesOptions {
   readonly signal: AbortSignal;
   onProgress(sent: number): void;
   /** Called with the index of each acknowledged message. */
-  onAcknowledged?(index: number): void;
+  onAcknowledged?(index: number, result: SentRecord): void;
+  onRetry?(error: KafkaError): void;
 }
 
 export interface SendMessagesResult {
@@ -76,7 +92,10 @@ export interface SendMessagesResult {
    * The error and the counts for the failed batch. `acknowledged` messages were written, and `unsure`
    * messages may or may not have been written.
    */
-  readonly failure?: { readonly message: string; readonly acknowledged: number; readonly unsure: number };
+  readonly failure?: Pick<KafkaError, 'name' | 'message' | 'retriable'> & {
+    readonly acknowledged: number;
+    readonly unsure: number;
+  };
 }
 
 /** Sends the messages in order. Cancellation is not a failure. */
@@ -85,7 +104,8 @@ export async function sendMessages(options: SendMessagesOptions): Promise<SendMe
   const publisher = new Publisher<RecordToSend & { readonly index: number }>(service, {
     signal,
     onProgress,
-    onAcknowledged: ({ index }) => options.onAcknowledged?.(index),
+    onAcknowledged: ({ index }, result) => options.onAcknowledged?.(index, result),
+    onRetry: (error) => options.onRetry?.(error),
   });
   function* records() {
     for (const [index, message] of messages.entries()) {
@@ -96,7 +116,8 @@ export async function sendMessages(options: SendMessagesOptions): Promise<SendMe
   const { sent, failure } = publisher;
   if (failure === undefined || signal.aborted) return { sent };
   const { error, batch, acknowledged } = failure;
-  return { sent, failure: { message: error.message, unsure: batch.length - acknowledged, acknowledged } };
+  const { name, message, retriable } = error;
+  return { sent, failure: { name, message, retriable, unsure: batch.length - acknowledged, acknowledged } };
 }
 
 const maxPreviewRows = 5;
@@ -104,9 +125,12 @@ const maxPreviewLength = 90;
 
 /** Formats the first messages, one per line. */
 export function formatPreviewRows(messages: readonly MessageToSend[], l10n: FormattingLocalizer): string {
-  const rows = messages.slice(0, maxPreviewRows).map(({ key, value }) => {
+  const rows = messages.slice(0, maxPreviewRows).map(({ key, value, headers = [] }) => {
     const text = value === null ? l10n.t('(tombstone)') : formatPreview(value);
-    return key === undefined ? text : `${formatPreview(key)} → ${text}`;
+    const row = key === undefined ? text : `${formatPreview(key)} → ${text}`;
+    if (headers.length === 0) return row;
+    const pairs = headers.map((header) => `${header.key}=${header.value && formatPreview(header.value)}`);
+    return `${row} [${formatPreview(Buffer.from(pairs.join(', ')))}]`;
   });
   return [...rows, ...(messages.length > maxPreviewRows ? ['…'] : [])].join('\n');
 }

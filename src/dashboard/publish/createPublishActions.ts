@@ -52,7 +52,7 @@ async function register(
 }
 
 async function pickTopicAndPublish(
-  { host, project, show }: ActionInputs,
+  { host, project, show, cluster: { publishedFiles } }: ActionInputs,
   { service, registry }: DashboardConnection,
   knownTopic: string | undefined,
 ): Promise<void> {
@@ -66,5 +66,5 @@ async function pickTopicAndPublish(
   }
   if (topic === undefined) return;
   const showMessages = (name: string) => show({ type: 'show', view: 'messages', topic: name });
-  await publishFile({ host, project, service, registry, topic, showMessages });
+  await publishFile({ host, project, service, registry, topic, showMessages, publishedFiles });
 }

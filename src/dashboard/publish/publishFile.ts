@@ -4,37 +4,22 @@
  */
 
 import { buffer } from 'node:stream/consumers';
-import type { ClusterService } from '../../client/clusterService.ts';
-import {
-  type FileMessages,
-  formatPreviewRows,
-  readMessages,
-  type SendMessagesResult,
-  sendMessages,
-} from '../../client/produce/fileMessages.ts';
+import { type FileMessages, readMessages } from '../../client/produce/fileMessages.ts';
 import { maxBufferedMb } from '../../client/produce/lineBlocks.ts';
-import { EncodingError, type PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
+import { EncodingError } from '../../client/produce/payloadEncoders.ts';
+import { withoutTimestamps } from '../../client/produce/timestampWarner.ts';
 import { fetchTopicLimits } from '../../client/produce/topicLimits.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
+import type { InputFormat } from '../../messages/inputFormat.ts';
 import { LineError } from '../../messages/lineError.ts';
-import type { MessageToSend } from '../../messages/message.ts';
-import { createCountReporter } from '../host/progress.ts';
+import { confirmFile, type FileChoice, type FileSettings } from './confirmFile.ts';
 import { confirmShape } from './confirmShape.ts';
-import type { PublishScope } from './publishScope.ts';
-import {
-  describeEncoders,
-  ensurePeriod,
-  getUnencodedLabel,
-  loadEncodersOrPrompt,
-  noEncoders,
-} from './topicEncoding.ts';
+import { editFileOptions } from './fileOptions.ts';
+import { type FileTarget, sendFile } from './sendFile.ts';
+import { ensurePeriod, getUnencodedLabel, loadEncodersOrPrompt, noEncoders } from './topicEncoding.ts';
 
-interface PublishTarget extends PublishScope {
-  readonly service: ClusterService;
+interface PublishTarget extends FileTarget {
   readonly registry: RegistryService | undefined;
-  readonly topic: string;
-  /** Opens the topic in the Messages view. */
-  showMessages(topic: string): unknown;
   /** Opens a file at a zero-based line. Only an editor can. */
   openLine?(file: string, line: number): Promise<unknown>;
 }
@@ -62,141 +47,76 @@ export async function publishFile(target: PublishTarget): Promise<void> {
   }
   const file = { name, path, bytes: await buffer(opened.read()) };
   const encoders = await loadEncodersOrPrompt(target, topic, registry);
-  if (encoders !== undefined) await readAndPublish(target, file, encoders);
+  if (encoders === undefined) return;
+  const limits = await fetchTopicLimits(target.service, topic);
+  let settings: FileSettings | undefined = { options: {}, encoders, limits };
+  while (settings !== undefined) settings = await previewAndPublish(target, file, settings);
 }
 
-async function readAndPublish(
+/** Returns the settings for the next preview, or undefined if the dialog has ended. */
+async function previewAndPublish(
   target: PublishTarget,
   file: MessageFile,
-  encoders: PayloadEncoders,
-): Promise<void> {
-  const { host, service, topic } = target;
+  settings: FileSettings,
+): Promise<FileSettings | undefined> {
+  const { host, topic } = target;
   const { l10n } = host;
-  const limits = await fetchTopicLimits(service, topic);
+  const { options, encoders, limits } = settings;
+  const { format, usesCurrentTime, ...overrides } = options;
   let content: FileMessages | undefined;
   try {
     content = await host.withProgress(l10n.t('Reading {0}', file.name), (signal) =>
-      readMessages(file.bytes, { fileName: file.name, encoders, l10n }, limits, signal),
+      readMessages(file.bytes, { fileName: file.name, format, overrides, encoders, l10n }, limits, signal),
     );
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
-    if (await showLineError(target, file, error)) await readAndPublish(target, file, noEncoders);
+    return await changeSettings(target, settings, await showLineError(target, file, error));
   }
-  if (content === undefined) return;
-  const { messages } = content;
-  if (messages.length === 0) return void host.notify('info', l10n.t('{0} has no messages.', file.name));
-  const choice = await confirmPublish(target, content, encoders, limits.partitionCount);
-  if (choice === 'unencoded') return await readAndPublish(target, file, noEncoders);
-  const confirmed = choice && (await confirmShape(target, target, topic, messages));
-  if (confirmed === undefined) return;
-  notifyResult(await send(target, confirmed, choice === 'keepPartitions'), messages.length, target);
+  if (content === undefined) return undefined;
+  if (content.messages.length === 0) {
+    const label = await host.notify('info', l10n.t('{0} has no messages.', file.name), l10n.t('Options…'));
+    return label === undefined
+      ? undefined
+      : await changeSettings(target, settings, 'options', content.format);
+  }
+  const choice = await confirmFile(target, content, settings);
+  if (choice !== 'publish' && choice !== 'keepPartitions')
+    return await changeSettings(target, settings, choice, content.format);
+  const messages = usesCurrentTime ? withoutTimestamps(content.messages) : content.messages;
+  const confirmed = await confirmShape(target, target, topic, messages);
+  const keepsPartitions = choice === 'keepPartitions' || options.partition !== undefined;
+  if (confirmed !== undefined) await sendFile(target, file.name, confirmed, keepsPartitions);
+  return undefined;
 }
 
-/** Returns true if the user selects to publish the file without encoding. */
+async function changeSettings(
+  { host }: PublishTarget,
+  settings: FileSettings,
+  choice: FileChoice | undefined,
+  format?: InputFormat,
+): Promise<FileSettings | undefined> {
+  const { options, limits } = settings;
+  if (choice === 'unencoded') return { ...settings, encoders: noEncoders };
+  if (choice === 'currentTime') return { ...settings, options: { ...options, usesCurrentTime: true } };
+  if (choice !== 'options') return undefined;
+  const edited = await editFileOptions({ host, options, format, partitionCount: limits.partitionCount });
+  return { ...settings, options: edited ?? options };
+}
+
 async function showLineError(
   { host, openLine }: PublishTarget,
   { path, name }: MessageFile,
   error: LineError,
-): Promise<boolean> {
+): Promise<FileChoice | undefined> {
   const { l10n } = host;
-  const [open, unencoded] = [l10n.t('Open File'), getUnencodedLabel(l10n)];
+  const [open, options, unencoded] = [l10n.t('Open File'), l10n.t('Options…'), getUnencodedLabel(l10n)];
   const reason = ensurePeriod(error.localize(l10n));
   const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, reason);
   const canOpen = openLine !== undefined && path !== undefined;
-  const actions = canOpen ? [open] : [];
+  const actions = canOpen ? [open, options] : [options];
   if (error instanceof EncodingError) actions.push(unencoded);
   const choice = await host.notify('error', text, ...actions);
   if (canOpen && choice === open) await openLine(path, error.line - 1);
-  return choice === unencoded;
-}
-
-/** Returns undefined if the user cancels. */
-async function confirmPublish(
-  { host, service, topic }: PublishTarget,
-  { messages, preview, warnings }: FileMessages,
-  encoders: PayloadEncoders,
-  partitionCount = 0,
-): Promise<'publish' | 'keepPartitions' | 'unencoded' | undefined> {
-  const { l10n } = host;
-  const canKeepPartitions =
-    partitionCount > 1 &&
-    messages.every(({ partition }) => partition !== undefined && partition < partitionCount);
-  const choices = new Map<string, 'publish' | 'keepPartitions' | 'unencoded'>([
-    [l10n.t('Publish'), 'publish'],
-  ]);
-  if (canKeepPartitions) choices.set(l10n.t('Publish, Keep Partitions'), 'keepPartitions');
-  if (encoders.size > 0) choices.set(getUnencodedLabel(l10n), 'unencoded');
-  const question =
-    messages.length === 1
-      ? l10n.t('Publish 1 message to {0} on {1}?', topic, service.profile.name)
-      : l10n.t(
-          'Publish {0} messages to {1} on {2}?',
-          l10n.count(messages.length),
-          topic,
-          service.profile.name,
-        );
-  const detail = [formatPreviewRows(preview, l10n), ...describeEncoders(encoders, l10n), ...warnings].join(
-    '\n\n',
-  );
-  const label = await host.confirm({
-    severity: 'info',
-    message: question,
-    detail,
-    actions: [...choices.keys()],
-  });
-  return label === undefined ? undefined : choices.get(label);
-}
-
-async function send(
-  { host, service, topic }: PublishTarget,
-  messages: readonly MessageToSend[],
-  keepsPartitions: boolean,
-): Promise<SendMessagesResult> {
-  const { l10n } = host;
-  return await host.withProgress(l10n.t('Publishing to {0}', topic), (signal, progress) => {
-    const onProgress = createCountReporter(progress, messages.length, l10n);
-    return sendMessages({ service, topic, messages, keepsPartitions, signal, onProgress });
-  });
-}
-
-function notifyResult(
-  { sent, failure }: SendMessagesResult,
-  messageCount: number,
-  target: PublishTarget,
-): void {
-  const { host, topic } = target;
-  const { l10n } = host;
-  const [sentText, totalText] = [l10n.count(sent), l10n.count(messageCount)];
-  if (failure !== undefined) {
-    const text = l10n.t(
-      'Sent {0} of {1} messages to {2}, then failed: {3}',
-      sentText,
-      totalText,
-      topic,
-      ensurePeriod(failure.message),
-    );
-    // In a failed batch, the acknowledged messages are not contiguous, so report the range of the whole
-    // batch.
-    const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
-    const unconfirmedText =
-      failure.acknowledged === 0
-        ? l10n.t('Unconfirmed messages that may have arrived: {0}.', l10n.count(failure.unsure))
-        : l10n.t('Only some of messages {0} to {1} were acknowledged.', l10n.count(first), l10n.count(last));
-    void host.notify('error', `${text} ${unconfirmedText}`);
-  } else if (sent < messageCount) {
-    void host.notify(
-      'info',
-      l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', sentText, totalText, topic),
-    );
-  } else {
-    void offerToViewMessages(l10n.t('Messages sent to {0}: {1}', topic, sentText), target);
-  }
-}
-
-async function offerToViewMessages(
-  text: string,
-  { host, topic, showMessages }: PublishTarget,
-): Promise<void> {
-  const viewLabel = host.l10n.t('View Messages');
-  if ((await host.notify('info', text, viewLabel)) === viewLabel) await showMessages(topic);
+  if (choice === options) return 'options';
+  return choice === unencoded ? 'unencoded' : undefined;
 }

@@ -151,6 +151,8 @@ export interface PublishResult {
   readonly key: string;
   readonly tombstone: boolean;
   readonly copies: number;
+  /** Set if the messages came from a file. Only acknowledged tombstones are counted. */
+  readonly file?: { readonly name: string; readonly tombstoneCount: number };
   /** The first and last offset written to each partition. */
   readonly partitions: readonly {
     readonly partition: number;
@@ -170,7 +172,7 @@ export interface PublishResult {
   readonly error: PublishError | null;
   /** The localized differences from the topic's recent messages at the time of the send. */
   readonly warnings?: readonly string[];
-  /** The draft for "Edit and publish again". null if it was too large to retain. */
+  /** The draft for "Edit and publish again". null for a file, or if it was too large to retain. */
   readonly draft: Draft | null;
 }
 

@@ -22,6 +22,8 @@ import { DraftSchemas } from './draftSchemas.ts';
 import { inspectDraft, type TopicDefaults, type TopicNameRules } from './inspectDraft.ts';
 import { withIsrShortage } from './isrShortage.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
+import type { PublishedFiles } from './publishedFiles.ts';
+import { PublishHistory } from './publishHistory.ts';
 import { mergePublishResults, publish } from './publishing.ts';
 import type { DraftInfo } from './publishProtocol.ts';
 import { type PublishRequest, publishRequest } from './publishRequests.ts';
@@ -42,6 +44,7 @@ export interface PublishDependencies extends AdvisorDependencies {
   openKafkaText(text: string): Promise<void>;
   /** Publishes messages from a file. Prompts for a topic if it is undefined. */
   publishFile(topic: string | undefined): Promise<void>;
+  readonly publishedFiles: PublishedFiles;
   every(intervalMs: number, tick: () => void): () => void;
   readonly activities: Activities;
   /** Persists a large form value across restarts. */
@@ -58,7 +61,6 @@ interface PreparedSend extends PlannedDraft {
   readonly connection: SessionConnection;
 }
 
-const maxHistoryEntries = 100;
 const activityId = 'schedule';
 
 export class PublishSession implements ViewSession {
@@ -67,7 +69,7 @@ export class PublishSession implements ViewSession {
   readonly #schemas: DraftSchemas;
   readonly #advisor: DraftAdvisor;
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
-  #history: readonly PublishResult[] = [];
+  readonly #history: PublishHistory;
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
   /**
    * The large form value, which the webview sends in parts. It is complete when `text.length` equals
@@ -83,6 +85,10 @@ export class PublishSession implements ViewSession {
     this.#deps = dependencies;
     this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
     this.#advisor = new DraftAdvisor(frame, dependencies);
+    this.#history = new PublishHistory(dependencies.publishedFiles, (id) => {
+      this.#postHistory(id);
+      frame.notifyActivity();
+    });
   }
 
   receive(message: unknown): Promise<void> | undefined {
@@ -110,6 +116,7 @@ export class PublishSession implements ViewSession {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    this.#history.dispose();
     this.#advisor.watchSaved(false);
     this.reconnect();
   }
@@ -154,7 +161,7 @@ export class PublishSession implements ViewSession {
       case 'publishFile':
         return await this.#deps.publishFile(this.#canSend(request) ? request.topic : undefined);
       case 'clearSends':
-        this.#history = [];
+        this.#history.clear();
         return this.#postHistory(null);
       case 'createTopic':
         return await this.#createTopic(request.topic);
@@ -219,7 +226,7 @@ export class PublishSession implements ViewSession {
       return this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);
     }
     if (result !== undefined && prepared !== undefined) {
-      this.#addToHistory(await withIsrShortage(prepared.connection.service, result.send));
+      this.#history.add(await withIsrShortage(prepared.connection.service, result.send));
     }
     if (prepared !== undefined || !this.#canSend(draft)) this.#postHistory(id);
     this.#frame.notifyActivity();
@@ -297,15 +304,6 @@ export class PublishSession implements ViewSession {
     return !this.#isClosed && this.#frame.connection === connection;
   }
 
-  /** Adds a result to the history, or replaces the entry with the same ID. */
-  #addToHistory(send: PublishResult): void {
-    const others = this.#history.filter(({ id }) => id !== send.id);
-    const isNew = others.length === this.#history.length;
-    this.#history = isNew
-      ? [send, ...others].slice(0, maxHistoryEntries)
-      : this.#history.map((entry) => (entry.id === send.id ? send : entry));
-  }
-
   async #startSchedule({ id, draft }: SendRequest): Promise<void> {
     const prepared = await this.#prepare(id, draft);
     const intervalMs = prepared?.plan.intervalMs;
@@ -324,7 +322,7 @@ export class PublishSession implements ViewSession {
         }
         const send = await withIsrShortage(prepared.connection.service, result.send);
         total = total === undefined ? send : mergePublishResults(total, send);
-        this.#addToHistory(total);
+        this.#history.add(total);
         this.#postHistory(null);
         const sent = total.partitions.reduce((sum, { count }) => sum + count, 0);
         if (this.#schedule?.runner === runner) {
@@ -411,6 +409,6 @@ export class PublishSession implements ViewSession {
   }
 
   #postHistory(finished: string | null): void {
-    this.#frame.post({ type: 'sends', sends: this.#history, finished });
+    this.#frame.post({ type: 'sends', sends: this.#history.sends, finished });
   }
 }

@@ -139,7 +139,7 @@ export function mergePublishResults(before: PublishResult, after: PublishResult)
   };
 }
 
-function findSmallestIsr(sent: readonly SentRecord[]): PublishResult['replicas'] {
+export function findSmallestIsr(sent: readonly SentRecord[]): PublishResult['replicas'] {
   const [first, ...others] = sent;
   if (first === undefined) return null;
   const smallest = others.reduce((a, b) => (b.inSync < a.inSync ? b : a), first);

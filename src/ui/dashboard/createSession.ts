@@ -1,4 +1,5 @@
 /** Creates the editor's dashboard session from the selected cluster and the workspace. */
+
 import * as vscode from 'vscode';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
@@ -10,6 +11,7 @@ import type { DashboardViewState } from '../../dashboard/dashboardViewState.ts';
 import type { Example } from '../../dashboard/example/example.ts';
 import { createFlowCode } from '../../dashboard/flow/createFlowCode.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
+import type { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
 import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { Target } from '../../sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -29,6 +31,7 @@ export interface DashboardDependencies {
   readonly practice: PracticePool;
   readonly example: Example;
   readonly activities: Activities;
+  readonly publishedFiles: PublishedFiles;
   readonly dashboardState: DashboardViewState;
   /** The rules for validating topic names. */
   readonly nameRules: DashboardProject['nameRules'];
@@ -52,6 +55,7 @@ export function createSession(
       findings,
       practice,
       activities,
+      publishedFiles: dependencies.publishedFiles,
       example,
       onChanged: onClusterChanged,
     },

@@ -13,6 +13,7 @@ import {
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import type { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
 import { publishFile } from '../../dashboard/publish/publishFile.ts';
 import { topicConfigOwner } from '../../sidebar/configOwner.ts';
 import { electionSummary } from '../../sidebar/electionSummary.ts';
@@ -31,7 +32,7 @@ import { editConfigs } from './editConfigs.ts';
 
 type TopicTarget = TargetOf<'topic'>;
 
-export function topicActions(clusters: ClusterAccess) {
+export function topicActions(clusters: ClusterAccess, publishedFiles: PublishedFiles) {
   return {
     'eddy.topic.editConfigs': ({ service, topic, l10n }) =>
       editConfigs(service.admin, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
@@ -44,6 +45,7 @@ export function topicActions(clusters: ClusterAccess) {
         registry: clusters.current?.registry,
         showMessages: (topic) => runCommand('eddy.topic.messages', { topic }),
         openLine,
+        publishedFiles,
       }),
     'eddy.topic.clone': (target) => runCloneWizard(clusters, target),
     async 'eddy.topic.copyAsCommand'(target) {

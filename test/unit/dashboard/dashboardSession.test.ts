@@ -18,6 +18,7 @@ import type {
 import { DashboardSession } from '../../../src/dashboard/dashboardSession.ts';
 import { DashboardViewState } from '../../../src/dashboard/dashboardViewState.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
+import { PublishedFiles } from '../../../src/dashboard/publish/publishedFiles.ts';
 import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 import { FakeCluster } from './fakeCluster.ts';
 import { FakeFlowCode } from './flow/fakeFlowCode.ts';
@@ -149,6 +150,7 @@ describe('DashboardSession', () => {
       groupAction: async () => undefined,
       practice: new PracticePool(activities, live),
       activities,
+      publishedFiles: new PublishedFiles(),
       largeValueStore: {
         read: async () => storedValue,
         write: async (value) => {

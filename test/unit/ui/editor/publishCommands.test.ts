@@ -1,5 +1,7 @@
 /** Tests that Publish Messages from a File and Publish Selection encode with the topic's schema. */
+
 import assert from 'node:assert/strict';
+import { PublishedFiles } from '../../../../src/dashboard/publish/publishedFiles.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { listedRegistry } from '../../client/schemas/listedRegistry.ts';
 import { resetUser, stub, user, window, withStubs, workspace } from '../fakeVscode.ts';
@@ -44,6 +46,7 @@ describe('publishing from the editor to a topic with a schema', () => {
       service,
       registry: listedRegistry,
       topic: 'orders',
+      publishedFiles: new PublishedFiles(),
       showMessages: stub,
     });
     return sent.map(({ value }) => value);

@@ -88,7 +88,13 @@ describe('the dialogs of Send Back', () => {
 
   it('reports a failure with the messages that may have arrived', () => {
     const host = new ScriptedHost();
-    const failure = { message: 'Timed out.', acknowledged: 0, unsure: 2 };
+    const failure = {
+      name: 'NETWORK_EXCEPTION',
+      retriable: true,
+      message: 'Timed out.',
+      acknowledged: 0,
+      unsure: 2,
+    };
     dialogs(host).showResults([{ topic: 'orders', count: 5, sent: 3, failure }]);
     assert.match(host.messages.join(), /^error: Messages sent back: 3 to orders\..*may have arrived: 2\.$/);
   });
