@@ -1,10 +1,17 @@
 /** Tests Debian's build of kcat, a popular tool for inspecting Kafka clusters. */
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { isInstalled, run, splitLines } from './command.ts';
 import { createFeatureRecorder } from './featureRecorder.ts';
+
+const cli = join(
+  import.meta.dirname,
+  '../../..',
+  process.env.EDDY_CLUSTER === 'dist' ? 'dist/cli.cjs' : 'src/cli/cli.ts',
+);
 
 describe('kcat', function () {
   this.timeout(120_000);
@@ -74,6 +81,24 @@ describe('kcat', function () {
     const read = await kcat(['-C', '-q', '-e', '-o', 'beginning', '-t', topic, '-f', format]);
     assert.deepEqual(splitLines(read), ['2 0 gone -1 trace=abc,again=def']);
     recorder.record('Messages', 'headers');
+  });
+
+  it('exports JSON from which eddy publish restores the same messages', async () => {
+    const [source, copy] = await Promise.all([createTopic(clean), createTopic(clean)]);
+    const headers = ['-H', 'city=대구', '-H', 'city=광주', '-H', 'empty=', '-H', 'null'];
+    await kcat(['-P', '-t', source, '-K', '=', '-Z', ...headers], '주문-1={ "price": 1.50 }\n주문-1=\n');
+    await kcat(['-P', '-t', source, '-K', '='], 'empty=\n키가 없는 "메시지"\n');
+    const consume = (topic: string, ...format: readonly string[]): Promise<string> =>
+      kcat(['-C', '-q', '-e', '-o', 'beginning', '-t', topic, ...format]);
+
+    const args = [cli, 'publish', copy, '--bootstrap-servers', bootstrapServers().join(',')];
+    await run(process.execPath, args, { input: await consume(source, '-J') });
+
+    // The sizes (%K and %S) distinguish null from empty text.
+    const format = ['-f', '%T %K %k %S %s %h\\n'];
+    const originals = splitLines(await consume(source, ...format));
+    assert.equal(originals.length, 4);
+    assert.deepEqual(splitLines(await consume(copy, ...format)), originals);
   });
 
   it('finds the earliest offset, the latest offset and offsets by timestamp', async () => {
