@@ -27,8 +27,9 @@ const allowedImports: Readonly<Record<string, string>> = {
   workspace: 'scan naming messages schema',
   lint: 'workspace scan naming messages host',
   server: 'messages faults diagnosis broker registry protocol compression naming kafkaFile schema',
-  package: 'diagnosis project server client host',
-  client: 'naming/derivedTopics.ts diagnosis protocol compression messages kafkaFile schema',
+  package: 'workspace/workspaceIndex.ts diagnosis project server client host',
+  client:
+    'naming/derivedTopics.ts naming/pairDeadLetterTopics.ts diagnosis protocol compression messages kafkaFile schema',
   connection: 'workspace/settings client',
   run: 'faults diagnosis connection client messages kafkaFile schema',
   project:

@@ -14,11 +14,12 @@ import { probeConnection } from '../client/probeConnection.ts';
 import { formatFinding } from '../connection/formatFinding.ts';
 import { checkAssignments, getFolderIndex } from '../lint/folderIndexes.ts';
 import type { ClusterFile } from '../project/clusterFile.ts';
+import { findProjectFolder } from '../project/findProjectFolder.ts';
 import { ClusterFileError, findClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
 import { WorkspaceFindingsReader } from '../project/workspaceFindingsReader.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseDurationOption } from './durationOption.ts';
-import { findProjectFolder, formatFindingText, locateFindings } from './findingText.ts';
+import { formatFindingText, locateFindings } from './findingText.ts';
 import { parseFormat } from './formats.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from './output.ts';
 

@@ -7,6 +7,7 @@ import { errorCode, errorMessage, UsageError } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
 import type { Finding } from '../diagnosis/rule.ts';
 import { getClusterVariables, registryVariable } from '../project/clusterVariables.ts';
+import { findProjectFolder } from '../project/findProjectFolder.ts';
 import type { FindingHistory } from '../server/monitor/findingHistory.ts';
 import { countOf } from './admin/subcommands.ts';
 import { ignoreBrokenPipe, printError } from './output.ts';
@@ -73,7 +74,6 @@ async function listFindings(
   clusterFile: string | undefined,
 ): Promise<readonly Finding[]> {
   if (untypedStalls.length === 0) return findings;
-  const { findProjectFolder } = await import('./findingText.ts');
   const { getFolderIndex } = await import('../lint/folderIndexes.ts');
   const { confirmUntypedStalls } = await import('../project/workspaceFindingsReader.ts');
   const code = getFolderIndex(findProjectFolder(clusterFile));

@@ -1,9 +1,10 @@
 /** Finds the code that findings concern, and formats them for `doctor` and `exec`. */
-import { dirname, relative, resolve } from 'node:path';
+import { relative } from 'node:path';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { type PlainFinding, toPlainFinding } from '../diagnosis/plainFinding.ts';
 import type { Finding } from '../diagnosis/rule.ts';
 import { getFolderIndex } from '../lint/folderIndexes.ts';
+import { findProjectFolder } from '../project/findProjectFolder.ts';
 import { locateFinding } from '../workspace/model/locateFinding.ts';
 import { printError } from './output.ts';
 
@@ -43,9 +44,4 @@ export function formatFindingText({ severity, rule, message, fix, code = [] }: L
     '',
   ];
   return lines.map((line) => `${escapeUnprintable(line)}\n`).join('');
-}
-
-export function findProjectFolder(clusterFile: string | undefined): string {
-  const folder = clusterFile && dirname(resolve(clusterFile));
-  return folder?.endsWith('.eddy') ? dirname(folder) : process.cwd();
 }

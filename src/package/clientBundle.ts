@@ -12,6 +12,7 @@ export { guardStoredCluster } from '../project/guardStoredCluster.ts';
 export { addInternalUser } from '../project/internalUser.ts';
 export { prepareCluster } from '../project/prepareCluster.ts';
 export { resetCluster } from '../project/resetCluster.ts';
+export { confirmStalls, openProjectIndex } from './confirmStalls.ts';
 
 /** @throws {ClusterFileError} */
 export async function loadCheckedFile(path: string): Promise<LoadedClusterFile> {

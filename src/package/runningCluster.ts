@@ -6,6 +6,7 @@
 import { resolve } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { englishLocalizer } from '../base/localizer.ts';
+import type { DiagnosisReport } from '../diagnosis/report.ts';
 import { ControlChannel } from '../host/controlChannel.ts';
 import { waitForGroup } from '../host/waitForGroup.ts';
 import type {
@@ -16,6 +17,7 @@ import type {
   ServerOptions,
 } from '../server/control.ts';
 import { waitForBroker } from '../server/waitForBroker.ts';
+import type { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
 import { toFaultRequest, toHealRequest } from './faultRequests.ts';
 import type { Cluster, Fault, Finding, RegistryFault, WaitForGroupOptions } from './index.d.cts';
 
@@ -41,6 +43,8 @@ export class RunningCluster implements Cluster {
   #isStopped = false;
   #brokerTimeoutMs = minBrokerTimeoutMs;
   #schemaRegistryUrl: string | undefined;
+  #options: ServerOptions | undefined;
+  #projectIndex: WorkspaceIndex | undefined;
   #reset: Reset = (removeMessages) => removeMessages();
   brokers: string[] = [];
 
@@ -58,6 +62,7 @@ export class RunningCluster implements Cluster {
 
   /** Starts the cluster. On failure, it terminates the worker and throws the reason. */
   async open(options: ServerOptions, timeoutMs: number): Promise<void> {
+    this.#options = options;
     this.#brokerTimeoutMs = Math.max(minBrokerTimeoutMs, timeoutMs);
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<never>((_, reject) => {
@@ -109,7 +114,7 @@ export class RunningCluster implements Cluster {
     }
     if (this.#isStopped) return;
     this.#isStopped = true;
-    await this.#keepProcessAlive(() => this.#channel.stop());
+    await this.#keepProcessAlive(() => Promise.all([this.#channel.stop(), this.#projectIndex?.close()]));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -159,13 +164,24 @@ export class RunningCluster implements Cluster {
   }
 
   async findings(): Promise<Finding[]> {
-    const { report } = await this.#request({ type: 'diagnose' }, 'diagnosis');
-    if (report.findings.length === 0) return [];
-    return report.findings.map((await import('./clientBundle.ts')).toPlainFinding);
+    const findings = await this.#diagnose();
+    if (findings.length === 0) return [];
+    return findings.map((await import('./clientBundle.ts')).toPlainFinding);
+  }
+
+  /** Scans the project only if a group is stalled at a message without the usual type header. */
+  async #diagnose(): Promise<DiagnosisReport['findings']> {
+    const { findings, stalls = [] } = (await this.#request({ type: 'diagnose' }, 'diagnosis')).report;
+    const untyped = stalls.filter(({ evidence }) => evidence?.outlier !== undefined);
+    if (untyped.length === 0 || this.#options?.disabledRules?.includes('stuck-consumer')) return findings;
+    const { confirmStalls, openProjectIndex } = await import('./clientBundle.ts');
+    const index = this.#projectIndex ?? openProjectIndex(this.#options?.clusterFile);
+    this.#projectIndex = index;
+    return await this.#keepProcessAlive(() => confirmStalls(findings, untyped, index));
   }
 
   async #listCauses(groupId: string): Promise<readonly string[]> {
-    const { findings } = (await this.#request({ type: 'diagnose' }, 'diagnosis')).report;
+    const findings = await this.#diagnose();
     if (findings.length === 0) return [];
     const { topics } = await this.#request({ type: 'listGroupTopics', groupId }, 'groupTopics');
     const { describeRelatedFindings } = await import('./clientBundle.ts');

@@ -126,7 +126,7 @@ export class WorkspaceFindingsReader extends FindingsReader {
   }
 }
 
-/** Adds a finding for each stall of a finished run whose service requires the missing type header. */
+/** Adds a finding for each stall whose service requires the missing type header. */
 export async function confirmUntypedStalls(
   findings: readonly Finding[],
   stalls: readonly StalledMessage[],
