@@ -8,7 +8,7 @@ import {
   isHiddenTopic,
 } from '../naming/derivedTopics.ts';
 import { CodeIndex, type Direction } from './codeIndex.ts';
-import { findMismatches, pairDeadLetterTopics } from './findMismatches.ts';
+import { findDeadLetterMismatches, findMismatches } from './findMismatches.ts';
 import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInput.ts';
@@ -55,7 +55,7 @@ class GraphBuilder {
   }
 
   build(): FlowGraph {
-    const pairs = [...pairDeadLetterTopics(this.#code, this.#cluster), ...this.#input.mismatches];
+    const pairs = [...findDeadLetterMismatches(this.#code, this.#cluster), ...this.#input.mismatches];
     this.#unfoldProblems(pairs);
     let groups = this.#matchGroups();
     while (unfoldTopics(this.#derived, this.#code, groups)) groups = this.#matchGroups();

@@ -1,6 +1,5 @@
 /** Selects the mismatched topics that Flow marks. */
-import { addTo } from '../base/multimap.ts';
-import { isDeadLetterName, removeFailureSuffix } from '../naming/derivedTopics.ts';
+import { pairDeadLetterTopics } from '../naming/pairDeadLetterTopics.ts';
 import type { CodeIndex } from './codeIndex.ts';
 import type { FlowEdge, ServiceNode } from './flowGraph.ts';
 import { toTopicNodeId } from './flowIds.ts';
@@ -30,32 +29,20 @@ export function findMismatches(
   return new Map(pairs.filter((pair) => !pair.some(hasBothSides)));
 }
 
-/**
- * Pairs a dead-letter topic that has messages but no reader with an empty one that has a reader, such as
- * `x-dlt` and `x.DLT`. The code does not show this pair if a framework chooses the first name.
- */
-export function pairDeadLetterTopics(
+/** Returns each pair in both directions. */
+export function findDeadLetterMismatches(
   code: CodeIndex,
   cluster: FlowCluster | undefined,
 ): FlowInput['mismatches'] {
   const counts = new Map(cluster?.topics.map(({ name, messageCount }) => [name, messageCount]));
-  const namesByOriginal = new Map<string, string[]>();
-  for (const name of new Set([...counts.keys(), ...code.topics])) {
-    const original = removeFailureSuffix(name);
-    if (isDeadLetterName(name.slice(original.length))) addTo(namesByOriginal, original, name);
-  }
-  const candidates = [...namesByOriginal.values()].filter((names) => names.length > 1);
-  if (candidates.length === 0) return [];
   const subscribed = new Set(cluster?.groups.flatMap(listGroupTopics));
-  const isRead = (name: string): boolean => subscribed.has(name) || code.findUsers(name, 'reads').length > 0;
-  return candidates.flatMap((names): FlowInput['mismatches'] => {
-    names.sort();
-    const unread = names.find((name) => !isRead(name) && (counts.get(name) ?? 0) > 0);
-    const empty = names.find((name) => isRead(name) && (!counts.has(name) || counts.get(name) === 0));
-    if (unread === undefined || empty === undefined) return [];
-    return [
-      [unread, empty],
-      [empty, unread],
-    ];
+  const pairs = pairDeadLetterTopics([...counts.keys(), ...code.topics], {
+    isRead: (name) => subscribed.has(name) || code.findUsers(name, 'reads').length > 0,
+    hasMessages: (name) => (counts.get(name) ?? 0) > 0,
+    isEmpty: (name) => !counts.has(name) || counts.get(name) === 0,
   });
+  return [...pairs].flatMap(([unread, empty]): FlowInput['mismatches'] => [
+    [unread, empty],
+    [empty, unread],
+  ]);
 }

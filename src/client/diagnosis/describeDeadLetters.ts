@@ -4,7 +4,7 @@ import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
 import { formatList } from '../../diagnosis/progress/findObstacle.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
-import { isDeadLetterName, removeFailureSuffix } from '../../naming/derivedTopics.ts';
+import { pairDeadLetterTopics } from '../../naming/pairDeadLetterTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
 import { listDeadLetterTopics, maxDeadLetterTopics, readLatestDeadLetter } from './latestDeadLetter.ts';
@@ -53,6 +53,12 @@ export async function describeDeadLetters(
       ...(await listGroupListeners(service, groups)),
       ...listCodeListeners((await readCode()).references),
     ];
+    const read = new Set(listeners.map(({ topic }) => topic));
+    const pairs = pairDeadLetterTopics([...used, ...read], {
+      isRead: (name) => read.has(name),
+      hasMessages: (name) => used.includes(name),
+      isEmpty: (name) => !used.includes(name) && !incomplete.includes(name),
+    });
     const describe = async (name: string): Promise<readonly string[]> => {
       const own = counts.filter(({ topic }) => topic === name);
       const total = englishFormatter.count(own.reduce((sum, { count }) => sum + count, 0));
@@ -63,7 +69,7 @@ export async function describeDeadLetters(
       );
       return [
         `Dead letters in "${name}": ${prefix}${total}. ${describeReason(latest)}`,
-        ...describeMismatch(name, [...used, ...incomplete], listeners),
+        ...describeMismatch(name, pairs.get(name), listeners),
       ];
     };
     const lines = (await Promise.all(used.slice(0, maxDeadLetterTopics).map(describe))).flat();
@@ -114,17 +120,12 @@ function describeReason(latest: LatestDeadLetter | undefined): string {
   return `Latest reason: ${latest.reason}`;
 }
 
-/** Spring Kafka 3.3 changed its default suffix from `.DLT` to `-dlt`. */
 function describeMismatch(
   written: string,
-  used: readonly string[],
+  read: string | undefined,
   listeners: readonly TopicListener[],
 ): readonly string[] {
-  if (listeners.some(({ topic }) => topic === written)) return [];
-  const owner = removeFailureSuffix(written);
-  const other = listeners.find(
-    ({ topic }) => isDeadLetterName(topic) && !used.includes(topic) && removeFailureSuffix(topic) === owner,
-  );
+  const other = listeners.find(({ topic }) => topic === read);
   if (other === undefined) return [];
   return [
     `Mismatched topics: dead letters go to "${written}", but ${other.name} reads "${other.topic}", which has no messages. Use one name for both.`,

@@ -36,6 +36,15 @@ describe('a dead-letter topic in the flow graph', () => {
     assert.equal(findTopic(graph, 'orders-dlt')?.mismatchedWith, 'orders.DLT');
   });
 
+  it('pairs every unread dead-letter topic with the one that is read, as doctor does', () => {
+    const graph = build(
+      { billing: withListener },
+      { topics: { ...topics, 'orders-dlq': 1, 'orders-dlt': 1 } },
+    );
+    for (const name of ['orders-dlq', 'orders-dlt'])
+      assert.equal(findTopic(graph, name)?.mismatchedWith, 'orders.DLT');
+  });
+
   it('is not mismatched if it has messages, or with the topic of a single group', () => {
     for (const others of [{ 'orders.DLT': 1, 'orders-dlt': 1 }, { 'orders.invoices.dlq': 1 }]) {
       const graph = build({ billing: withListener }, { topics: { ...topics, ...others } });
