@@ -65,11 +65,18 @@ function listLines(
   return [...listLinkLines(history), ...lines];
 }
 
-function listLinkLines({ deadLetters = [], original }: MessageHistory): readonly HistoryLine[] {
+function listLinkLines(history: MessageHistory): readonly HistoryLine[] {
+  const { deadLetters = [], original, possibleDeadLetter, possibleOriginalCount } = history;
   const lines = deadLetters.map((link): HistoryLine => {
     const place = `${describeDeadLetterLink(link, englishFormatter).toLowerCase()} in ${formatLink(link)}`;
     return { text: link.reason === undefined ? place : `${place}: ${link.reason}`, isExceptional: true };
   });
+  if (possibleDeadLetter !== undefined)
+    lines.push({
+      text: `this or an identical message has a dead letter in ${formatLink(possibleDeadLetter)}`,
+    });
+  if (possibleOriginalCount !== undefined)
+    lines.push({ text: `original not known: ${possibleOriginalCount} messages have the same value` });
   if (original === undefined) return lines;
   const note = original.isDeleted ? ' (not in this cluster)' : '';
   return [{ text: `original in ${formatLink(original)}${note}` }, ...lines];

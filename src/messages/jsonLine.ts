@@ -139,6 +139,8 @@ const historyFieldNames: ReadonlySet<string> = new Set([
   'deadLetters',
   'original',
   'hasDeadLetterGap',
+  'possibleOriginalCount',
+  'possibleDeadLetter',
 ]);
 
 /** Removes the fields of `read --deliveries`. Other data can have these names, but has no offset. */

@@ -170,6 +170,23 @@ describe('dead letters', () => {
     assert.match(stdout, /original in pots, partition 0, offset 4 \(inferred/);
   });
 
+  it('notes on both sides that the original is one of several equal messages, and marks none', async () => {
+    await start();
+    await client.produce([{ topic: 'pots', value: vase }]);
+    await client.produce([{ topic: 'pots-dlt', value }]);
+    assert.equal((await readHistory('pots-dlt', 0)).possibleOriginalCount, 4);
+    const originals = await Promise.all([0, 3, 4].map((offset) => readHistory('pots', offset)));
+    const letter = { topic: 'pots-dlt', partition: 0, offset: 0 };
+    assert.deepEqual(
+      originals.map(({ possibleDeadLetter }) => possibleDeadLetter),
+      [letter, letter, undefined],
+    );
+    assert.deepEqual(await new HistoryReader(client).listExceptions(['pots']), []);
+    const { stdout } = await runEddy('read', 'pots*', '--deliveries');
+    assert.match(stdout, /original not known: 4 messages have the same value/);
+    assert.match(stdout, /this or an identical message has a dead letter in pots-dlt, partition 0, offset 0/);
+  });
+
   it('reports a gap if the original of a copy can be older than the searched messages', async () => {
     await start();
     const flood = Array.from({ length: maxSearchedMessages }, () => ({ topic: 'pots', value }));
@@ -225,6 +242,17 @@ describe('dead letters', () => {
     ]);
     for (const topic of ['pots', 'pots-dlt']) await client.produce([{ topic, value: vase }]);
     assert.equal((await readHistory('pots', 4)).deadLetters, undefined);
+  });
+
+  it('doctor does not take the retry topic of a dead-letter topic for another spelling', async () => {
+    await start();
+    await client.createTopic({ name: 'dlq.pots', partitions: 1, replicationFactor: 1 });
+    await client.createTopic({ name: 'dlq.pots.retry', partitions: 1, replicationFactor: 1 });
+    await client.produce([toLetter('dlq.pots', 0)]);
+    await client.admin.alterGroupOffsets('repair', [{ topic: 'dlq.pots.retry', partition: 0, offset: 0 }]);
+    const { stderr } = await runEddy('doctor');
+    assert.match(stderr, /Dead letters in "dlq.pots": 1/);
+    assert.doesNotMatch(stderr, /Mismatched/);
   });
 
   it('doctor prints the count, the latest reason and a mismatched listener, and exits with 0', async () => {

@@ -11,9 +11,10 @@ type Part = TemplateResult | typeof nothing;
 
 export function renderFailure({ failure }: RecordDetail, links: DeadLetterLinks = {}): Part {
   const { deadLetters = [], original, hasDeadLetterGap } = links;
+  const ambiguity = renderAmbiguity(links);
   if (failure === undefined && original === undefined && deadLetters.length === 0) {
-    if (!hasDeadLetterGap) return nothing;
-    return html`<p class="muted">${l10n.t('Not all dead letters were searched for this message.')}</p>`;
+    if (!hasDeadLetterGap) return ambiguity;
+    return html`${ambiguity}<p class="muted">${l10n.t('Not all dead letters were searched for this message.')}</p>`;
   }
   const copies = deadLetters.map((link, index) => {
     const isNewReason = link.reason !== deadLetters[index - 1]?.reason;
@@ -21,8 +22,15 @@ export function renderFailure({ failure }: RecordDetail, links: DeadLetterLinks 
       <div>${describeDeadLetterLink(link, l10n)}: ${renderLink(link)}${describeInference(link, l10n)}${renderGroup(link.group)}</div>`;
   });
   return html`<div class="message-failure">
-    ${renderReason(failure?.reason)}${renderOriginal(failure, original)}${renderStackTrace(failure?.stackTrace)}${copies}
+    ${renderReason(failure?.reason)}${renderOriginal(failure, original)}${ambiguity}${renderStackTrace(failure?.stackTrace)}${copies}
   </div>`;
+}
+
+function renderAmbiguity({ possibleOriginalCount, possibleDeadLetter }: DeadLetterLinks): Part {
+  if (possibleOriginalCount !== undefined)
+    return html`<p class="muted">${l10n.t('The original is not known, because {0} messages have the same value.', possibleOriginalCount)}</p>`;
+  if (possibleDeadLetter === undefined) return nothing;
+  return html`<p class="muted">${l10n.t('Dead letter of this or an identical message')}: ${renderLink(possibleDeadLetter)}</p>`;
 }
 
 function renderReason(reason: string | undefined): Part {

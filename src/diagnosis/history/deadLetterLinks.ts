@@ -32,6 +32,10 @@ export interface DeadLetterLinks {
   readonly hasDeadLetterGap?: boolean | undefined;
   /** The message of which this one is a copy. */
   readonly original?: OriginalLink | undefined;
+  /** Set instead of `original` if several of the searched messages match this dead letter. */
+  readonly possibleOriginalCount?: number | undefined;
+  /** A dead letter of this message or of an identical one. It does not make the message exceptional. */
+  readonly possibleDeadLetter?: (TopicPartition & { readonly offset: number }) | undefined;
 }
 
 /** The newest message of a dead-letter topic. */

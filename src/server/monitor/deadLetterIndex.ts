@@ -12,7 +12,12 @@ import { formatPartition, type TopicPartition } from '../../diagnosis/clusterSta
 import type { DeadLetterLink, DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
 import { hasRetryHeaders } from '../../messages/deadLetter.ts';
 import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
-import { readFailedGroup, readFailureOrigin, readFailureReason } from '../../messages/readFailure.ts';
+import {
+  type FailureOrigin,
+  readFailedGroup,
+  readFailureOrigin,
+  readFailureReason,
+} from '../../messages/readFailure.ts';
 import { isDeadLetterName, isRetryName } from '../../naming/derivedTopics.ts';
 import { RecordError, readBaseOffset, readBaseTimestamp } from '../../protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
@@ -26,6 +31,8 @@ interface Letter {
   readonly maxTimestamp: number;
   /** True after such a message was found, which needs decoding. */
   isReplaced?: boolean;
+  /** Set if several messages, including `original`, match equally well. None of them is linked. */
+  readonly possibleOriginals: readonly FailureOrigin[] | undefined;
 }
 
 interface Scan {
@@ -50,6 +57,7 @@ export interface DeadLetterView {
 export const maxDeadLetters = 5_000;
 /** A letter with more text counts as several, so that the index stays below 5 MiB. */
 const charactersPerLetter = 300;
+const possibleOriginalsPerLetter = 10;
 const maxLinksPerMessage = 10;
 /** The scan runs on the brokers' thread. The next request continues it. */
 const maxBytesPerRequest = 64 * 1024 * 1024;
@@ -68,7 +76,10 @@ export class DeadLetterIndex {
   read(): DeadLetterView {
     const hasGap = !this.#scanAll();
     const copies = new Map<string, Map<number, Letter[]>>();
-    for (const letter of [...this.#scans.values()].flatMap(({ letters }) => letters)) {
+    const all = [...this.#scans.values()].flatMap(({ letters }) => letters);
+    const possibleCopies = indexPossibleCopies(all);
+    for (const letter of all) {
+      if (letter.possibleOriginals !== undefined) continue;
       const name = formatPartition(letter.original);
       const byOffset = copies.get(name) ?? new Map<number, Letter[]>();
       copies.set(name, byOffset);
@@ -86,13 +97,18 @@ export class DeadLetterIndex {
           .map(({ link }) => ({ ...link, ...hidden }));
         links.sort((a, b) => Number(b.kind === 'deadLetter') - Number(a.kind === 'deadLetter'));
         const own = this.#scans.get(name)?.letters.find(({ link }) => link.offset === position.offset);
+        const linked = own?.possibleOriginals === undefined ? own : undefined;
+        const possible = possibleCopies.get(`${name} ${position.offset}`);
+        const copy = possible && hasOriginal(possible) ? possible.link : undefined;
         return {
           deadLetters: links.length === 0 ? undefined : links.slice(0, maxLinksPerMessage),
           hasDeadLetterGap: hasGap || undefined,
-          original: own && {
-            ...own.original,
-            isDeleted: !hasOriginal(own),
-            inferredFrom: own.link.inferredFrom,
+          possibleOriginalCount: own?.possibleOriginals?.length,
+          possibleDeadLetter: copy && { topic: copy.topic, partition: copy.partition, offset: copy.offset },
+          original: linked && {
+            ...linked.original,
+            isDeleted: !hasOriginal(linked),
+            inferredFrom: linked.link.inferredFrom,
           },
         };
       },
@@ -200,9 +216,24 @@ export class DeadLetterIndex {
   }
 }
 
-function getWeight({ original, link: { group = '', reason = '' } }: Letter): number {
+/** Returns the first dead letter of each message that may be its original, by position. */
+function indexPossibleCopies(letters: readonly Letter[]): ReadonlyMap<string, Letter> {
+  const copies = new Map<string, Letter>();
+  for (const letter of letters) {
+    for (const original of letter.possibleOriginals ?? []) {
+      const key = `${formatPartition(original)} ${original.offset}`;
+      const maxTimestamp = original.timestamp ?? letter.maxTimestamp;
+      // A later timestamp at the same position belongs to a recreated topic.
+      if (maxTimestamp > (copies.get(key)?.maxTimestamp ?? Number.NEGATIVE_INFINITY))
+        copies.set(key, { ...letter, original, maxTimestamp });
+    }
+  }
+  return copies;
+}
+
+function getWeight({ original, possibleOriginals = [], link: { group = '', reason = '' } }: Letter): number {
   const length = original.topic.length + group.length + reason.length;
-  return 1 + Math.floor(length / charactersPerLetter);
+  return 1 + Math.floor(length / charactersPerLetter + possibleOriginals.length / possibleOriginalsPerLetter);
 }
 
 function resumeScan(scan: Scan | undefined, { log, lastStableOffset }: Partition): Scan {
@@ -241,7 +272,7 @@ function toLetter(
   let origin: Origin | 'gap' | undefined = readFailureOrigin(topic, headers);
   if (isDeadLetterName(topic)) origin ??= finder.find({ ...record, topic, headers });
   if (origin === undefined || origin === 'gap') return origin;
-  const { timestamp, inferredFrom, ...original } = origin;
+  const { timestamp, inferredFrom, alternatives, ...original } = origin;
   const kind = getKind(topic, record);
   return {
     link: {
@@ -254,6 +285,7 @@ function toLetter(
       inferredFrom,
     },
     original,
+    possibleOriginals: alternatives && [{ ...original, timestamp }, ...alternatives],
     maxTimestamp: timestamp ?? record.timestamp + maxClockSkewMs,
   };
 }

@@ -13,6 +13,8 @@ import { RecordError } from '../../protocol/recordBatch.ts';
 
 export interface Origin extends FailureOrigin {
   readonly inferredFrom?: LinkEvidence;
+  /** The other messages that match equally well. The original is then not known. */
+  readonly alternatives?: readonly FailureOrigin[];
 }
 
 interface Candidate extends FailureOrigin {
@@ -74,10 +76,13 @@ export class OriginalFinder {
     let matches = equal.filter(({ timestamp }) => timestamp <= letter.timestamp);
     // An application can drop or replace the key, so it is compared only if the value can be ambiguous.
     const isAmbiguous = matches.length > 1 || candidates.hasOlderMessages;
-    if (isAmbiguous && letter.key !== null) matches = matches.filter((match) => match.keyHash === keyHash);
-    const [match, other] = matches;
+    if (isAmbiguous && letter.key !== null) {
+      const sameKey = matches.filter((match) => match.keyHash === keyHash);
+      if (sameKey.length > 0 || candidates.hasOlderMessages) matches = sameKey;
+    }
+    const [match, ...alternatives] = matches.map((candidate) => toOrigin(candidate, 'value'));
     if (match === undefined) return notFound;
-    return other === undefined ? toOrigin(match, 'value') : undefined;
+    return alternatives.length === 0 ? match : { ...match, alternatives };
   }
 
   #findOwner(topic: string): string | undefined {
