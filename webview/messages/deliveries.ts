@@ -8,6 +8,7 @@ import type {
   ShownHistory,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import {
+  addFailureDoubt,
   describeDelivery,
   describeDeliveryState,
   describeHistoryGap,
@@ -107,7 +108,7 @@ function describeException(history: MessageHistory): string | undefined {
   const { state, count = 0 } = delivery;
   if (state === 'skipped') return l10n.t('skipped');
   return count > 1
-    ? l10n.t('{0} deliveries', localizer.count(count))
+    ? addFailureDoubt(l10n.t('{0} deliveries', localizer.count(count)), delivery.repeat, l10n)
     : describeDeliveryState(delivery, localizer);
 }
 

@@ -142,7 +142,7 @@ export class DeliveryHistory {
       this.#rounds.set(key, round);
     }
     round.isOneResponse &&= round.connectionId === connectionId && round.at === at;
-    seek.join(round);
+    seek.join(round, connectionId);
   }
 
   #getPartition({ topic, partition }: TopicPartition): RecordedPartition {

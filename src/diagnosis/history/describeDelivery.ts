@@ -3,10 +3,28 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import type { DeadLetterLink } from './deadLetterLinks.ts';
-import type { GroupDelivery, HistoryGap, RepeatReason } from './messageHistory.ts';
+import type { GroupDelivery, HistoryGap, RepeatedDelivery, RepeatReason } from './messageHistory.ts';
 
 /** Returns a few words that follow the group's name. */
 export function describeDeliveryState(delivery: GroupDelivery, l10n: ProgressLocalizer): string {
+  const text = describeState(delivery, l10n);
+  return delivery.repeat?.reason === 'seek' ? addFailureDoubt(text, delivery.repeat, l10n) : text;
+}
+
+/** Qualifies a short text about a message whose repeats another partition can have caused. */
+export function addFailureDoubt(
+  text: string,
+  repeat: Pick<RepeatedDelivery, 'isShared'> | undefined,
+  l10n: Localizer,
+): string {
+  return repeat?.isShared ? l10n.t('{0} (may not have failed)', text) : text;
+}
+
+export function describeSharedRepeat(l10n: Localizer): string {
+  return l10n.t('It is not known whether this message or one in another partition caused the repeats.');
+}
+
+function describeState(delivery: GroupDelivery, l10n: ProgressLocalizer): string {
   const { state, count = 0, gap, repeat } = delivery;
   const isRepeated = count > 1 && repeat?.reason !== 'backoff';
   switch (state) {
@@ -29,7 +47,7 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   const sentences: string[] = [];
   if (receivedAt !== undefined) sentences.push(l10n.t('Received at {0}.', l10n.time(receivedAt)));
   if (repeat !== undefined) sentences.push(describeRepeat(repeat.reason, l10n.time(repeat.at), l10n));
-  if (repeat?.isShared) sentences.push(l10n.t('A message in another partition may have caused the repeat.'));
+  if (repeat?.isShared) sentences.push(describeSharedRepeat(l10n));
   if (repeat?.reason === 'seek' && delivery.count === 2)
     sentences.push(l10n.t('A single seek can also follow a pause, or the failure of an earlier message.'));
   if (committedAt !== undefined) sentences.push(l10n.t('Committed past it at {0}.', l10n.time(committedAt)));

@@ -2,6 +2,7 @@
  * The consecutive seeks of a consumer to one message. After a failure, Spring Kafka moves back in every
  * partition of the poll, so the first messages of the other partitions arrive again without having failed.
  * They can be recognized only afterwards: they arrive once more when the failing message no longer does.
+ * The responses of several brokers change their order, so the failing message can remain unknown.
  */
 import type { DeliveryLog } from './deliveryLog.ts';
 
@@ -29,6 +30,7 @@ export class Seek {
   /** The number of seeks that have counted as a delivery. */
   count = 0;
   readonly #log: DeliveryLog;
+  #connectionId: number | undefined;
   #round: SeekRound | undefined;
   #previousRound: SeekRound | undefined;
   /** The times of the first round and of the latest one. */
@@ -61,7 +63,8 @@ export class Seek {
     this.#hasFetchedBeyond = false;
   }
 
-  join(round: SeekRound): void {
+  join(round: SeekRound, connectionId: number): void {
+    this.#connectionId = connectionId;
     const wasBehind = this.#previousRound?.isOneResponse === true && this.#discountIfBehind();
     const wasShared = !wasBehind && (this.#round?.seeks.length ?? 0) > 1;
     this.#sharedCount = wasShared ? this.#sharedCount + 1 : 0;
@@ -70,6 +73,7 @@ export class Seek {
     this.#roundAt = round.at;
     this.#firstRoundAt ||= round.at;
     if (!round.recent.includes(this) && round.recent.push(this) > maxRecentSeeks) round.recent.shift();
+    this.#markIfUncertain(round.recent);
     if (round.seeks.push(this) === 1) return;
     for (const seek of [round.seeks[0] as Seek, this]) seek.#log.reviseRepeat(seek.offset, true);
   }
@@ -77,7 +81,9 @@ export class Seek {
   /** Called when the consumer has moved on. It releases the rounds, which refer to other seeks. */
   finish(): void {
     this.#discountIfBehind();
-    for (const other of this.#round?.recent ?? []) this.#explain(other);
+    const recent = this.#round?.recent ?? [];
+    if (!this.#isUncertain(recent)) for (const other of recent) this.#explain(other);
+    for (const seek of recent) seek.#markIfUncertain(recent);
     this.#round = undefined;
     this.#previousRound = undefined;
   }
@@ -95,10 +101,31 @@ export class Seek {
     other.#log.clearAttempts(other.offset);
   }
 
+  #markIfUncertain(recent: readonly Seek[]): void {
+    if (this.#isUncertain(recent)) this.#log.reviseRepeat(this.offset, true);
+  }
+
+  /** Returns true if failures on other brokers can have caused all repeats of this message. */
+  #isUncertain(recent: readonly Seek[]): boolean {
+    let failureCount = 0;
+    for (const other of recent) {
+      if (other.#connectionId === this.#connectionId || other.#log === this.#log) continue;
+      // A message that was committed after a single seek was not retried.
+      if (other.count <= 1 && other.#round === undefined) continue;
+      const gapMs = Math.max(other.#firstRoundAt - this.#roundAt, this.#firstRoundAt - other.#roundAt);
+      if (gapMs <= 0) failureCount += other.count + 1;
+      else if (gapMs <= maxSkewMs) failureCount++;
+    }
+    return failureCount > 0 && failureCount >= this.count;
+  }
+
   #discountIfBehind(): boolean {
     const failed = this.#previousRound?.seeks.find(
       (seek) =>
-        seek.count > 1 && !this.#round?.seeks.includes(seek) && seek.#roundAt === this.#previousRound?.at,
+        seek.#connectionId === this.#connectionId &&
+        seek.count > 1 &&
+        !this.#round?.seeks.includes(seek) &&
+        seek.#roundAt === this.#previousRound?.at,
     );
     if (failed === undefined) return false;
     failed.#log.reviseRepeat(failed.offset, false);

@@ -3,6 +3,7 @@
 import { roundedAgeText } from '../../base/duration.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { formatPartition, type TopicPartition } from '../clusterState.ts';
+import { addFailureDoubt, describeSharedRepeat } from '../history/describeDelivery.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import {
   type DepartureFact,
@@ -97,13 +98,8 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     case 'lagGrowing':
       return l10n.t('Commits, but its lag has been growing since {0} or longer.', l10n.time(fact.at));
     case 'redelivered':
-      return l10n.t(
-        'Received offset {0} repeatedly ({1} times), and has not committed it.',
-        fact.offset,
-        l10n.count(fact.count),
-      );
     case 'redeliveredAndCommitted':
-      return describePassedRepeat(fact, l10n) + describeOtherRetries(fact.others ?? [], l10n);
+      return describeRedelivery(fact, l10n);
     case 'backoff':
       return l10n.t(
         'Received offset {0} at {1}. A wait is normal on a retry topic.',
@@ -179,11 +175,30 @@ function describeCause(cause: DepartureFact['cause'], time: string, l10n: Locali
   }
 }
 
+function describeRedelivery(
+  fact: Extract<ProgressFact, { type: `redelivered${string}` }>,
+  l10n: ProgressLocalizer,
+): string {
+  const { type, offset, count, isShared, others = [] } = fact;
+  const repeat =
+    type === 'redelivered'
+      ? l10n.t(
+          'Received offset {0} repeatedly ({1} times), and has not committed it.',
+          offset,
+          l10n.count(count),
+        )
+      : describePassedRepeat(fact, l10n);
+  const doubt = isShared ? ` ${describeSharedRepeat(l10n)}` : '';
+  return repeat + doubt + describeOtherRetries(others, l10n);
+}
+
 function describeOtherRetries(
-  others: readonly (TopicPartition & { readonly offset: number })[],
+  others: readonly (TopicPartition & Pick<Redelivery, 'offset' | 'isShared'>)[],
   l10n: Localizer,
 ): string {
-  const names = others.map((message) => `${formatPartition(message)}@${message.offset}`);
+  const names = others.map((message) =>
+    addFailureDoubt(`${formatPartition(message)}@${message.offset}`, message, l10n),
+  );
   return names.length === 0 ? '' : ` ${l10n.t('Also committed after retries: {0}.', listNames(names))}`;
 }
 

@@ -24,6 +24,8 @@ export interface Redelivery {
   readonly at: number;
   /** The reason for the latest delivery. Older versions of Eddy omit it. */
   readonly reason?: RepeatReason | undefined;
+  /** True if a message in another partition can be the failing one. */
+  readonly isShared?: true | undefined;
 }
 
 export function isTimeout(reason: RepeatReason | undefined): boolean {
@@ -87,7 +89,7 @@ export type ProgressFact =
   /** `others` are further messages that the group has retried and then committed. */
   | ({
       readonly type: 'redelivered' | 'redeliveredAndCommitted';
-      readonly others?: readonly (TopicPartition & { readonly offset: number })[];
+      readonly others?: readonly (TopicPartition & Pick<Redelivery, 'offset' | 'isShared'>)[];
     } & Redelivery)
   /** The consumer has received a message of a retry topic, where it normally waits until that is due. */
   | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
@@ -238,7 +240,7 @@ function addOtherRetries(
   const others = partitions.flatMap(({ topic, partition, redeliveries, from = 0, fact: own }) =>
     redeliveries
       .filter(({ offset }) => offset < from && (own !== fact || offset !== fact.offset))
-      .map(({ offset }) => ({ topic, partition, offset })),
+      .map(({ offset, isShared }) => ({ topic, partition, offset, isShared })),
   );
   return others.length === 0 ? fact : { ...fact, others };
 }

@@ -79,6 +79,7 @@ function countDeliveries(logs: readonly DeliveryLog[], offset: number, rewoundAt
     if (at === undefined || at < rewoundAt) continue;
     const count = total.count + (repeat?.attempts ?? 1);
     total = { offset, count, at: Math.max(total.at, at), reason: repeat?.reason };
+    if (repeat?.isShared) total = { ...total, isShared: true };
   }
   return total;
 }

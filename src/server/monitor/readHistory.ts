@@ -144,9 +144,12 @@ function markFailedGroups(
   const isOnlyReceiver = other === undefined && receiver?.count !== undefined;
   const failed = new Set(deadLetters.map(({ group }) => group));
   if (isOnlyReceiver && failed.has(undefined)) failed.add(receiver.group);
-  return deliveries.map((delivery) =>
-    failed.has(delivery.group) ? { ...delivery, isExceptional: true } : delivery,
-  );
+  return deliveries.map((delivery) => {
+    if (!failed.has(delivery.group)) return delivery;
+    // The copy proves that this message has failed.
+    const repeat = delivery.repeat && { ...delivery.repeat, isShared: undefined };
+    return { ...delivery, repeat, isExceptional: true };
+  });
 }
 
 /** Spring seeks to the next message after it has forwarded one, also if it has not retried that one. */

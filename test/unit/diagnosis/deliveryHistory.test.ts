@@ -1,6 +1,7 @@
 /** Replays the request patterns of real consumers, and checks the history of each message. */
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
+import { describeDeliveryState } from '../../../src/diagnosis/history/describeDelivery.ts';
 import { describeNote, describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
 import { fakeClient } from './fakeCluster.ts';
@@ -79,6 +80,27 @@ describe('DeliveryHistory', () => {
       consumer.commit(1, 1).commit(1);
       expectStates('committed 10 seek !');
       expectStates(expected, 1);
+    });
+  }
+
+  for (const gapMs of [1, 50]) {
+    it(`does not choose between similar retries on two brokers, ${gapMs} ms apart`, () => {
+      const consumer = scenario.start();
+      repeat(3, () => consumer.fetchFromBrokers([0, 1], gapMs));
+      for (const partition of [0, 1]) expectStates('received 3 seek shared !', partition);
+      consumer.commit(1, 1).fetchFromBrokers([0], gapMs).commit(1);
+      expectStates('committed 4 seek shared !');
+      expectStates('committed 3 seek shared !', 1);
+    });
+
+    it(`names the message whose retries another broker cannot explain, ${gapMs} ms apart`, () => {
+      const consumer = scenario.start();
+      repeat(3, () => consumer.fetchFromBrokers([0, 1], gapMs));
+      consumer.commit(1, 1);
+      repeat(7, () => consumer.fetchFromBrokers([0], gapMs));
+      consumer.commit(1);
+      expectStates('committed 10 seek !');
+      expectStates('committed 3 seek shared', 1);
     });
   }
 
@@ -233,6 +255,24 @@ describe('the progress of a group after a repeat', () => {
     assert.match(
       describeGroup(scenario),
       /offset 1 repeatedly.* Also committed after retries: orders-0@0\.$/,
+    );
+  });
+
+  it('states that the failing one of two repeated messages is not known', () => {
+    const scenario = new HistoryScenario();
+    scenario.cluster.append({ topic: 'orders', partition: 1 }, {});
+    const consumer = scenario.start();
+    repeat(4, () => consumer.fetchFromBrokers([0, 1], 1));
+    assert.match(describeGroup(scenario), /has not committed it\. It is not known whether this message/);
+    consumer.commit(1).commit(1, 1);
+    assert.match(
+      describeGroup(scenario),
+      /past it\. It is not known .* orders-.@0 \(may not have failed\)\.$/,
+    );
+    const delivery = scenario.findRecord().read(0, false) ?? assert.fail('no delivery');
+    assert.equal(
+      describeDeliveryState(delivery, englishFormatter),
+      'committed after 4 deliveries (may not have failed)',
     );
   });
 

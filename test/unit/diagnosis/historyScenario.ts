@@ -66,6 +66,7 @@ class PlayedConsumer {
   readonly #groupId: string;
   readonly #coordinator = connect();
   #fetcher = connect();
+  readonly #secondFetcher = connect();
   #memberId = '';
 
   constructor(scenario: HistoryScenario, groupId: string) {
@@ -105,6 +106,19 @@ class PlayedConsumer {
       this.#send({ type: 'fetched', client, topic, partition, offset, readsCommitted: true });
     const delivered = partitions.map((partition) => ({ topic, partition, until }));
     return this.#send({ type: 'fetchCompleted', client, delivered });
+  }
+
+  /** Receives the first message of each partition from its own broker, `gapMs` apart. */
+  fetchFromBrokers(partitions: readonly number[], gapMs: number): this {
+    const { topic, cluster } = this.#scenario;
+    cluster.now += 1_000;
+    for (const partition of partitions) {
+      const client = partition === 0 ? this.#fetcher : this.#secondFetcher;
+      cluster.now += gapMs;
+      cluster.observe({ type: 'fetched', client, topic, partition, offset: 0 });
+      cluster.observe({ type: 'fetchCompleted', client, delivered: [{ topic, partition, until: 1 }] });
+    }
+    return this;
   }
 
   commit(offset: number, partition = 0): this {
