@@ -16,6 +16,11 @@ const metadataPatterns = Object.entries({
 });
 const noHeaders = 'NO_HEADERS';
 
+/** Returns true if a line starts with a column that only the console consumer prints. */
+export function isConsumerOutput(sample: string): boolean {
+  return /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):\d+|NO_TIMESTAMP|NO_HEADERS)\t/m.test(sample);
+}
+
 /** The private methods work on Latin-1 strings, which have one character per byte and keep binary data. */
 export class ConsoleLineReader {
   readonly #overrides: MessageOverrides;

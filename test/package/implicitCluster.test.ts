@@ -54,6 +54,24 @@ describe('a command without connection options', () => {
     rmSync(folder, { recursive: true });
   });
 
+  it("types CSV rows from the folder's code, and sets the key, a header and the partition", async () => {
+    write(
+      'Desk.java',
+      `import org.springframework.kafka.annotation.KafkaListener;
+      record Loan(String isbn, int days) {}
+      class Desk { @KafkaListener(topics = "loans") void lend(Loan loan) {} }`,
+    );
+    write('loans.csv', 'isbn,days\n978,14\n');
+    await inherit('topic create loans --partitions 8');
+    const line = 'publish loans loans.csv --key-field isbn --header a=b=c --partition 7';
+    assert.match((await eddy(line, { EDDY_CACHE_DIR: join(folder, '.cache') })).stderr, /types of Loan/);
+    const { key, value, headers, partition } = JSON.parse((await inherit('read loans --format json')).stdout);
+    assert.deepEqual(
+      [key, value, headers, partition],
+      ['978', '{"isbn":"978","days":14}', [['a', 'b=c']], 7],
+    );
+  });
+
   it('publishes without a schema ID if the subject is missing', async () => {
     const line = 'publish bare count.txt --value-schema shop/count.avsc';
     const { code, stderr } = await inherit(line);

@@ -4,7 +4,7 @@
  */
 import type { Localizer } from '../../base/localizer.ts';
 import { truncateText } from '../../kafkaFile/syntax.ts';
-import { ConsoleLineReader } from '../../messages/consoleLineReader.ts';
+import { ConsoleLineReader, isConsumerOutput } from '../../messages/consoleLineReader.ts';
 import { findObjectTable } from '../../messages/csvObjects.ts';
 import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../messages/csvRow.ts';
 import type { CsvTable } from '../../messages/csvText.ts';
@@ -166,7 +166,8 @@ class MessageReader {
     if (isToolFormat(format) || isToolArray(sample)) return 'json';
     if (format === 'values') {
       const nameFormat = formatOfName(fileName ?? '') ?? 'json';
-      return detectFileLayout(sample, nameFormat) === 'json' ? 'json' : 'valueLines';
+      const detected = detectFileLayout(sample, nameFormat);
+      return detected === 'json' || detected === 'csv' ? detected : 'valueLines';
     }
     const layout =
       fileName === undefined ? detectStreamLayout(sample) : detectFileLayout(sample, formatOfName(fileName));
@@ -176,6 +177,12 @@ class MessageReader {
     if (fileName !== undefined && hasLaterMessages(sample)) throw notMessageError(firstItem);
     this.#warnAboutExtraFields(firstItem);
     if (layout === 'valueLines') return layout;
+    if (isConsumerOutput(sample)) {
+      const template =
+        'These seem to be lines of the console consumer. To read their keys, add --key-separator.';
+      if (!allowsText) throw new FileSyntaxError(firstItem.line, template);
+      onWarning(l10n.t(template));
+    }
     if (!allowsText) return /^[[{]/.test(first) ? 'valueLines' : 'csv';
     const isCsv = (findMessageTable(sample)?.names.length ?? 0) > 1;
     if (!this.#warnings.has('fields') && (isCsv || isMessageArray(first) || hasLaterMessages(sample))) {
@@ -294,12 +301,12 @@ class MessageReader {
   #warnAboutExtraFields({ line, json }: JsonItem): void {
     const fields = listExtraFields(json);
     if (fields.length === 0) return;
-    const text = this.#options.l10n.t(
-      'Each whole object is sent as a value, without a key, because line {0} has fields that a message does not have: {1}.',
-      line,
-      formatFields(fields),
-    );
-    this.#warn('fields', text);
+    const { l10n, overrides } = this.#options;
+    const template =
+      (overrides?.key ?? overrides?.keyField) === undefined
+        ? 'Each whole object is sent as a value, without a key, because line {0} has fields that a message does not have: {1}.'
+        : 'Each whole object is sent as a value, because line {0} has fields that a message does not have: {1}.';
+    this.#warn('fields', l10n.t(template, line, formatFields(fields)));
   }
 
   async #readCsv(text: string): Promise<Iterable<LineMessage>> {

@@ -33,23 +33,6 @@ describe('eddy publish with a file', () => {
     return lines.map((line) => JSON.parse(line)).map(({ key, value }) => [key, value]);
   }
 
-  it('types CSV rows from the code, and sets the key, a header and the partition', async () => {
-    const topic = await createTestTopic(clean, openClient(clean), 3);
-    const listener = `import org.springframework.kafka.annotation.KafkaListener;
-      record Loan(String isbn, int days) {}
-      class Desk { @KafkaListener(topics = "${topic}") void lend(Loan loan) {} }`;
-    await writeFile(join(folder, 'Desk.java'), listener);
-    const options = ['--key-field', 'isbn', '--header', 'a=b=c', '--partition', '2', '--workspace', folder];
-    assert.match((await publish(topic, 'a.csv', 'isbn,days\n978,14\n', ...options)).stderr, /types of Loan/);
-    const { key, value, headers, partition } = JSON.parse(
-      (await run(['read', topic, '--format', 'json'])).stdout,
-    );
-    assert.deepEqual(
-      [key, value, headers, partition],
-      ['978', '{"isbn":"978","days":14}', [['a', 'b=c']], 2],
-    );
-  });
-
   it('publishes an array and CSV, and the CSV of eddy read', async () => {
     const client = openClient(clean);
     const [topic, copy] = [await createTestTopic(clean, client, 1), await createTestTopic(clean, client, 1)];

@@ -52,6 +52,13 @@ describe('the key, header and partition options', () => {
       assert.throws(() => parseOverrides(values), expected);
   });
 
+  it('do not report a missing key', async () => {
+    const { warnings } = await readInput('{"key":"a","value":1,"unit":"kg"}', {
+      overrides: { keyField: 'key' },
+    });
+    assert.match(warnings.join(), /sent as a value, because/);
+  });
+
   it('follow a path, and keep long integers', async () => {
     const json = '{"a":[{"b":9007199254740993}]}';
     for (const keyField of ['a[0].b', 'a.0.b', 'value.a[0]["b"]', '$.a[0].b', '.a[0].b'])
@@ -111,6 +118,18 @@ describe("the lines of Kafka's console tools", () => {
     }
   });
 
+  it('stay whole without options, with a warning, and are never read as CSV', async () => {
+    for (const text of ['CreateTime:5\tk\tv', 'h:1\tk\tv\nNO_HEADERS\tk\tv']) {
+      const { messages, warnings } = await readInput(text, { fileName: 'a.txt' });
+      assert.equal(messages.map(({ value }) => value).join('\n'), text);
+      assert.match(warnings.join(), /--key-separator/);
+      assert.match(
+        (await readInput(text, { fileName: 'a.txt', allowsText: false })).error,
+        /--key-separator/,
+      );
+    }
+  });
+
   it('cause one warning for each option that seems to be missing', async () => {
     const { warnings } = await readInput('h:1\tk\tv\nk\tnull\nk\tnull', {
       overrides: { keySeparator: '\t' },
@@ -149,6 +168,12 @@ describe('CSV without a value column', () => {
       ',a,b\n0,x,1',
     ])
       assert.deepEqual((await readRows(text)).values, ['{"a":"x","b":1}']);
+  });
+
+  it('treats a value column as a field with the format values', async () => {
+    assert.deepEqual((await readRows('unit,value\nkg,2', { format: 'values' })).values, [
+      '{"unit":"kg","value":2}',
+    ]);
   });
 
   it('removes quotes after a space, but only around a whole cell', async () => {
