@@ -159,7 +159,9 @@ Exit codes: 0 success, also without a match, 2 invalid arguments, 3 a cluster re
 or plain lines. If any message in the file is invalid or too large, nothing is sent. On standard input, each line
 is a value, unless the input is formatted JSON or the JSON or CSV output of eddy read.
 
-  --format json|csv|text    input format; text sends each line unchanged as a value; default: detected
+  --format json|csv|text|values|kcat|rpk|kaf|kafkactl|kafbat|akhq|redpanda-console|confluent
+                            input format; text sends each line unchanged as a value, and values sends each
+                            object or row whole; default: detected
   --key TEXT                use this key for each message
   --key-field PATH          take the key from this JSON field or CSV column, such as customer.id
   --key-separator TEXT      split each line into key and value, as Kafka's console tools do; '\\t' is a tab

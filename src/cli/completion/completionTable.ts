@@ -29,7 +29,7 @@ export function toCompletion(command: string, { summary, usage, text }: CommandH
 
 /** The help lists choices as `os|always`, or as "text, json or csv" after the default value. */
 function findChoices(placeholder: string, description: string): readonly string[] {
-  if (placeholder.includes('|')) return placeholder.split('|').filter((word) => /^[a-z]+$/.test(word));
+  if (placeholder.includes('|')) return placeholder.split('|').filter((word) => /^[a-z][a-z-]*$/.test(word));
   const separator = /,? or |, /;
   const words = /^[a-z]+(?:(?:,? or |, )[a-z]+)+/.exec(description)?.[0].split(separator) ?? [];
   return words[0] === placeholder ? words : [];

@@ -2,28 +2,17 @@
  * Reads the messages of a file or a stream, for the command line and the editor. It accepts JSON Lines, JSON
  * documents, CSV and plain lines. Layouts with one message per line are read with bounded memory.
  */
-import type { Localizer } from '../../base/localizer.ts';
-import { truncateText } from '../../kafkaFile/syntax.ts';
-import { ConsoleLineReader, isConsumerOutput } from '../../messages/consoleLineReader.ts';
+
+import { lineNumberAt } from '../../base/lineIndex.ts';
+import { ConsoleLineReader } from '../../messages/consoleLineReader.ts';
 import { findObjectTable } from '../../messages/csvObjects.ts';
 import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../messages/csvRow.ts';
 import type { CsvTable } from '../../messages/csvText.ts';
 import type { RowType } from '../../messages/csvTypes.ts';
-import {
-  areKeyedMessages,
-  detectFileLayout,
-  detectStreamLayout,
-  detectToolOfLines,
-  type FileLayout,
-  formatOfName,
-  hasLaterMessages,
-  isMessageArray,
-  isToolArray,
-  maxSampleLines,
-} from '../../messages/fileLayout.ts';
+import { formatOfName } from '../../messages/fileLayout.ts';
 import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
-import { findJsonError, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
-import { isDroppedField, isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
+import { findJsonError, splitJsonDocument } from '../../messages/jsonDocument.ts';
+import { isDroppedField } from '../../messages/jsonLine.ts';
 import { isJsonBytes } from '../../messages/jsonScanner.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
@@ -37,6 +26,13 @@ import {
 } from '../../messages/readJsonLine.ts';
 import { readToolMessage } from '../../messages/tools/readToolMessage.ts';
 import { detectTool } from '../../messages/tools/toolLayouts.ts';
+import {
+  chooseLayout,
+  detectItemFormat,
+  findToolOfLines,
+  formatFields,
+  type LayoutOptions,
+} from './chooseLayout.ts';
 import { InputText, notTextError } from './inputText.ts';
 import { LineCursor } from './lineBlocks.ts';
 import { OverridingEncoder } from './overridingEncoder.ts';
@@ -49,34 +45,23 @@ export interface LineMessage extends MessageToSend {
   readonly line: number;
 }
 
-export interface MessageReaderOptions {
-  readonly overrides?: MessageOverrides | undefined;
+export interface MessageReaderOptions extends LayoutOptions {
   /** Called only for CSV rows that become objects, and only if the value's encoder has no schema. */
   readonly findRowTypes?: (() => Promise<readonly RowType[]>) | undefined;
-  /** Undefined for a stream, such as standard input. */
-  readonly fileName: string | undefined;
-  /** If undefined, the format is detected. With `json`, each item must be in the message format. */
-  readonly format?: InputFormat | undefined;
-  /** If false, a file that is neither JSON nor CSV is rejected. Otherwise, each of its lines is a value. */
-  readonly allowsText: boolean;
   /** If true, the same input was read before, so values are not checked for valid JSON again. */
   readonly isValidated?: boolean;
   /** Without encoders, the messages are only for display, and an edited export keeps its text. */
   readonly encoders: PayloadEncoders | undefined;
-  readonly l10n: Localizer;
-  /** Called at most once for each kind of warning. */
-  onWarning(text: string): void;
   /** Called once before the first message, with the detected or chosen format. */
   onFormat?(format: InputFormat): void;
 }
 
 const maxBatchMessages = 2000;
-const maxListedFields = 5;
 /** Limits the warnings for a file that has new field names in every line. */
 const maxIgnoredFields = 20;
 const noEncoders: PayloadEncoders = new Map();
 
-type WarningKind = 'json' | 'fields' | 'edited' | 'rounded' | 'unchecked' | `tool: ${string}`;
+type WarningKind = 'json' | 'edited' | 'rounded' | 'unchecked' | `tool: ${string}`;
 
 const layoutFormats = { text: 'text', csv: 'csv', valueLines: 'values', messageLines: 'json' } as const;
 
@@ -131,13 +116,13 @@ class MessageReader {
     try {
       if (splitsLines(overrides)) return yield* this.#readConsoleLines(overrides);
       const sample = await input.readSample(this.#options.format !== 'text');
-      const tool = this.#findToolOfLines(sample);
+      const tool = findToolOfLines(sample, this.#options);
       if (tool !== undefined) {
         this.#options.onFormat?.(tool);
         for await (const block of input.readUtf8(tool === 'kcat')) yield this.#readToolLines(block, tool);
         return;
       }
-      const layout = this.#chooseLayout(sample);
+      const layout = chooseLayout(sample, this.#options);
       if (layout === 'json') return yield this.#readDocument(await input.readAll());
       this.#options.onFormat?.(layoutFormats[layout]);
       if (layout === 'csv') return yield await this.#readCsv(await input.readAll());
@@ -149,59 +134,29 @@ class MessageReader {
     }
   }
 
-  #findToolOfLines(sample: string | undefined): ToolFormat | undefined {
-    const { format } = this.#options;
-    if (sample === undefined) return undefined;
-    if (format === undefined) return detectToolOfLines(sample);
-    return isToolFormat(format) && detectFileLayout(sample, 'json') !== 'json' ? format : undefined;
-  }
-
-  /** @param sample undefined if the input cannot be text */
-  #chooseLayout(sample: string | undefined): FileLayout {
-    const { fileName, format, allowsText, l10n, onWarning } = this.#options;
-    if (format === 'text') return format;
-    if (sample === undefined) throw notTextError();
-    if (format === 'csv') return format;
-    if (format === 'json') return detectFileLayout(sample, format) === 'json' ? 'json' : 'messageLines';
-    if (isToolFormat(format) || isToolArray(sample)) return 'json';
-    if (format === 'values') {
-      const nameFormat = formatOfName(fileName ?? '') ?? 'json';
-      const detected = detectFileLayout(sample, nameFormat);
-      return detected === 'json' || detected === 'csv' ? detected : 'valueLines';
-    }
-    const layout =
-      fileName === undefined ? detectStreamLayout(sample) : detectFileLayout(sample, formatOfName(fileName));
-    if (layout !== 'text' && layout !== 'valueLines') return layout;
-    const [first = ''] = /\S[^\n]*/.exec(sample) ?? [];
-    const firstItem = { line: sample.slice(0, sample.indexOf(first)).split('\n').length, json: first };
-    if (fileName !== undefined && hasLaterMessages(sample)) throw notMessageError(firstItem);
-    this.#warnAboutExtraFields(firstItem);
-    if (layout === 'valueLines') return layout;
-    if (isConsumerOutput(sample)) {
-      const template =
-        'These seem to be lines of the console consumer. To read their keys, add --key-separator.';
-      if (!allowsText) throw new FileSyntaxError(firstItem.line, template);
-      onWarning(l10n.t(template));
-    }
-    if (!allowsText) return /^[[{]/.test(first) ? 'valueLines' : 'csv';
-    const isCsv = (findMessageTable(sample)?.names.length ?? 0) > 1;
-    if (!this.#warnings.has('fields') && (isCsv || isMessageArray(first) || hasLaterMessages(sample))) {
-      const template =
-        'Each line is sent as a value, without a key. To read keys and values, add --format {0}.';
-      onWarning(l10n.t(template, isCsv ? 'csv' : 'json'));
-    }
-    return layout;
-  }
-
   *#readToolLines(block: Buffer, tool: ToolFormat): Generator<LineMessage> {
-    const { l10n } = this.#options;
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
       const bytes = block.subarray(cursor.start, cursor.end);
-      if (tool === 'kcat' && bytes.toString('latin1', 0, 2) === '% ')
-        this.#warn('tool: status', l10n.t('Status lines of kcat are skipped, first in line {0}.', line));
+      if (tool === 'kcat' && bytes.toString('latin1', 0, 2) === '% ') this.#warnAboutStatus(line);
       else if (!cursor.isBlank()) yield this.#readToolMessage(bytes, tool, line);
     }
+  }
+
+  /** A copy of the terminal after `kcat -J | jq` has status lines between the objects. */
+  #skipStatusLines(document: string): string {
+    const start = document.indexOf('\n% ') + 1;
+    if (start === 0) return document;
+    const text = document.replace(/\n% .*/g, '\n');
+    const [first] = splitJsonDocument(text);
+    if (detectTool([first?.json ?? '']) !== 'kcat') return document;
+    this.#warnAboutStatus(lineNumberAt(document, start));
+    return text;
+  }
+
+  #warnAboutStatus(line: number): void {
+    const { l10n } = this.#options;
+    this.#warn('tool: status', l10n.t('Status lines of kcat are skipped, first in line {0}.', line));
   }
 
   #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): LineMessage {
@@ -267,8 +222,9 @@ class MessageReader {
   }
 
   /** The first item decides whether the items are messages or values. */
-  *#readDocument(text: string): Generator<LineMessage> {
-    const format = this.#options.format ?? this.#detectItemFormat(text);
+  *#readDocument(document: string): Generator<LineMessage> {
+    const text = this.#skipStatusLines(document);
+    const format = this.#options.format ?? detectItemFormat(text, this.#options);
     this.#options.onFormat?.(format);
     for (const { line, json } of splitJsonDocument(text)) {
       if (format === 'json') yield this.#toMessage(readJsonText(json), line);
@@ -276,37 +232,6 @@ class MessageReader {
       else if (json.startsWith('"')) yield this.#toMessage(readJsonText(`{"value":${json}}`), line);
       else yield this.#toValueMessage(Buffer.from(json), line);
     }
-  }
-
-  /** @throws {FileSyntaxError} if only the first item is not a message */
-  #detectItemFormat(text: string): InputFormat {
-    const isArray = /^\s*\[/.test(text);
-    const items: JsonItem[] = [];
-    for (const item of splitJsonDocument(text)) {
-      if (items.push(item) === maxSampleLines) break;
-      // Outside an array, the messages before an invalid one are still returned.
-      if (!isArray && items.length === 1 && isMessageLine(item.json)) break;
-    }
-    const [first] = items;
-    if (first === undefined) return 'values';
-    const texts = items.map(({ json }) => json);
-    const tool = detectTool(texts);
-    if (tool !== undefined) return tool;
-    if (isMessageLine(first.json)) return 'json';
-    if (areKeyedMessages(texts.slice(1))) throw notMessageError(first);
-    this.#warnAboutExtraFields(first);
-    return 'values';
-  }
-
-  #warnAboutExtraFields({ line, json }: JsonItem): void {
-    const fields = listExtraFields(json);
-    if (fields.length === 0) return;
-    const { l10n, overrides } = this.#options;
-    const template =
-      (overrides?.key ?? overrides?.keyField) === undefined
-        ? 'Each whole object is sent as a value, without a key, because line {0} has fields that a message does not have: {1}.'
-        : 'Each whole object is sent as a value, because line {0} has fields that a message does not have: {1}.';
-    this.#warn('fields', l10n.t(template, line, formatFields(fields)));
   }
 
   async #readCsv(text: string): Promise<Iterable<LineMessage>> {
@@ -334,7 +259,9 @@ class MessageReader {
 
   *#readMessageRows(table: CsvTable): Generator<LineMessage> {
     const { l10n, onWarning } = this.#options;
-    const unknown = listUnknownColumns(table);
+    const columns = new Set(table.names.map((name) => name.toLowerCase()));
+    const dropped = table.names.filter((name) => isDroppedField(name.toLowerCase(), columns));
+    const unknown = [...new Set([...listUnknownColumns(table), ...dropped])];
     if (unknown.length > 0) onWarning(l10n.t('These columns are ignored: {0}.', unknown.join(', ')));
     for (const { line, parsed } of readCsvMessages(table)) yield this.#toMessage(parsed, line);
   }
@@ -392,25 +319,6 @@ class MessageReader {
     this.#warnings.add(kind);
     this.#options.onWarning(text);
   }
-}
-
-function notMessageError({ line, json }: JsonItem): FileSyntaxError {
-  const fields = listExtraFields(json);
-  if (fields.length > 0) {
-    const template = 'Unlike the next messages, this one has unknown fields: {0}. Remove them.';
-    return new FileSyntaxError(line, template, formatFields(fields));
-  }
-  const template =
-    'This line is not a message with "key" and "value", but the next lines are. Fix or remove it.';
-  return new FileSyntaxError(line, template);
-}
-
-function formatFields(names: readonly string[]): string {
-  const listed = names
-    .slice(0, maxListedFields)
-    .map((name) => truncateText(name))
-    .join(', ');
-  return names.length > maxListedFields ? `${listed}, …` : listed;
 }
 
 /** Copies the fields by name, because spreading them is slow. */

@@ -50,7 +50,7 @@ export const toolLayouts: Readonly<Record<ToolFormat, ToolLayout>> = {
       ts: { type: integer, target: 'timestamp', isOptional },
       broker: { type: integer, isOptional },
       headers: { type: collection, target: 'headers', convert: convert.pairHeaders, isOptional },
-      key: { type: anything, target: 'key' },
+      key: { type: anything, target: 'key', isOptional },
       payload: { type: anything, target: 'value' },
       key_schema_id: { type: integer, schemaOf: 'key', isOptional },
       value_schema_id: { type: integer, schemaOf: 'value', isOptional },

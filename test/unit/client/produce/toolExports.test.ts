@@ -136,6 +136,8 @@ describe('exports of other tools', () => {
     const { values, notes } = await read(status + toLines(samples.kcat) + status, { fileName: 'a.txt' });
     assert.deepEqual(values, [value]);
     assert.match(notes, /^Status lines .* line 1\.$/);
+    const formatted = await read(`${JSON.stringify(samples.kcat, null, 2)}\n${status}`);
+    assert.deepEqual([formatted.values, formatted.error], [[value], '']);
   });
 
   it('does not turn missing data into a tombstone', async () => {
@@ -181,6 +183,12 @@ describe('JSON that resembles an export', () => {
     assert.match(notes, /line 1: size\.\n.*line 2: transaction\.$/);
     const exported = await read(toLines({ topic, partition, offset, timestamp, key, value, headers: [] }));
     assert.deepEqual([exported.format, exported.notes], ['json', '']);
+  });
+
+  it('has a note for a dropped CSV column, or is sent whole on request', async () => {
+    const [text, fileName] = ['size,value\nXL,4\n', 'a.csv'];
+    assert.match((await read(text, { fileName })).notes, /ignored: size/);
+    assert.deepEqual((await read(text, { fileName, format: 'values' })).values, ['{"size":"XL","value":4}']);
   });
 
   it('sends a numeric header as typed, and names an invalid header', async () => {

@@ -45,7 +45,7 @@ function toMessage(parsed: unknown, line: string) {
   const timestamp = parseTimestamp(parsed.timestamp);
   const key = parseSide(parsed, 'key', line);
   const value = parseSide(parsed, 'value', line);
-  const headers = parseHeaders(parsed.headers);
+  const headers = parseHeaders(JSON.parse(line, keepScalarSource).headers);
   const editedSides: RecordSide[] = [];
   if (key.isEdited) editedSides.push('key');
   if (value.isEdited) editedSides.push('value');
@@ -55,6 +55,11 @@ function toMessage(parsed: unknown, line: string) {
     isUnchecked: key.isUnchecked ?? value.isUnchecked ?? false,
     unknownFields: listUnknownFields(Object.keys(parsed)),
   };
+}
+
+/** Wraps the source text of each number and boolean, so that it differs from a string. */
+function keepScalarSource(_name: string, value: unknown, context?: { readonly source?: string }): unknown {
+  return typeof value === 'number' || typeof value === 'boolean' ? Symbol(context?.source) : value;
 }
 
 interface ParsedSide {
@@ -106,7 +111,9 @@ function parseHeaders(headers: unknown): readonly RecordHeader[] {
   if (typeof headers !== 'object') throw new InvalidMessageError(template, 'headers');
   const items: readonly unknown[] = Array.isArray(headers) ? headers : Object.entries(headers);
   return items.map((item) => {
-    const [key, value, text] = Array.isArray(item) ? item : isObject(item) ? [item.key, item.value] : [];
+    const [key, raw, text] = Array.isArray(item) ? item : isObject(item) ? [item.key, item.value] : [];
+    const value = typeof raw === 'symbol' ? raw.description : raw;
+    const decoded = typeof text === 'symbol' ? JSON.parse(text.description ?? '') : text;
     if (typeof key !== 'string' || value === undefined) throw new InvalidMessageError(template, 'headers');
     if (!isBytesJson(value))
       throw new InvalidMessageError(
@@ -115,7 +122,7 @@ function parseHeaders(headers: unknown): readonly RecordHeader[] {
       );
     checkText(key, 'headers');
     const bytes = parseBytes(value, 'headers', '');
-    if (text !== undefined && (bytes === null || !isDecodingOfHeader(String(text), key, bytes))) {
+    if (text !== undefined && (bytes === null || !isDecodingOfHeader(String(decoded), key, bytes))) {
       throw new InvalidMessageError(
         'The third item of the header "{0}" does not match its bytes. Edit the second item, and remove the third.',
         key,

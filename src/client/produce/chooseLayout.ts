@@ -1,0 +1,135 @@
+/** Chooses how an input is read, from the options and its start. Warns if that choice may lose keys. */
+import type { Localizer } from '../../base/localizer.ts';
+import { truncateText } from '../../kafkaFile/syntax.ts';
+import { isConsumerOutput } from '../../messages/consoleLineReader.ts';
+import { findMessageTable } from '../../messages/csvRow.ts';
+import {
+  areKeyedMessages,
+  detectFileLayout,
+  detectStreamLayout,
+  detectToolOfLines,
+  type FileLayout,
+  formatOfName,
+  hasLaterMessages,
+  isMessageArray,
+  isToolArray,
+  maxSampleLines,
+} from '../../messages/fileLayout.ts';
+import { type InputFormat, isToolFormat, type ToolFormat } from '../../messages/inputFormat.ts';
+import { type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
+import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
+import { FileSyntaxError } from '../../messages/lineError.ts';
+import type { MessageOverrides } from '../../messages/messageOverrides.ts';
+import { detectTool } from '../../messages/tools/toolLayouts.ts';
+import { notTextError } from './inputText.ts';
+
+export interface LayoutOptions {
+  readonly overrides?: MessageOverrides | undefined;
+  /** Undefined for a stream, such as standard input. */
+  readonly fileName: string | undefined;
+  /** If undefined, the format is detected. With `json`, each item must be in the message format. */
+  readonly format?: InputFormat | undefined;
+  /** If false, a file that is neither JSON nor CSV is rejected. Otherwise, each of its lines is a value. */
+  readonly allowsText: boolean;
+  readonly l10n: Localizer;
+  /** Called at most once for each kind of warning. */
+  onWarning(text: string): void;
+}
+
+const maxListedFields = 5;
+
+export function findToolOfLines(sample: string | undefined, options: LayoutOptions): ToolFormat | undefined {
+  const { format } = options;
+  if (sample === undefined) return undefined;
+  if (format === undefined) return detectToolOfLines(sample);
+  return isToolFormat(format) && detectFileLayout(sample, 'json') !== 'json' ? format : undefined;
+}
+
+/** @param sample undefined if the input cannot be text */
+export function chooseLayout(sample: string | undefined, options: LayoutOptions): FileLayout {
+  const { fileName, format, allowsText, l10n, onWarning } = options;
+  if (format === 'text') return format;
+  if (sample === undefined) throw notTextError();
+  if (format === 'csv') return format;
+  if (format === 'json') return detectFileLayout(sample, format) === 'json' ? 'json' : 'messageLines';
+  if (isToolFormat(format) || isToolArray(sample)) return 'json';
+  if (format === 'values') {
+    const nameFormat = formatOfName(fileName ?? '') ?? 'json';
+    const detected = detectFileLayout(sample, nameFormat);
+    return detected === 'json' || detected === 'csv' ? detected : 'valueLines';
+  }
+  const layout =
+    fileName === undefined ? detectStreamLayout(sample) : detectFileLayout(sample, formatOfName(fileName));
+  if (layout !== 'text' && layout !== 'valueLines') return layout;
+  const [first = ''] = /\S[^\n]*/.exec(sample) ?? [];
+  const firstItem = { line: sample.slice(0, sample.indexOf(first)).split('\n').length, json: first };
+  if (fileName !== undefined && hasLaterMessages(sample)) throw notMessageError(firstItem);
+  const hasWarned = warnAboutExtraFields(firstItem, options);
+  if (layout === 'valueLines') return layout;
+  if (isConsumerOutput(sample)) {
+    const template =
+      'These seem to be lines of the console consumer. To read their keys, add --key-separator.';
+    if (!allowsText) throw new FileSyntaxError(firstItem.line, template);
+    onWarning(l10n.t(template));
+  }
+  if (!allowsText) return /^[[{]/.test(first) ? 'valueLines' : 'csv';
+  const isCsv = (findMessageTable(sample)?.names.length ?? 0) > 1;
+  if (!hasWarned && (isCsv || isMessageArray(first) || hasLaterMessages(sample))) {
+    const template =
+      'Each line is sent as a value, without a key. To read keys and values, add --format {0}.';
+    onWarning(l10n.t(template, isCsv ? 'csv' : 'json'));
+  }
+  return layout;
+}
+
+/** @throws {FileSyntaxError} if only the first item is not a message */
+export function detectItemFormat(text: string, options: LayoutOptions): InputFormat {
+  const isArray = /^\s*\[/.test(text);
+  const items: JsonItem[] = [];
+  for (const item of splitJsonDocument(text)) {
+    if (items.push(item) === maxSampleLines) break;
+    // Outside an array, the messages before an invalid one are still returned.
+    if (!isArray && items.length === 1 && isMessageLine(item.json)) break;
+  }
+  const [first] = items;
+  if (first === undefined) return 'values';
+  const texts = items.map(({ json }) => json);
+  const tool = detectTool(texts);
+  if (tool !== undefined) return tool;
+  if (isMessageLine(first.json)) return 'json';
+  if (areKeyedMessages(texts.slice(1))) throw notMessageError(first);
+  warnAboutExtraFields(first, options);
+  return 'values';
+}
+
+/** Returns true if there was a warning. */
+function warnAboutExtraFields({ line, json }: JsonItem, options: LayoutOptions): boolean {
+  const fields = listExtraFields(json);
+  if (fields.length === 0) return false;
+  const { l10n, overrides } = options;
+  const template =
+    (overrides?.key ?? overrides?.keyField) === undefined
+      ? 'Each whole object is sent as a value, without a key, because line {0} has fields that a message does not have: {1}.'
+      : 'Each whole object is sent as a value, because line {0} has fields that a message does not have: {1}.';
+  options.onWarning(l10n.t(template, line, formatFields(fields)));
+  return true;
+}
+
+function notMessageError({ line, json }: JsonItem): FileSyntaxError {
+  const fields = listExtraFields(json);
+  if (fields.length > 0) {
+    const template = 'Unlike the next messages, this one has unknown fields: {0}. Remove them.';
+    return new FileSyntaxError(line, template, formatFields(fields));
+  }
+  const template =
+    'This line is not a message with "key" and "value", but the next lines are. Fix or remove it.';
+  return new FileSyntaxError(line, template);
+}
+
+export function formatFields(names: readonly string[]): string {
+  const listed = names
+    .slice(0, maxListedFields)
+    .map((name) => truncateText(name))
+    .join(', ');
+  return names.length > maxListedFields ? `${listed}, …` : listed;
+}
