@@ -85,7 +85,9 @@ describe('copying a topic with the CLI', () => {
       ['read', from, '--format', 'json'],
       ['publish', to, '--keep-partition'],
     );
-    assert.deepEqual([code, stdout, stderr], [0, `${sent.length} messages sent to ${to}\n`, '']);
+    assert.deepEqual([code, stdout], [0, `${sent.length} messages sent to ${to}\n`]);
+    const tombstones = sent.filter(({ value }) => value === null);
+    assert.equal(stderr, `eddy: tombstones (null values): ${tombstones.length} of ${sent.length}\n`);
     const [original, copy] = [await readStored(client, from), await readStored(client, to)];
     assert.equal(original.length, sent.length);
     for (const partition of [0, 1, 2])
