@@ -83,10 +83,16 @@ export class RecordActions {
  * Formats part of a record as text. Binary data becomes hex, in the format that the Messages view shows and
  * the Publish form accepts.
  */
-function formatForClipboard(record: StoredRecord, part: RecordPart, inspected: InspectedSides): string {
+export function formatForClipboard(
+  record: StoredRecord,
+  part: RecordPart,
+  inspected: InspectedSides,
+): string {
   if (part === 'kafka') return writeProducerText(toProducerText(record));
   const bytes = record[part];
-  return bytes === null
-    ? ''
-    : (decodedText(inspected[part]?.decoded) ?? decodeLosslessText(bytes) ?? formatHex(bytes, bytes.length));
+  if (bytes === null) return '';
+  const decoded = inspected[part]?.decoded;
+  // Kafka Connect could not read a published copy with converted decimals and dates.
+  const text = decoded?.format === 'connect-json' ? undefined : decodedText(decoded);
+  return text ?? decodeLosslessText(bytes) ?? formatHex(bytes, bytes.length);
 }

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
+import { formatForClipboard } from '../../../../src/dashboard/messages/recordActions.ts';
 import { compileFilter, type MessageFilter } from '../../../../src/messages/filter.ts';
 import { writeJsonLine } from '../../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
@@ -108,6 +109,8 @@ describe('the format connect-json', () => {
   it('publishes and copies the original bytes', async () => {
     const decoded = await decode(createDecoder('connect-json'), price);
     assert.equal(publish(writeJsonLine(decoded)), price);
+    const value = await createDecoder('auto').inspect(decoded, 'value');
+    assert.equal(formatForClipboard(decoded, 'value', { value }), price);
     assert.match(toProducerText(decoded).value ?? '', /"MDk="/);
   });
 
