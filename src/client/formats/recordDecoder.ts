@@ -16,7 +16,7 @@ export interface DecoderOptions extends SchemaDecoderOptions {
   readonly headerFormats?: HeaderFormats | undefined;
   /** If true, well-known headers are decoded even if `headerFormats` has no format for them. */
   readonly decodesKnownHeaders?: boolean;
-  /** If true, `auto` includes `connect-json`. Set it only for display, because scripts expect the stored JSON. */
+  /** If true, `auto` includes `connect-json`. Set it only for display. Scripts expect the stored JSON. */
   readonly detectsConnectJson?: boolean | undefined;
   /** Skips large payloads to keep lists fast and small. `inspect` still decodes them. */
   readonly skipsLarge?: boolean;

@@ -12,7 +12,7 @@ const shortEscapes: ReadonlyMap<number | undefined, number> = new Map(
 );
 
 /**
- * Returns true if a common JSON writer escapes a character of the text: Python does so for all beyond ASCII, Go
+ * Returns true if a common JSON writer escapes a character of the text: Python does so beyond ASCII, Go
  * for `&`, and PHP for `/`. A text search for other texts, such as IDs, skips the escapes to save time.
  */
 export function mayBeEscaped(text: string): boolean {
