@@ -91,6 +91,18 @@ export function hasLaterMessages(sample: string): boolean {
   return areKeyedMessages(others);
 }
 
+/** Returns the separator if each line has a key and then a JSON object, as in `7|{"id":7}`. */
+export function detectKeySeparator(sample: string): string | undefined {
+  const lines = listSampleLines(sample);
+  return ['\t', '|', ':', ';', ',', '=', '#'].find((separator) => {
+    const hasKey = (line: string): boolean => {
+      const valueStart = line.indexOf(separator) + 1;
+      return valueStart > 1 && line[valueStart] === '{' && isJson(line.slice(valueStart));
+    };
+    return lines.length > 0 && lines.every(hasKey);
+  });
+}
+
 export function areKeyedMessages(items: readonly string[]): boolean {
   return items.length > 0 && items.every((json) => isMessageLine(json) && json.includes('"key"'));
 }

@@ -6,6 +6,7 @@ import { findMessageTable } from '../../messages/csvRow.ts';
 import {
   areKeyedMessages,
   detectFileLayout,
+  detectKeySeparator,
   detectStreamLayout,
   detectToolOfLines,
   type FileLayout,
@@ -16,7 +17,7 @@ import {
   maxSampleLines,
 } from '../../messages/fileLayout.ts';
 import { type InputFormat, isToolFormat, type ToolFormat } from '../../messages/inputFormat.ts';
-import { type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
+import { isJson, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
 import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
 import { FileSyntaxError } from '../../messages/lineError.ts';
 import type { MessageOverrides } from '../../messages/messageOverrides.ts';
@@ -65,6 +66,7 @@ export function chooseLayout(sample: string | undefined, options: LayoutOptions)
   const firstItem = { line: sample.slice(0, sample.indexOf(first)).split('\n').length, json: first };
   if (fileName !== undefined && hasLaterMessages(sample)) throw notMessageError(firstItem);
   const hasWarned = warnAboutExtraFields(firstItem, options);
+  if (!isJson(first)) reportKeySeparator(sample, firstItem.line, layout, options);
   if (layout === 'valueLines') return layout;
   if (isConsumerOutput(sample)) {
     const template =
@@ -100,6 +102,16 @@ export function detectItemFormat(text: string, options: LayoutOptions): InputFor
   if (areKeyedMessages(texts.slice(1))) throw notMessageError(first);
   warnAboutExtraFields(first, options);
   return 'values';
+}
+
+/** @throws {FileSyntaxError} if the lines have keys, and cannot be sent as text */
+function reportKeySeparator(sample: string, line: number, layout: FileLayout, options: LayoutOptions): void {
+  const separator = detectKeySeparator(sample);
+  if (separator === undefined || options.overrides?.key !== undefined || isConsumerOutput(sample)) return;
+  const template = 'Each line seems to start with a key. To read the keys, add --key-separator {0}.';
+  const quoted = JSON.stringify(separator);
+  if (layout !== 'text' || !options.allowsText) throw new FileSyntaxError(line, template, quoted);
+  options.onWarning(options.l10n.t(template, quoted));
 }
 
 /** Returns true if there was a warning. */
