@@ -1,4 +1,4 @@
-/** Converts the rows of a CSV table to JSON objects, for `-- @messages:` and for files without a `value` column. */
+/** Converts CSV rows to JSON objects, for `-- @messages:` and for files without a `value` column. */
 import { type JsonMember, type JsonNode, objectNode, stringNode } from '../schema/exactJson.ts';
 import { type CsvCell, type CsvTable, countCells, findCsvTable } from './csvText.ts';
 
@@ -23,7 +23,7 @@ export function* readCsvObjects(
 }
 
 /**
- * Finds a header with any names. Returns undefined if it contains a number, a date or JSON, because it is then
+ * Finds a header with any names. Returns undefined if it contains a number, a date or JSON, which is
  * probably data.
  * @param isCsv true if the file name or the user declares CSV, which allows a title or a single column
  */

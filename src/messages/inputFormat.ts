@@ -21,7 +21,7 @@ export type ToolFormat = keyof typeof toolNames;
  */
 export type InputFormat = 'json' | 'values' | 'csv' | 'text' | ToolFormat;
 
-export const inputFormats: readonly InputFormat[] = [
+export const inputFormats: readonly [InputFormat, ...InputFormat[]] = [
   'json',
   'values',
   'csv',

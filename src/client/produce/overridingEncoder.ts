@@ -1,4 +1,4 @@
-/** Encodes the messages of a file, and applies the user's options for the key, the headers and the partition. */
+/** Encodes the messages of a file, and applies the options for the key, the headers and the partition. */
 import { isUtf8 } from 'node:buffer';
 import { asBuffer } from '../../messages/bytes.ts';
 import { findKeyField } from '../../messages/findKeyField.ts';

@@ -1,4 +1,4 @@
-/** Finds the types for the columns of a CSV file: the topic's schema, or else the message types in the code. */
+/** Finds the types of CSV columns: the topic's schema, or else the message types in the code. */
 import type { RowType } from '../../messages/csvTypes.ts';
 import type { PayloadSchema, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
 import { rankSources } from '../../messages/shape/listeners.ts';
