@@ -153,7 +153,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
     ...topicCommands({ clusters, explorer, recreationNotice, nameRules: () => naming.rules() }),
-    ...topicActions(clusters, publishedFiles),
+    ...topicActions(clusters, publishedFiles, payloads),
     ...groupActions,
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),

@@ -66,5 +66,6 @@ async function pickTopicAndPublish(
   }
   if (topic === undefined) return;
   const showMessages = (name: string) => show({ type: 'show', view: 'messages', topic: name });
-  await publishFile({ host, project, service, registry, topic, showMessages, publishedFiles });
+  const findPayloads = (name: string) => project.findPayloads(name);
+  await publishFile({ host, project, service, registry, topic, showMessages, publishedFiles, findPayloads });
 }

@@ -7,18 +7,21 @@ import { buffer } from 'node:stream/consumers';
 import { type FileMessages, readMessages } from '../../client/produce/fileMessages.ts';
 import { maxBufferedMb } from '../../client/produce/lineBlocks.ts';
 import { EncodingError } from '../../client/produce/payloadEncoders.ts';
+import { createRowTypeFinder } from '../../client/produce/rowTypes.ts';
 import { withoutTimestamps } from '../../client/produce/timestampWarner.ts';
 import { fetchTopicLimits } from '../../client/produce/topicLimits.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { InputFormat } from '../../messages/inputFormat.ts';
 import { LineError } from '../../messages/lineError.ts';
+import type { DashboardProject } from '../dashboardInputs.ts';
 import { confirmFile, type FileChoice, type FileSettings } from './confirmFile.ts';
 import { confirmShape } from './confirmShape.ts';
 import { editFileOptions } from './fileOptions.ts';
+import { createEncoderContext } from './publishScope.ts';
 import { type FileTarget, sendFile } from './sendFile.ts';
 import { ensurePeriod, getUnencodedLabel, loadEncodersOrPrompt, noEncoders } from './topicEncoding.ts';
 
-interface PublishTarget extends FileTarget {
+interface PublishTarget extends FileTarget, Pick<DashboardProject, 'findPayloads'> {
   readonly registry: RegistryService | undefined;
   /** Opens a file at a zero-based line. Only an editor can. */
   openLine?(file: string, line: number): Promise<unknown>;
@@ -63,10 +66,16 @@ async function previewAndPublish(
   const { l10n } = host;
   const { options, encoders, limits } = settings;
   const { format, usesCurrentTime, ...overrides } = options;
+  const findRowTypes = createRowTypeFinder(
+    topic,
+    () => createEncoderContext(target, target.registry),
+    () => target.findPayloads(topic),
+  );
+  const reading = { fileName: file.name, format, overrides, encoders, findRowTypes, l10n };
   let content: FileMessages | undefined;
   try {
     content = await host.withProgress(l10n.t('Reading {0}', file.name), (signal) =>
-      readMessages(file.bytes, { fileName: file.name, format, overrides, encoders, l10n }, limits, signal),
+      readMessages(file.bytes, reading, limits, signal),
     );
   } catch (error) {
     if (!(error instanceof LineError)) throw error;

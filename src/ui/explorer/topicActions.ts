@@ -24,6 +24,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
+import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
 import { editBrokerConfigs } from './brokerConfigs.ts';
 import { cancelMoves } from './cancelMoves.ts';
@@ -32,7 +33,11 @@ import { editConfigs } from './editConfigs.ts';
 
 type TopicTarget = TargetOf<'topic'>;
 
-export function topicActions(clusters: ClusterAccess, publishedFiles: PublishedFiles) {
+export function topicActions(
+  clusters: ClusterAccess,
+  publishedFiles: PublishedFiles,
+  payloads: WorkspacePayloads,
+) {
   return {
     'eddy.topic.editConfigs': ({ service, topic, l10n }) =>
       editConfigs(service.admin, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
@@ -44,6 +49,7 @@ export function topicActions(clusters: ClusterAccess, publishedFiles: PublishedF
         ...createWorkspaceScope(),
         registry: clusters.current?.registry,
         showMessages: (topic) => runCommand('eddy.topic.messages', { topic }),
+        findPayloads: (topic) => payloads.find(topic),
         openLine,
         publishedFiles,
       }),

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { PublishedFiles } from '../../../../src/dashboard/publish/publishedFiles.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
+import type { DeclaredPayload } from '../../../../src/messages/shape/declaredPayload.ts';
 import { listedRegistry } from '../../client/schemas/listedRegistry.ts';
 import { resetUser, stub, user, window, withStubs, workspace } from '../fakeVscode.ts';
 
@@ -11,6 +12,17 @@ const { publishFile } = await import('../../../../src/dashboard/publish/publishF
 const { encodeSelection } = await import('../../../../src/ui/editor/produceSelection.ts');
 
 const encodedOrder = Uint8Array.of(0, 0, 0, 0, 7, 2);
+const loan: DeclaredPayload = {
+  role: 'reads',
+  site: { path: 'Desk.java', line: 0 },
+  typeName: 'Loan',
+  declaration: undefined,
+  value: { type: 'object', properties: { isbn: { type: 'string' } } },
+  gaps: [],
+  key: undefined,
+  headers: [],
+  typeId: undefined,
+};
 
 describe('publishing from the editor to a topic with a schema', () => {
   const { withProgress } = window;
@@ -22,11 +34,11 @@ describe('publishing from the editor to a topic with a schema', () => {
   });
 
   /** Returns the values that were sent. */
-  async function publish(text: string, button: string): Promise<readonly unknown[]> {
+  async function publish(text: string, button: string, topic = 'orders'): Promise<readonly unknown[]> {
     const sent: RecordToSend[] = [];
     const service = withStubs({
       profile: { name: 'local' },
-      metadata: async () => ({ topics: [{ name: 'orders', partitions: [0] }] }),
+      metadata: async () => ({ topics: [{ name: topic, partitions: [0] }] }),
       admin: { describeTopicConfigs: () => Promise.reject(new Error('Access denied.')) },
       async produce(records: readonly RecordToSend[]) {
         sent.push(...records);
@@ -34,7 +46,7 @@ describe('publishing from the editor to a topic with a schema', () => {
       },
     }) as never;
     Object.assign(window, {
-      showOpenDialog: async () => [{ path: '/orders.jsonl' }],
+      showOpenDialog: async () => [{ path: text.startsWith('{') ? '/orders.jsonl' : '/rows.csv' }],
       withProgress: (_: unknown, run: (...args: unknown[]) => unknown) => run(stub, stub),
     });
     Object.assign(workspace, {
@@ -45,7 +57,8 @@ describe('publishing from the editor to a topic with a schema', () => {
       ...createWorkspaceScope(),
       service,
       registry: listedRegistry,
-      topic: 'orders',
+      topic,
+      findPayloads: async () => ({ payloads: [loan], useCount: 1, unreadCount: 0 }),
       publishedFiles: new PublishedFiles(),
       showMessages: stub,
     });
@@ -54,6 +67,11 @@ describe('publishing from the editor to a topic with a schema', () => {
 
   it('encodes a file', async () => {
     assert.deepEqual(await publish('{"id":1}\n', 'Publish'), [encodedOrder]);
+  });
+
+  it('gives CSV rows the types of the schema, or else of the code', async () => {
+    assert.deepEqual(await publish('id\n001', 'Publish'), [encodedOrder]);
+    assert.deepEqual(await publish('isbn\n978', 'Publish', 'loans'), [Buffer.from('{"isbn":"978"}')]);
   });
 
   it('sends nothing from a file that does not match, and offers to publish it without encoding', async () => {
