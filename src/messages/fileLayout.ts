@@ -47,7 +47,7 @@ export function detectFileLayout(sample: string, format: ReturnType<typeof forma
 }
 
 /**
- * Detects the layout of a stream from its first line or JSON value, because the next line may not arrive for a long time.
+ * Detects the layout of a stream from its first line or JSON value, because the rest may arrive much later.
  * A stream is plain text unless that line is clearly the start of something else.
  */
 export function detectStreamLayout(sample: string): FileLayout {

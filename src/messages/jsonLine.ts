@@ -103,7 +103,10 @@ const metadataNames = Object.keys(metadataPatterns);
 function listForeignFields(fields: Fields): readonly string[] {
   const mismatched = metadataNames.filter((name) => {
     const value = fields[name] ?? null;
-    return value !== null && !metadataPatterns[name]?.test(isObject(value) ? '{}' : JSON.stringify(value));
+    return (
+      value !== null &&
+      !metadataPatterns[name]?.test(typeof value === 'object' ? '{}' : JSON.stringify(value))
+    );
   });
   return [...listUnknownFields(Object.keys(fields)), ...mismatched];
 }

@@ -45,7 +45,7 @@ function toMessage(parsed: unknown, line: string) {
   const timestamp = parseTimestamp(parsed.timestamp);
   const key = parseSide(parsed, 'key', line);
   const value = parseSide(parsed, 'value', line);
-  const headers = parseHeaders(JSON.parse(line, keepScalarSource).headers);
+  const headers = parseHeaders(JSON.parse(rawJsonMembers(line).get('headers') ?? 'null', keepScalarSource));
   const editedSides: RecordSide[] = [];
   if (key.isEdited) editedSides.push('key');
   if (value.isEdited) editedSides.push('value');
