@@ -23,6 +23,7 @@ import {
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import { utf8Length } from '../../protocol/recordVarints.ts';
 import type { ReadOptions } from '../clusterService.ts';
+import { SkippedBatchError } from './skippedBatchError.ts';
 import { createTransactionLookup, type TransactionOptions } from './transactionReader.ts';
 
 /**
@@ -32,7 +33,8 @@ import { createTransactionLookup, type TransactionOptions } from './transactionR
  * @param batches complete batches, possibly followed by a partial one
  * @param options without `options.open`, aborted records are skipped. With it, they are included,
  * and each record has information about its transaction.
- * @throws {RecordError} if a batch is unreadable. The position is then after that batch.
+ * @throws {SkippedBatchError} if a batch is unreadable. The position is then after that batch.
+ * @throws {RecordError} if the bytes are not a batch. The position cannot advance past them.
  */
 export function* readFetchedRecords(
   position: {
@@ -62,6 +64,8 @@ export function* readFetchedRecords(
           yield toStoredRecord(topic, partition, record, info, transaction);
         }
       }
+    } catch (error) {
+      throw new SkippedBatchError({ topic, partition }, error);
     } finally {
       position.offset = Math.max(position.offset, end);
     }

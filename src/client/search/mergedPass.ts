@@ -4,6 +4,7 @@ import type { StoredRecord } from '../../messages/message.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
 import type { ClusterService, ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
+import { SkippedBatchError } from '../consume/skippedBatchError.ts';
 import { type KafkaError, localError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import { CandidateQueue } from './candidateQueue.ts';
@@ -36,8 +37,6 @@ export class MergedPass {
   #thrown: { readonly error: unknown } | undefined;
   /** The last permanent error. The partitions that it affects end directly after it. */
   #partitionError: KafkaError | undefined;
-  /** The partition of the batch that was opened last. The error of an unreadable batch does not name it. */
-  #batchPartition: TopicPartition | undefined;
   #readsAhead: boolean;
   #hasStalled = false;
   #isTesting = false;
@@ -95,10 +94,8 @@ export class MergedPass {
       isPipelined: true,
       maxBytes: responseBytes,
       maxPartitionBytes: partitionBytes,
-      selectFilter: (topic, batch, partition, bytes) => {
-        this.#batchPartition = { topic, partition };
-        return this.#queue.selectFilter(this.#batchPartition, batch, bytes);
-      },
+      selectFilter: (topic, batch, partition, bytes) =>
+        this.#queue.selectFilter({ topic, partition }, batch, bytes),
     };
   }
 
@@ -171,10 +168,11 @@ export class MergedPass {
     }
     const isStalled = !this.#isTesting && Date.now() - this.#advancedAtMs > stallTimeoutMs;
     if (error.retriable && !isStalled) return;
-    if (onFailure === undefined) {
+    // Bytes that are not a batch cannot be skipped, so the reader would fetch them indefinitely.
+    if (onFailure === undefined || error.cause instanceof RecordError) {
       this.#throw(error);
-    } else if (error.cause instanceof RecordError && this.#batchPartition !== undefined) {
-      this.#state.addFailure({ ...this.#batchPartition, scope: 'batch', error });
+    } else if (error.cause instanceof SkippedBatchError) {
+      this.#state.addFailure({ ...error.cause.location, scope: 'batch', error });
     } else if (error.retriable) {
       this.#endStalled(error);
     } else {
