@@ -181,6 +181,11 @@ export interface ReadOptions extends IsolationOption {
    * Missing leaders and retriable partition errors are reported too, so that a search can time out.
    */
   readonly isPipelined?: boolean | undefined;
+  /**
+   * How long a broker may hold a fetch after an empty response. Defaults to 500 ms. A record ends the wait,
+   * but a partition that moves to this broker does not. It must be below the response timeout of 10 s.
+   */
+  readonly idleWaitMs?: number | undefined;
   /** Returns the filter for a batch. Records that it rejects are not delivered. */
   readonly selectFilter?:
     | ((topic: string, batch: StoredBatch, partition: number, bytes: Buffer) => RecordFilter | undefined)

@@ -17,10 +17,13 @@ export interface CompletedFetch {
   readonly response: Decoded<typeof fetchApi.response>;
 }
 
-type RequestOptions = Pick<ReadOptions, 'isolation' | 'isPipelined' | 'maxBytes' | 'maxPartitionBytes'>;
+type RequestOptions = Pick<
+  ReadOptions,
+  'isolation' | 'isPipelined' | 'maxBytes' | 'maxPartitionBytes' | 'idleWaitMs'
+>;
 
 /** How long a broker may hold a fetch when there are no new records. */
-const maxWaitMs = 500;
+const defaultWaitMs = 500;
 const defaultPartitionBytes = 256 * 1024;
 const defaultBytes = 4 * 1024 * 1024;
 const batchAllowanceBytes = 64 * 1024 * 1024;
@@ -36,6 +39,7 @@ export class BrokerFetcher {
   readonly #sizer: FetchSizer;
   #prefetched: Promise<CompletedFetch> | undefined;
   #isInFlight = false;
+  #isIdle = false;
   #capBytes = minCapBytes;
 
   constructor(pool: ConnectionPool, broker: BrokerInfo, options: RequestOptions) {
@@ -102,10 +106,11 @@ export class BrokerFetcher {
         partitionMaxBytes,
       })),
     }));
+    const { idleWaitMs = defaultWaitMs } = this.#options;
     this.#isInFlight = true;
     const startMs = performance.now();
     const response = await this.#pool.request(fetchApi, this.#broker, {
-      maxWaitMs,
+      maxWaitMs: this.#isIdle ? idleWaitMs : defaultWaitMs,
       minBytes: 1,
       maxBytes,
       isolationLevel: isolationLevels[this.#options.isolation ?? 'read_uncommitted'],
@@ -115,6 +120,7 @@ export class BrokerFetcher {
     this.#isInFlight = false;
     const results = response.responses.flatMap(({ partitions }) => partitions);
     const recordSets = results.map(({ records }) => records).filter((records) => records !== null);
+    this.#isIdle = recordSets.every(({ length }) => length === 0);
     this.#sizer.update(recordSets, performance.now() - startMs, partitionCount);
     return { cluster, positions, response };
   }

@@ -31,6 +31,7 @@ export interface MessagesReaderOptions {
   /** The partitions that the query selects. */
   readonly partitions: readonly TopicPartition[];
   readonly store: RecordStore;
+  readonly idleWaitMs?: number | undefined;
   /** Called when the phase, the problems or the records change. */
   readonly onChange: () => void;
 }
@@ -270,10 +271,10 @@ export class MessagesReader {
     handleRecords: RecordsHandler,
     transactions: OpenTransactions = this.#transactions,
   ): Promise<ReadStepResult> {
-    const { service, query, onChange } = this.#options;
+    const { service, query, idleWaitMs, onChange } = this.#options;
     const isCurrent = (): boolean => runId === this.#runId;
     let isEnough = false;
-    const options = { ...step, maxBytes: maxResponseBytes, maxPartitionBytes };
+    const options = { ...step, maxBytes: maxResponseBytes, maxPartitionBytes, idleWaitMs };
     const activeRead = await service.read(query.uncommitted ? { ...options, transactions } : options, {
       onRecords: async (records) => {
         if (!isCurrent() || isEnough) return;

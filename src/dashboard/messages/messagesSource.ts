@@ -36,6 +36,9 @@ const rangeLimits: RecordBounds = { records: 100_000, bytes: 192 * megabyte };
 const noQuery: MessagesQuery = { topic: '', from: { kind: 'tail' }, partitions: null, uncommitted: false };
 const noTopics = findQueriedTopics(undefined, noQuery);
 
+/** An idle topic on a shared cluster costs 12 fetches per minute and leader. */
+const sharedIdleWaitMs = 5_000;
+
 export class MessagesSource {
   readonly #options: MessagesSourceOptions;
   #query = noQuery;
@@ -216,7 +219,7 @@ export class MessagesSource {
         (bounds) => findPending(this.#options.findGroup(from.group), bounds),
         isScheduled,
       );
-    return new MessagesReader(options);
+    return new MessagesReader({ ...options, idleWaitMs: isScheduled ? sharedIdleWaitMs : undefined });
   }
 
   async #stopReader(): Promise<void> {
