@@ -302,7 +302,7 @@ export class MessagesSession implements ViewSession {
 
   /** Reloads the schemas and decodes all records again. Keeps the list and the selection. */
   async #decodeAgain(): Promise<void> {
-    this.#search.restart();
+    this.#search.followSchemas();
     await Promise.all([this.#source.decodeAgain(), this.#trace.restart()]);
     this.#selected &&= this.#find(this.#selected);
     this.#postDetail(false);

@@ -24,8 +24,9 @@ interface SearchControllerOptions {
 export class SearchController {
   readonly #options: SearchControllerOptions;
   #current: TopicSearch | undefined;
-  /** The search that was running when the dashboard was hidden. */
+  /** The search that continues when the dashboard is visible again. */
   #suspended: TopicSearch | undefined;
+  #isVisible = true;
 
   constructor(options: SearchControllerOptions) {
     this.#options = options;
@@ -48,6 +49,14 @@ export class SearchController {
     if (options !== undefined) this.#start(options.filter, onlyUnevaluated ?? options.onlyUnevaluated);
   }
 
+  /** Discards the matches of the previous schemas. A stopped search stays stopped. */
+  followSchemas(): void {
+    const search = this.#current;
+    if (search?.isStopped && search !== this.#suspended)
+      this.#start(search.options.filter, search.options.onlyUnevaluated, { isStopped: true });
+    else this.restart();
+  }
+
   /** The view sends its filter with a delay, so the filter of a search can arrive after the search. */
   followFilter(filter: MessageFilter): void {
     if (!isDeepStrictEqual(filter, this.#current?.options.filter)) this.close();
@@ -62,6 +71,7 @@ export class SearchController {
 
   /** A hidden or closed dashboard puts no load on the cluster. */
   setVisible(isVisible: boolean): void {
+    this.#isVisible = isVisible;
     if (isVisible) {
       this.#suspended?.run();
       this.#suspended = undefined;
@@ -75,7 +85,7 @@ export class SearchController {
     if (this.#current !== undefined) this.#replace(undefined);
   }
 
-  #start(filter: MessageFilter, onlyUnevaluated: boolean): void {
+  #start(filter: MessageFilter, onlyUnevaluated: boolean, { isStopped = false } = {}): void {
     const { frame, source, schemas, getOrder, onChange } = this.#options;
     const compiled = compileFilter(filter);
     // The view reports an invalid filter and a missing connection independently of the search.
@@ -95,8 +105,9 @@ export class SearchController {
       listLoaded: () => source.visibleStore.list.all,
       onChange: () => search === this.#current && onChange(),
     });
-    search.run();
+    if (!isStopped && this.#isVisible) search.run();
     this.#replace(search);
+    if (!isStopped && !this.#isVisible) this.#suspended = search;
   }
 
   #replace(search: TopicSearch | undefined): void {

@@ -63,6 +63,10 @@ export class TopicSearch {
     return this.#state.phase === 'planning' || this.#state.phase === 'running';
   }
 
+  get isStopped(): boolean {
+    return this.#state.phase === 'stopped';
+  }
+
   /** True if the topics can have matches that are not in the list. */
   get isPartial(): boolean {
     const { from, partitions } = this.options.query;
@@ -88,10 +92,10 @@ export class TopicSearch {
     };
   }
 
-  /** Reads all matches again, oldest first. undefined if the list already has all of them. */
+  /** Reads all matches again, oldest first. undefined if the list has them, or the size is unconfirmed. */
   get allMatches(): MatchSource | undefined {
     const plan = this.#plan;
-    if (plan === undefined || this.#listsAllMatches) return undefined;
+    if (plan === undefined || this.#listsAllMatches || this.#state.phase === 'confirming') return undefined;
     const read: MatchSource['read'] = async (write, onProgress, signal) => {
       if (plan.leaderless[0] !== undefined) throw new Error(describeLeaderless(plan.leaderless[0]));
       this.stop();

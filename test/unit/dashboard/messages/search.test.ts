@@ -36,6 +36,7 @@ describe('a filter that changes while a new query starts', () => {
 describe('the search of the Messages view', () => {
   const clock = useFakeClock();
   let page: MessagesPage;
+  let saveSchema: () => void;
   const getState = () => page.last('records').records;
   const listOffsets = () => page.rows.map(({ offset }) => offset);
   const search = (filter: MessageFilter) => page.send({ type: 'startSearch', filter });
@@ -43,7 +44,12 @@ describe('the search of the Messages view', () => {
     page.cluster.add(Array.from({ length: count }, (_, index) => record(first + index)));
 
   beforeEach(async () => {
-    page = new MessagesPage(clock);
+    page = new MessagesPage(clock, {
+      onDidSave(listener) {
+        saveSchema = listener;
+        return { dispose() {} };
+      },
+    });
     await page.createTopics('orders');
     await addOrders(0, 12);
     await page.read('orders', { kind: 'latest' });
@@ -124,6 +130,36 @@ describe('the search of the Messages view', () => {
     assert.deepEqual(listOffsets(), [3]);
   });
 
+  it('stays stopped when a schema is saved', async () => {
+    await Promise.all([search(text('order-3')), page.session.receive({ type: 'stopSearch' })]);
+    saveSchema();
+    await page.settle();
+    assert.deepEqual([getState().search?.phase, listOffsets()], ['stopped', []]);
+    await page.send({ type: 'continueSearch' });
+    assert.deepEqual(listOffsets(), [3]);
+  });
+
+  it('is repeated with a saved schema only when the dashboard is visible', async () => {
+    await search(text('order-3'));
+    page.session.setActiveView(null);
+    saveSchema();
+    saveSchema();
+    await page.settle();
+    assert.equal(getState().search?.searchedCount, 0);
+    page.session.setActiveView('messages');
+    await page.settle();
+    assert.deepEqual(listOffsets(), [3]);
+  });
+
+  it('reads nothing for an export before its size is confirmed', async () => {
+    page.makeRemote(() => Promise.reject(new Error('denied')));
+    await search(text('order-3'));
+    const rangeCount = page.cluster.ranges.length;
+    page.exportOptions = { scope: 'matches' };
+    await page.send({ type: 'exportRecords' });
+    assert.deepEqual([getState().search?.phase, page.cluster.ranges.length], ['confirming', rangeCount]);
+  });
+
   it('waits for confirmation on a remote cluster if the size exceeds 1 GB', async () => {
     const replica = { topic: 'orders', partition: 0, bytes: 2 ** 31, lag: 0, future: false };
     const logDir = { path: '/', error: undefined, totalBytes: 0, usableBytes: 0, replicas: [replica] };
@@ -145,7 +181,7 @@ describe('the search of the Messages view', () => {
   });
 });
 
-describe('an Avro search that waits for confirmation', () => {
+describe('an Avro search that was stopped before its first match', () => {
   const clock = useFakeClock();
   const count = 1_000;
   let page: MessagesPage;
@@ -160,6 +196,7 @@ describe('an Avro search that waits for confirmation', () => {
     await page.read('orders', { kind: 'latest' });
     page.makeRemote(() => Promise.reject(new Error('denied')));
     await page.send({ type: 'startSearch', filter: text(orderJson) });
+    await Promise.all([page.session.receive({ type: 'continueSearch' }), page.send({ type: 'stopSearch' })]);
   });
 
   afterEach(() => page.session.close());
