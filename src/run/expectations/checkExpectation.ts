@@ -36,11 +36,8 @@ export async function captureStartOffsets(file: KafkaFile, context: RunContext):
         createBlockScope(file, positionedBlock, context.variables),
       ),
     );
-  return await fetchCurrentOffsets(
-    (topic) => names.some((name) => 'problem' in name || name.value === topic),
-    'latest',
-    context,
-  );
+  const known = names.flatMap((name) => ('value' in name ? [name.value] : []));
+  return await fetchCurrentOffsets(known.length === names.length ? known : undefined, 'latest', context);
 }
 
 /**
@@ -108,22 +105,23 @@ async function resolveStartOffsets(
   context: RunContext,
 ): Promise<Offsets> {
   if (from === 'latest') return startOffsets;
-  const earliestOffsets = await fetchCurrentOffsets((name) => name === topic.text, 'earliest', context);
+  const earliestOffsets = await fetchCurrentOffsets([topic.text], 'earliest', context);
   return from === 'earliest'
     ? earliestOffsets
     : earliestOffsets.map((start) => ({ ...start, offset: Math.max(start.offset, from) }));
 }
 
+/** @param names undefined for all topics */
 function fetchCurrentOffsets(
-  includesTopic: (topic: string) => boolean,
+  names: readonly string[] | undefined,
   position: 'earliest' | 'latest',
   { service, signal }: RunContext,
 ): Promise<Offsets> {
   return retryRequest(async () => {
-    const { topics } = await service.metadata();
+    const { topics } = await service.metadata(names);
     return await fetchTopicOffsets(
       service,
-      topics.filter(({ name }) => includesTopic(name)),
+      topics.filter(({ name }) => names === undefined || names.includes(name)),
       position,
     );
   }, signal);

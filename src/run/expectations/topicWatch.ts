@@ -110,7 +110,7 @@ export class TopicWatch {
 
   async #describe(): Promise<TopicInfo | undefined> {
     const { service, topic: name, partitions, l10n } = this.#options;
-    const topic = (await service.metadata()).topics.find((candidate) => candidate.name === name);
+    const topic = (await service.metadata([name])).topics.find((candidate) => candidate.name === name);
     if (topic === undefined || topic.partitions.length === 0) return undefined;
     if (partitions === undefined) return topic;
     const missingPartitionError = checkPartitionsExist(partitions, topic, l10n);

@@ -5,12 +5,15 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import type { ClusterService, ReadHandlers } from '../../../src/client/clusterService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
+import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { compileConditions } from '../../../src/messages/conditions.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { readConditions } from '../../../src/run/expectations/expressions.ts';
 import { MatchCounter } from '../../../src/run/expectations/matchCounter.ts';
 import { TopicWatch } from '../../../src/run/expectations/topicWatch.ts';
+import type { RunContext } from '../../../src/run/runContext.ts';
+import { runFile } from '../../../src/run/runFile.ts';
 import { createRunVariables } from '../../../src/run/variables.ts';
 
 function compile(expression: string) {
@@ -112,6 +115,29 @@ describe('MatchCounter', () => {
       assert.ok(countMatches(`${expression} && key == "other"`, 0, record).isMet);
     });
   }
+});
+
+describe('an expectation on a missing topic', () => {
+  it('requests the metadata of only that topic', async () => {
+    const requested = new Set<string | undefined>();
+    const service = {
+      profile: { id: 'x', name: 'x', bootstrapServers: [] },
+      async metadata(names?: readonly string[]) {
+        requested.add(names?.join());
+        return { topics: [] };
+      },
+      admin: { offsetsForTimes: async () => ({ items: [], failures: [] }), listDeniedTopics: async () => [] },
+    };
+    const { signal } = new AbortController();
+    const choices = { choices: [], problems: [] };
+    const context = { service, signal, choices, l10n: englishLocalizer, variables: createRunVariables({}) };
+    const file = parseKafkaFile(
+      'CONSUMER a\ntopic: absent\nfrom: earliest\n-- @expect: true\n-- @within: 1ms\n',
+    );
+    const results = await runFile(file, context as unknown as RunContext);
+    assert.match(results[0]?.text ?? '', /"absent" does not exist/);
+    assert.deepEqual([...requested], ['absent']);
+  });
 });
 
 describe('TopicWatch', () => {
