@@ -34,6 +34,8 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
   readonly #log: vscode.LogOutputChannel;
   /** Empty while the local cluster is selected. */
   readonly #selection = new AsyncSelection<RemoteConnection>();
+  /** The latest attempt to select a cluster. */
+  #attempt: { readonly id: string; readonly done: Promise<unknown> } | undefined;
   readonly #connectionChanged = new vscode.EventEmitter<ClusterConnection | undefined>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
@@ -65,6 +67,11 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
 
   get current(): ClusterConnection | undefined {
     return (this.#selection.current ?? this.local).connection;
+  }
+
+  /** True while there is no connection, and the secrets of a saved cluster are being loaded. */
+  get isConnecting(): boolean {
+    return this.current === undefined && this.#selection.isOpening;
   }
 
   /** `embedded`, or the ID of a saved cluster. */
@@ -102,7 +109,8 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
   get choices(): ClusterAccess['choices'] {
     const embedded = { id: embeddedId, name: vscode.l10n.t('Embedded cluster'), readOnly: false };
     const savedClusters = this.#remotes.list.map(({ id, name, readOnly }) => ({ id, name, readOnly }));
-    return { selected: this.selected, all: [embedded, ...savedClusters] };
+    const connectingId = this.isConnecting ? this.#attempt?.id : undefined;
+    return { selected: connectingId ?? this.selected, all: [embedded, ...savedClusters] };
   }
 
   async borrow(id: string): Promise<BorrowedService | undefined> {
@@ -118,7 +126,9 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
 
   async select(id: string): Promise<void> {
     if (id === this.selected && !this.#selection.isOpening) return;
-    if (await this.#connectTo(id)) await this.#workspaceState.update(selectedKey, this.selected);
+    const done = this.#connectTo(id);
+    this.#attempt = { id, done };
+    if (await done) await this.#workspaceState.update(selectedKey, this.selected);
   }
 
   /** Reconnects after a saved cluster was edited, if that cluster is selected. */
@@ -127,6 +137,7 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
   }
 
   async ensureConnection(): Promise<ClusterConnection | undefined> {
+    if (this.isConnecting) await this.#attempt?.done;
     if (this.current === undefined) {
       const start = vscode.l10n.t('Start Cluster');
       const message = vscode.l10n.t('No Kafka cluster is running.');

@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import type { ClusterProfile } from '../../../../src/client/model.ts';
+import { summarizeConnecting } from '../../../../src/dashboard/clusterSummary.ts';
+import { resetUser, stub, user, withStubs } from '../fakeVscode.ts';
+
+const { WindowClusters } = await import('../../../../src/ui/clusters/windowClusters.ts');
+
+const saved = { id: 'x1', name: 'staging', bootstrapServers: [] };
+
+function openWindow(loadProfile: () => Promise<ClusterProfile>): InstanceType<typeof WindowClusters> {
+  const local = withStubs({ connection: undefined });
+  const remotes = { list: [saved], get: () => saved, loadProfile };
+  return new WindowClusters(
+    local as never,
+    remotes as never,
+    withStubs({ get: () => saved.id }) as never,
+    stub,
+  );
+}
+
+describe('a window that loads the secrets of its saved cluster', () => {
+  beforeEach(resetUser);
+
+  it('is connecting to that cluster until the attempt fails', async () => {
+    const clusters = openWindow(() => Promise.reject(new Error('The keyring is locked.')));
+    assert.deepEqual([clusters.isConnecting, summarizeConnecting(clusters.choices).name], [true, 'staging']);
+    assert.equal(await clusters.ensureConnection(), undefined);
+    assert.deepEqual([clusters.isConnecting, clusters.choices.selected], [false, 'embedded']);
+  });
+
+  it('lets a command wait, instead of offering to start a cluster', async () => {
+    const clusters = openWindow(async () => saved);
+    const connection = await clusters.ensureConnection();
+    assert.deepEqual([connection?.service.profile.name, user.messages], ['staging', []]);
+    await clusters.close();
+  });
+});
