@@ -79,7 +79,7 @@ export type PartitionMessageCount = TopicPartition & Omit<MessageCount, 'first'>
 export interface ProgressSource extends Pick<ClusterState, 'now' | 'openTransactions' | 'getRange'> {
   /** True if the model observes the activity of clients. */
   readonly reportsFetches: boolean;
-  /** Set if the polls continue, so that a verdict can wait until a group's commit interval is known. */
+  /** Set for a polled cluster, so that a verdict can wait until a group's commit interval is known. */
   readonly firstPolledAt?: number | undefined;
   /** Returns 0 for an unknown topic. */
   countPartitions(topic: string): number;

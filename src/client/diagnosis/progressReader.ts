@@ -205,7 +205,6 @@ export class ProgressReader {
       if (described.has(formatPartition(item))) return fresh.get(formatPartition(item));
       return polled.getOffsets(item.topic).find(({ partition }) => partition === item.partition);
     };
-    this.#firstPolledAt ??= this.#now();
     const source = this.#createSource({
       openTransactions: polled.openTransactions.map(toTransactionState),
       countPartitions: (topic) =>
@@ -237,6 +236,7 @@ export class ProgressReader {
   #createSource(
     state: Pick<ProgressSource, 'getRange' | 'countPartitions' | 'openTransactions'>,
   ): ProgressSource {
+    this.#firstPolledAt ??= this.#now();
     return {
       ...state,
       now: this.#now(),

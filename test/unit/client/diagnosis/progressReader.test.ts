@@ -20,12 +20,28 @@ describe('ProgressReader on another Kafka', () => {
     const kafka = new OtherKafka();
     const reading = { status: 'reading', waiting: 4, isApproximate: false, isFine: false, fact: undefined };
     assert.deepEqual(await kafka.poll(), reading);
-    assert.deepEqual(await kafka.poll(15_000), {
+    assert.deepEqual(await kafka.poll(15_000), { ...reading, fact: 'oldMessage' });
+    assert.deepEqual(await kafka.poll(60_000), {
       ...reading,
       status: 'not-committing',
       fact: 'notCommitted',
     });
     assert.equal(kafka.readCount, 1);
+  });
+
+  it('does not call a group that commits every minute not committing, whenever `doctor` starts', async () => {
+    const messages = Array.from({ length: 200 }, (_, offset) => offset);
+    for (let start = 0; start < 60; start += 10) {
+      const kafka = Object.assign(new OtherKafka(), { messages });
+      for (let second = start; second <= start + 90; second += 2, kafka.now += 2_000) {
+        const age = second % 60;
+        Object.assign(kafka, { end: second + 1, committed: second - age, messageAgeMs: age * 1_000 });
+        const { groups } = await kafka.reader.poll([await kafka.describeGroup()], {
+          readsMessages: 'stalls',
+        });
+        assert.equal(groups[0]?.status, 'reading', `start ${start}, second ${second}`);
+      }
+    }
   });
 
   it('marks offsets that it cannot read as approximate, and does not blame the consumer for them', async () => {
@@ -54,7 +70,8 @@ describe('ProgressReader on another Kafka', () => {
     Object.assign(kafka, { messages: [...kafka.messages, 6], end: 7 });
     await kafka.poll(5_000);
     const expected = { ...unknown, status: 'not-committing', waiting: 1, fact: 'notCommitted' };
-    assert.deepEqual(await kafka.poll(15_000), expected);
+    await kafka.poll(15_000);
+    assert.deepEqual(await kafka.poll(60_000), expected);
   });
 
   for (const [state, status] of [
