@@ -3,7 +3,7 @@
  * share. Each action updates the state and notifies the extension host.
  */
 
-import { effect } from '@preact/signals-core';
+import { computed, effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import type { DashboardViewId } from '../src/dashboard/dashboardProtocol.ts';
 import type { EmptyStateOptions } from './emptyState.ts';
@@ -78,32 +78,33 @@ function restore(views: readonly ViewModel[], saved: unknown): void {
 }
 
 /**
- * Saves the state when it changes. Selections are saved immediately, because VS Code destroys the page
- * without warning when its tab is hidden. Typed text is saved after a debounce, or when the page unloads.
+ * Saves every change immediately, because VS Code destroys the page without warning when its tab is hidden.
+ * The host stores a copy for a closed dashboard. Typed text is sent to it after a debounce, or on unload.
  */
 function persistState(views: readonly ViewModel[]): void {
+  const page = computed(() => ({
+    view: state.view.value,
+    topic: state.selectedTopic.value,
+    ...Object.fromEntries(views.map((view) => [view.id, view.saved.value])),
+  }));
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const write = (): void => {
+  const sendToHost = (): void => {
     clearTimeout(timer);
-    const viewStates = views.map((view) => [view.id, view.saved.peek()] as const);
-    writeState({
-      view: state.view.peek(),
-      topic: state.selectedTopic.peek(),
-      ...Object.fromEntries(viewStates),
-    });
+    post({ type: 'savePageState', page: page.peek() });
   };
+  effect(() => writeState(page.value));
   effect(() => {
     void [
       state.view.value,
       state.selectedTopic.value,
       ...views.filter((view) => view.debouncesSave !== true).map((view) => view.saved.value),
     ];
-    write();
+    sendToHost();
   });
   effect(() => {
     void views.filter((view) => view.debouncesSave === true).map((view) => view.saved.value);
     clearTimeout(timer);
-    timer = setTimeout(write, saveDebounceMs);
+    timer = setTimeout(sendToHost, saveDebounceMs);
   });
-  onPageHide(write);
+  onPageHide(sendToHost);
 }

@@ -50,7 +50,6 @@ export function readState(): unknown {
 
 export function writeState(state: Readonly<Record<string, unknown>>): void {
   getChannel().setState(state);
-  post({ type: 'savePageState', page: state });
 }
 
 export function listen(receive: (message: DashboardUpdate) => void): void {

@@ -22,7 +22,7 @@ export interface ViewModel {
   readonly topic?: ViewTopic;
   /** The state that is saved while the page is hidden or VS Code restarts. */
   readonly saved: ReadonlySignal<unknown>;
-  /** True if `saved` changes on every keystroke. It is then written when the user pauses typing. */
+  /** True if `saved` changes on every keystroke. The host then receives it when the user pauses typing. */
   readonly debouncesSave?: boolean;
   /**
    * Restores the saved state. Every field must be validated, because an older version may have written it.

@@ -174,6 +174,22 @@ describe('dashboard actions', () => {
     });
   });
 
+  it('saves typed text immediately, because a hidden page is destroyed without an event', () => {
+    const filter = list.filter.value;
+    page.posted = [];
+    publishing.changeDraft({ value: 'just typed' });
+    list.filter.value = { ...filter, text: 'order-7' };
+    const { savedState } = page;
+    list.filter.value = filter;
+    assert.partialDeepStrictEqual(savedState, {
+      publish: { value: 'just typed' },
+      messages: { filter: { text: 'order-7' } },
+    });
+    assert.equal(page.last('savePageState'), undefined);
+    page.unload();
+    assert.deepEqual(page.last('savePageState'), { type: 'savePageState', page: page.savedState });
+  });
+
   it('saves the latest input when the page unloads', () => {
     publishing.changeDraft({ value: 'the last word' });
     publishing.keepName('orderCreated');
