@@ -40,7 +40,10 @@ export function detectFileLayout(sample: string, format: ReturnType<typeof forma
   if (spansLines(sample.trim(), first)) return 'json';
   if (looksLikeMessage(first)) return 'messageLines';
   const table = findMessageTable(sample);
-  if (table !== undefined && !table.hasTitle && table.names.some((name) => /^key$/i.test(name))) return 'csv';
+  if (table !== undefined && !table.hasTitle && table.names.some((name) => /^key$/i.test(name))) {
+    // In a broken array of messages, the names "key" and "value" look like a header.
+    return /^\[\s*\{/.test(first) ? 'json' : 'csv';
+  }
   if (format === 'csv') return 'csv';
   if (format !== undefined) return first.startsWith('[') && others.length === 0 ? 'json' : 'valueLines';
   return 'text';

@@ -16,12 +16,12 @@ import {
   isToolArray,
   maxSampleLines,
 } from '../../messages/fileLayout.ts';
-import { type InputFormat, isToolFormat, type ToolFormat } from '../../messages/inputFormat.ts';
+import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
 import { isJson, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
 import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
 import { FileSyntaxError } from '../../messages/lineError.ts';
 import type { MessageOverrides } from '../../messages/messageOverrides.ts';
-import { detectTool } from '../../messages/tools/toolLayouts.ts';
+import { detectTool, findSimilarTool } from '../../messages/tools/toolLayouts.ts';
 import { notTextError } from './inputText.ts';
 
 export interface LayoutOptions {
@@ -117,13 +117,22 @@ function reportKeySeparator(sample: string, line: number, layout: FileLayout, op
 /** Returns true if there was a warning. */
 function warnAboutExtraFields({ line, json }: JsonItem, options: LayoutOptions): boolean {
   const fields = listExtraFields(json);
-  if (fields.length === 0) return false;
+  if (fields.length === 0) return warnAboutSimilarTool({ line, json }, options);
   const { l10n, overrides } = options;
   const template =
     (overrides?.key ?? overrides?.keyField) === undefined
       ? 'Each whole object is sent as a value, without a key, because line {0} has fields that a message does not have: {1}.'
       : 'Each whole object is sent as a value, because line {0} has fields that a message does not have: {1}.';
   options.onWarning(l10n.t(template, line, formatFields(fields)));
+  return true;
+}
+
+function warnAboutSimilarTool({ line, json }: JsonItem, { l10n, onWarning }: LayoutOptions): boolean {
+  const similar = findSimilarTool(json);
+  if (similar === undefined) return false;
+  const template =
+    'Each whole object is sent as a value, because line {0} differs from the format of {1} in these fields: {2}.';
+  onWarning(l10n.t(template, line, toolNames[similar.tool], formatFields(similar.differingFields)));
   return true;
 }
 

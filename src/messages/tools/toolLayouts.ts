@@ -28,6 +28,15 @@ interface ToolLayout {
   isDistinct?(item: RawJson): boolean;
 }
 
+interface SimilarTool {
+  readonly tool: ToolFormat;
+  /** The fields that the tool does not write, or writes with another type. */
+  readonly differingFields: readonly string[];
+}
+
+/** Fewer shared names are common in the users' own objects. */
+const minSimilarFields = 4;
+
 const anything = /^/;
 const integer = /^-?\d+$/;
 const text = /^"/;
@@ -157,20 +166,49 @@ export function detectTool(texts: readonly string[]): ToolFormat | undefined {
   const items = texts.map((json) => RawJson.scan(Buffer.from(json)));
   const [first] = items;
   if (first === undefined) return undefined;
-  const names = first.entries.map(({ name }) => name);
   return (Object.keys(toolLayouts) as ToolFormat[]).find((tool) => {
-    const { order, isDistinct } = toolLayouts[tool];
-    if (!hasSignature(first, tool)) return false;
-    if (order !== undefined && names.indexOf(order[0]) > names.indexOf(order[1])) return false;
+    const { isDistinct } = toolLayouts[tool];
+    if (!hasSignature(first, tool) || !hasFieldOrder(first, tool)) return false;
     return isDistinct === undefined || items.some((item) => item !== undefined && isDistinct(item));
   });
 }
 
 /** Returns true if the item has all required fields, no unknown field, and the right type in each field. */
 export function hasSignature(item: RawJson, tool: ToolFormat): boolean {
-  const fields = Object.entries(toolLayouts[tool].fields);
-  if (!fields.every(([name, field]) => field.isOptional || item.has(name))) return false;
-  return item.entries.every((entry) => findToolField(tool, entry.name)?.type.test(item.textOf(entry)));
+  return hasRequiredFields(item, tool) && listDifferingFields(item, tool).length === 0;
+}
+
+/** Returns the tool with the closest signature, for an export that was edited or converted. */
+export function findSimilarTool(json: string): SimilarTool | undefined {
+  const item = RawJson.scan(Buffer.from(json));
+  if (item === undefined) return undefined;
+  const candidates: SimilarTool[] = [];
+  for (const tool of Object.keys(toolLayouts) as ToolFormat[]) {
+    if (!hasRequiredFields(item, tool) || !hasFieldOrder(item, tool)) continue;
+    const known = item.entries.flatMap(({ name }) => findToolField(tool, name) ?? []);
+    if (known.length < minSimilarFields || !known.some(({ target }) => target === 'value')) continue;
+    const differingFields = listDifferingFields(item, tool);
+    if (differingFields.length > 0) candidates.push({ tool, differingFields });
+  }
+  return candidates.sort((left, right) => left.differingFields.length - right.differingFields.length)[0];
+}
+
+function hasRequiredFields(item: RawJson, tool: ToolFormat): boolean {
+  return Object.entries(toolLayouts[tool].fields).every(
+    ([name, field]) => field.isOptional || item.has(name),
+  );
+}
+
+function hasFieldOrder({ entries }: RawJson, tool: ToolFormat): boolean {
+  const { order } = toolLayouts[tool];
+  const names = entries.map(({ name }) => name);
+  return order === undefined || names.indexOf(order[0]) <= names.indexOf(order[1]);
+}
+
+function listDifferingFields(item: RawJson, tool: ToolFormat): readonly string[] {
+  return item.entries
+    .filter((entry) => !findToolField(tool, entry.name)?.type.test(item.textOf(entry)))
+    .map(({ name }) => name);
 }
 
 export function findToolField(tool: ToolFormat, name: string): ToolField | undefined {

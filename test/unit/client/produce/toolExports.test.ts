@@ -170,6 +170,26 @@ describe('exports of other tools', () => {
 });
 
 describe('JSON that resembles an export', () => {
+  it('is sent whole, with a note that names the tool and the differing fields', async () => {
+    for (const [item, note] of [
+      [{ ...samples.kcat, remark: 1 }, /format of kcat .*: remark\.$/],
+      [{ ...samples.kaf, offset: '9' }, /format of kaf .*: offset\.$/],
+      [{ ...samples.kafkactl, Timestamp: 'today' }, /format of kafkactl .*: Timestamp\.$/],
+      [{ topic, partition, offset, timestamp, key, lag: 4 }, /^$/],
+    ] as const) {
+      for (const text of [toLines(item), JSON.stringify([item])]) {
+        const { values, notes } = await read(text, { fileName: 'a.json' });
+        assert.deepEqual(values, [JSON.stringify(item)]);
+        assert.match(notes, note);
+      }
+    }
+  });
+
+  it('is not reported as CSV if its syntax is invalid', async () => {
+    const { error } = await read(`[${JSON.stringify(samples.akhq)},]`, { fileName: 'a.json' });
+    assert.match(error, /^1 This is not valid JSON/);
+  });
+
   it('is sent whole if a field has a value that no export writes', async () => {
     for (const field of [{ transaction: 'x9' }, { size: 'XL' }, { offset: 0.5 }, { topic: 'room/1' }]) {
       const text = JSON.stringify({ ...field, value: 4 });
