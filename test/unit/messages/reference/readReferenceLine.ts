@@ -3,6 +3,7 @@
  * is slow, but independent of the byte scanner.
  */
 import { isObject } from '../../../../src/base/isObject.ts';
+import { parseDate } from '../../../../src/base/parseDate.ts';
 import { isDecodingOfHeader } from '../../../../src/messages/formats/headers.ts';
 import { jsonChecksum } from '../../../../src/messages/jsonChecksum.ts';
 import {
@@ -100,8 +101,13 @@ function parseTimestamp(timestamp: unknown): number | undefined {
   if (timestamp === undefined) return undefined;
   if (timestamp === null) return -1;
   const time =
-    typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp) ? Date.parse(timestamp) : timestamp;
+    typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp) ? parseDate(timestamp) : timestamp;
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
+  if (typeof timestamp === 'string' && Number.isNaN(time))
+    throw new InvalidMessageError(
+      'The timestamp {0} is not a valid date. Check the month, day and time.',
+      timestamp.slice(0, 40),
+    );
   throw new InvalidMessageError('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');
 }
 
