@@ -152,4 +152,22 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
     await page.getByRole('form', { name: 'Publish message' }).getByText('Published to partition').waitFor();
   });
+
+  it('publishes an upload with a key and the current time, and lists it in the history', async () => {
+    await selectTopic(page, 'returns');
+    await button(page, 'From a file…').click();
+    const buffer = Buffer.from('value,timestamp\nbroken,2020-05-01\n,2020-05-01\n');
+    await page.locator('input[type=file]').setInputFiles({ name: 'old.csv', mimeType: 'text/csv', buffer });
+    await page.getByText("older than the topic's retention").waitFor();
+    await capture(page, 'publish-file');
+    await button(page, 'Use Current Time').click();
+    await page.getByText('Timestamp: current time').waitFor();
+    await button(page, 'Options…').click();
+    await page.getByRole('option', { name: 'one key for all' }).click();
+    await page.getByPlaceholder('Leave empty to remove').fill('r-1');
+    await page.keyboard.press('Enter');
+    const preview = page.locator('dialog', { hasText: 'r-1 → broken' });
+    await preview.getByRole('button', { name: 'Publish', exact: true }).click();
+    await page.getByRole('listitem').filter({ hasText: 'old.csv' }).getByText('Tombstones: 1').waitFor();
+  });
 });

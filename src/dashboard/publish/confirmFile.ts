@@ -3,7 +3,7 @@ import { type FileMessages, formatPreviewRows } from '../../client/produce/fileM
 import type { PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
 import { createTimestampWarner } from '../../client/produce/timestampWarner.ts';
 import type { TopicLimits } from '../../client/produce/topicLimits.ts';
-import { describeFileOptions, type FileOptions } from './fileOptions.ts';
+import { describeFileOptions, type FileOptions, toOptionNames } from './fileOptions.ts';
 import type { FileTarget } from './sendFile.ts';
 import { describeEncoders, getUnencodedLabel } from './topicEncoding.ts';
 
@@ -53,7 +53,7 @@ export async function confirmFile(
     formatPreviewRows(preview, l10n),
     ...describeEncoders(encoders, l10n),
     ...timeWarnings,
-    ...warnings,
+    ...warnings.map((warning) => toOptionNames(warning, l10n)),
   ];
   const label = await host.confirm({
     severity: timeWarnings.length > 0 ? 'warning' : 'info',

@@ -56,6 +56,19 @@ export function describeFileOptions(context: FileOptionsContext): readonly strin
     .map(({ label, current }) => `${label}: ${current}`);
 }
 
+/** Replaces the command-line flags in a warning of the reader with the names of these options. */
+export function toOptionNames(warning: string, l10n: Localizer): string {
+  const labels: Readonly<Record<string, string>> = {
+    '--format': l10n.t('File format'),
+    '--key-separator': l10n.t('Key separator'),
+    '--parse-headers': l10n.t('Headers in lines'),
+    '--null-marker': l10n.t('Null marker'),
+  };
+  return warning.replace(/--[a-z-]+/g, (flag) =>
+    flag in labels ? `"${l10n.t('Options…')} > ${labels[flag]}"` : flag,
+  );
+}
+
 function listRows(context: FileOptionsContext): readonly OptionRow[] {
   const { host, options, format = options.format, partitionCount = 1 } = context;
   const { l10n } = host;
@@ -152,6 +165,9 @@ function toTextRow(host: HostDialogs, option: TextOption): OptionRow {
   };
 }
 
+/** These options make the reader split lines, so they would override another format. */
+const noLineOptions: FileOptions = { keySeparator: undefined, parsesHeaders: false, nullMarker: undefined };
+
 async function pickFormat(
   host: HostDialogs,
   current: InputFormat | undefined,
@@ -159,7 +175,7 @@ async function pickFormat(
   const { l10n } = host;
   const items = [undefined, ...inputFormats].map((format) => ({
     label: format === undefined ? l10n.t('Detect automatically') : describeInputFormat(format, l10n),
-    value: { format },
+    value: format === 'text' ? { format } : { ...noLineOptions, format },
     icon: format === current ? 'check' : 'blank',
     isSelected: format === current,
   }));

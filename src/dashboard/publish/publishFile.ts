@@ -12,7 +12,7 @@ import { withoutTimestamps } from '../../client/produce/timestampWarner.ts';
 import { fetchTopicLimits } from '../../client/produce/topicLimits.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { InputFormat } from '../../messages/inputFormat.ts';
-import { LineError } from '../../messages/lineError.ts';
+import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { DashboardProject } from '../dashboardInputs.ts';
 import { confirmFile, type FileChoice, type FileSettings } from './confirmFile.ts';
 import { confirmShape } from './confirmShape.ts';
@@ -120,7 +120,9 @@ async function showLineError(
   const { l10n } = host;
   const [open, options, unencoded] = [l10n.t('Open File'), l10n.t('Options…'), getUnencodedLabel(l10n)];
   const reason = ensurePeriod(error.localize(l10n));
-  const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, reason);
+  let text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, reason);
+  if (error instanceof FileSyntaxError)
+    text += ` ${l10n.t('To use another format or a key separator, select Options.')}`;
   const canOpen = openLine !== undefined && path !== undefined;
   const actions = canOpen ? [open, options] : [options];
   if (error instanceof EncodingError) actions.push(unencoded);

@@ -1,0 +1,107 @@
+/** Tests the options and warnings of the file preview, and its entry in the publish history. */
+import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
+import { createActions } from '../../../../src/dashboard/createActions.ts';
+import type { RecordToSend } from '../../../../src/messages/message.ts';
+import { eventually } from '../../../conformance/support.ts';
+import { ScriptedHost } from '../../../unit/dashboard/host/scriptedHost.ts';
+import { useFolderFixture } from './folderFixture.ts';
+
+const kcatExport = ['open', null]
+  .map((payload, offset) =>
+    JSON.stringify({
+      topic: 'a',
+      partition: 0,
+      offset,
+      tstype: 'create',
+      ts: 1.6e12,
+      broker: 1,
+      headers: ['via', 'web'],
+      key: 'k',
+      payload,
+    }),
+  )
+  .join('\n');
+
+describe('the file preview', () => {
+  const fixture = useFolderFixture();
+
+  async function publish(name: string, text: string, ...script: readonly string[]) {
+    const { client, profile } = await fixture.startEddy();
+    await client.createTopic({ name: 'tickets', partitions: 2, replicationFactor: 1 });
+    const { cluster, project, openTab } = await fixture.open(profile);
+    const { service } = await eventually('the connection', async () => cluster.access.current);
+    const sent: RecordToSend[] = [];
+    service.produce = (records, options) => {
+      sent.push(...records);
+      return client.produce(records, options);
+    };
+    const host = new ScriptedHost(...script);
+    host.openFile = async () => ({
+      name,
+      path: undefined,
+      sizeBytes: text.length,
+      read: () => Readable.from([Buffer.from(text)]),
+    });
+    const errorChoices = ['Options…'];
+    host.notify = async (severity) => (severity === 'error' ? errorChoices.shift() : undefined);
+    const tab = openTab();
+    await tab.session.receive({ type: 'ready', view: 'publish' });
+    await createActions({ host, cluster, project, show: () => {} }).publishFile('tickets');
+    return { sent, tab, openTab, previews: host.confirmations.map(({ detail = '' }) => detail) };
+  }
+
+  it('names the format, and offers new timestamps for an old export', async () => {
+    const {
+      sent,
+      previews: [first = '', second = ''],
+    } = await publish('a.jsonl', kcatExport, 'Use Current Time', 'Publish');
+    assert.match(first, /^File format: kcat\nTombstones: 1\n\nk → open \[via=web\].*retention of 7 d/s);
+    assert.doesNotMatch(second, /retention/);
+    assert.deepEqual(
+      sent.map(({ timestamp }) => timestamp),
+      [undefined, undefined],
+    );
+  });
+
+  it('applies another format, a key field, a header and a valid partition', async () => {
+    const script = [
+      ['Key separator', ':'],
+      ['File format', 'JSON values, each sent whole'],
+      ['Key', 'replaced'],
+      ['Key field', 'offset'],
+      ['Add header', 'invalid', 'run=7'],
+      ['Partition', '2', '1'],
+    ].flatMap((inputs) => ['Options…', ...inputs]);
+    const { sent, previews } = await publish('a.jsonl', kcatExport, ...script, 'Publish');
+    assert.match(previews[2] ?? '', /^File format: JSON values, each sent whole\n\n/);
+    assert.deepEqual(
+      sent.map(({ key, value, headers, partition }) => [
+        String(key),
+        String(value),
+        String(headers?.[0]?.value),
+        partition,
+      ]),
+      kcatExport.split('\n').map((line, index) => [String(index), line, '7', 1]),
+    );
+  });
+
+  it('offers the options if the file cannot be read', async () => {
+    const { sent, previews } = await publish('a.txt', 'a:null\n', 'Key separator', ':', 'Publish');
+    assert.match(previews[0] ?? '', /Options… > Null marker/);
+    assert.deepEqual(
+      sent.map(({ key, value }) => `${key} ${value}`),
+      ['a null'],
+    );
+  });
+
+  it('adds the file to the history of an open dashboard, and of a later one', async () => {
+    const { tab, openTab } = await publish('a.csv', 'key,value\na,1\na,\n', 'Publish');
+    const later = openTab();
+    await later.session.receive({ type: 'ready', view: 'publish' });
+    for (const { last } of [tab, later]) {
+      const { file, partitions, error } = await eventually('the entry', async () => last('sends')?.sends[0]);
+      assert.deepEqual([file, partitions[0]?.count, error], [{ name: 'a.csv', tombstoneCount: 1 }, 2, null]);
+    }
+  });
+});
