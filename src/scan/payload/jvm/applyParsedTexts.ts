@@ -3,8 +3,12 @@ import type { Field, PartType, PayloadSite, PayloadType } from '../payloadType.t
 import type { ClassIndex } from './classIndex.ts';
 import { getSerializerClass } from './clientProperties.ts';
 import type { Listener } from './describeListener.ts';
-import { ParsedTextFinder, type TracedValue } from './parsedTextFinder.ts';
-import { findParameterPart, readHeaders, readKey } from './readParts.ts';
+import { readHeaders, readKey } from './readParts.ts';
+import { readTextParser } from './readTextParser.ts';
+import type { ServiceConfig } from './serviceConfig.ts';
+import { bindParameters } from './trace/listVariants.ts';
+import { MessageTracer } from './trace/messageTracer.ts';
+import type { TraceValue } from './trace/traceValue.ts';
 import { unwrapMessage } from './unwrapMessage.ts';
 
 type ParsedTexts = ReadonlyMap<string | undefined, PayloadType>;
@@ -12,16 +16,16 @@ type ParsedTexts = ReadonlyMap<string | undefined, PayloadType>;
 export function applyParsedTexts(
   declared: readonly PayloadSite[],
   listener: Listener,
-  index: ClassIndex,
+  config: ServiceConfig,
 ): readonly PayloadSite[] {
-  const { texts, isTruncated } = findParsedTexts(listener, index);
+  const { texts, isTruncated } = findParsedTexts(listener, config);
   const sites = isTruncated ? declared.map(markUntraced) : declared;
   if (texts.size === 0) return sites;
   const narrowPart = <Part extends PartType>(part: Part, name: string): Part => ({
     ...part,
     type: narrow(part.type, texts.get(name), texts),
   });
-  const described = sites.length > 0 ? sites : describeText(texts.get('value'), listener, index);
+  const described = sites.length > 0 ? sites : describeText(texts.get('value'), listener, config.index);
   return described.map((site) => ({
     ...site,
     value: narrow(site.value, undefined, texts),
@@ -35,14 +39,30 @@ function markUntraced(site: PayloadSite): PayloadSite {
   return { ...site, gaps: [{ field: '', typeName: site.typeName, reason: 'untraced' }, ...others] };
 }
 
-function findParsedTexts({ method, variables, type }: Listener, index: ClassIndex): ParsedTextFinder {
-  const inputs = new Map<string, TracedValue>();
-  for (const parameter of method.parameters)
-    inputs.set(parameter.name, { part: findParameterPart(parameter, method.owner, index) });
-  for (const name of variables) inputs.set(name, { part: 'value', type });
-  const finder = new ParsedTextFinder(index);
-  finder.search(method, inputs);
-  return finder;
+/** Finds the text that the first parser of each part accepts. */
+function findParsedTexts(
+  listener: Listener,
+  config: ServiceConfig,
+): { texts: ParsedTexts; isTruncated: boolean } {
+  const texts = new Map<string, PayloadType>();
+  const tracer = new MessageTracer(config, (call, input, method) => {
+    const part = getPartName(input);
+    if (part === undefined) return false;
+    const text = readTextParser(call, method, config.index);
+    if (text === undefined) return false;
+    const earlier = texts.get(part);
+    if (earlier === undefined || earlier.kind === 'unknownText') texts.set(part, text);
+    return true;
+  });
+  tracer.trace(listener.method, bindParameters(listener, config));
+  return { texts, isTruncated: tracer.isTruncated };
+}
+
+function getPartName(value: TraceValue | undefined): string | undefined {
+  if (value?.kind === 'key') return 'key';
+  if (value?.kind === 'header') return `header ${value.path[0]}`;
+  if (value?.kind !== 'field') return undefined;
+  return value.path.length === 0 && value.parser === undefined ? 'value' : value.member;
 }
 
 /** Describes a message whose whole value is one parsed text. */

@@ -8,7 +8,7 @@ import { unwrapMessage } from './unwrapMessage.ts';
 
 export function describeAcceptedMessages(listener: Listener, config: ServiceConfig): readonly PayloadSite[] {
   const { type, isBatch, properties } = listener;
-  const sites = applyParsedTexts(describeListener(listener, config), listener, config.index);
+  const sites = applyParsedTexts(describeListener(listener, config), listener, config);
   const { value } = unwrapMessage(type, config.index, isBatch);
   if (value?.name !== 'String' || !usesSpringJson(properties, 'deserializer')) return sites;
   // The deserializer parses the value first, and it cannot create a `String` from an object.

@@ -4,6 +4,7 @@ import { findAnnotation, hasAnnotation, listValues } from '../annotations.ts';
 import { listPattern } from '../builtinTypes.ts';
 import type { Listener } from '../describeListener.ts';
 import { evaluateText } from '../evaluateText.ts';
+import { findParameterPart } from '../readParts.ts';
 import type { ServiceConfig } from '../serviceConfig.ts';
 import { unwrapMessage } from '../unwrapMessage.ts';
 import { MessageTracer } from './messageTracer.ts';
@@ -78,7 +79,7 @@ function rankVariant({ fixed: [first] }: Variant, topic: string): number {
   return toWords(topic).includes(toWords(first.value)) ? 0 : 1;
 }
 
-function bindParameters(
+export function bindParameters(
   { method, type, variables, isBatch }: Listener,
   { index, topic }: ServiceConfig,
 ): Map<string, TraceValue | undefined> {
@@ -92,6 +93,8 @@ function bindParameters(
     const name = nameNode ? evaluateText(nameNode, method.owner, index) : parameter.name;
     if (nameNode?.text.endsWith('RECEIVED_TOPIC') || name === 'kafka_receivedTopic')
       bound.set(parameter.name, { kind: 'topic', name: topic });
+    else if (findParameterPart(parameter, method.owner, index) === 'key')
+      bound.set(parameter.name, { kind: 'key' });
     else if (header !== undefined && name !== undefined)
       bound.set(parameter.name, { kind: 'header', path: [name] });
     else if (hasAnnotation(parameter, 'Headers')) bound.set(parameter.name, { kind: 'headers' });

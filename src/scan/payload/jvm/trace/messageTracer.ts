@@ -4,7 +4,7 @@
  */
 import { childAt, findChild, textAt } from '../../../code/nodes.ts';
 import type { SyntaxNode } from '../../../code/syntaxNode.ts';
-import { findScalarType, listPattern } from '../builtinTypes.ts';
+import { listPattern } from '../builtinTypes.ts';
 import { type JvmCall, readCall, readClassLiteral } from '../expressions.ts';
 import type { JvmMethod } from '../jvmClass.ts';
 import { parseType } from '../jvmType.ts';
@@ -20,7 +20,14 @@ import {
   readChoice,
   skipsOtherValues,
 } from './branchSyntax.ts';
-import { findProperty, getElement, isUntypedPart } from './partAccess.ts';
+import {
+  derivedValue,
+  findProperty,
+  getElement,
+  isDetail,
+  readLocalType,
+  withDeclaredType,
+} from './partAccess.ts';
 import { readConstants } from './readConstants.ts';
 import {
   combineWithOr,
@@ -41,7 +48,11 @@ const maxNesting = 300;
 const maxSteps = 20_000;
 /** The payload's classes must fit into the same limit of parsed files. */
 const maxFiles = 12;
-const elementLambdaPattern = /^(?:forEach|onEach|map\w*|flatMap|concatMap|filter|doOnNext|peek|subscribe)$/;
+const elementLambdaPattern =
+  /^(?:forEach|onEach|map\w*|flatMap|concatMap|filter|(?:any|all|none)(?:Match)?|(?:associate|group|sorted|sum)\w*|doOnNext|peek|subscribe)$/;
+
+/** Receives each call with its first argument or its receiver. Returns true if the call parses that value. */
+type ParserCheck = (call: JvmCall, input: TraceResult, method: JvmMethod) => boolean;
 
 export class MessageTracer {
   readonly recorder: UseRecorder;
@@ -49,10 +60,13 @@ export class MessageTracer {
   isTruncated = false;
   readonly #config: ServiceConfig;
   readonly #files = new Set<string>();
+  readonly #checkParser: ParserCheck | undefined;
   #steps = 0;
   #nesting = 0;
 
-  constructor(config: ServiceConfig) {
+  /** @param checkParser also makes the trace follow single values into business logic */
+  constructor(config: ServiceConfig, checkParser?: ParserCheck) {
+    this.#checkParser = checkParser;
     this.#config = config;
     this.recorder = new UseRecorder(config);
   }
@@ -84,9 +98,11 @@ export class MessageTracer {
     const kotlinName = textAt(findChild(node, 'variable_declaration'), 0);
     switch (node.type) {
       case 'variable_declarator':
-      case 'property_declaration':
-        frame.variables.set(kotlinName || textAt(node, 0), this.#visit(named.at(-1), frame));
+      case 'property_declaration': {
+        const value = withDeclaredType(this.#visit(named.at(-1), frame), readLocalType(node, frame.method));
+        frame.variables.set(kotlinName || textAt(node, 0), value);
         return undefined;
+      }
       case 'assignment':
       case 'assignment_expression': {
         const value = this.#visit(named.at(-1), frame);
@@ -104,9 +120,15 @@ export class MessageTracer {
       // A valid message does not reach the error handling.
       case 'try_statement':
       case 'try_expression':
-        return this.#visit(named[0], frame);
-      case 'try_with_resources_statement':
-        return this.#visitAll(named.slice(0, 2), frame);
+      case 'try_with_resources_statement': {
+        const before = { ...frame };
+        const result = this.#visitAll(
+          named.filter(({ type }) => !/^(?:catch|finally)_/.test(type)),
+          frame,
+        );
+        if (this.#checkParser && named.at(-1)?.type.startsWith('finally_')) this.#visit(named.at(-1), before);
+        return result;
+      }
       case 'lambda_expression':
       case 'lambda_literal':
         return this.#visitAll(named, { ...frame });
@@ -246,8 +268,13 @@ export class MessageTracer {
     const values = [...call.arguments, ...trailing].map((argument) =>
       this.#visitArgument(argument, call, receiver, frame),
     );
-    if (isBookkeeping(call) || (receiver === undefined && !values.some(Boolean))) return undefined;
-    if (/^(?:map|mapNotNull|let|run|runCatching)$/.test(name) && values.length === 1) return values[0];
+    if ((isBookkeeping(call) && !this.#checkParser) || (receiver === undefined && !values.some(Boolean)))
+      return undefined;
+    const input = name === 'split' || values.length === 0 ? receiver : values[0];
+    if (this.#checkParser?.(call, input, frame.method)) return undefined;
+    const mayBeOwn = this.#checkParser !== undefined && receiver === undefined && trailing.length === 0;
+    if (!mayBeOwn && /^(?:map|mapNotNull|let|run|runCatching)$/.test(name) && values.length === 1)
+      return values[0];
     const text = this.recorder.readText(call.arguments[0], frame);
     if (receiver?.kind === 'topic' && text !== undefined) {
       if (name === 'startsWith' || name === 'endsWith') return toConstantOutcomes(receiver.name[name](text));
@@ -266,7 +293,8 @@ export class MessageTracer {
     return (
       this.recorder.readMember(receiver, name, call.arguments[0], frame) ??
       this.recorder.parseScalar(call, values[0], frame) ??
-      this.#delegate(call, receiver, values, frame)
+      this.#delegate(call, receiver, values, frame) ??
+      (this.#checkParser && derivedValue)
     );
   }
 
@@ -284,6 +312,7 @@ export class MessageTracer {
     const name = argument.children.at(-2)?.type === '::' ? textAt(argument, -1) : 'class';
     if (name === 'class') return this.#visit(argument, frame);
     const reference = { ...call, name, receiver: argument.named.at(-2), arguments: [argument] };
+    if (this.#checkParser?.(reference, input, frame.method)) return undefined;
     return (
       this.recorder.readMember(input, name, undefined, frame) ??
       this.#delegate(reference, undefined, [input], frame)
@@ -314,7 +343,12 @@ export class MessageTracer {
     const inner: TraceFrame = {
       method: callee,
       depth: frame.depth + 1,
-      variables: new Map(names.map((name, position) => [name, values[position]])).set('this', receiver),
+      variables: new Map(
+        names.map((name, position) => [
+          name,
+          withDeclaredType(values[position], callee.parameters[position]?.type),
+        ]),
+      ).set('this', receiver),
       texts: new Map(
         names.map((name, position) => [name, this.recorder.readText(call.arguments[position], frame)]),
       ),
@@ -358,13 +392,7 @@ export class MessageTracer {
         ({ name, parameters }) => name === call.name && parameters.length === values.length,
       );
     }
-    // A single ID or amount leads into business logic, which does not define the message.
-    const isDetail = (value: TraceResult): boolean =>
-      value?.kind === 'field' &&
-      value.path.length > 0 &&
-      !isTypeSubject(value) &&
-      !isUntypedPart(value) &&
-      findScalarType(value.type?.name ?? '') !== undefined;
+    if (this.#checkParser !== undefined) return findCallee(call, frame.method, index);
     if (values.every((value) => value === undefined || isDetail(value))) return undefined;
     return findCallee(call, frame.method, index);
   }

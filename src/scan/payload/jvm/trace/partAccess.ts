@@ -1,12 +1,16 @@
 /** The members of records, classes, JSON trees and maps that lead to a part of the message. */
+
+import { childAt, findChild, textAt } from '../../../code/nodes.ts';
+import type { SyntaxNode } from '../../../code/syntaxNode.ts';
 import { findAnnotation, listValues } from '../annotations.ts';
-import { listPattern } from '../builtinTypes.ts';
+import { findScalarType, listPattern } from '../builtinTypes.ts';
 import type { ClassIndex } from '../classIndex.ts';
 import { evaluateText } from '../evaluateText.ts';
-import { bindType } from '../jvmType.ts';
+import type { JvmMethod } from '../jvmClass.ts';
+import { bindType, type JvmType, parseType } from '../jvmType.ts';
 import { isUntyped } from '../unwrapMessage.ts';
 import { toPropertyName } from './readConstants.ts';
-import type { MessagePart, TraceValue } from './traceValue.ts';
+import { isTypeSubject, type MessagePart, type TraceValue } from './traceValue.ts';
 
 /** Members that return their receiver in another form. */
 export const identityPattern =
@@ -28,8 +32,32 @@ export function findAccessorType(accessor: string): string | undefined {
   return word && (scalarNames.get(word) ?? 'Double');
 }
 
+/** The result of unreadable code that has received a part. Its path excludes it from comparisons. */
+export const derivedValue: MessagePart = { kind: 'field', path: ['[]'] };
+
+/** The class of a derived value's variable still identifies its fields. */
+export function withDeclaredType(
+  value: TraceValue | undefined,
+  type: JvmType | undefined,
+): TraceValue | undefined {
+  return value === derivedValue && type !== undefined ? { ...derivedValue, type } : value;
+}
+
+export function readLocalType(declarator: SyntaxNode, { owner }: JvmMethod): JvmType | undefined {
+  const kotlinType = childAt(findChild(declarator, 'variable_declaration'), 1);
+  const text = kotlinType?.text ?? textAt(declarator.parent, 'type');
+  return text === '' || text === 'var' ? undefined : parseType(text, owner);
+}
+
 export function isUntypedPart({ type }: MessagePart): boolean {
   return type === undefined || isUntyped(type);
+}
+
+/** A single ID or amount leads into business logic, which does not define the message's structure. */
+export function isDetail(value: TraceValue): boolean {
+  if (value.kind !== 'field') return value.kind === 'key';
+  if (value.path.length === 0 || isTypeSubject(value) || isUntypedPart(value)) return false;
+  return findScalarType(value.type?.name ?? '') !== undefined;
 }
 
 /** Returns an element of a list. A batch is represented by its message, and so is its own element. */
@@ -37,7 +65,12 @@ export function getElement(value: TraceValue | undefined): TraceValue | undefine
   if (value?.kind !== 'field') return value;
   const isList = listPattern.test(value.type?.name ?? '');
   if (!isList && value.path.length === 0 && value.parser === undefined) return value;
-  return { kind: 'field', path: [...value.path, '[]'], type: isList ? value.type?.arguments[0] : undefined };
+  return {
+    kind: 'field',
+    path: [...value.path, '[]'],
+    member: value.member,
+    type: isList ? value.type?.arguments[0] : undefined,
+  };
 }
 
 export function findProperty(
@@ -56,7 +89,13 @@ export function findProperty(
       'value',
     );
     const path = [...part.path, evaluateText(wireName, declared, index) ?? field.name];
-    return { kind: 'field', path, type: field.type && bindType(field.type, declared, bound.arguments) };
+    const member = `${declared.name}.${field.name.toLowerCase()}`;
+    return {
+      kind: 'field',
+      path,
+      member,
+      type: field.type && bindType(field.type, declared, bound.arguments),
+    };
   }
   return undefined;
 }

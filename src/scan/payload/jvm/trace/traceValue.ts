@@ -10,6 +10,8 @@ export interface MessagePart {
   /** Empty for the whole value. `[]` represents the elements of a list. */
   readonly path: readonly string[];
   readonly type?: JvmType | undefined;
+  /** The `Field.member` of a class's field, also for the elements of its list. */
+  readonly member?: string | undefined;
   /** The call that has converted the part to its type. Undefined if the deserializer has. */
   readonly parser?: readonly [JvmCall, JvmMethod] | undefined;
   /** The property of an enum by which the listener has looked up this text. */
@@ -40,6 +42,7 @@ export type TraceValue =
   | { readonly kind: 'record'; readonly value: MessagePart }
   | { readonly kind: 'topic'; readonly name: string }
   | { readonly kind: 'headers' }
+  | { readonly kind: 'key' }
   /** A class literal, or the class that an enum of event types has for each constant. */
   | { readonly kind: 'class'; readonly options: readonly ClassOption[] };
 

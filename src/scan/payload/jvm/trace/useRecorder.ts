@@ -80,6 +80,7 @@ export class UseRecorder {
     if (owner.kind === 'record') {
       if (property === 'value' || property === 'payload') return owner.value;
       if (property === 'headers') return { kind: 'headers' };
+      if (property === 'key') return { kind: 'key' };
       if (property === 'topic') return { kind: 'topic', name: this.#config.topic };
     }
     if (owner.kind !== 'headers') return identityPattern.test(name) ? owner : undefined;
@@ -95,7 +96,8 @@ export class UseRecorder {
   ): TraceResult {
     const { index } = this.#config;
     const same = identityPattern.test(name) ? part : undefined;
-    if (name === 'get' && listPattern.test(part.type?.name ?? '')) return getElement(part);
+    if (/^(?:get|getFirst|first)$/.test(name) && listPattern.test(part.type?.name ?? ''))
+      return getElement(part);
     if (!isUntypedPart(part)) {
       const declared = part.type && index.resolve(part.type);
       if (declared?.kind !== 'enum') return (argument ? undefined : findProperty(part, name, index)) ?? same;

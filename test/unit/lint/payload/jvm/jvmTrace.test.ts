@@ -25,14 +25,29 @@ describe('the trace of a JVM listener', () => {
   });
 
   it('reports too many calls', async () => {
-    const steps = 'class Steps { static void run(Order o) { save(o); } }';
-    assert.deepEqual(await scanGaps('Steps.run(order);\n'.repeat(25), steps), ['untraced']);
+    const steps = `class Steps { static void run(Order o) { ${'save(o);\n'.repeat(100)} } }`;
+    assert.deepEqual(await scanGaps('Steps.run(order);\n'.repeat(100), steps), ['untraced']);
   });
 
-  it('reports a text that passes through too many variables', async () => {
+  it('follows a text through many variables', async () => {
     const copies = repeat(45, (step) => `var at${step + 1} = at${step};`);
-    assert.deepEqual(await scanGaps(`var at0 = order.at(); ${copies} UUID.fromString(at45);`), ['untraced']);
+    const files = createFiles(`var at0 = order.at(); ${copies} UUID.fromString(at45);`);
+    assert.deepEqual(await scanShapes(files), ['Order {type: string, at: uuid}']);
   });
+
+  for (const body of [
+    'try { save(); } finally { UUID.fromString(order.at()); }',
+    'Order copy = library.copy(order); UUID.fromString(copy.at());',
+    'Steps.map(library.copy(order));',
+    'Steps.logOrder(order);',
+  ]) {
+    it(`finds the parser in ${body}`, async () => {
+      const steps = `class Steps {
+        static void logOrder(Order o) { map(o); }
+        static void map(Order o) { UUID.fromString(o.at()); } }`;
+      assert.deepEqual(await scanShapes(createFiles(body, steps)), ['Order {type: string, at: uuid}']);
+    });
+  }
 
   it('reports too many subclasses', async () => {
     const scanReasons = async (count: number) => {
