@@ -56,7 +56,7 @@ describe('readJsonLine', () => {
       outcomes.add(assertSameResult(line, after));
     });
     fc.assert(property, { numRuns: 4_000 });
-    assert.equal(outcomes.size, 11, `The lines must cause each error: ${[...outcomes].join(' ')}`);
+    assert.equal(outcomes.size, 13, `The lines must cause each error: ${[...outcomes].join(' ')}`);
   });
 
   it('reports the same line as the reference in a stream, wherever a chunk ends', async () => {

@@ -46,7 +46,7 @@ function toMessage(parsed: unknown, line: string) {
   const timestamp = parseTimestamp(parsed.timestamp);
   const key = parseSide(parsed, 'key', line);
   const value = parseSide(parsed, 'value', line);
-  const headers = parseHeaders(JSON.parse(rawJsonMembers(line).get('headers') ?? 'null', keepScalarSource));
+  const headers = parseHeaders(parsed.headers, line);
   const editedSides: RecordSide[] = [];
   if (key.isEdited) editedSides.push('key');
   if (value.isEdited) editedSides.push('value');
@@ -58,9 +58,14 @@ function toMessage(parsed: unknown, line: string) {
   };
 }
 
-/** Wraps the source text of each number and boolean, so that it differs from a string. */
-function keepScalarSource(_name: string, value: unknown, context?: { readonly source?: string }): unknown {
-  return typeof value === 'number' || typeof value === 'boolean' ? Symbol(context?.source) : value;
+/** Returns the source text of a header's value. */
+function findHeaderSource(line: string, index: number, name: string): string | undefined {
+  const listItems = (json: string): readonly string[] =>
+    [...topLevelRanges(json)].map(({ start, end }) => json.slice(start, end));
+  const headers = rawJsonMembers(line).get('headers') ?? '';
+  if (headers.startsWith('{')) return rawJsonMembers(headers).get(name);
+  const item = listItems(headers)[index] ?? '';
+  return item.startsWith('{') ? rawJsonMembers(item).get('value') : listItems(item)[1];
 }
 
 interface ParsedSide {
@@ -111,15 +116,15 @@ function parseTimestamp(timestamp: unknown): number | undefined {
   throw new InvalidMessageError('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');
 }
 
-function parseHeaders(headers: unknown): readonly RecordHeader[] {
+function parseHeaders(headers: unknown, line: string): readonly RecordHeader[] {
   if (headers === undefined || headers === null || headers === '') return [];
   const template = '"{0}" must be a list of name and value pairs, such as [["source", "web"]].';
   if (typeof headers !== 'object') throw new InvalidMessageError(template, 'headers');
   const items: readonly unknown[] = Array.isArray(headers) ? headers : Object.entries(headers);
-  return items.map((item) => {
+  return items.map((item, index) => {
     const [key, raw, text] = Array.isArray(item) ? item : isObject(item) ? [item.key, item.value] : [];
-    const value = typeof raw === 'symbol' ? raw.description : raw;
-    const decoded = typeof text === 'symbol' ? JSON.parse(text.description ?? '') : text;
+    const isScalar = typeof raw === 'number' || typeof raw === 'boolean';
+    const value = isScalar ? findHeaderSource(line, index, key) : raw;
     if (typeof key !== 'string' || value === undefined) throw new InvalidMessageError(template, 'headers');
     if (!isBytesJson(value))
       throw new InvalidMessageError(
@@ -128,7 +133,7 @@ function parseHeaders(headers: unknown): readonly RecordHeader[] {
       );
     checkText(key, 'headers');
     const bytes = parseBytes(value, 'headers', '');
-    if (text !== undefined && (bytes === null || !isDecodingOfHeader(String(decoded), key, bytes))) {
+    if (text !== undefined && (bytes === null || !isDecodingOfHeader(String(text), key, bytes))) {
       throw new InvalidMessageError(
         'The third item of the header "{0}" does not match its bytes. Edit the second item, and remove the third.',
         key,
