@@ -99,7 +99,7 @@ function createTopicDecoding(
     teamChoices,
     override,
     detects,
-    detectsConnectJson: query.format === 'text',
+    detectsConnectJson: detects,
     l10n: englishLocalizer,
   });
   const report = (message: string): void => printError(query.isMultiTopic ? `${topic}: ${message}` : message);

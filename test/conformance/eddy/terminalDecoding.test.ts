@@ -53,6 +53,17 @@ describe('decoding with the CLI', () => {
     ]);
   });
 
+  it('converts the dates of Kafka Connect for scripts only with connect-json', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const envelope = { schema: { type: 'int32', name: 'io.debezium.time.Date' }, payload: 31 };
+    await client.produce([{ topic, value: Buffer.from(JSON.stringify(envelope)) }]);
+    const read = async (format: string, filter: string): Promise<string> =>
+      (await run(['read', topic, '--value-format', format, '--where', filter])).stdout;
+    assert.match(await read('auto', 'value.payload == 31'), /"payload":31/);
+    assert.match(await read('connect-json', 'value.payload == "1970-02-01"'), /"payload":"1970-02-01"/);
+  });
+
   it('warns once about messages that differ from those of an application, and sends them anyway', async () => {
     const client = openClient(clean, 'shop');
     const topic = await createTestTopic(clean, client, 1);
