@@ -107,6 +107,12 @@ function testPublishAndRead(): void {
     assert.match(untrustedWarnings[0], /messages\[0\]: .*keyFormat long/);
   });
 
+  it('warns about a timestamp that is older than the retention', async () => {
+    const messages = [{ value: 'new' }, { value: 'old', timestamp: Date.UTC(2020, 0, 1) }];
+    const { untrustedWarnings } = await mcp.call('publish', { topic: 'archive', messages });
+    assert.match(untrustedWarnings[0], /^messages\[1\]: .*retention of 7 d.*omit timestamp/);
+  });
+
   it('encodes with the registry and the project, and sends nothing if one message is invalid', async () => {
     const topic = 'invoices';
     await mcp.call('publish', { topic, messages: [{ value: { id: 1 } }] });

@@ -5,7 +5,7 @@ import type { MessageToSend } from '../../messages/message.ts';
 import type { LineMessage } from './messageReader.ts';
 
 export interface TimestampWarnerOptions {
-  /** Undefined if the topic's retention is unknown or does not depend on these timestamps. */
+  /** Undefined if the topic's retention is unknown. */
   readonly retentionMs: number | undefined;
   readonly nowMs: number;
   readonly l10n: Localizer;
@@ -14,6 +14,9 @@ export interface TimestampWarnerOptions {
 
 type TimestampProblem = 'seconds' | 'date' | 'expired';
 
+/** If the retention is unknown, older messages get a warning. Few topics retain less than an hour. */
+const maxUncheckedAgeMs = 3_600_000;
+
 /** A date without separators, with an optional time, such as 20261130 or 20261130140500. */
 const compactDatePattern = /^(?:19|20)\d\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:\d{4}|\d{6})?$/;
 
@@ -21,7 +24,7 @@ const compactDatePattern = /^(?:19|20)\d\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01
 export function createTimestampWarner(
   options: TimestampWarnerOptions,
 ): (batch: readonly LineMessage[]) => void {
-  const { retentionMs = Number.POSITIVE_INFINITY, nowMs, onWarning } = options;
+  const { retentionMs = maxUncheckedAgeMs, nowMs, onWarning } = options;
   const reported = new Set<TimestampProblem>();
   return (batch) => {
     for (const { timestamp = -1, line } of batch) {
@@ -52,9 +55,10 @@ function findProblem(timestamp: number, oldestRetainedMs: number): TimestampProb
 function describeProblem(
   problem: TimestampProblem,
   timestamp: number,
-  { retentionMs = 0, l10n }: TimestampWarnerOptions,
+  { retentionMs, l10n }: TimestampWarnerOptions,
 ): string {
   const date = new Date(timestamp);
+  const dateText = date.toISOString().replace('.000', '');
   switch (problem) {
     case 'seconds':
       return l10n.t(
@@ -68,9 +72,14 @@ function describeProblem(
         date.getUTCFullYear(),
       );
     case 'expired':
+      if (retentionMs === undefined)
+        return l10n.t(
+          "Eddy could not read the topic's retention. If the timestamp {0} is older than that, Kafka may delete such messages within minutes.",
+          dateText,
+        );
       return l10n.t(
         "The timestamp {0} is older than the topic's retention of {1}, so Kafka may delete such messages within minutes.",
-        date.toISOString().replace('.000', ''),
+        dateText,
         retentionMs < 60_000 ? `${retentionMs} ms` : roundedAgeText(retentionMs),
       );
   }

@@ -11,7 +11,7 @@ export interface TopicLimits {
   readonly partitionCount: number | undefined;
   /** True if the topic does not exist, and the brokers do not create topics automatically. */
   readonly mustBeCreated: boolean;
-  /** Undefined if it is unknown or unlimited, or does not depend on the timestamps that a producer sets. */
+  /** Undefined if unknown. Infinite if a producer's timestamps cannot cause a deletion. */
   readonly retentionMs?: number | undefined;
 }
 
@@ -48,11 +48,12 @@ const retentionUnitsMs = {
 function readRetentionMs(
   find: (...names: readonly string[]) => string | null | undefined,
 ): number | undefined {
-  if (!find('cleanup.policy', 'log.cleanup.policy')?.includes('delete')) return undefined;
-  if (find('message.timestamp.type', 'log.message.timestamp.type') === 'LogAppendTime') return undefined;
+  const neverDeletes = find('cleanup.policy', 'log.cleanup.policy')?.includes('delete') === false;
+  const usesAppendTime = find('message.timestamp.type', 'log.message.timestamp.type') === 'LogAppendTime';
+  if (neverDeletes || usesAppendTime) return Number.POSITIVE_INFINITY;
   for (const [name, unitMs] of Object.entries(retentionUnitsMs)) {
     const value = find(name);
-    if (value) return Number(value) < 0 ? undefined : Number(value) * unitMs;
+    if (value) return Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value) * unitMs;
   }
   return undefined;
 }

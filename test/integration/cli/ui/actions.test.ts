@@ -54,6 +54,14 @@ describe("the dashboard's actions without an editor", () => {
     assert.equal(await readOffset(), 0);
   });
 
+  it('does not reset offsets to a date that does not exist', async () => {
+    const { asUser, readOffset } = await start();
+    const user = asUser('Date and time…', '2020-11-31T00:00:00Z', '2020-11-30T00:00:00Z', 'OK');
+    await user.groupAction('resetOffsets', 'billing');
+    assert.equal(user.shown[0], 'error: Enter a valid date and time.');
+    assert.equal(await readOffset(), 0);
+  });
+
   it('opens the message of a finding, and skips it only after a confirmation', async () => {
     const { asUser, opened, readOffset } = await start();
     await asUser().findingAction('openMessage', 'stuck');

@@ -1,11 +1,16 @@
 /** Tests the options and warnings of the file preview, and its entry in the publish history. */
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
+import { KafkaError } from '../../../../src/client/errors.ts';
 import { createActions } from '../../../../src/dashboard/createActions.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { ScriptedHost } from '../../../unit/dashboard/host/scriptedHost.ts';
 import { useFolderFixture } from './folderFixture.ts';
+
+/** Sending a file with this name fails. */
+const rejectedFile = 'rejected.csv';
+const rejection = new KafkaError({ code: 44, name: 'POLICY_VIOLATION', retriable: false, message: 'No.' });
 
 const kcatExport = ['open', null]
   .map((payload, offset) =>
@@ -33,6 +38,7 @@ describe('the file preview', () => {
     const { service } = await eventually('the connection', async () => cluster.access.current);
     const sent: RecordToSend[] = [];
     service.produce = (records, options) => {
+      if (name === rejectedFile) return Promise.reject(rejection);
       sent.push(...records);
       return client.produce(records, options);
     };
@@ -93,6 +99,15 @@ describe('the file preview', () => {
       sent.map(({ key, value }) => `${key} ${value}`),
       ['a null'],
     );
+  });
+
+  it('adds a failed file to the history, and counts only acknowledged messages', async () => {
+    const { tab } = await publish(rejectedFile, 'key,value\na,1\na,\n', 'Publish');
+    const { file, partitions, error } = await eventually(
+      'the entry',
+      async () => tab.last('sends')?.sends[0],
+    );
+    assert.deepEqual([file?.tombstoneCount, partitions, error?.name], [0, [], 'POLICY_VIOLATION']);
   });
 
   it('adds the file to the history of an open dashboard, and of a later one', async () => {

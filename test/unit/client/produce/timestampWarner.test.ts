@@ -45,6 +45,10 @@ describe('timestamp warnings', () => {
     assert.match(await warn({}, 1790000000, 1790000001), /^1: .* in seconds.*$/);
     for (const date of [20260603, 202606031405, 20260603140559])
       assert.match(await warn({}, date, date), /^1: .* seems to be a date.*$/);
-    assert.equal(await warn({}, lastWeek, 1000, 20000000), '');
+    assert.doesNotMatch(await warn({}, lastWeek, 1000, 20000000), /seems/);
+  });
+
+  it('reports an old message if the retention cannot be read', async () => {
+    assert.match(await warn({}, nowMs - 60_000, lastWeek, 0), /^2: .*could not read .*2026-06-03.*$/);
   });
 });
