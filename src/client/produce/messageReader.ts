@@ -196,13 +196,15 @@ class MessageReader {
 
   *#readValues(block: Buffer, layout: 'text' | 'valueLines'): Generator<LineMessage> {
     const { encoders = noEncoders, isValidated, overrides } = this.#options;
+    const isUnchanged = encoders.size === 0 && this.#overriding === undefined;
     const skipsBlank = layout === 'valueLines' || overrides?.keyField !== undefined;
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
       if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);
       if (layout === 'valueLines' && !isValidated) this.#checkJson(value, line);
-      if (value.length > 0 || !encoders.has('value')) yield this.#toValueMessage(value, line);
+      if (isUnchanged) yield { line, value };
+      else if (value.length > 0 || !encoders.has('value')) yield this.#toValueMessage(value, line);
     }
   }
 
