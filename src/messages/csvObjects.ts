@@ -23,8 +23,7 @@ export function* readCsvObjects(
 }
 
 /**
- * Finds a header with any names. Returns undefined if it contains a number, a date or JSON, which is
- * probably data.
+ * Finds a header with any names. Returns undefined if the first row seems to be data.
  * @param isCsv true if the file name or the user declares CSV, which allows a title or a single column
  */
 export function findObjectTable(text: string, isCsv: boolean): CsvTable | undefined {
@@ -32,5 +31,24 @@ export function findObjectTable(text: string, isCsv: boolean): CsvTable | undefi
   // A stray separator in the last row of a single column does not make that row the header.
   if (table?.hasTitle && table.rows().next().done) table = undefined;
   if (isCsv) table ??= findCsvTable(text);
-  return table?.names.some((name) => /^-?\d[\d.,:/ TZ-]*$|[{}]/.test(name)) ? undefined : table;
+  return table === undefined || startsWithData(table) ? undefined : table;
+}
+
+const dataPatterns = Object.values({
+  numberOrDate: /^-?\d[\d.,:/ TZ-]*$/,
+  boolean: /^(?:true|false)$/i,
+  json: /[{}]/,
+  uuid: /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i,
+  email: /^[\w.+-]+@[\w-]+\.[a-z]/i,
+  url: /^https?:\/\//,
+});
+
+function startsWithData({ names, rows }: CsvTable): boolean {
+  if (names.some((name) => dataPatterns.some((pattern) => pattern.test(name)))) return true;
+  // IDs such as order-1 and order-2 differ only in their numbers.
+  const maskNumbers = (text = ''): string => text.trim().replace(/\d+/g, '0');
+  const [next] = rows();
+  return names.some(
+    (name, column) => /\d/.test(name) && maskNumbers(name) === maskNumbers(next?.cells[column]?.text),
+  );
 }

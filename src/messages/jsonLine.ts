@@ -81,10 +81,12 @@ export function isMessageLine(line: string): boolean {
   return 'value' in parsed && listForeignFields(parsed).length === 0;
 }
 
-/** Returns the fields that prevent an object with a "key" and a "value" from being a message. */
+/** Returns the fields that prevent an object from being a message, if it may be intended as one. */
 export function listExtraFields(json: string): readonly string[] {
   const parsed = parseObject(json);
-  return 'key' in parsed && 'value' in parsed ? listForeignFields(parsed) : [];
+  if (!('value' in parsed)) return [];
+  if ('key' in parsed) return listForeignFields(parsed);
+  return listUnknownFields(Object.keys(parsed)).length > 0 ? [] : listUnsendableFields(parsed);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -108,7 +110,23 @@ function listForeignFields(fields: Fields): readonly string[] {
       !metadataPatterns[name]?.test(typeof value === 'object' ? '{}' : JSON.stringify(value))
     );
   });
-  return [...listUnknownFields(Object.keys(fields)), ...mismatched];
+  return [...listUnknownFields(Object.keys(fields)), ...mismatched, ...listUnsendableFields(fields)];
+}
+
+/**
+ * Returns the partition, timestamp and headers if they seem to be the user's data. Next to a key or an
+ * offset, or if they are almost valid, they are mistakes that the reader reports.
+ */
+function listUnsendableFields(fields: Fields): readonly string[] {
+  if ('key' in fields || 'offset' in fields) return [];
+  const { partition, timestamp, headers } = fields;
+  const names: string[] = [];
+  if (typeof partition === 'string' && !/^-?\d*$/.test(partition)) names.push('partition');
+  const isOtherText = typeof timestamp === 'string' && !/^(?:\d*$|\d{4}-\d\d)/.test(timestamp);
+  const isFraction = typeof timestamp === 'number' && !Number.isInteger(timestamp);
+  if (isOtherText || isFraction || isObject(timestamp)) names.push('timestamp');
+  if (Array.isArray(headers) && typeof headers[0] === 'string') names.push('headers');
+  return names;
 }
 
 /** Returns true if a field with the name of an export's field is not sent, and may be the user's data. */

@@ -2,7 +2,6 @@
  * Reads a message in the format of `jsonLine.ts` from UTF-8 bytes. Only the members that need a conversion
  * are parsed. Other keys and values share the memory of the input.
  */
-
 import { isObject } from '../base/isObject.ts';
 import { parseDate } from '../base/parseDate.ts';
 import type { RecordSide } from '../schema/wire.ts';

@@ -244,7 +244,7 @@ class MessageReader {
     if (table === undefined)
       throw new FileSyntaxError(
         1,
-        'A CSV file needs a first line that names its columns. A name cannot be a number, a date or JSON.',
+        'A CSV file needs a first line that names its columns. A name cannot look like data, such as a number or an ID.',
       );
     if (table.hasTitle)
       onWarning(l10n.t('The text above the header in line {0} is ignored.', table.header.line));

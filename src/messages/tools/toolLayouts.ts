@@ -80,6 +80,7 @@ export const toolLayouts: Readonly<Record<ToolFormat, ToolLayout>> = {
       offset: { type: integer, target: 'offset' },
     },
     order: ['timestamp', 'partition'],
+    isDistinct: (item) => ['key', 'value', 'value_size', 'headers'].some((name) => item.has(name)),
   },
   kaf: {
     fields: {

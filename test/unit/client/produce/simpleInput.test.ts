@@ -233,3 +233,20 @@ describe('CSV without a value column', () => {
     });
   }
 });
+
+describe('the first row of a CSV file', () => {
+  it('is rejected as a header if it looks like data', async () => {
+    for (const text of [
+      's-9,Seoul\ns-10,Busan',
+      'ann@example.com\nbob@example.com',
+      'ann,TRUE\nbob,FALSE',
+      'home,https://example.com\nhelp,none',
+      '0f8fad5b-d9cb-469f-a165-70867728950e,ann',
+    ])
+      assert.match((await read(text, {}, 'a.csv')).join(), /^1 .*names its columns/);
+  });
+
+  it('can have names with digits or an at sign', async () => {
+    assert.deepEqual(await read('line1,@type\nroad 2,a', {}, 'a.csv'), ['∅={"line1":"road 2","@type":"a"}']);
+  });
+});

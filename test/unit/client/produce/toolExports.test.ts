@@ -198,6 +198,29 @@ describe('JSON that resembles an export', () => {
     }
   });
 
+  it('is sent whole with a note if it has no key, and its own partition, timestamp or headers', async () => {
+    for (const field of [
+      { partition: 'sda1' },
+      { timestamp: '12:30' },
+      { timestamp: 1.5 },
+      { headers: ['a'] },
+    ]) {
+      const text = JSON.stringify({ ...field, value: 4 });
+      for (const fileName of [undefined, 'a.json']) {
+        const { values, notes } = await read(text, { fileName });
+        assert.deepEqual(values, [text]);
+        assert.ok(notes.endsWith(`: ${Object.keys(field)}.`), notes);
+      }
+      assert.match((await read(toLines({ ...field, key, value }))).error, /must be/);
+    }
+    assert.match((await read(toLines({ timestamp: '2026-11-31', value }))).error, /not a valid date/);
+  });
+
+  it('is not a tombstone if it contains only a position', async () => {
+    const text = JSON.stringify({ topic, timestamp, partition, offset });
+    assert.deepEqual((await read(text)).values, [text]);
+  });
+
   it('has a note for each dropped field, except for the position of an export', async () => {
     const { notes } = await read(toLines({ size: 4, value }, { size: 5, transaction: 'x9', value }));
     assert.match(notes, /line 1: size\.\n.*line 2: transaction\.$/);
