@@ -83,6 +83,7 @@ function listJobs(): readonly Job[] {
     mochaJob('scenarios', 'computing', 'simulation/**/*'),
     mochaJob('tidy', 'computing', 'tidy'),
     mochaJob('package', 'waiting', 'package/mcp*'),
+    mochaJob('package', 'waiting', 'package/[a-f]*'),
     mochaJob('package', 'waiting', 'package/**/*'),
     mochaJob('clients', 'waiting', 'conformance/{kafkajs/*,platformatic/*,eddy/commandLine}'),
     mochaJob('integration', 'waiting', 'integration/**/*'),
