@@ -286,6 +286,7 @@ export const commandTable = {
     menus: [rowItem('acls', 'inline@1', '1_acl@1')] },
   'eddy.acl.delete': { title: 'Delete ACL…', icon: 'trash', target: 'cluster', writes: true, palette: false,
     menus: [rowItem('acl.rule', 'inline@1', '9_acl@1')] },
+  'eddy.panel.openFlow': { title: 'Open Flow' },
   'eddy.panel.open': { title: 'Open Dashboard', icon: 'graph-line',
     menus: [menu('editor/title', kafkaFile, 'navigation@9'),
       toolbarItem('explorer', 'navigation@2', connected)] },

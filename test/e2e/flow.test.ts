@@ -25,7 +25,6 @@ describe('the Flow view in the workbench', function () {
   const headline = (text: RegExp): Locator => view.locator('.flow-headline', { hasText: text });
   const row = (name: RegExp): Locator => view.getByRole('row', { name });
   const showTable = (name: string): Promise<void> => view.getByRole('radio', { name }).click();
-  const openFlow = (): Promise<void> => view.getByRole('tab', { name: 'Flow' }).click();
   const edges = (style: 'solid' | 'dashed'): Locator =>
     view.locator(style === 'solid' ? '.flow-arrow:not(.flow-unseen)' : '.flow-arrow.flow-unseen');
 
@@ -36,8 +35,7 @@ describe('the Flow view in the workbench', function () {
     ({ page } = workbench);
     view = dashboardFrame(page);
     await runCommand(page, 'View: Close All Editors');
-    await runCommand(page, 'Eddy: Open Dashboard');
-    await openFlow();
+    await runCommand(page, 'Eddy: Open Flow');
   });
 
   after('close the workbench', async () => {

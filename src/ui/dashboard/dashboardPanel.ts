@@ -91,6 +91,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   );
   return {
     'eddy.panel.open': show,
+    'eddy.panel.openFlow': () => show({ view: 'flow' }),
     async 'eddy.group.assignToService'({ group }) {
       if (group === undefined) return;
       const { index } = dependencies.names;
