@@ -7,6 +7,7 @@ import { lookup } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
+import { unknownAuthorityCodes, withSystemAuthorities } from './auth/systemAuthorities.ts';
 import { ClusterClient } from './clusterClient.ts';
 import { parseBrokerAddress } from './connection/connectionPool.ts';
 import {
@@ -78,7 +79,7 @@ interface ProbeOptions {
 
 /**
  * Returns a finding for each bootstrap server that fails. If at least one server works, the findings for the
- * whole cluster follow. Finishes within seconds and never throws.
+ * whole cluster follow. Never throws. Finishes within seconds, unless the system's CAs are slow to read.
  */
 export async function probeConnection(
   profile: ClusterProfile,
@@ -135,7 +136,9 @@ async function probeServer(
   if (resolved instanceof Error) return classifyDnsError(resolved, server);
   let socket: Socket | undefined;
   try {
-    socket = await openSocket(host, port, profile, timeoutMs);
+    socket = await withSystemAuthorities(profile.security?.tls, () =>
+      openSocket(host, port, profile, timeoutMs),
+    );
     const finding = await probeProtocol(socket, server, profile);
     const isTls = finding?.kind === 'connectionClosed' && (await acceptsTls(host, port, timeoutMs));
     return isTls ? { kind: 'tlsRequired', server } : finding;
@@ -271,15 +274,6 @@ function classifyUnexpectedBytes(bytes: Buffer, server: string, isTls: boolean):
   // With TLS 1.3, a server that requires a client certificate closes the connection only after the handshake.
   return isTls ? { kind: 'clientCertificateRequired', server } : { kind: 'connectionClosed', server };
 }
-
-const unknownAuthorityCodes = new Set([
-  'DEPTH_ZERO_SELF_SIGNED_CERT',
-  'SELF_SIGNED_CERT_IN_CHAIN',
-  'UNABLE_TO_GET_ISSUER_CERT',
-  'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
-  'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
-  'CERT_SIGNATURE_FAILURE',
-]);
 
 function classifyError(error: unknown, server: string): ConnectionFinding {
   if (error instanceof KafkaError) return { kind: 'kafka', name: error.name, message: error.message };

@@ -5,7 +5,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { KafkaError, localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 import { maskCredentials, omitUrlCredentials } from './maskCredentials.ts';
-import { trustSystemAuthorities } from './systemAuthorities.ts';
+import { trustSystemAuthorities, withSystemAuthorities } from './systemAuthorities.ts';
 
 const tooManyRequests = 429;
 const timeoutMs = 10_000;
@@ -41,14 +41,13 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
   const credentials = `${encode(clientId)}:${encode(clientSecret)}`;
   const basicLogin = Buffer.from(credentials).toString('base64');
   const authorization = `Basic ${basicLogin}`;
-  const { status, text } = await postForm(new URL(tokenEndpoint), authorization, body).catch(
-    (error: unknown) => {
-      throw unavailableError(
-        `Cannot reach the token endpoint ${omitUrlCredentials(tokenEndpoint)}. ${errorMessage(error)}`,
-        error,
-      );
-    },
-  );
+  const post = () => postForm(new URL(tokenEndpoint), authorization, body);
+  const { status, text } = await withSystemAuthorities({}, post).catch((error: unknown) => {
+    throw unavailableError(
+      `Cannot reach the token endpoint ${omitUrlCredentials(tokenEndpoint)}. ${errorMessage(error)}`,
+      error,
+    );
+  });
   const result = parseTokenResponse(text);
   if (status >= 300 || typeof result.access_token !== 'string') {
     const reason = result.error_description ?? result.error ?? `HTTP ${status}`;

@@ -5,6 +5,7 @@
 import { setMaxListeners } from 'node:events';
 import { retry } from '../../base/retry.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
+import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { brokerError, type KafkaError, localError, type Permission, toKafkaError } from '../errors.ts';
 import type { ClusterProfile } from '../model.ts';
 import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
@@ -164,10 +165,13 @@ export class ConnectionPool {
     let failure: unknown = localError('NETWORK', 'The cluster has no address.');
     for (const address of addresses) {
       try {
-        const connection = await retry(() => this.#connectTo(address), {
+        const { signal } = this.#connectRetries;
+        const connect = () =>
+          withSystemAuthorities(this.#profile.security?.tls, () => this.#connectTo(address), signal);
+        const connection = await retry(connect, {
           maxAttempts: maxConnectAttempts,
           delayMs: this.#connectBackoffMs,
-          signal: this.#connectRetries.signal,
+          signal,
           isRetriable: (error) => toKafkaError(error).name === 'TOO_MANY_CONNECTS',
         });
         if (destination === 'any') this.#lastReached = address;

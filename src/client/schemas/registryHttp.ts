@@ -5,6 +5,7 @@
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { maskCredentials } from '../auth/maskCredentials.ts';
+import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { getBearerToken } from '../auth/tokens.ts';
 import { toNodeTlsOptions } from '../connection/tlsOptions.ts';
 import { toKafkaError } from '../errors.ts';
@@ -46,24 +47,28 @@ export async function sendRegistryRequest(
     accept: `${mediaType}, application/json, */*`,
     ...(body && { 'content-type': mediaType }),
   };
-  const signal = AbortSignal.timeout(timeoutSeconds * 1_000);
-  try {
+  let signal: AbortSignal | undefined;
+  const send = async (): Promise<IncomingMessage> => {
+    signal = AbortSignal.timeout(timeoutSeconds * 1_000);
     const { protocol, hostname, port, pathname } = new URL(profile.url);
     const isSecure = protocol === 'https:';
     const { request } = isSecure ? await import('node:https') : await import('node:http');
     const address = { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port || (isSecure ? 443 : 80)) };
     const connection = isSecure ? toNodeTlsOptions(profile.tls ?? {}, address) : address;
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    return await new Promise<IncomingMessage>((resolve, reject) => {
       request({ ...connection, method, path: pathname.replace(/\/+$/, '') + path, headers, signal }, resolve)
         .on('error', reject)
         .end(body && JSON.stringify(body));
     });
+  };
+  try {
+    const response = await withSystemAuthorities(profile.tls ?? {}, send);
     const status = response.statusCode ?? 0;
     const received = await readBody(response);
     const text = status < 400 ? received : maskCredentials(received, listSecrets(profile, login));
     return { status, text, json: tryParseJson(text) };
   } catch (error) {
-    const reason = signal.aborted
+    const reason = signal?.aborted
       ? `No response in ${timeoutSeconds} seconds.`
       : explainNetworkError(error as NodeJS.ErrnoException);
     throw new RegistryError('unreachable', `Cannot reach the schema registry ${profile.url}. ${reason}`);
