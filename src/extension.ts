@@ -96,7 +96,7 @@ function createServices(context: vscode.ExtensionContext) {
   const findings = new LiveFindings();
   const topics = new KnownTopics(live);
   const payloads = new WorkspacePayloads(names.index, log);
-  const naming = new TopicNaming(conventions);
+  const naming = new TopicNaming(conventions, names);
   const activities = new Activities();
   const explorer = new Explorer(live, findings, clusters, remotes, naming, activities, context.globalState);
   const practice = new PracticePool(activities, live);

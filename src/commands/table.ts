@@ -330,7 +330,8 @@ export const commandTable = {
   'eddy.naming.exportAudit': { title: 'Save or Copy Audit Results…', icon: 'save-as',
     palette: 'resourceScheme == eddy-audit',
     menus: [menu('editor/title', 'resourceScheme == eddy-audit', 'navigation@1')] },
-  'eddy.naming.adopt': { title: 'Adopt Naming Convention…', enablement: hasFolder },
+  'eddy.naming.adopt': { title: 'Adopt Naming Convention…', icon: 'law', enablement: hasFolder,
+    menus: [rowItem('topics.withoutConvention', 'inline@2', '1_cluster@5')] },
 
   // Internal commands, for tree rows, links, lenses and quick fixes.
   'eddy.topic.reveal': {},

@@ -13,7 +13,12 @@ export function checkNewName(
   baseline: ReadonlySet<string> | undefined,
 ): readonly NamingFinding[] {
   const findings = checkTopicName(name, convention, context);
-  return baseline?.has(name) ? findings.filter(({ level }) => level !== 'convention') : findings;
+  return baseline?.has(name) ? omitConventionFindings(findings) : findings;
+}
+
+/** Keeps only the findings for which Kafka itself rejects a name. */
+export function omitConventionFindings(findings: readonly NamingFinding[]): readonly NamingFinding[] {
+  return findings.filter(({ level }) => level !== 'convention');
 }
 
 /**

@@ -85,6 +85,12 @@ export class NameLinter {
     return this.#violationCount <= Math.max(this.#conformingCount, maxViolationsInSmallProject);
   }
 
+  /** Like `usesConvention`, but undefined if there is neither a team config nor a name that could decide. */
+  get conventionUse(): boolean | undefined {
+    if (this.usesConvention) return true;
+    return this.#violationCount > 0 ? false : undefined;
+  }
+
   /** Registers a name. Add all names before evaluating any of them. */
   add({ name, path, mention }: UsedName): void {
     this.#index.add(name);

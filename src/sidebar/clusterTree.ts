@@ -71,6 +71,7 @@ export interface ExplorerState {
   readonly security: SecuritySettings;
   readonly pendingChanges?: PendingChanges | undefined;
   configs(owner: ConfigOwner): ConfigsResult | undefined;
+  usesConvention?(allTopics: readonly string[]): boolean;
   getNamingWarning(topic: string, allTopics: readonly string[]): NamingWarning | undefined;
 }
 
@@ -264,6 +265,7 @@ function clusterChildren(
         viewOptions: state.viewOptions,
         configs: (owner) => state.configs(owner),
         relatedRows: (topic) => rowSources.flatMap((getRows) => getRows(topic)),
+        offersConvention: state.usesConvention?.(names) === false,
         namingWarning: (name) => state.getNamingWarning(name, names),
       },
       l10n,

@@ -31,6 +31,7 @@ import {
   shortMessagesText,
   sumMessages,
 } from './messageCounts.ts';
+import { getNamingAction, namingIssuesText } from './namingSummary.ts';
 import { markAge, markGroupAge } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
 import { foldStreamsTopics, type StreamsTopics } from './streamsTopics.ts';
@@ -59,6 +60,8 @@ export interface TopicsInput {
   readonly unreachableBrokers: ReadonlySet<number>;
   readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
+  /** True if the project neither follows nor configures a naming convention. */
+  readonly offersConvention: boolean;
   /** Returns undefined if the configs have not been loaded. */
   configs(owner: ConfigOwner): ConfigsResult | undefined;
   /** Returns the rows for a topic's publishers and subjects. */
@@ -97,21 +100,13 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
     view: {
       label,
       description,
-      ...(misnamedCount === 0
-        ? {}
-        : { tooltip: l10n.t('To see which names break the convention, select Audit Topic Names.') }),
+      ...getNamingAction(misnamedCount, input.offersConvention, l10n),
       icon: 'list-tree',
-      context: misnamedCount === 0 ? 'topics' : 'topics.misnamed',
       collapsible: 'expanded',
       accessibilityLabel: joinLabels([label, description]),
     },
     children: [...children, ...moreNodes('topics', arranged, l10n)],
   };
-}
-
-/** Naming issues are shown as one total. A warning on each topic would distract from real failures. */
-function namingIssuesText(count: number, l10n: FormattingLocalizer): string {
-  return count === 1 ? l10n.t('1 naming issue') : l10n.t('{0} naming issues', l10n.count(count));
 }
 
 interface TopicContext

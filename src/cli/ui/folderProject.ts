@@ -7,8 +7,14 @@ import { readSmallFile } from '../../base/readSmallFile.ts';
 import type { DashboardProject } from '../../dashboard/dashboardInputs.ts';
 import { createFlowCode } from '../../dashboard/flow/createFlowCode.ts';
 import { getRulerSegments } from '../../naming/check.ts';
-import { checkNewName, explainRejectedName, summarizeViolations } from '../../naming/checkNewName.ts';
+import {
+  checkNewName,
+  explainRejectedName,
+  omitConventionFindings,
+  summarizeViolations,
+} from '../../naming/checkNewName.ts';
 import { defaultConvention } from '../../naming/convention.ts';
+import { clusterUsesConvention, detectConventionUse } from '../../naming/conventionUse.ts';
 import { WorkspaceSuggestions, withQualifier } from '../../naming/suggestionIndex.ts';
 import { conventionFor } from '../../naming/teamConfig.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
@@ -30,6 +36,7 @@ export class FolderProject {
   readonly #schemaFiles: SchemaFileWatcher;
   readonly templates = new TemplateFunctionLoader();
   #suggestions: WorkspaceSuggestions | undefined;
+  #conventionUse: boolean | undefined;
 
   constructor(folder: string, scanner: FolderScanner, warn: (message: string) => void) {
     this.#warn = warn;
@@ -46,6 +53,7 @@ export class FolderProject {
     this.#schemaFiles = new SchemaFileWatcher(folder);
     index.onDidChange(() => {
       this.#suggestions = undefined;
+      this.#conventionUse = undefined;
     });
   }
 
@@ -109,7 +117,8 @@ export class FolderProject {
     return {
       check: (name, existing) => {
         const { findings, convention, context } = this.#checkName(name, existing);
-        const summary = summarizeViolations(name, findings, l10n);
+        const reported = this.#usesConvention(existing) ? findings : omitConventionFindings(findings);
+        const summary = summarizeViolations(name, reported, l10n);
         if (summary === undefined) return null;
         return { ...summary, segments: withQualifier(getRulerSegments(name, convention, context), findings) };
       },
@@ -124,6 +133,15 @@ export class FolderProject {
           l10n,
         ),
     };
+  }
+
+  #usesConvention(topics: readonly string[]): boolean {
+    if (this.settings.naming !== undefined) return true;
+    const files = this.#index.getFolder(this.#folder)?.lastScan?.files ?? [];
+    this.#conventionUse ??= detectConventionUse(
+      files.flatMap(({ path, names }) => names.map(({ name, mention }) => ({ name, mention, path }))),
+    );
+    return this.#conventionUse ?? clusterUsesConvention(topics);
   }
 
   #checkName(name: string, existing: readonly string[]) {

@@ -340,6 +340,7 @@ export class Explorer implements vscode.Disposable {
       security: this.#clusters.local.security.settings,
       pendingChanges: this.#clusters.local.project.pending,
       configs: (owner) => this.#configs.get(configsNodeId(owner)),
+      usesConvention: (allTopics) => this.#naming.usesConvention(allTopics),
       getNamingWarning: (topic, allTopics) => this.#naming.getWarning(topic, allTopics),
     };
     this.#clusterPane.show(clusterTree(state, this.#l10n));

@@ -12,7 +12,7 @@ import type { NamingPolicy } from '../../naming/policy.ts';
 import { WorkspaceSuggestions } from '../../naming/suggestionIndex.ts';
 import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../../naming/teamConfig.ts';
 import { scannedFolder, TopicOrigins } from '../../workspace/model/topicOrigins.ts';
-import { isEnforced, namingSection, readConvention, readService } from './settings.ts';
+import { hasConventionSettings, isEnforced, namingSection, readConvention, readService } from './settings.ts';
 import { readWorkspaceText } from './workspaceText.ts';
 
 /** The state of one workspace folder's `.eddy/naming.json`. */
@@ -103,6 +103,11 @@ export class Conventions implements vscode.Disposable {
   /** Returns whether topics that violate the convention are rejected. Illegal names are always rejected. */
   isEnforced(resource?: vscode.Uri): boolean {
     return this.teamConfig(resource)?.enforce === true || isEnforced(resource);
+  }
+
+  /** Returns whether `.eddy/naming.json` or the settings select a convention. */
+  isConfigured(resource = vscode.workspace.workspaceFolders?.[0]?.uri): boolean {
+    return this.teamConfig(resource) !== undefined || isEnforced(resource) || hasConventionSettings(resource);
   }
 
   /** Returns the service name to use in suggestions, from `.eddy/naming.json` or the settings. */

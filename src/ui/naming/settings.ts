@@ -33,6 +33,15 @@ export function isEnforced(resource?: vscode.Uri): boolean {
   return vscode.workspace.getConfiguration(namingSection, resource).get('enforce', false);
 }
 
+/** Returns whether the user has set a part of the convention, even to its default value. */
+export function hasConventionSettings(resource?: vscode.Uri): boolean {
+  const section = vscode.workspace.getConfiguration(namingSection, resource);
+  return ['template', 'types', 'domains', 'service', 'severity'].some((key) => {
+    const values = section.inspect(key);
+    return (values?.workspaceFolderValue ?? values?.workspaceValue ?? values?.globalValue) !== undefined;
+  });
+}
+
 /** Returns the service name to use in suggestions, or an empty string if it is not set. */
 export function readService(resource?: vscode.Uri): string {
   return vscode.workspace.getConfiguration(namingSection, resource).get('service', '').trim();

@@ -7,30 +7,48 @@ import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { TopicNameProblem } from '../../dashboard/dashboardProtocol.ts';
 import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
 import { getRulerSegments } from '../../naming/check.ts';
-import { summarizeViolations } from '../../naming/checkNewName.ts';
+import { omitConventionFindings, summarizeViolations } from '../../naming/checkNewName.ts';
+import type { NamingFinding } from '../../naming/convention.ts';
+import { clusterUsesConvention } from '../../naming/conventionUse.ts';
 import { withQualifier } from '../../naming/suggestionIndex.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
 import { NamingWarningCache } from '../../sidebar/namingWarningCache.ts';
 import type { NamingWarning } from '../../sidebar/topicItems.ts';
 import type { Conventions } from './conventions.ts';
+import type { WorkspaceNames } from './workspaceNames.ts';
 
 export class TopicNaming implements TopicNameRules, vscode.Disposable {
   readonly #conventions: Conventions;
   readonly #warnings: NamingWarningCache;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #listener: vscode.Disposable;
+  /** Whether the project follows or configures a convention. Undefined if its files do not show that. */
+  #conventionUse: boolean | undefined;
 
   /** Fires when the warnings for topics may have changed. */
   readonly onDidChange = this.#changed.event;
 
-  constructor(conventions: Conventions) {
+  constructor(conventions: Conventions, names: WorkspaceNames) {
     this.#conventions = conventions;
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
-    this.#warnings = new NamingWarningCache((name, existing) => conventions.check(name, existing), l10n);
-    this.#listener = conventions.onDidChange(() => {
+    this.#warnings = new NamingWarningCache((name, existing) => this.#listFindings(name, existing), l10n);
+    const readUse = (): boolean | undefined => conventions.isConfigured() || names.conventionUse;
+    const update = (): void => {
+      this.#conventionUse = readUse();
       this.#warnings.clear();
       this.#changed.fire();
-    });
+    };
+    update();
+    this.#listener = vscode.Disposable.from(
+      conventions.onDidChange(update),
+      names.onDidChange(() => {
+        if (readUse() !== this.#conventionUse) update();
+      }),
+    );
+  }
+
+  usesConvention(allTopics: readonly string[]): boolean {
+    return this.#conventionUse ?? clusterUsesConvention(allTopics);
   }
 
   getWarning(topic: string, allTopics: readonly string[]): NamingWarning | undefined {
@@ -49,7 +67,7 @@ export class TopicNaming implements TopicNameRules, vscode.Disposable {
   /** Checks a name for the dashboard's form. Returns null if there is nothing to report. */
   check(name: string, existing: readonly string[]): TopicNameProblem | null {
     const conventions = this.#conventions;
-    const findings = conventions.check(name, existing);
+    const findings = this.#listFindings(name, existing);
     const summary = summarizeViolations(name, findings, vscode.l10n);
     if (summary === undefined) return null;
     const segments = getRulerSegments(name, conventions.get(), conventions.context(name, existing));
@@ -64,5 +82,10 @@ export class TopicNaming implements TopicNameRules, vscode.Disposable {
   dispose(): void {
     this.#listener.dispose();
     this.#changed.dispose();
+  }
+
+  #listFindings(name: string, existing: readonly string[]): readonly NamingFinding[] {
+    const findings = this.#conventions.check(name, existing);
+    return this.usesConvention(existing) ? findings : omitConventionFindings(findings);
   }
 }

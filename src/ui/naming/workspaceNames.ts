@@ -8,8 +8,10 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import type { LintThread } from '../../host/lintThread.ts';
+import { omitConventionFindings } from '../../naming/checkNewName.ts';
 import type { NamingConvention } from '../../naming/convention.ts';
 import { type NameEvaluation, NameLinter } from '../../naming/nameLinter.ts';
+import { clusterFilePath } from '../../project/clusterFile.ts';
 import type { FolderScanResult, LocatedName, LocatedUse, TextScanResult } from '../../workspace/control.ts';
 import type { TopicReference } from '../../workspace/model/workspaceModel.ts';
 import { type IndexedFolder, WorkspaceIndex } from '../../workspace/workspaceIndex.ts';
@@ -35,6 +37,8 @@ export class WorkspaceNames implements vscode.Disposable {
   readonly #log: vscode.LogOutputChannel;
   /** The linter of each folder. It holds the names of the last scan, but not a name that is being typed. */
   readonly #linters = new Map<string, NameLinter>();
+  /** The result of each folder's last complete check. A linter that is still being filled may differ. */
+  readonly #conventionUses = new Map<string, boolean | undefined>();
   /** The reason why each open document was skipped, by URI. */
   readonly #skipReasons = new Map<string, TextScanResult['skipReason']>();
   /** A folder is scanned after every change, but each skipped file is logged only once. */
@@ -104,13 +108,25 @@ export class WorkspaceNames implements vscode.Disposable {
     const file = this.#locate(uri);
     if (file === undefined) return { verdict: 'ignored', findings: [] };
     const linter = this.#linters.get(file.indexed.root) ?? this.#resetLinter(file.folder);
-    return linter.evaluate({
+    const evaluation = linter.evaluate({
       name,
       mention,
       configured,
       oneSided: this.#oneSidedTopics.get(name),
       path: file.path,
     });
+    // The cluster file only repeats the names that the project already has.
+    const isExempt =
+      uri.path.endsWith(`/${clusterFilePath}`) &&
+      !linter.usesConvention &&
+      !this.#conventions.isConfigured(uri);
+    return isExempt ? { ...evaluation, findings: omitConventionFindings(evaluation.findings) } : evaluation;
+  }
+
+  /** Whether any folder uses the convention. Undefined if no names have been found. */
+  get conventionUse(): boolean | undefined {
+    const uses = this.index.folders.flatMap(({ root }) => this.#conventionUses.get(root) ?? []);
+    return uses.length === 0 ? undefined : uses.includes(true);
   }
 
   getConvention(reference: TopicReference): NamingConvention {
@@ -277,7 +293,9 @@ export class WorkspaceNames implements vscode.Disposable {
     await forEachInSlices(occurrences, (occurrence) => linter.add(occurrence), isCurrent);
     // Fill the linter's cache, so that listeners of the event below get their results immediately.
     await forEachInSlices(occurrences, (occurrence) => linter.evaluate(occurrence), isCurrent);
-    if (isCurrent()) this.#changed.fire(files.map(({ uri }) => uri));
+    if (!isCurrent()) return;
+    this.#conventionUses.set(folder.uri.fsPath, linter.conventionUse);
+    this.#changed.fire(files.map(({ uri }) => uri));
   }
 
   #resetLinter(folder: vscode.WorkspaceFolder): NameLinter {

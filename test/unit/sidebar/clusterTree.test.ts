@@ -416,6 +416,12 @@ describe('cluster tree', () => {
     assert.deepEqual([node('topics').view.description, node('topics').view.context], ['1', 'topics']);
   });
 
+  it('offers to adopt a convention on the Topics row of a project without one', () => {
+    const { view } = node('topics', buildTree({ usesConvention: () => false }));
+    assert.deepEqual([view.description, view.context], ['1', 'topics.withoutConvention']);
+    assert.match(view.tooltip ?? '', /Adopt Naming Convention/);
+  });
+
   it('gives every row an accessibility label and a unique ID', () => {
     const ids: string[] = [];
     const visit = (item: TreeNode): void => {

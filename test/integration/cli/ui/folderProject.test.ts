@@ -82,11 +82,30 @@ describe('the folder of eddy ui', function () {
   it('enforces the naming convention, and keeps it while its file is invalid', async () => {
     folder.write({ '.eddy/naming.json': '{ "enforce": true }' });
     const { project, warnings } = await open((await startEddy()).profile);
-    assert.equal(project.nameRules.check('Orders', [])?.blocking, false);
+    assert.equal(project.nameRules.check('Orders', ['Orders'])?.blocking, false);
     assert.ok(project.nameRules.validateCreation('Orders', []));
     folder.write({ '.eddy/naming.json': '{ "enforce": 1 }' });
     await eventually('a warning', () => warnings.find((warning) => /naming\.json/.test(warning)));
     assert.ok(project.nameRules.validateCreation('Orders', []));
+  });
+
+  it('warns in the form only while the code follows the convention', async () => {
+    folder.write({ 'app.ts': producerSource('orders') });
+    const { project } = await open((await startEddy()).profile);
+    await waitForTopics(project, 'orders');
+    assert.equal(project.nameRules.check('orders', []), null);
+    assert.equal(project.nameRules.check('new orders', [])?.blocking, true);
+    assert.equal(project.nameRules.check('new.orders', ['new_orders'])?.blocking, true);
+    folder.write({ 'app.ts': producerSource('shop.order.event.paid.v1') });
+    await waitForTopics(project, 'shop.order.event.paid.v1');
+    assert.equal(project.nameRules.check('orders', ['orders'])?.blocking, false);
+  });
+
+  it("lets the cluster's names decide whether a folder without code follows the convention", async () => {
+    const { nameRules } = (await open((await startEddy()).profile)).project;
+    assert.equal(nameRules.check('orders', ['orders']), null);
+    assert.ok(nameRules.check('orders', ['orders', 'shop.order.event.paid.v1']));
+    assert.ok(nameRules.check('orders', ['__consumer_offsets']));
   });
 
   it('lists the schema files and reports an edit', async () => {
