@@ -5,6 +5,7 @@ import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFi
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import {
+  findDirectInputBoxes,
   findFolderCycles,
   findForbiddenImports,
   findImpureCode,
@@ -33,6 +34,7 @@ describe('project code rules', () => {
       paths: /^src\//,
     },
     { name: 'every file starts with a header comment', rule: findMissingHeader, paths: /^(src|webview)\// },
+    { name: 'input boxes keep their text', rule: findDirectInputBoxes, paths: /^src\// },
     { name: 'comments fit the line width', rule: findWideComments, paths: /^(src|webview)\// },
     {
       name: 'functions do not exceed the maximum length',

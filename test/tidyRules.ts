@@ -136,6 +136,12 @@ export const findImpureCode: Rule = (path, text) => {
   );
 };
 
+/** By default, VS Code closes an input box and discards its text when the focus moves. */
+export const findDirectInputBoxes: Rule = (path, text) =>
+  path !== 'src/ui/common/inputBox.ts' && /\bwindow\.(?:show|create)InputBox\b/.test(text)
+    ? [`${path} must open its input box with ui/common/inputBox.ts`]
+    : [];
+
 export const findMissingHeader: Rule = (path, text) =>
   /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} has no header comment`];
 

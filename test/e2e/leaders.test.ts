@@ -117,7 +117,7 @@ describe('leader elections and re-created topics', function () {
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
     await page.getByRole('treeitem', { name: topic }).waitFor({ state: 'detached' });
     await client.produce([{ topic, value: Buffer.from('x') }]);
-    const text = `The topic ${topic} was created again by client shop-1.`;
+    const text = `Client shop-1 recreated the topic ${topic}.`;
     await page.locator('.notification-toast', { hasText: text }).waitFor();
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Cluster' }).click();
@@ -129,6 +129,9 @@ describe('leader elections and re-created topics', function () {
       (await client.offsets([topic])).reduce((sum, { low, high }) => sum + Number(high - low), 0);
     const confirm = (name: string) => page.getByRole('dialog').getByRole('button', { name }).click();
     await runCommand(page, 'Eddy: Save Snapshot');
+    await page.locator('.quick-input-message', { hasText: 'Snapshot name' }).waitFor();
+    // The input box stays open when the focus moves.
+    await page.locator('.part.statusbar').focus();
     await fillInputBox(page, 'Snapshot name', 'one order');
     await page.locator('.statusbar-item', { hasText: 'Saved snapshot' }).waitFor();
     await runCommand(page, 'Eddy: Reset Cluster');

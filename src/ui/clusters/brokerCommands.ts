@@ -6,6 +6,8 @@ import { defaultSlowDelayMs, validateDelayInput } from '../../clusters/embedded/
 import { promptForFault } from '../../dashboard/cluster/faultWizard.ts';
 import type { NodeRequest } from '../../server/control.ts';
 import type { Handlers } from '../commands/register.ts';
+import { showInputBox } from '../common/inputBox.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { WindowClusters } from './windowClusters.ts';
 
@@ -24,7 +26,7 @@ export function brokerCommands(clusters: WindowClusters) {
 }
 
 async function addLatency(clusters: WindowClusters, nodeId: number): Promise<void> {
-  const input = await vscode.window.showInputBox({
+  const input = await showInputBox({
     title: vscode.l10n.t('Add Network Latency to Broker {0}', nodeId),
     prompt: vscode.l10n.t(
       'Delay in milliseconds for each message to or from another broker. At 200, acks=all is slow. From 250, another controller is elected. From 400, other brokers lead its partitions.',
@@ -47,7 +49,8 @@ async function changeNode(clusters: WindowClusters, request: NodeRequest): Promi
     await clusters.local.control?.changeNode(request);
   } catch (error) {
     const reason = errorMessage(error);
-    void vscode.window.showErrorMessage(
+    void showNotice(
+      'error',
       'nodeId' in request ? vscode.l10n.t('Broker {0}: {1}', request.nodeId, reason) : reason,
     );
   }

@@ -29,6 +29,7 @@ import { type AppliedFile, readAppliedFile, writeAppliedFile } from '../../proje
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
 import type { ServerOptions } from '../../server/control.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { showNotice } from '../common/showNotice.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 import { notifyRegistryMoved, notifyStartFailed } from './clusterNotifications.ts';
 import { resolveDeniedRegistryPort } from './portConflict.ts';
@@ -189,7 +190,7 @@ export class ClusterProject {
         'The schemas of the cluster file were not registered, because port {0} is not available. Set another port for the schema registry.',
         String(options.schemaRegistryPort),
       );
-      void vscode.window.showWarningMessage(message);
+      void showNotice('warning', message);
     }
     const run = async (): Promise<void> => {
       if (applied !== undefined) {

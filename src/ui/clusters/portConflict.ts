@@ -13,6 +13,7 @@ import { findPortHolder, type PortHolder } from '../../clusters/embedded/portHol
 import { isThisMachine, type ProbedCluster, probeCluster } from '../../clusters/embedded/probe.ts';
 import { isContainerPort, isFixedPort } from '../../clusters/embedded/serverOptions.ts';
 import type { RegistryStatus, ServerOptions } from '../../server/control.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { clusterSection } from './settings.ts';
 
 export type PortConflictResolution =
@@ -36,7 +37,7 @@ export async function resolvePortConflict(
   ]);
   if (isFixed && cluster === undefined) {
     const message = formatPortInUse(takenPort, ownerText(await findPortHolder(takenPort), undefined));
-    void vscode.window.showErrorMessage(`${message} ${describeFixedPort(options, takenPort)}`);
+    void showNotice('error', `${message} ${describeFixedPort(options, takenPort)}`);
     return { kind: 'nothing' };
   }
   const owner = ownerText(holder, cluster);
@@ -86,7 +87,7 @@ async function resolveDeniedPort(
 ): Promise<PortConflictResolution> {
   const reason = describePortDenial(port, denial, vscode.l10n);
   if (isFixedPort(options, port)) {
-    void vscode.window.showErrorMessage(`${reason} ${describeFixedPort(options, port)}`);
+    void showNotice('error', `${reason} ${describeFixedPort(options, port)}`);
     return { kind: 'nothing' };
   }
   const choice = await prompt(reason, [otherPortsLabel()], 'port');

@@ -6,6 +6,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { clusterFilePath } from '../../project/clusterFile.ts';
 import { describeIgnoredFiles } from '../../project/describeIgnoredFiles.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 /** Each warning appears once per window. */
 const shownWarnings = new Set<string>();
@@ -34,7 +35,7 @@ function warnOfIgnoredFiles(log: vscode.LogOutputChannel): void {
     if (shownWarnings.has(warning)) continue;
     shownWarnings.add(warning);
     log.warn(warning);
-    void vscode.window.showWarningMessage(warning);
+    void showNotice('warning', warning);
   }
 }
 

@@ -11,6 +11,7 @@ import { testCluster } from '../../connection/testCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { promptForCluster, promptForNameAndAccess, promptForRegistry } from './clusterWizard.ts';
 import { importFromFile } from './import/importCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
@@ -166,7 +167,7 @@ async function promptAndTest(
 
 async function testAndNotify(saved: SavedCluster, runTest: RunConnectionTest): Promise<void> {
   const { failed, text } = await runTest(saved);
-  if (failed === undefined) void vscode.window.showInformationMessage(prefixWithName(saved, text));
+  if (failed === undefined) void showNotice('info', prefixWithName(saved, text));
   else await offerEdit(saved, text);
 }
 

@@ -10,19 +10,20 @@ import { lockFileName } from '../../base/lockHolder.ts';
 import { listMemoryFiles } from '../../base/memoryFilePaths.ts';
 import { rm } from '../../base/retryingFs.ts';
 import { listCandidateDirectories } from '../../clusters/embedded/dataPaths.ts';
+import { showNotice } from '../common/showNotice.ts';
 import type { WindowClusters } from './windowClusters.ts';
 
 export async function deleteStoredData(clusters: WindowClusters): Promise<void> {
   const { storagePaths, status } = clusters.local;
   if (status.kind === 'running' || status.kind === 'starting') {
     const runningMessage = vscode.l10n.t('Stop the cluster before you delete its stored data.');
-    void vscode.window.showWarningMessage(runningMessage);
+    void showNotice('warning', runningMessage);
     return;
   }
   const { dataDirectory, memoryFile } = storagePaths;
   if (![dataDirectory, ...listMemoryFiles(memoryFile)].some((path) => existsSync(path))) {
     const noDataMessage = vscode.l10n.t('There is no stored data for this workspace.');
-    void vscode.window.showInformationMessage(noDataMessage);
+    void showNotice('info', noDataMessage);
     return;
   }
   // All windows without an open folder share one data directory.

@@ -11,6 +11,7 @@ import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
 import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../../connection/savedLocation.ts';
+import { showNotice } from '../common/showNotice.ts';
 import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';
 import { createConnection } from './createConnection.ts';
 import type { LocalCluster } from './localCluster.ts';
@@ -184,6 +185,6 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     this.#log.error(`${saved.name}: ${reason}`);
     const message = vscode.l10n.t('Cannot connect to {0}: {1}', saved.name, reason);
     const locationHint = formatSavedElsewhere(saved, this.#remotes.currentLocation, vscode.l10n);
-    void vscode.window.showErrorMessage([message, locationHint ?? []].flat().join(' '));
+    void showNotice('error', [message, locationHint ?? []].flat().join(' '));
   }
 }

@@ -1,6 +1,7 @@
 /** The Find in Code command, which finds the files that refer to a topic, or the listener of a group. */
 import * as vscode from 'vscode';
 import type { Subject } from '../../diagnosis/rule.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
 import { type NameSources, occurrencesInSourceFile } from '../naming/topicOccurrences.ts';
 import { createFindingLocator } from './findingLocations.ts';
@@ -28,7 +29,7 @@ export async function goToCode(subject: Subject, sources: NameSources): Promise<
   else if (topic !== undefined) await findInCode(sources, topic);
   else {
     const text = vscode.l10n.t('No consumer of group {0} was found in this workspace.', groupId);
-    void vscode.window.showInformationMessage(text);
+    void showNotice('info', text);
   }
 }
 
@@ -44,9 +45,7 @@ async function scanWorkspace({ names }: NameSources): Promise<boolean> {
 export async function showLocations(topic: string, locations: readonly vscode.Location[]): Promise<void> {
   const [first] = locations;
   if (first === undefined) {
-    void vscode.window.showInformationMessage(
-      vscode.l10n.t('Topic {0} was not found in any file of this workspace.', topic),
-    );
+    void showNotice('info', vscode.l10n.t('Topic {0} was not found in any file of this workspace.', topic));
   } else if (locations.length === 1) await openLocation(first, false);
   else await pickLocation(topic, locations);
 }

@@ -11,6 +11,7 @@ import { formatAsyncApi } from '../../workspace/model/asyncApiDocument.ts';
 import { formatMermaidDiagram } from '../../workspace/model/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../workspace/model/topicMap.ts';
 import type { Handlers } from '../commands/register.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { TreePane } from '../explorer/treePane.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
 import type { NameSources } from '../naming/topicOccurrences.ts';
@@ -72,7 +73,7 @@ export class WorkspaceTopics implements vscode.Disposable {
     const topics = serviceTopics(names.topicReferences);
     if (topics.length === 0) {
       const text = vscode.l10n.t('No topic names were found in this workspace.');
-      void vscode.window.showInformationMessage(text);
+      void showNotice('info', text);
       return;
     }
     const document = await vscode.workspace.openTextDocument({ language, content: format(topics) });

@@ -10,6 +10,7 @@ import { RegistryError } from '../../client/schemas/registryService.ts';
 import type { CommandEntry, ConnectedTarget, TargetType } from '../../commands/entry.ts';
 import { type CommandId, commandTable } from '../../commands/table.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { checkWritable } from './checkWritable.ts';
 import {
   argumentResolvers,
@@ -55,7 +56,7 @@ export function registerCommands(host: CommandHost, handlers: Required<Handlers>
 async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, args: readonly unknown[]) {
   if (hasLostRow(entry, args)) {
     const warning = vscode.l10n.t('The tree was being updated, so the command did not run. Select it again.');
-    return void vscode.window.showWarningMessage(warning);
+    return void showNotice('warning', warning);
   }
   const { target: type, writes, refreshes = writes } = entry;
   const connection = needsConnection(type) ? await host.clusters.ensureConnection() : host.clusters.current;
@@ -105,5 +106,5 @@ async function showFailure({ clusters: { remote }, log }: CommandHost, error: un
     return;
   }
   if (name === 'UNKNOWN' && !(error instanceof RegistryError)) log.error(errorStack(error));
-  await vscode.window.showErrorMessage(name === 'UNKNOWN' ? message : `${name}: ${message}`);
+  await showNotice('error', name === 'UNKNOWN' ? message : `${message} (${name})`);
 }

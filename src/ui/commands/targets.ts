@@ -12,6 +12,7 @@ import type { SavedCluster } from '../../connection/savedCluster.ts';
 import type { Target } from '../../sidebar/tree.ts';
 import { toBlockReference } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 export type TargetOf<Type extends TargetType> = NonNullable<Awaited<ReturnType<Resolvers[Type]>>>;
 type Resolvers = typeof connectedResolvers & typeof argumentResolvers;
@@ -127,7 +128,7 @@ async function subjectTarget(row: Row, connection: Connection) {
 function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
   const block = blockAtCursor();
   const hint = vscode.l10n.t('Place the cursor in a PRODUCER or CONSUMER block of a .kafka file first.');
-  if (block === undefined) void vscode.window.showInformationMessage(hint);
+  if (block === undefined) void showNotice('info', hint);
   return block;
 }
 
@@ -146,5 +147,5 @@ async function pickSubject(registry: RegistryAdmin): Promise<string | undefined>
   const title = vscode.l10n.t('Select a subject');
   if (subjects.length > 0) return await vscode.window.showQuickPick(subjects, { title });
   const hint = vscode.l10n.t('The schema registry has no subjects. Register a schema first.');
-  return void vscode.window.showInformationMessage(hint);
+  return void showNotice('info', hint);
 }

@@ -13,6 +13,7 @@ import {
   shiftProblem,
 } from '../../kafkaFile/syntax.ts';
 import { type BlockReference, keyedBlocks, languageId, parseDocument } from './blocks.ts';
+import { showNotice } from './showNotice.ts';
 
 export interface OpenBlock<Block> {
   readonly document: vscode.TextDocument;
@@ -40,7 +41,7 @@ export async function openBlock(
   const file = parseDocument(document);
   const match = keyedBlocks(file).find(({ key }) => key === reference.key);
   if (match?.block.kind !== kind) {
-    await vscode.window.showWarningMessage(vscode.l10n.t('This block no longer exists in the file.'));
+    await showNotice('warning', vscode.l10n.t('This block no longer exists in the file.'));
     return undefined;
   }
   return { document, block: match.block, start: match.start, end: match.end, file };

@@ -7,6 +7,7 @@ import type {
   PickOptions,
   PromptOptions,
 } from '../../dashboard/host/dashboardHost.ts';
+import { createInputBox } from './inputBox.ts';
 
 interface Item<Value> extends vscode.QuickPickItem {
   readonly value?: Value | undefined;
@@ -39,6 +40,7 @@ export async function pick<Value>(
   if (options.itemsForText !== undefined) {
     picker.onDidChangeValue((value) => {
       text = value.trim();
+      picker.ignoreFocusOut ||= text !== '';
       showItems();
     });
   }
@@ -79,7 +81,7 @@ export function pickMany<Value>(
 }
 
 export function input(options: InputOptions): Promise<string | undefined> {
-  const box = vscode.window.createInputBox();
+  const box = createInputBox();
   box.prompt = options.prompt;
   box.value = options.value ?? '';
   if (options.selection !== undefined) box.valueSelection = [options.selection.start, options.selection.end];

@@ -1,17 +1,12 @@
 /** The dialogs of `HostDialogs` in VS Code. The dashboard and the editor's commands share them. */
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { HostDialogs, Severity } from '../../dashboard/host/dashboardHost.ts';
+import type { HostDialogs } from '../../dashboard/host/dashboardHost.ts';
 import { openFile, saveFile } from './fileDialogs.ts';
 import { withProgress } from './progress.ts';
 import { input, pick, pickMany } from './quickInputs.ts';
+import { showMessage, showNotice } from './showNotice.ts';
 import { timeZoneOptions } from './timeZone.ts';
-
-const showMessage = {
-  info: 'showInformationMessage',
-  warning: 'showWarningMessage',
-  error: 'showErrorMessage',
-} as const satisfies Record<Severity, keyof typeof vscode.window>;
 
 export const vsCodeDialogs: HostDialogs = {
   l10n: createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions),
@@ -21,8 +16,7 @@ export const vsCodeDialogs: HostDialogs = {
       { modal: true, ...(detail && { detail }) },
       ...actions,
     ),
-  notify: async (severity, message, ...actions) =>
-    await vscode.window[showMessage[severity]](message, ...actions),
+  notify: showNotice,
   withProgress,
   pick,
   pickMany,

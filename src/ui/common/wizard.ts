@@ -18,13 +18,15 @@ export {
   type WizardStep,
 } from '../../dashboard/host/wizard.ts';
 
+import { createInputBox } from './inputBox.ts';
+
 interface EditorTextOptions extends TextPromptOptions {
   /** Hides the text, and keeps its leading and trailing spaces. */
   readonly password?: boolean;
 }
 
 export function promptText(options: EditorTextOptions, position: StepHeader): Promise<StepResult<string>> {
-  const input = vscode.window.createInputBox();
+  const input = createInputBox();
   configureInput(input, position);
   input.prompt = options.prompt;
   input.value = options.value;

@@ -6,13 +6,15 @@
 import * as vscode from 'vscode';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { Handlers } from '../commands/register.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 export function practiceCommands(practice: PracticePool) {
   return {
     async 'eddy.practice.kill'({ member }) {
       const name = member === undefined ? undefined : practice.findName(member);
       if (name !== undefined) return await practice.kill(name);
-      await vscode.window.showWarningMessage(
+      await showNotice(
+        'warning',
         vscode.l10n.t('This window did not start the consumer. Kill it where it runs.'),
       );
     },

@@ -22,6 +22,7 @@ import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock } from '../common/openBlock.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
@@ -89,7 +90,7 @@ export class Consumers implements vscode.Disposable {
     const topic = this.#topics.topic(plan.topic.text);
     const partitionError = checkPartitionsExist(plan.partitions, topic, vscode.l10n);
     if (partitionError !== undefined) {
-      await vscode.window.showErrorMessage(partitionError);
+      await showNotice('error', partitionError);
       return;
     }
     await this.#run(reference, plan, connection, topic !== undefined, scope?.variables);

@@ -27,7 +27,9 @@ import {
 import { checkClusterGuard } from '../../run/preconditions.ts';
 import { createRunVariables } from '../../run/variables.ts';
 import { parseDocument } from '../common/blocks.ts';
+import { showInputBox } from '../common/inputBox.ts';
 import type { OpenBlock } from '../common/openBlock.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 
@@ -125,7 +127,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   ): Promise<VariableScope | undefined> {
     const clusterError = checkClusterGuard(clusterAt(openedBlock.file, openedBlock), profile, vscode.l10n);
     if (clusterError !== undefined) {
-      void vscode.window.showErrorMessage(clusterError);
+      void showNotice('error', clusterError);
       return undefined;
     }
     const variables = await this.createVariables(openedBlock.document, profile, openedBlock);
@@ -134,11 +136,10 @@ export class WorkspaceEnvironments implements vscode.Disposable {
 
   /** Prompts for a secret and stores it. Empty input deletes the stored value. */
   async promptForSecret(environment: ClusterEnvironment, name: string): Promise<string | undefined> {
-    const value = await vscode.window.showInputBox({
+    const value = await showInputBox({
       title: vscode.l10n.t('Secret "{0}" for {1}', name, environment.cluster.name),
       prompt: vscode.l10n.t('Saved in the secret storage of VS Code. An empty value removes it.'),
       password: true,
-      ignoreFocusOut: true,
     });
     if (value === '') await this.#secrets.delete(secretKey(environment, name));
     else if (value !== undefined) await this.#secrets.store(secretKey(environment, name), value);
@@ -170,7 +171,7 @@ function secretKey({ path, cluster }: ClusterEnvironment, name: string): string 
 }
 
 async function showEnvironmentsError({ path = '', problems: [first = ''] }: Environments): Promise<void> {
-  if (await vscode.window.showErrorMessage(first, vscode.l10n.t('Open File'))) {
+  if (await showNotice('error', first, vscode.l10n.t('Open File'))) {
     await vscode.window.showTextDocument(vscode.Uri.file(path));
   }
 }

@@ -12,6 +12,7 @@ import { localizeProblem } from '../../run/formatRecord.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { type OpenBlock, revealProblem } from '../common/openBlock.ts';
+import { showNotice } from '../common/showNotice.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { registerSchemaCommand, registerSchemaTitle } from '../schemas/encoders.ts';
@@ -31,18 +32,18 @@ export class FailureNotifier {
   async show(failure: ClusterFailure, topic: string, retry: () => void): Promise<void> {
     switch (failure.remedy) {
       case 'none':
-        await vscode.window.showErrorMessage(failure.message);
+        await showNotice('error', failure.message);
         return;
       case 'cluster': {
         const open = vscode.l10n.t('Open Cluster Menu');
-        if ((await vscode.window.showErrorMessage(failure.message, open)) === open) {
+        if ((await showNotice('error', failure.message, open)) === open) {
           await runCommand('eddy.cluster.menu');
         }
         return;
       }
       case 'createTopic': {
         const create = vscode.l10n.t('Create Topic');
-        const choice = await vscode.window.showErrorMessage(failure.message, create);
+        const choice = await showNotice('error', failure.message, create);
         if (choice === create && (await this.createTopic(topic))) {
           retry();
         }
@@ -61,7 +62,7 @@ export class FailureNotifier {
   async showError(error: unknown, topic: string, retry: () => void): Promise<void> {
     const kafkaError = toKafkaError(error);
     const failure = describeKafkaError(kafkaError, topic, vscode.l10n);
-    if (kafkaError.name === 'CANCELLED') await vscode.window.showInformationMessage(failure.message);
+    if (kafkaError.name === 'CANCELLED') await showNotice('info', failure.message);
     else await this.show(failure, topic, retry);
   }
 
@@ -69,8 +70,7 @@ export class FailureNotifier {
   async showProblem(problem: KafkaFileProblem, block: OpenBlock<KafkaFileBlock>): Promise<void> {
     const goToLine = vscode.l10n.t('Go to Line');
     const message = localizeProblem(problem, vscode.l10n);
-    if ((await vscode.window.showErrorMessage(message, goToLine)) === goToLine)
-      await revealProblem(problem, block);
+    if ((await showNotice('error', message, goToLine)) === goToLine) await revealProblem(problem, block);
   }
 
   /**
@@ -79,8 +79,7 @@ export class FailureNotifier {
    */
   async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
     const actions = toRegister === undefined ? [] : [registerSchemaTitle(toRegister)];
-    if (await vscode.window.showErrorMessage(message, ...actions))
-      await runCommand(registerSchemaCommand, toRegister);
+    if (await showNotice('error', message, ...actions)) await runCommand(registerSchemaCommand, toRegister);
   }
 
   /**
@@ -95,7 +94,7 @@ export class FailureNotifier {
     await this.#topics.refresh(true);
     const nameError = this.#conventions.validateNewName(name, this.#topics.current);
     if (nameError !== undefined) {
-      await vscode.window.showErrorMessage(nameError);
+      await showNotice('error', nameError);
       return false;
     }
     try {
@@ -107,7 +106,7 @@ export class FailureNotifier {
       return true;
     } catch (error) {
       const { message }: KafkaError = toKafkaError(error);
-      await vscode.window.showErrorMessage(vscode.l10n.t('Could not create topic "{0}": {1}', name, message));
+      await showNotice('error', vscode.l10n.t('Could not create topic "{0}": {1}', name, message));
       return false;
     }
   }

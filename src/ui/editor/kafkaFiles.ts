@@ -6,6 +6,7 @@ import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { languageId } from '../common/blocks.ts';
+import { showInputBox } from '../common/inputBox.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -103,7 +104,7 @@ async function runBlock(
 }
 
 async function promptForCount(): Promise<number | undefined> {
-  const input = await vscode.window.showInputBox({
+  const input = await showInputBox({
     title: vscode.l10n.t('Publish messages'),
     prompt: vscode.l10n.t('Number of messages. Template values are generated for each message.'),
     value: '100',

@@ -49,6 +49,7 @@ async function showPicker(
   picker.items = existing;
   return await new Promise((resolve) => {
     picker.onDidChangeValue((value) => {
+      picker.ignoreFocusOut = value !== '';
       picker.items = [...existing, ...newItems(value.trim(), topics, conventions)];
     });
     picker.onDidAccept(() => {

@@ -14,6 +14,8 @@ import { splitJsonLines } from '../../messages/jsonDocument.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
+import { showInputBox } from '../common/inputBox.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -26,7 +28,8 @@ export async function produceSelection(
 ): Promise<void> {
   const editor = vscode.window.activeTextEditor;
   if (editor === undefined) {
-    await vscode.window.showInformationMessage(
+    await showNotice(
+      'info',
       vscode.l10n.t('Open a file, select the text to publish, and run the command again.'),
     );
     return;
@@ -45,7 +48,7 @@ export async function produceSelection(
   if (picked === undefined || (picked.isNew && !(await failures.createTopic(picked.topic)))) {
     return;
   }
-  const key = await vscode.window.showInputBox({
+  const key = await showInputBox({
     title: vscode.l10n.t('Publish to {0} on {1}', picked.topic, connection.service.profile.name),
     prompt: vscode.l10n.t(
       'Message key. Messages with the same key go to the same partition until partitions are added. Leave it empty for no key.',

@@ -30,6 +30,7 @@ import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess
 import { checkWritable } from '../commands/checkWritable.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -278,7 +279,7 @@ export class Producers implements vscode.Disposable {
     const topic = this.#topics.topic(name);
     const partitionError = checkPartitionsExist(plan.partition, topic, vscode.l10n);
     if (partitionError !== undefined) {
-      await vscode.window.showErrorMessage(partitionError);
+      await showNotice('error', partitionError);
       return false;
     }
     if (topic === undefined && this.#topics.isLoaded && this.#autoCreatesTopics() === false) {
@@ -299,8 +300,8 @@ export class Producers implements vscode.Disposable {
       await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, openedBlock);
     else if (schema !== undefined) await this.#failures.showSchemaFailure(schema);
     else if (error !== undefined) await this.#failures.showError(error, topic, retry);
-    else if (failure.isCancelled) await vscode.window.showInformationMessage(message);
-    else await vscode.window.showErrorMessage(message);
+    else if (failure.isCancelled) await showNotice('info', message);
+    else await showNotice('error', message);
   }
 
   /**
@@ -335,7 +336,7 @@ export class Producers implements vscode.Disposable {
         5000,
       );
       const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n);
-      if (warning !== undefined) void vscode.window.showWarningMessage(warning);
+      if (warning !== undefined) void showNotice('warning', warning);
       if (!this.#topics.current.includes(topic)) void this.#topics.refresh(true);
     }
     if (failure !== undefined) this.#appendLog(vscode.l10n.t('{0} failed: {1}', topic, failure.message));

@@ -22,6 +22,7 @@ import type { Handlers } from '../commands/register.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { spanToRange } from '../common/openBlock.ts';
+import { showNotice } from '../common/showNotice.ts';
 import {
   getBaseFolder,
   loadWorkspaceEncoder,
@@ -150,7 +151,7 @@ export class SchemaChecks
     if ((await this.#dependencies.clusters.ensureConnection()) === undefined) return;
     const { encoder, failure } = await this.#load(document, positionedBlock, schemaUse, Date.now());
     if (encoder !== undefined) await openEncoderSchema(encoder);
-    else if (failure !== undefined) void vscode.window.showErrorMessage(failure.message);
+    else if (failure !== undefined) void showNotice('error', failure.message);
   }
 
   async #check(document: vscode.TextDocument): Promise<void> {

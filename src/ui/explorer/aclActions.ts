@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { promptForAcl } from './aclWizard.ts';
 
 export function aclActions(clusters: WindowClusters) {
@@ -23,7 +24,7 @@ export function aclActions(clusters: WindowClusters) {
 
 async function notifyAclsDisabled(isEmbedded: boolean): Promise<void> {
   const message = vscode.l10n.t('This cluster does not check ACLs.');
-  if (!isEmbedded) return void vscode.window.showInformationMessage(message);
+  if (!isEmbedded) return void showNotice('info', message);
   const open = vscode.l10n.t('Open Settings');
   if ((await vscode.window.showInformationMessage(message, open)) === open)
     await vscode.commands.executeCommand('workbench.action.openSettings', 'eddy.cluster.authorizer');

@@ -6,6 +6,7 @@ import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
 import { commaList } from '../../sidebar/labels.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
 import type { TargetOf } from '../commands/targets.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
   const { admin } = target.service;
@@ -24,7 +25,7 @@ async function pickMoves(
   { service, topic, partition, l10n }: TargetOf<'cluster'>,
 ): Promise<readonly PartitionReassignmentInfo[]> {
   if (moves.length === 0) {
-    void vscode.window.showInformationMessage(l10n.t('No partition reassignments are in progress.'));
+    void showNotice('info', l10n.t('No partition reassignments are in progress.'));
     return [];
   }
   const items = moves.map((move) => ({

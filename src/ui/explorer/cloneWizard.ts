@@ -9,6 +9,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { addMessageCounts, messagesText, sumMessages, upperBound } from '../../sidebar/messageCounts.ts';
 import type { BorrowedService, ClusterAccess } from '../clusters/clusterAccess.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
 interface CloneSource {
@@ -27,7 +28,7 @@ export async function runCloneWizard(clusters: ClusterAccess, source: CloneSourc
   if (id === undefined) return;
   const target = await connectToTarget(clusters, source, id);
   if (target === undefined) {
-    void vscode.window.showWarningMessage(l10n.t('The embedded cluster is not running. Start it first.'));
+    void showNotice('warning', l10n.t('The embedded cluster is not running. Start it first.'));
     return;
   }
   try {
@@ -37,7 +38,7 @@ export async function runCloneWizard(clusters: ClusterAccess, source: CloneSourc
     const message = cancelled
       ? l10n.t('Stopped. Messages copied from {1} to {2}: {0}.', l10n.count(records), topic, name)
       : l10n.t('Messages copied to {1}: {0}.', l10n.count(records), name);
-    void vscode.window.showInformationMessage(message);
+    void showNotice('info', message);
   } finally {
     await target.close();
   }

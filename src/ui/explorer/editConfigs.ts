@@ -12,6 +12,7 @@ import {
   getInheritedValue,
 } from '../../project/deletingConfigs.ts';
 import type { ConfigOwner } from '../../sidebar/configOwner.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
 type ConfigItem = vscode.QuickPickItem & { readonly entry: ConfigEntry };
@@ -185,6 +186,6 @@ function firstSentence({ documentation = '' }: ConfigEntry): string {
 async function runAndShowError(work: () => Promise<void>): Promise<void> {
   await work().catch((error: unknown) => {
     const { name, message } = toKafkaError(error);
-    void vscode.window.showErrorMessage(`${name}: ${message}`);
+    void showNotice('error', `${message} (${name})`);
   });
 }

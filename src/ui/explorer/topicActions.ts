@@ -23,6 +23,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
@@ -74,8 +75,8 @@ export function topicActions(
 async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Promise<void> {
   const results = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
   const { text, isWarning } = electionSummary(results, l10n);
-  if (isWarning) void vscode.window.showWarningMessage(text);
-  else void vscode.window.showInformationMessage(text);
+  if (isWarning) void showNotice('warning', text);
+  else void showNotice('info', text);
 }
 
 async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<void> {
@@ -204,7 +205,7 @@ function notifyCommandLimitations(
           ),
         ]),
   ];
-  for (const message of messages) void vscode.window.showInformationMessage(message);
+  for (const message of messages) void showNotice('info', message);
 }
 
 async function openLine(file: string, line: number): Promise<void> {

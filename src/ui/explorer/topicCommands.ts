@@ -11,6 +11,7 @@ import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
+import { createInputBox } from '../common/inputBox.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { promptText } from '../common/wizard.ts';
@@ -55,7 +56,7 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
 /** The tree updates on every keystroke. Escape restores the previous filter. */
 async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): Promise<void> {
   const previousFilter = explorer.filter;
-  const input = vscode.window.createInputBox();
+  const input = createInputBox();
   input.title = l10n.t('Filter Topics and Groups');
   input.prompt = l10n.t('Enter parts of names, separated by spaces. Leave it empty to show all.');
   input.value = previousFilter;

@@ -5,6 +5,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { RecreatedTopicDetector } from '../../clusters/live/recreatedTopicDetector.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 export class TopicRecreationNotice implements vscode.Disposable {
   readonly #live: LiveCluster;
@@ -20,11 +21,12 @@ export class TopicRecreationNotice implements vscode.Disposable {
         if (live.cluster === undefined || ownTopics === undefined) return;
         const events = clusters.embedded?.events.events;
         for (const { topic, client } of this.#detector.detect(live.cluster.topics, ownTopics, events)) {
-          void vscode.window.showWarningMessage(
+          void showNotice(
+            'warning',
             client === undefined
               ? vscode.l10n.t('The topic {0} exists again, with another topic ID.', topic)
               : vscode.l10n.t(
-                  'The topic {0} was created again by client {1}. To delete it permanently, stop that client first.',
+                  'Client {1} recreated the topic {0}. To delete it permanently, stop that client first.',
                   topic,
                   client,
                 ),

@@ -6,6 +6,7 @@ import * as vscode from 'vscode';
 import { type BaselineUpdate, mayHideNames, updateBaseline } from '../../naming/baseline.ts';
 import { getVerdict } from '../../naming/check.ts';
 import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../naming/teamConfig.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { pickConvention } from './pickConvention.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { namingSection, readConvention } from './settings.ts';
@@ -41,7 +42,8 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
   const parsed = readTeamConfig(text, readConvention(folder.uri));
   if ('problems' in parsed) {
     await vscode.window.showTextDocument(file);
-    void vscode.window.showWarningMessage(
+    void showNotice(
+      'warning',
       vscode.l10n.t('Cannot read {0}. Fix the errors shown in the Problems panel first.', teamConfigPath),
     );
     return;
@@ -61,9 +63,7 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
   await writeWorkspaceText(file, update.text);
   await conventions.refresh(file);
   await vscode.window.showTextDocument(file);
-  void vscode.window.showInformationMessage(
-    baseline.size === 0 ? describeAdoption(update) : describeUpdate(update),
-  );
+  void showNotice('info', baseline.size === 0 ? describeAdoption(update) : describeUpdate(update));
 }
 
 function describeAdoption({ added }: BaselineUpdate): string {
@@ -129,9 +129,7 @@ function configurationTarget(
 async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
   const folders = vscode.workspace.workspaceFolders ?? [];
   if (folders.length === 0) {
-    void vscode.window.showInformationMessage(
-      vscode.l10n.t('Open a folder first. The naming convention is saved in it.'),
-    );
+    void showNotice('info', vscode.l10n.t('Open a folder first. The naming convention is saved in it.'));
   }
   return folders.length > 1 ? vscode.window.showWorkspaceFolderPick() : folders[0];
 }

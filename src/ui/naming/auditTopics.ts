@@ -13,6 +13,7 @@ import { formatAuditReport } from '../../naming/auditReport.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import type { Conventions } from './conventions.ts';
 
@@ -103,7 +104,8 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     const uri = argument instanceof vscode.Uri ? argument : vscode.window.activeTextEditor?.document.uri;
     const report = uri === undefined ? undefined : this.#reports.get(uri.path);
     if (report === undefined) {
-      void vscode.window.showInformationMessage(
+      void showNotice(
+        'info',
         vscode.l10n.t('This report is no longer available. Run Audit Topic Names again.'),
       );
       return;

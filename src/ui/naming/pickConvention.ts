@@ -7,6 +7,7 @@ import type { NameContext, NamingConvention } from '../../naming/convention.ts';
 import { setConvention } from '../../naming/setConvention.ts';
 import { minCoveredNames, suggestConvention } from '../../naming/suggestConvention.ts';
 import { formatTeamConfig } from '../../naming/teamConfig.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 /**
  * Returns the text of a new `.eddy/naming.json`, or undefined if the user cancels. The user is only prompted
@@ -23,7 +24,8 @@ export async function pickConvention(
     (name) => getVerdict(name, current, contextOf(name)) === 'conforming',
   ).length;
   if (proposal === undefined && names.length >= minCoveredNames && currentCount <= names.length / 2) {
-    void vscode.window.showInformationMessage(
+    void showNotice(
+      'info',
       vscode.l10n.t('The existing topic names have no common convention. Eddy uses {0}.', current.template),
     );
   }

@@ -4,6 +4,8 @@
  */
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../naming/validity.ts';
+import { showInputBox } from '../common/inputBox.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
 import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './topicOccurrences.ts';
@@ -30,7 +32,8 @@ export async function renameEverywhere(
   const matches = occurrences.filter((occurrence) => occurrence.name === oldName);
   const replaceableOccurrences = matches.filter(({ isVerbatim }) => isVerbatim);
   if (replaceableOccurrences.length === 0) {
-    void vscode.window.showInformationMessage(
+    void showNotice(
+      'info',
       vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName),
     );
     return;
@@ -47,15 +50,14 @@ export async function renameEverywhere(
   }
   // Refactor Preview does not preselect changes that need confirmation. If the user only clicked Apply,
   // nothing would change.
-  void vscode.window.showInformationMessage(
-    vscode.l10n.t('Select the changes in Refactor Preview, then select Apply.'),
-  );
+  void showNotice('info', vscode.l10n.t('Select the changes in Refactor Preview, then select Apply.'));
   await vscode.workspace.applyEdit(createRenameEdit(replaceableOccurrences, oldName, newName), {
     isRefactoring: true,
   });
   const skippedCount = matches.length - replaceableOccurrences.length;
   if (skippedCount > 0) {
-    void vscode.window.showWarningMessage(
+    void showNotice(
+      'warning',
       vscode.l10n.t(
         'References not changed: {0}. The code builds the name {1} from several parts.',
         skippedCount,
@@ -74,7 +76,7 @@ async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<s
   if (atCursor !== undefined) return atCursor.name;
   const names = [...new Set(occurrences.map(({ name }) => name))].sort();
   if (names.length === 0) {
-    void vscode.window.showInformationMessage(vscode.l10n.t('No topic names were found in this workspace.'));
+    void showNotice('info', vscode.l10n.t('No topic names were found in this workspace.'));
     return undefined;
   }
   return vscode.window.showQuickPick(names, {
@@ -88,7 +90,7 @@ async function promptForNewName(
   suggestion: string,
 ): Promise<string | undefined> {
   const { start, end } = findPlaceholder(suggestion) ?? { start: 0, end: suggestion.length };
-  return vscode.window.showInputBox({
+  return showInputBox({
     title: vscode.l10n.t('Rename {0} everywhere', oldName),
     prompt: vscode.l10n.t(
       'This changes the name in your files only. The topic in Kafka is not renamed, and its messages are not moved.',

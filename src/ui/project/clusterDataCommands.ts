@@ -3,7 +3,9 @@ import * as vscode from 'vscode';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { showInputBox } from '../common/inputBox.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { confirm } from './confirm.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
 import { findSnapshot, type SnapshotStore } from './snapshotStore.ts';
@@ -14,7 +16,8 @@ export function clusterDataCommands(clusters: WindowClusters, store: SnapshotSto
   const embeddedOnly =
     (run: (clusters: WindowClusters, store: SnapshotStore) => Promise<void>) => async () => {
       if (clusters.embedded !== undefined) return await run(clusters, store);
-      void vscode.window.showWarningMessage(
+      void showNotice(
+        'warning',
         vscode.l10n.t(
           'This command needs the embedded cluster of this window. Start it and select it first.',
         ),
@@ -41,7 +44,7 @@ async function reset({ local }: WindowClusters): Promise<void> {
 
 async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
   const snapshots = await store.list();
-  const name = await vscode.window.showInputBox({
+  const name = await showInputBox({
     title: vscode.l10n.t('Save Snapshot'),
     prompt: vscode.l10n.t('Snapshot name'),
     validateInput: (text) => store.validateName(text, snapshots),
@@ -67,7 +70,8 @@ async function restoreSnapshot({ local }: WindowClusters, store: SnapshotStore):
   );
   if (!(await confirm(question, detail, vscode.l10n.t('Restore')))) return;
   await withViewProgress(() => local.restoreSnapshot(snapshot.path));
-  void vscode.window.showInformationMessage(
+  void showNotice(
+    'info',
     vscode.l10n.t(
       'Restored snapshot "{0}". Restart connected applications, because their offsets and schema IDs belong to the replaced data.',
       snapshot.name,

@@ -5,6 +5,7 @@ import type { ImportReport } from '../../project/compose/describeImport.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { confirm } from './confirm.ts';
 import { pickCodeTopics } from './pickCodeTopics.ts';
@@ -63,7 +64,8 @@ function toComposeFile(resource: unknown): ComposeFile | undefined {
 async function pickComposeFile(): Promise<ComposeFile | undefined> {
   const files = await withViewProgress(listComposeFiles);
   if (files.length === 0)
-    void vscode.window.showInformationMessage(
+    void showNotice(
+      'info',
       vscode.l10n.t(
         'Found no Compose file with Kafka. To import a file in a deeper folder, use its context menu in the Explorer.',
       ),
@@ -94,8 +96,7 @@ function confirmReplace(paths: readonly string[]): Promise<boolean> {
 const joinSentences = (sentences: readonly string[]) => sentences.join(' ').replaceAll('](', '] (');
 
 async function notifyImported({ summary, instructions, command }: ImportReport): Promise<void> {
-  if (command === undefined)
-    return void vscode.window.showInformationMessage(joinSentences([summary, ...instructions]));
+  if (command === undefined) return void showNotice('info', joinSentences([summary, ...instructions]));
   const message = joinSentences([
     summary,
     ...instructions,
@@ -125,7 +126,7 @@ async function startCluster(clusters: WindowClusters, folder: vscode.WorkspaceFo
       usedFolder.name,
       folder.name,
     );
-    return void vscode.window.showWarningMessage(message);
+    return void showNotice('warning', message);
   }
   await clusters.select('embedded');
   // A cluster that already has data shows the imported file as pending changes.

@@ -4,6 +4,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { withDelayedProgress } from '../../dashboard/host/progress.ts';
 import type { ClusterFile } from '../../project/clusterFile.ts';
 import type { CodeTopics } from '../../project/compose/findCodeTopics.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
@@ -22,7 +23,7 @@ export async function pickCodeTopics(
   };
   const { findCodeTopics, configChecks } = await import('../../host/projectBundle.ts');
   const { topics, notes } = findCodeTopics(code, content, configChecks.topic, vscode.l10n);
-  if (notes.length > 0) void vscode.window.showInformationMessage(notes.join(' '));
+  if (notes.length > 0) void showNotice('info', notes.join(' '));
   if (topics.size === 0) return topics;
   const items = [...topics].map(([label, topic]) => ({
     label,
@@ -49,7 +50,8 @@ function scanFolder(names: WorkspaceNames, folder: vscode.WorkspaceFolder): Prom
         await names.scan(folder, { signal, progress: () => {} });
       } catch (error) {
         if (signal.aborted) return;
-        void vscode.window.showWarningMessage(
+        void showNotice(
+          'warning',
           vscode.l10n.t('The code could not be searched for topics: {0}', errorMessage(error)),
         );
       }

@@ -6,6 +6,7 @@ import type { TargetCluster } from '../../project/clusterPlan.ts';
 import type { ClusterDescription } from '../../project/describeAsClusterFile.ts';
 import { mergeDescription } from '../../project/mergeDescription.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
 
 const maxListedFiles = 5;
@@ -28,7 +29,8 @@ export async function saveClusterAsFile(cluster: TargetCluster): Promise<void> {
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
   await showClusterFile(folder);
   const { topics = {}, schemas = {} } = description.content;
-  void vscode.window.showInformationMessage(
+  void showNotice(
+    'info',
     vscode.l10n.t(
       'Saved {0} (topics: {1}, schemas: {2}). Messages, broker configs, users, and ACLs were not copied.',
       clusterFilePath,

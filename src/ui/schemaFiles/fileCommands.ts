@@ -11,6 +11,7 @@ import type { SchemaSource } from '../../schema/schema.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { describeStatus, type TopicNameCheck } from './annotations.ts';
@@ -137,7 +138,7 @@ async function promptForSubject(
 
 function showResult({ document, status }: CheckedFile): void {
   if (status.state === 'incompatible') void offerToShowProblems(document, describeStatus(status));
-  else void vscode.window.showInformationMessage(describeStatus(status));
+  else void showNotice('info', describeStatus(status));
 }
 
 async function offerToShowProblems({ uri }: vscode.TextDocument, message: string): Promise<void> {

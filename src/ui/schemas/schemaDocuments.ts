@@ -6,6 +6,7 @@ import * as vscode from 'vscode';
 import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { schemaFileName } from '../../client/schemas/schemaNames.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { findSchema, type SchemaSelector, type SubjectSelector, toSchemaSelector } from './findSchema.ts';
 
 const scheme = 'eddy-schema';
@@ -55,9 +56,7 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
       compareWith === 'previous' ? candidate < version : candidate !== version,
     );
     if (otherVersions.length === 0)
-      return void vscode.window.showInformationMessage(
-        vscode.l10n.t('{0} has no other version to compare with.', subject),
-      );
+      return void showNotice('info', vscode.l10n.t('{0} has no other version to compare with.', subject));
     const otherVersion =
       compareWith === 'previous' || otherVersions.length === 1
         ? otherVersions[0]

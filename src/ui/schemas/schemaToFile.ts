@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { createKafkaBlocks, schemaFileName, topicForSubject } from '../../client/schemas/schemaNames.ts';
 import { languageId } from '../common/blocks.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { findVersion, type SubjectSelector } from './findSchema.ts';
 import { formatRegisteredSchema } from './schemaDocuments.ts';
 
@@ -19,7 +20,8 @@ export async function saveSchema(registry: RegistryAdmin, selector: SubjectSelec
   await vscode.window.showTextDocument(uri);
   const subjects = schema.references.map(({ subject }) => subject).join(', ');
   if (subjects !== '')
-    void vscode.window.showInformationMessage(
+    void showNotice(
+      'info',
       vscode.l10n.t('The schema refers to other subjects. Save them too: {0}', subjects),
     );
 }

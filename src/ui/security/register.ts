@@ -15,6 +15,7 @@ import { usesSasl } from '../../connection/savedCluster.ts';
 import { clusterSection } from '../clusters/settings.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
+import { showInputBox } from '../common/inputBox.ts';
 import { ClientSetups } from './clientSetups.ts';
 import type { KeyStore } from './keyStore.ts';
 
@@ -113,7 +114,7 @@ async function promptForPassword(keys: KeyStore, requestedUser: string | undefin
   const user = requestedUser ?? (await vscode.window.showQuickPick([...users], { title }));
   if (user === undefined) return false;
   const prompt = vscode.l10n.t('Password of {0} (saved in VS Code secret storage)', user);
-  const password = await vscode.window.showInputBox({ title, prompt, password: true });
+  const password = await showInputBox({ title, prompt, password: true });
   if (password === undefined || password === '') return false;
   await keys.setPassword(user, password);
   return true;

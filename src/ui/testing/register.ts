@@ -3,6 +3,7 @@
 import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
+import { showNotice } from '../common/showNotice.ts';
 import type { KafkaFileDependencies } from '../editor/dependencies.ts';
 import type { WorkspaceEnvironments } from '../editor/environments.ts';
 import { Debugging } from './debugging.ts';
@@ -34,7 +35,7 @@ export function registerTesting(
         ? await vscode.workspace.openTextDocument(uri)
         : vscode.window.activeTextEditor?.document;
     if (document === undefined || !isKafkaFile(document)) {
-      void vscode.window.showInformationMessage(l10n.t('Open a .kafka file first.'));
+      void showNotice('info', l10n.t('Open a .kafka file first.'));
       return;
     }
     const item = tree.show(document.uri, parseDocument(document));

@@ -30,7 +30,10 @@ export function planTopicCreation(
   if (unreadable) return { reason: l10n.t('Eddy cannot read the values at {0}.', locate(unreadable)) };
   const values = getValues(first);
   const other = named.find((topic) => JSON.stringify(getValues(topic)) !== JSON.stringify(values));
-  if (other) return { reason: l10n.t('{0} and {1} declare different values.', locate(first), locate(other)) };
+  if (other)
+    return {
+      reason: l10n.t('{0} and {1} declare different values.', locate(first, other), locate(other, first)),
+    };
   if (named.every(({ isConditional }) => isConditional))
     return {
       reason: l10n.t('The declaration at {0} depends on a filter, a profile or a setting.', locate(first)),
@@ -56,6 +59,9 @@ function getValues({ partitions, replicas, configs }: DeclaredTopic): TopicValue
   return values;
 }
 
-function locate({ path, line }: DeclaredTopic): string {
-  return `${path}:${line + 1}`;
+/** Returns the file name and line. It includes the folders only if `other` is another file with that name. */
+function locate({ path, line }: DeclaredTopic, other?: DeclaredTopic): string {
+  const fileName = path.slice(path.lastIndexOf('/') + 1);
+  const isAmbiguous = other !== undefined && other.path !== path && `/${other.path}`.endsWith(`/${fileName}`);
+  return `${isAmbiguous ? path : fileName}:${line + 1}`;
 }

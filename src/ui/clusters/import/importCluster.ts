@@ -27,6 +27,8 @@ import type { ClientSettings, ConfigFile } from '../../../connection/import/sett
 import { hasSpringKafkaSettings } from '../../../connection/import/springConfig.ts';
 import { YamlSyntaxError } from '../../../connection/import/yamlFile.ts';
 import type { SavedCluster } from '../../../connection/savedCluster.ts';
+import { showInputBox } from '../../common/inputBox.ts';
+import { showNotice } from '../../common/showNotice.ts';
 import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
 import { showFileMessage } from './showFileMessage.ts';
 
@@ -68,7 +70,7 @@ export async function importFromFile(
   const messages = notes.map((note) => formatImportNote(note, l10n, noteLocation(note, candidate)));
   for (const sentence of messages) log.info(`${file}: ${sentence}`);
   const isFullyImported = notes.every(({ kind }) => kind === 'notConnection');
-  if (isFullyImported) for (const sentence of messages) void vscode.window.showInformationMessage(sentence);
+  if (isFullyImported) for (const sentence of messages) void showNotice('info', sentence);
   else if (!(await confirmNotes(file, messages))) return undefined;
   return { saved: { ...defaults, ...connection, name }, secrets, stored: new Set() };
 }
@@ -96,7 +98,7 @@ async function openOrNotify(
     const location = error instanceof YamlSyntaxError ? error : { file, line: 1 };
     const message = vscode.l10n.t('Cannot read {0}: {1}', location.file, reason);
     if (location.file === file) void showFileMessage('error', message, { uri, line: location.line });
-    else void vscode.window.showErrorMessage(message);
+    else void showNotice('error', message);
   }
   return undefined;
 }
@@ -192,7 +194,7 @@ async function fillPlaceholders(
     );
     const missingPlaceholder = resolved.missing.find(({ key }) => isConnectionKey(key) || isRegistryKey(key));
     if (missingPlaceholder === undefined) return resolved.settings;
-    const value = await vscode.window.showInputBox({
+    const value = await showInputBox({
       title: l10n.t('Import Cluster'),
       prompt: l10n.t(
         '{1} uses {0}, which is not defined in the file or the environment.',
@@ -203,7 +205,6 @@ async function fillPlaceholders(
       password:
         secretSettingPattern.test(missingPlaceholder.key) ||
         secretSettingPattern.test(missingPlaceholder.name),
-      ignoreFocusOut: true,
     });
     if (value === undefined) return undefined;
     enteredValues.set(missingPlaceholder.name, value);

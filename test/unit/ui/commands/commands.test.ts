@@ -98,14 +98,14 @@ describe('commands of the extension', () => {
   it("runs a command of the view's title bar without a row", async () => {
     selectCluster({ metadata: () => Promise.reject(localError('NETWORK', 'No broker is reachable.')) });
     await commands.executeCommand('eddy.topic.create', undefined, undefined);
-    assert.deepEqual(user.messages, ['error: NETWORK: No broker is reachable.']);
+    assert.deepEqual(user.messages, ['error: No broker is reachable. (NETWORK)']);
   });
 
   it('shows the error of a handler, and still refreshes', async () => {
     const refresh = mock.method(Explorer.prototype, 'refresh', async () => {});
     selectCluster({ describeGroup: () => Promise.reject(localError('NETWORK', 'No coordinator.')) });
     await commands.executeCommand('eddy.group.delete', { group: 'billing' });
-    assert.deepEqual(user.messages, ['error: NETWORK: No coordinator.']);
+    assert.deepEqual(user.messages, ['error: No coordinator. (NETWORK)']);
     assert.equal(refresh.mock.callCount(), 1);
   });
 
@@ -118,7 +118,7 @@ describe('commands of the extension', () => {
   it('shows an error that occurs while the topics are listed for the prompt', async () => {
     selectCluster({ metadata: () => Promise.reject(localError('NETWORK', 'No broker is reachable.')) });
     await commands.executeCommand('eddy.topic.addPartitions');
-    assert.deepEqual(user.messages, ['error: NETWORK: No broker is reachable.']);
+    assert.deepEqual(user.messages, ['error: No broker is reachable. (NETWORK)']);
   });
 
   for (const name of ['addPartitions', 'deleteRecords', 'publishFile']) {
