@@ -40,3 +40,18 @@ export function nearestFiles<File extends { readonly path: string }>(
   const maxDepth = depths.reduce((a, b) => Math.max(a, b));
   return files.filter((_, index) => depths[index] === maxDepth);
 }
+
+/**
+ * Returns the file name for a message. If one of `others` has the same name, the result starts with the first
+ * folder that distinguishes the file, as in `billing/…/Listener.java`.
+ */
+export function shortenPath(path: string, others: readonly string[]): string {
+  const folders = path.split('/');
+  const name = folders.pop() ?? path;
+  const sameNamed = others.filter((other) => other !== path && `/${other}`.endsWith(`/${name}`));
+  if (sameNamed.length === 0) return name;
+  const otherFolders = new Set(sameNamed.flatMap((other) => other.split('/')));
+  const folder = folders.find((candidate) => !otherFolders.has(candidate));
+  if (folder === undefined) return path;
+  return folder === folders.at(-1) ? `${folder}/${name}` : `${folder}/…/${name}`;
+}

@@ -78,7 +78,7 @@ function renderEntry(send: PublishResult, numbers: NumberFormatter): TemplateRes
         : html`<span title=${l10n.t('In-sync replicas when the message was published (lowest value of all partitions)')}>${replicas}</span>`
     }<span>${formatSendDuration(send, numbers)}</span></span>
     ${renderFileCounts(send, numbers)}
-    ${send.warnings?.map((warning) => html`<span class="difference cut" title=${warning}>${warning}</span>`)}
+    ${send.warnings?.map((warning) => html`<span class="difference">${warning}</span>`)}
     ${renderGroupProgress(send, numbers)}
   </div>`;
 }

@@ -7,7 +7,14 @@ import { checkValue, unknownFieldTemplate } from './checkValue.ts';
 import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import type { ShapeFix, ShapeWarning } from './compareShape.ts';
 import type { DeclaredPart, DeclaredPayload } from './declaredPayload.ts';
-import { acceptsTypeId, getFileName, listRejecters, selectReceivers, typeIdHeader } from './listeners.ts';
+import {
+  acceptsTypeId,
+  getDistinctFileName,
+  getFileName,
+  listRejecters,
+  selectReceivers,
+  typeIdHeader,
+} from './listeners.ts';
 import { createPartText } from './sampleKey.ts';
 import { describeMissingHandler } from './sampleNotes.ts';
 
@@ -32,7 +39,7 @@ export function checkPayload(
   const type = findMessageType(message, listCodeTypes(payloads));
   const own = type?.payloads ?? payloads;
   const results = selectReceivers(payloads, own).map((types) =>
-    selectClosest(types, (payload) => [...checkParts(message, payload), ...checkOwnValue(payload)]),
+    selectClosest(types, (payload) => [...checkParts(message, payload, payloads), ...checkOwnValue(payload)]),
   );
   const hasFields = ({ value: schema }: DeclaredPayload): boolean =>
     (schema?.properties ?? schema?.items ?? schema?.anyOf) !== undefined;
@@ -75,7 +82,11 @@ function selectClosest(
     .reduce((best, next) => (next.warnings.length < best.warnings.length ? next : best));
 }
 
-function checkParts({ key, headers = [] }: MessageToSend, payload: DeclaredPayload): readonly ShapeWarning[] {
+function checkParts(
+  { key, headers = [] }: MessageToSend,
+  payload: DeclaredPayload,
+  payloads: readonly DeclaredPayload[],
+): readonly ShapeWarning[] {
   const warnings: ShapeWarning[] = [];
   const listener = getFileName(payload);
   if (key === undefined && payload.key?.isRequired) {
@@ -105,7 +116,11 @@ function checkParts({ key, headers = [] }: MessageToSend, payload: DeclaredPaylo
     reportMissing(typeIdHeader, fix);
   } else if (typeId !== undefined && !acceptsTypeId(payload, decodeUtf8(typeId))) {
     const template = '{0} needs a different __TypeId__: {1}.';
-    warnings.push({ field: 'headers', template, values: [payload.site.path, needed ?? ''] });
+    warnings.push({
+      field: 'headers',
+      template,
+      values: [getDistinctFileName(payload, payloads), needed ?? ''],
+    });
   }
   return warnings;
 }

@@ -1,5 +1,6 @@
 /** Queries on the declared payloads of a topic, which the sample and the check share. */
 import { addTo } from '../../base/multimap.ts';
+import { shortenPath } from '../../base/projectPaths.ts';
 import type { CodeLocation, DeclaredPayload, PayloadSchema } from './declaredPayload.ts';
 
 /** The header in which Spring's JSON serializer names the class of the value. */
@@ -115,4 +116,10 @@ export function acceptsTypeId({ typeId }: DeclaredPayload, value: string): boole
 
 export function getFileName({ site }: { readonly site: CodeLocation }): string {
   return site.path.slice(site.path.lastIndexOf('/') + 1);
+}
+
+/** Returns a file name that distinguishes the payload's file from those of `payloads`. */
+export function getDistinctFileName({ site }: DeclaredPayload, payloads: readonly DeclaredPayload[]): string {
+  const paths = payloads.map((payload) => payload.site.path);
+  return shortenPath(site.path, paths);
 }

@@ -4,7 +4,7 @@ import type { CodeType } from './codeTypes.ts';
 import type { ShapeText } from './compareShape.ts';
 import type { DeclaredPayload, PayloadGap, PayloadSchema, TopicPayloads } from './declaredPayload.ts';
 import { findEmptyParts } from './findEmptyParts.ts';
-import { acceptsTypeId, getFileName, listRejecters } from './listeners.ts';
+import { acceptsTypeId, getDistinctFileName, getFileName, listRejecters } from './listeners.ts';
 
 const maxNotesPerKind = 5;
 
@@ -22,11 +22,12 @@ export function describeSample(
 } {
   const own = type?.payloads ?? found.payloads;
   const rejecters = listRejecters(found.payloads, own);
+  const nameFile = (receiver: DeclaredPayload): string => getDistinctFileName(receiver, found.payloads);
   const notes = [
     rejecters.map((handler) => describeMissingHandler(handler, type?.name ?? '')),
-    receivers.flatMap(describeUnknownKeyAndHeaders),
-    receivers.flatMap((receiver) => describeOtherType(receiver, source)),
-    receivers.flatMap((receiver) => describeOtherTypeId(receiver, typeId)),
+    receivers.flatMap((receiver) => describeUnknownKeyAndHeaders(receiver, nameFile(receiver))),
+    receivers.flatMap((receiver) => describeOtherType(receiver, nameFile(receiver), source)),
+    receivers.flatMap((receiver) => describeOtherTypeId(receiver, nameFile(receiver), typeId)),
   ].flatMap((ofKind) => ofKind.slice(0, maxNotesPerKind));
   if (source !== undefined) notes.unshift(...describeUnknownParts(source));
   if (
@@ -42,7 +43,9 @@ export function describeSample(
   }
   const unsatisfied = receivers.filter(
     (receiver) =>
-      describeOtherType(receiver, source).length + describeOtherTypeId(receiver, typeId).length > 0,
+      describeOtherType(receiver, nameFile(receiver), source).length +
+        describeOtherTypeId(receiver, nameFile(receiver), typeId).length >
+      0,
   );
   return {
     label: describeSource({ ...found, payloads: own }, source),
@@ -68,7 +71,7 @@ function describeUnknownParts({ value = {}, gaps, typeName }: DeclaredPayload): 
   return notes;
 }
 
-function describeUnknownKeyAndHeaders({ key, headers, site }: DeclaredPayload): readonly ShapeText[] {
+function describeUnknownKeyAndHeaders({ key, headers }: DeclaredPayload, file: string): readonly ShapeText[] {
   const notes = headers
     .filter(({ isRequired, schema }) => isRequired && schema['x-unknown'])
     .map(({ name }) => ({
@@ -78,7 +81,7 @@ function describeUnknownKeyAndHeaders({ key, headers, site }: DeclaredPayload): 
   if (key?.isRequired && key.schema['x-unknown'])
     notes.push({
       template: 'The key is a placeholder, because its type in {0} is unknown.',
-      values: [site.path],
+      values: [file],
     });
   return notes;
 }
@@ -132,10 +135,11 @@ function describeGap({ field, typeName, reason }: PayloadGap): ShapeText {
 /** A listener that reads only some of the source's fields needs no note. */
 function describeOtherType(
   receiver: DeclaredPayload,
+  file: string,
   source: DeclaredPayload | undefined,
 ): readonly ShapeText[] {
   if (source === undefined || receiver === source) return [];
-  const values = [receiver.site.path, receiver.typeName];
+  const values = [file, receiver.typeName];
   if (receiver.value === undefined)
     return [{ template: '{0} reads {1}, which is declared outside the workspace.', values }];
   const missing = listOtherFields(receiver.value, source.value ?? {}, '');
@@ -168,11 +172,14 @@ function acceptsType({ type, enum: symbols }: PayloadSchema, given: PayloadSchem
   return type === given.type || (type === 'number' && given.type === 'integer');
 }
 
-function describeOtherTypeId(receiver: DeclaredPayload, typeId: string | undefined): readonly ShapeText[] {
-  const { path } = receiver.site;
+function describeOtherTypeId(
+  receiver: DeclaredPayload,
+  file: string,
+  typeId: string | undefined,
+): readonly ShapeText[] {
   const [needed] = receiver.typeId?.values ?? [];
   if (needed === undefined && receiver.typeId?.isRequired && typeId === undefined)
-    return [{ template: '{0} needs the header __TypeId__, but its value is unknown.', values: [path] }];
+    return [{ template: '{0} needs the header __TypeId__, but its value is unknown.', values: [file] }];
   if (needed === undefined || typeId === undefined || acceptsTypeId(receiver, typeId)) return [];
-  return [{ template: '{0} needs a different __TypeId__: {1}.', values: [path, needed] }];
+  return [{ template: '{0} needs a different __TypeId__: {1}.', values: [file, needed] }];
 }

@@ -1,5 +1,6 @@
 /** Decides how Eddy creates a topic. A wrong topic is worse than none: applications keep it. */
 import type { Localizer } from '../../base/localizer.ts';
+import { shortenPath } from '../../base/projectPaths.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 
 /** A field is absent if the code does not set it. */
@@ -16,6 +17,8 @@ export function planTopicCreation(
   brokerCount: number,
   l10n: Localizer,
 ): Readonly<TopicValues> | { readonly reason: string } {
+  const paths = declaredTopics.map(({ path }) => path);
+  const locate = ({ path, line }: DeclaredTopic): string => `${shortenPath(path, paths)}:${line + 1}`;
   const named = declaredTopics.filter((topic) => topic.name === name);
   const [first] = named;
   if (first === undefined) {
@@ -32,7 +35,7 @@ export function planTopicCreation(
   const other = named.find((topic) => JSON.stringify(getValues(topic)) !== JSON.stringify(values));
   if (other)
     return {
-      reason: l10n.t('{0} and {1} declare different values.', locate(first, other), locate(other, first)),
+      reason: l10n.t('{0} and {1} declare different values.', locate(first), locate(other)),
     };
   if (named.every(({ isConditional }) => isConditional))
     return {
@@ -57,11 +60,4 @@ function getValues({ partitions, replicas, configs }: DeclaredTopic): TopicValue
   if (configs && configs.kind !== 'unknown')
     values.configs = Object.fromEntries(Object.entries(configs.value).sort());
   return values;
-}
-
-/** Returns the file name and line. It includes the folders only if `other` is another file with that name. */
-function locate({ path, line }: DeclaredTopic, other?: DeclaredTopic): string {
-  const fileName = path.slice(path.lastIndexOf('/') + 1);
-  const isAmbiguous = other !== undefined && other.path !== path && `/${other.path}`.endsWith(`/${fileName}`);
-  return `${isAmbiguous ? path : fileName}:${line + 1}`;
 }

@@ -133,7 +133,7 @@ describe('the source of a sample', () => {
     const payloads = [narrow, listener('Billing.java', order)];
     assert.equal(sample(payloads, 1, 'src/Audit.java').source, narrow);
     assert.deepEqual(sample(payloads).notes.map(toText), [
-      'src/Audit.java reads Entry, which has other fields: actor.',
+      'Audit.java reads Entry, which has other fields: actor.',
     ]);
   });
 
