@@ -83,6 +83,7 @@ describe('the Flow view', function () {
     await row(/^Needs attention: audit .*skipped existing messages · caught up/).waitFor({ timeout: 30_000 });
     await headline(/audit: skipped existing messages/).waitFor();
     await capture(page, 'flow-problem');
+    await assertAccessible(page, 'Flow with problems');
   });
 
   it('replaces the picture with the tables in a narrow window', async () => {

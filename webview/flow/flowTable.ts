@@ -77,7 +77,12 @@ export class FlowTable<Row extends FlowRow> {
 
 /** Renders a link in a cell. `name` is its accessible name, if its text is the same in many rows. */
 export function renderLink(text: string, onPress: () => void, name?: string): TemplateResult {
-  return html`<button type="button" class="link" title=${name ?? text} aria-label=${name ?? nothing} @click=${onPress}>${text}</button>`;
+  return html`<button type="button" class="link" title=${name ?? text} aria-label=${name ?? nothing} @click=${onPress}>${renderBreakable(text)}</button>`;
+}
+
+/** Lets a name wrap after its dots and underscores. Browsers already wrap after a hyphen. */
+export function renderBreakable(name: string): readonly (TemplateResult | string)[] {
+  return name.split(/(?<=[._])/).map((part, index) => (index === 0 ? part : html`<wbr />${part}`));
 }
 
 /** Renders a column's name for a narrow window, which has no visible header. */

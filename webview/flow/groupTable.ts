@@ -11,7 +11,7 @@ import { describeReadingStatus } from './describeState.ts';
 import { canOpenCode, openCode, openGroup, openMessages } from './flowActions.ts';
 import { type GroupRow, isWorking, listDeadLetters } from './flowRows.ts';
 import * as state from './flowState.ts';
-import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
+import { FlowTable, renderBreakable, renderCellLabel, renderLink } from './flowTable.ts';
 import {
   renderAssignButton,
   renderFoldedTopic,
@@ -58,7 +58,7 @@ function renderService({ service, reading }: GroupRow): TemplateResult {
     return html`<span class="muted cut" title=${l10n.t('No service in the workspace matches this group.')}>${l10n.t('not matched')}</span>`;
   }
   const match = service.groups.find(({ id }) => id === reading.groupId)?.match;
-  return html`<span class="cut" title=${service.name}>${service.name}</span>${renderMatch(match)}`;
+  return html`<span class="flow-name">${renderBreakable(service.name)}</span>${renderMatch(match)}`;
 }
 
 function renderStatus({ reading, topic }: GroupRow): TemplateResult {

@@ -25,7 +25,7 @@ import {
 } from './flowActions.ts';
 import type { Neighbour, NodeRow } from './flowRows.ts';
 import * as state from './flowState.ts';
-import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
+import { FlowTable, renderBreakable, renderCellLabel, renderLink } from './flowTable.ts';
 import {
   renderAssignButton,
   renderFoldedTopic,
@@ -80,7 +80,7 @@ function renderService(row: NodeRow<ServiceNode>): TemplateResult {
   const codeLink = canOpenCode(node)
     ? renderLink(goToCode, () => openCode(id), `${goToCode}: ${name}`)
     : nothing;
-  return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}<span class="cut" title=${name}>${name}</span></span>
+  return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}<span class="flow-name">${renderBreakable(name)}</span></span>
     <span role="cell" class="sentence">${describeService(node)}${inferred}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Publishes to'), l10n.t('Reads from'))}
     <span role="cell" class="actions">${codeLink}${renderAssignButton(node)}</span>`;
@@ -92,7 +92,7 @@ function renderTopic(row: NodeRow<TopicNode>): TemplateResult {
   const title =
     node.state === 'exists'
       ? renderLink(name, () => openMessages(name))
-      : html`<span class="cut" title=${name}>${name}</span>`;
+      : html`<span class="flow-name">${renderBreakable(name)}</span>`;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}${title}</span>
     <span role="cell" class="sentence">${renderStaleTime(node.facts?.staleAt)}${renderOutage(node)}${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderLatestReason(name)}${renderFoldedTopics(node)}</span>
     ${renderFacts(node)}
@@ -182,10 +182,11 @@ function renderNeighbour(
   marksUnseen: boolean,
 ): TemplateResult {
   if (isInferred && direction !== 'unknown')
-    return html`<span>${name} ${renderInference(explainInferredEdge())} </span>`;
-  if (direction !== 'unknown' && (isSeen || !marksUnseen)) return html`<span>${name} </span>`;
+    return html`<span>${renderBreakable(name)} ${renderInference(explainInferredEdge())} </span>`;
+  if (direction !== 'unknown' && (isSeen || !marksUnseen))
+    return html`<span>${renderBreakable(name)} </span>`;
   const note = direction === 'unknown' ? l10n.t('may publish or read') : l10n.t('not seen');
-  return html`<span>${name} <span class="muted">(${note})</span> </span>`;
+  return html`<span>${renderBreakable(name)} <span class="muted">(${note})</span> </span>`;
 }
 
 function renderUnresolvedUses(

@@ -127,8 +127,7 @@ function summarizeService(service: ServiceNode): string {
 }
 
 /** Returns at least one fact. The most important one is first. */
-function listServiceFacts({ origin, state, consumerCount, publishRate = 0, isEddy }: ServiceNode): string[] {
-  if (isEddy && origin === 'client') return [l10n.t('your messages')];
+function listServiceFacts({ origin, state, consumerCount, publishRate = 0 }: ServiceNode): string[] {
   const facts: string[] = [];
   if (state === 'notRunning') facts.push(l10n.t('not running'));
   if (origin !== 'code') facts.push(l10n.t('not matched'));

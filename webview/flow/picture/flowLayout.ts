@@ -1,6 +1,7 @@
 /** The input and the result of the layout. Lengths are CSS pixels before the picture is scaled. */
 
-export const nodeHeight = 48;
+/** A node has room for two lines of its name, and one line below. */
+export const nodeHeight = 56;
 /** The space that is reserved for the label of an arrow, regardless of its current text. */
 export const labelSize = { width: 104, height: 42 } as const;
 
@@ -44,9 +45,14 @@ export interface EdgeRoute {
   readonly label: Point | undefined;
 }
 
-export interface FlowLayout {
+export interface Size {
   readonly width: number;
   readonly height: number;
+}
+
+export interface FlowLayout extends Size {
   readonly nodes: ReadonlyMap<string, NodeBox>;
   readonly edges: ReadonlyMap<string, EdgeRoute>;
+  /** The same graph in fewer columns, from the most columns to the fewest. */
+  readonly foldedLayouts?: readonly FlowLayout[];
 }

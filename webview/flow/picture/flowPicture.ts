@@ -10,23 +10,30 @@ import { inlineStyle } from '../../inlineStyle.ts';
 import { island } from '../../island.ts';
 import { numbers } from '../../state.ts';
 import { flow, flowPath } from '../flowState.ts';
-import type { FlowLayout } from './flowLayout.ts';
+import {
+  chooseFittingLayout,
+  getFittingScale,
+  minFittingScale,
+  readableScale,
+} from './chooseFittingLayout.ts';
+import type { FlowLayout, Size } from './flowLayout.ts';
 import { LayoutQueue } from './layoutQueue.ts';
 import { edgeKey, findNeighbourhood, listFocusStops, nodeKey } from './navigation.ts';
 import * as focus from './pictureFocus.ts';
-import { limitGraph, type PictureGraph, toLayoutRequest } from './pictureGraph.ts';
+import { limitGraph, omitOwnPublisher, type PictureGraph, toLayoutRequest } from './pictureGraph.ts';
 import { type PictureContext, renderArrow, renderLabel, renderNode } from './pictureItems.ts';
 import { runLayoutWorker } from './runLayoutWorker.ts';
 
-/** At a smaller scale, the 12 px texts are not readable. A wider picture scrolls. */
-const minScale = 0.8;
-const minOverviewScale = 0.2;
+const minOverviewScale = 0.1;
+/** The part of the window that the scroll bar, the toolbars and the smallest table take. */
+const reservedSize: Size = { width: 16, height: 260 };
 
-const givenGraph = signal<PictureGraph>({ nodes: [], edges: [] });
+const givenGraph = signal(omitOwnPublisher({ nodes: [], edges: [] }));
 const drawnGraph = computed(() => limitGraph(givenGraph.value));
-const availableWidth = signal(Number.POSITIVE_INFINITY);
-/** True if the user has chosen to see the whole width, even if the texts become too small. */
-const isOverview = signal(false);
+/** The visible size of the picture, which determines the scale. It is undefined until it is measured. */
+const visibleSize = signal<Size | undefined>(undefined);
+/** The user's choice between the whole picture and readable texts. */
+const prefersOverview = signal<boolean | undefined>(undefined);
 const layouts = new LayoutQueue(runLayoutWorker);
 let hadProblem = false;
 let resizeObserver: ResizeObserver | undefined;
@@ -34,30 +41,44 @@ let textContext: CanvasRenderingContext2D | null | undefined;
 
 /** The picture is an island, so that hovering does not render the rest of the view. */
 export function flowPicture(graph: PictureGraph): TemplateResult {
-  givenGraph.value = graph;
+  givenGraph.value = omitOwnPublisher(graph);
   layouts.request(toLayoutRequest(drawnGraph.peek(), measureName));
   return html`<div class="flow-picture-frame">${island(renderPicture)}</div>`;
 }
 
 function renderPicture(): TemplateResult {
   const { layout, error } = layouts.state.value;
-  return html`${renderNotice(error)}
-    <div class="flow-picture" aria-busy=${layout === undefined && error === undefined} ${ref(observeWidth)}>
-      ${layout === undefined ? nothing : renderDrawing(drawnGraph.value, layout)}
+  if (layout !== undefined) return renderFitted(layout);
+  return html`${renderNotice(error)}<div class="flow-picture" aria-busy=${error === undefined}></div>`;
+}
+
+function renderFitted(unfolded: FlowLayout): TemplateResult {
+  // Only the window's size selects the layout, so that a new line in the toolbar does not rearrange the picture.
+  const space = {
+    width: window.innerWidth - reservedSize.width,
+    height: window.innerHeight - reservedSize.height,
+  };
+  const layout = chooseFittingLayout(unfolded, space);
+  const bestScale = getFittingScale(layout, space);
+  const canFit = bestScale >= minFittingScale;
+  // A picture takes space from the table only if it then fits, and only until it is readable.
+  const preferredHeight = canFit ? Math.ceil(layout.height * Math.min(bestScale, readableScale)) + 1 : 0;
+  const fittingScale = getFittingScale(layout, visibleSize.value ?? space);
+  const isOverview = prefersOverview.value ?? canFit;
+  const scale = Math.max(isOverview ? minOverviewScale : readableScale, fittingScale);
+  return html`${renderNotice(undefined)}
+    <div class="flow-picture" ${inlineStyle({ height: `${preferredHeight}px` })} ${ref(observeSize)}>
+      ${renderDrawing(drawnGraph.value, layout, scale)}
     </div>
-    ${layout !== undefined && getFittingScale(layout) < minScale ? renderZoomButton() : nothing}`;
+    ${fittingScale < readableScale ? renderZoomButton(isOverview) : nothing}`;
 }
 
-function getFittingScale({ width }: FlowLayout): number {
-  return Math.min(1, Math.floor((100 * availableWidth.value) / width) / 100);
-}
-
-function renderZoomButton(): TemplateResult {
+function renderZoomButton(isOverview: boolean): TemplateResult {
   const button = iconButton({
-    icon: isOverview.value ? 'zoom-in' : 'zoom-out',
-    label: isOverview.value ? l10n.t('Zoom to a readable size') : l10n.t('Fit to the width'),
+    icon: isOverview ? 'zoom-in' : 'zoom-out',
+    label: isOverview ? l10n.t('Zoom to a readable size') : l10n.t('Show the whole picture'),
     onPress: () => {
-      isOverview.value = !isOverview.value;
+      prefersOverview.value = !isOverview;
     },
   });
   return html`<div class="flow-zoom">${button}</div>`;
@@ -78,7 +99,7 @@ function renderNotice(error: string | undefined): TemplateResult | typeof nothin
 }
 
 /** While the next layout is computed, `layout` lacks the new nodes and edges, and they are not drawn yet. */
-function renderDrawing(graph: PictureGraph, layout: FlowLayout): TemplateResult {
+function renderDrawing(graph: PictureGraph, layout: FlowLayout, scale: number): TemplateResult {
   const stops = listFocusStops(graph, layout);
   const tabStop = focus.findTabStop(stops);
   focus.preserveFocus(tabStop);
@@ -86,7 +107,6 @@ function renderDrawing(graph: PictureGraph, layout: FlowLayout): TemplateResult 
   const nodes = withGeometry(graph.nodes, layout.nodes);
   const edges = withGeometry(graph.edges, layout.edges);
   revealNewProblem(nodes.some(([node]) => node.needsAttention));
-  const scale = Math.max(isOverview.value ? minOverviewScale : minScale, getFittingScale(layout));
   return html`<div
     class="flow-drawing ${context.highlighted.size > 1 ? 'flow-highlighting' : ''}"
     role="toolbar"
@@ -114,6 +134,7 @@ function createContext(graph: PictureGraph, tabStop: string | undefined): Pictur
     tabStop,
     highlighted: activeItem === undefined ? new Set() : findNeighbourhood(graph.edges, activeItem),
     marked: new Set([...nodeIds.map(nodeKey), ...edgeIds.map(edgeKey)]),
+    publishedTopics: givenGraph.value.publishedTopics,
     canCreateTopics: flow.value?.canCreateTopics ?? false,
     nodesById: new Map(graph.nodes.map((node) => [node.id, node])),
   };
@@ -150,7 +171,7 @@ function revealNewProblem(hasProblem: boolean): void {
   hadProblem = hasProblem;
 }
 
-function observeWidth(picture: Element | undefined): void {
+function observeSize(picture: Element | undefined): void {
   resizeObserver?.disconnect();
   if (picture === undefined) {
     queueMicrotask(focus.clearActiveItem);
@@ -159,7 +180,9 @@ function observeWidth(picture: Element | undefined): void {
   // A new scale changes the observed height, which is an error within the observer's callback.
   resizeObserver = new ResizeObserver(() =>
     requestAnimationFrame(() => {
-      availableWidth.value = picture.clientWidth;
+      // The height includes the horizontal scroll bar, which disappears when the picture fits.
+      const { height } = picture.getBoundingClientRect();
+      if (height > 0) visibleSize.value = { width: picture.clientWidth, height };
     }),
   );
   resizeObserver.observe(picture);

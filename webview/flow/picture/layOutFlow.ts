@@ -1,5 +1,5 @@
 /** Computes the layout: connected nodes in columns from left to right, and the others in rows below. */
-import { type ArrangedNode, arrangeColumns } from './arrangeColumns.ts';
+import { type ArrangedNode, type Arrangement, arrangeColumns, foldColumns } from './arrangeColumns.ts';
 import { createSegments, getClearance, type Segment } from './createSegments.ts';
 import {
   type FlowLayout,
@@ -14,10 +14,22 @@ import { type Column, labelGapWidth, routeEdges } from './routeEdges.ts';
 const margin = { x: 12, y: 20 } as const;
 const minGapWidth = 44;
 const maxCurveWidth = 200;
-const rows = { gapX: 12, gapY: 24, minWidth: 800 } as const;
+const rows = { gapX: 12, gapY: 22, minWidth: 800 } as const;
+const foldedColumnCounts = [7, 6, 5, 4, 3];
+/** A graph with more edges does not fit in any shape, and each layout takes time. */
+const maxFoldedEdges = 50;
 
 export function layOutFlow(request: LayoutRequest): FlowLayout {
   const arrangement = arrangeColumns(request);
+  const layout = placeArrangement(request, arrangement);
+  if (request.edges.length > maxFoldedEdges) return layout;
+  const foldedLayouts = foldedColumnCounts
+    .filter((count) => arrangement.nodes.some(({ column }) => column >= count))
+    .map((count) => placeArrangement(request, foldColumns(arrangement, count)));
+  return { ...layout, foldedLayouts };
+}
+
+function placeArrangement(request: LayoutRequest, arrangement: Arrangement): FlowLayout {
   const segments = createSegments(arrangement.edges);
   const columns = placeColumns(arrangement.nodes, segments);
   const ys = [
@@ -37,7 +49,7 @@ export function layOutFlow(request: LayoutRequest): FlowLayout {
   }
   const unconnected = request.nodes.filter(({ id }) => !nodes.has(id));
   const rowWidth = Math.max(rows.minWidth, (columns.at(-1)?.right ?? 0) - margin.x);
-  for (const [id, box] of placeInRows(unconnected, bottom + margin.y, rowWidth)) nodes.set(id, box);
+  for (const [id, box] of placeInRows(unconnected, Math.max(bottom, margin.y), rowWidth)) nodes.set(id, box);
 
   const boxes = [...nodes.values()];
   return {

@@ -1,6 +1,7 @@
 /** Limits the graph to a size that can be drawn, and extracts its structure for the layout. */
 import type { FlowEdge, FlowGraph, FlowNode } from '../../../src/dashboard/dashboardProtocol.ts';
 import type { LayoutEdge, LayoutRequest } from './flowLayout.ts';
+import { splitName } from './splitName.ts';
 
 export type PictureGraph = Pick<FlowGraph, 'nodes' | 'edges'>;
 
@@ -9,8 +10,24 @@ export const maxDrawnNodes = 100;
 export const maxDrawnEdges = 160;
 
 /** The line below the name fits into these widths. */
-const minNodeWidths = { service: 152, topic: 164 } as const;
+const minNodeWidths = { service: 136, topic: 164 } as const;
 const maxNodeWidth = 310;
+
+/**
+ * Removes Eddy's own publisher, whose node would rearrange the picture when the user publishes a message.
+ * `publishedTopics` has the node IDs of its topics, which get a tag instead.
+ */
+export function omitOwnPublisher({
+  nodes,
+  edges,
+}: PictureGraph): PictureGraph & { readonly publishedTopics: ReadonlySet<string> } {
+  const own = nodes.find((node) => node.type === 'service' && node.isEddy && node.origin === 'client');
+  return {
+    nodes: nodes.filter((node) => node !== own),
+    edges: edges.filter(({ service }) => service !== own?.id),
+    publishedTopics: new Set(edges.filter(({ service }) => service === own?.id).map(({ topic }) => topic)),
+  };
+}
 
 /** Keeps the problems first, then their neighbours, other connected nodes, and unconnected nodes. */
 export function limitGraph(graph: PictureGraph): PictureGraph {
@@ -46,10 +63,8 @@ export function limitGraph(graph: PictureGraph): PictureGraph {
 export function toLayoutRequest(graph: PictureGraph, measureName: (name: string) => number): LayoutRequest {
   const getWidth = ({ type, name }: FlowNode): number => {
     const padding = type === 'topic' ? 36 : 24;
-    return Math.min(
-      maxNodeWidth,
-      Math.max(minNodeWidths[type], 2 * Math.ceil((measureName(name) + padding) / 2)),
-    );
+    const nameWidth = Math.max(...splitName(name).map(measureName));
+    return Math.min(maxNodeWidth, Math.max(minNodeWidths[type], 2 * Math.ceil((nameWidth + padding) / 2)));
   };
   return {
     nodes: graph.nodes.map((node) => ({

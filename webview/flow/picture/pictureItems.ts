@@ -27,6 +27,7 @@ import {
 } from './describePicture.ts';
 import { type EdgeRoute, labelSize, type NodeBox, nodeHeight, type Point } from './flowLayout.ts';
 import { countDeadLetters, deadLettersKey, edgeKey, nodeKey } from './navigation.ts';
+import { splitName } from './splitName.ts';
 
 export interface PictureContext {
   /** The key of the only item that Tab reaches. */
@@ -35,6 +36,8 @@ export interface PictureContext {
   readonly highlighted: ReadonlySet<string>;
   /** The keys of the marked path. */
   readonly marked: ReadonlySet<string>;
+  /** The node IDs of the topics to which the user has published with Eddy. */
+  readonly publishedTopics: ReadonlySet<string>;
   readonly canCreateTopics: boolean;
   readonly nodesById: ReadonlyMap<string, FlowNode>;
 }
@@ -52,6 +55,8 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
   const isMarked = context.marked.has(key);
   const action = findAction(node, context);
   const lines = describeNode(node);
+  const hasOwnMessages = context.publishedTopics.has(node.id);
+  if (hasOwnMessages) lines.push(l10n.t('{0} publishes to {1}', 'Eddy', node.name));
   if (isMarked) lines.push(l10n.t('On the marked path'));
   if (action !== undefined) lines.push(action.hint);
   const isMissing = node.state === 'missing';
@@ -87,11 +92,12 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
       @click=${action?.run}
       @keydown=${onKeyDown}
     >
-      <b>${renderName(node.name)}</b>
+      <b>${splitName(node.name).map(renderNameLine)}</b>
       <span class="flow-summary">${summarizeNode(node)}${
         canCreate ? html` · <span class="link">${l10n.t('Create')}</span>` : nothing
       }</span>
     </button>
+    ${hasOwnMessages ? html`<div class="flow-tags flow-own" aria-hidden="true"><span>${l10n.t('your messages')}</span></div>` : nothing}
     ${node.needsAttention ? icon('warning', 'flow-warning') : nothing}
     ${canPublish ? renderPublishButton(node.name) : nothing}${renderTags(node, context)}
   </div>`;
@@ -112,10 +118,10 @@ function findAction(node: FlowNode, { canCreateTopics }: PictureContext): NodeAc
   return { hint: l10n.t('Create the topic'), run: () => createTopics([node.name]) };
 }
 
-function renderName(name: string): TemplateResult {
-  const characters = [...name];
+function renderNameLine(line: string): TemplateResult {
+  const characters = [...line];
   const tail = characters.length > 2 * nameTailLength ? characters.splice(-nameTailLength) : [];
-  return html`<span class="cut">${characters.join('')}</span>${tail.join('')}`;
+  return html`<span><span class="cut">${characters.join('')}</span>${tail.join('')}</span>`;
 }
 
 function renderPublishButton(topic: string): TemplateResult {

@@ -38,11 +38,6 @@ describe('the texts of the Flow picture', () => {
     assert.deepEqual(summarizeReading(retrying), { lag: 'lag ~5', status: 'retrying' });
   });
 
-  it("does not describe Eddy's own publisher as a stopped service", () => {
-    const eddy = { ...service('Eddy'), origin: 'client', isEddy: true, state: 'notRunning' } as const;
-    assert.equal(summarizeNode(eddy), 'your messages');
-  });
-
   it('marks an inferred match, and gives its reason', () => {
     const inferred = { ...service('A'), groups: [{ id: 'a', match: 'similarName' }] } as const;
     assert.ok(isInferred(inferred));

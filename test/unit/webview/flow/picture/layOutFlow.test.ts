@@ -64,8 +64,11 @@ describe('layOutFlow', () => {
   });
 
   it('keeps all nodes and labels within the picture, and apart from each other', () => {
-    for (const graph of listSampleGraphs()) {
-      const { nodes, edges, width, height } = layOut(graph);
+    const cases = listSampleGraphs().flatMap((graph) => {
+      const unfolded = layOut(graph);
+      return [unfolded, ...(unfolded.foldedLayouts ?? [])].map((layout) => ({ graph, ...layout }));
+    });
+    for (const { graph, nodes, edges, width, height } of cases) {
       assert.deepEqual([nodes.size, edges.size], [graph.nodes.length, graph.edges.length]);
       for (const { line } of edges.values()) assert.doesNotMatch(line, /NaN|-/);
       const boxes = [
