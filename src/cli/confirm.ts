@@ -2,6 +2,7 @@
 import { createInterface } from 'node:readline';
 import { UsageError } from '../base/errors.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
+import { consoleInputHint, isEditorConsole } from './editorConsole.ts';
 
 export interface PromptStreams {
   readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };
@@ -20,6 +21,7 @@ export async function confirm(
   { input, output }: PromptStreams = { input: process.stdin, output: process.stderr },
 ): Promise<boolean> {
   if (hasYesOption) return true;
+  if (isEditorConsole('stdin')) throw new UsageError(`nothing was changed. Add --yes. ${consoleInputHint}`);
   if (!input.isTTY || !output.isTTY)
     throw new UsageError('nothing was changed, because there is no terminal to confirm on. Add --yes');
   const isConfirmed = /^y(es)?$/i.test((await prompt(`${question} [y/N]`, { input, output })) ?? '');

@@ -1,5 +1,6 @@
 /** Output of the commands. Results go to standard output, and everything else goes to standard error. */
 import { escapeUnprintable } from '../base/textWidth.ts';
+import { isEditorConsole } from './editorConsole.ts';
 import { clearProgress, hideProgressForOutput } from './terminalProgress.ts';
 
 /**
@@ -25,7 +26,7 @@ export function ignoreBrokenPipe(): void {
  * On a terminal, control characters are escaped. A file or a pipe receives the exact text.
  */
 export async function writeStdout(text: string | Uint8Array): Promise<void> {
-  if (!process.stdout.isTTY) return await writeStyled(text);
+  if (!process.stdout.isTTY && !isEditorConsole('stdout')) return await writeStyled(text);
   await writeStyled(escapeControls(typeof text === 'string' ? text : Buffer.from(text).toString()));
 }
 

@@ -24,6 +24,7 @@ import { describeKafkaError } from '../connection/failure.ts';
 import { type InputFormat, inputFormats, isToolFormat, toolNames } from '../messages/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../messages/lineError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
+import { consoleInputHint, isEditorConsole } from './editorConsole.ts';
 import { parseFormat } from './formats.ts';
 import { printError, writeStdout } from './output.ts';
 import { overrideOptions, parseOverrides } from './publishOverrides.ts';
@@ -84,6 +85,8 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
   if (values.timestamp !== undefined && values.timestamp !== 'now')
     throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
+  if (query.file === undefined && isEditorConsole('stdin'))
+    throw new UsageError(`no message was sent. Pass a file, or use a pipe. ${consoleInputHint}`);
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   const onImplicitRegistry = isRegistryImplicit(values) ? printError : undefined;
   return await withCluster(values, async (service, registry) => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { createLauncherScripts } from '../../src/ui/terminal/launcherScript.ts';
-import { cliPath, createFolder, runNode, startNode } from './windows.ts';
+import { cliPath, createFolder, runEddy, runNode, startBroker, startNode } from './windows.ts';
 
 const files = {
   'bin/.keep': '',
@@ -15,6 +15,24 @@ process.exitCode = 7;`,
 process.env.PATH = require('node:path').resolve('bin') + ';' + process.env.SystemRoot + '\\\\system32';
 const line = require('node:fs').readFileSync('line.txt', 'utf8');
 process.exitCode = require('node:child_process').spawnSync(line, { shell: true, stdio: 'inherit' }).status;`,
+  'new.cjs': `require('node:tls').getCACertificates ??= () => [];`,
+  'old.cjs': `delete require('node:tls').getCACertificates;`,
+  'electron.cjs': `process.versions.electron = '35.0.0';`,
+  'codePage.cjs': `require('node:child_process').spawnSync('chcp.com', { stdio: 'inherit' }); process.exitCode = 7;`,
+  // `windowsHide` gives the shell a console of its own.
+  'console.cjs': `
+const { stdout, stderr } = require('node:child_process').spawnSync('pages.cmd', { shell: true, windowsHide: true });
+process.stdout.write(stdout + stderr);`,
+  'pages.cmd':
+    '@echo off\r\nset PATH=%SystemRoot%\\system32\r\nchcp 850 >nul\r\ncmd /c bin\\eddy\r\necho %errorlevel%\r\nchcp\r\n',
+  // Electron opens the console only for writing, so Node.js does not detect a terminal.
+  'writeOnlyConsole.cjs': `
+const { openSync, writeSync } = require('node:fs');
+const { spawnSync } = require('node:child_process');
+const [step, ...args] = process.argv.slice(2);
+if (step === 'start') writeSync(1, spawnSync(process.execPath, [__filename, 'run', ...args], { windowsHide: true }).stderr);
+else spawnSync(process.execPath, args, { stdio: ['ignore', openSync('//./CONOUT$', 1), 'inherit'] });`,
+  'copyOutput.cjs': `process.stdout.write = (...args) => process.stderr.write(...args);`,
 };
 const echoPath = 'Code (x86) & more\\echo.cjs';
 
@@ -58,11 +76,69 @@ describe('the launcher for cmd', () => {
     assert.deepEqual(JSON.parse(stdout), [['topics'], 'input', '1']);
   });
 
+  it('prefers Node.js on the PATH, unless it is too old', async () => {
+    const { runtime, run } = await install(echoPath);
+    for (const [preload, runAsNode] of [
+      ['new', null],
+      ['old', '1'],
+    ]) {
+      const setup = `set "PATH=%PATH%;${win32.dirname(runtime)}"& set "NODE_OPTIONS=-r ./${preload}.cjs"`;
+      const { code, stdout, stderr } = await run(`${setup}& eddy "a & (b)"`, '부산');
+      assert.equal(code, 7, stdout + stderr);
+      assert.deepEqual(JSON.parse(stdout), [['a & (b)'], '부산', runAsNode]);
+    }
+  });
+
+  it("uses UTF-8 on the editor's runtime, and then restores the code page", async () => {
+    const { folder } = await install('codePage.cjs');
+    const output = await runNode(folder, ['console.cjs']);
+    assert.deepEqual(output.match(/\d+/g), ['65001', '7', '850'], output);
+  });
+
   it('explains a missing extension', async () => {
     const { folder, run } = await install(echoPath);
     rmSync(join(folder, 'Code (x86) & more'), { recursive: true });
     const { code, stdout, stderr } = await run('eddy topics');
     assert.deepEqual([code, stdout], [127, '']);
     assert.match(stderr, /^eddy: .* Open VS Code with Eddy enabled/);
+  });
+});
+
+describe("the command line on the editor's runtime", () => {
+  const eddy = 'set "NODE_OPTIONS=-r ./electron.cjs"& eddy';
+  const value = 'red\x1b[31m';
+  let shell: Awaited<ReturnType<typeof install>>;
+  let broker: Awaited<ReturnType<typeof startBroker>>;
+
+  before(async () => {
+    shell = await install(cliPath);
+    broker = await startBroker(shell.folder, '--brokers', '1');
+    writeFileSync(join(shell.folder, 'notes.txt'), value);
+    await runEddy(shell.folder, 'publish', 'notes', 'notes.txt', '--format=text', broker.servers);
+  });
+  after(() => broker?.kill());
+
+  it('explains that prompts and typed messages need Node.js', async () => {
+    for (const command of ['publish notes', 'topic delete notes']) {
+      const { code, stderr } = await shell.run(`${eddy} ${command} ${broker.servers} <nul`);
+      assert.equal(code, 2, stderr);
+      assert.match(stderr, /Node\.js 22\.15 or later/);
+    }
+  });
+
+  it('reads and writes pipes without a change', async () => {
+    const script = `
+      const run = (args, input) => require('node:child_process').execFileSync(
+        process.execPath, ['-r', './electron.cjs', process.argv[1], ...args, process.argv[2]], { input });
+      run(['publish', 'piped', '--format=text'], require('node:fs').readFileSync('notes.txt'));
+      process.stdout.write(run(['read', 'piped', '--format=csv']));`;
+    const output = await runNode(shell.folder, ['-e', script, '--', cliPath, broker.servers]);
+    assert.ok(output.includes(value), output);
+  });
+
+  it('escapes control characters on the console', async () => {
+    const read = [cliPath, 'read', 'notes', '--format=csv', broker.servers];
+    const args = ['writeOnlyConsole.cjs', 'start', '-r', './electron.cjs', '-r', './copyOutput.cjs', ...read];
+    assert.match(await runNode(shell.folder, args), /red\\u001b\[31m/);
   });
 });

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LauncherFolder } from '../../../../src/ui/terminal/launcherFolder.ts';
+import { createLauncherScripts } from '../../../../src/ui/terminal/launcherScript.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { env, resetUser, user } from '../../../unit/ui/fakeVscode.ts';
 
@@ -54,6 +55,16 @@ describe('the installed eddy command', () => {
     const args = ['exec', '--', '{"city": "서울"}', "it's", '', '$HOME *'];
     const { status, stdout } = run(args, '부산\n');
     assert.deepEqual([status, JSON.parse(stdout)], [7, [args, '부산\n', '1']]);
+  });
+
+  it('prefers Node.js in Git Bash', async () => {
+    await install();
+    const target = { runtime: process.execPath, cli: join(home, '확장 1.0.cjs'), editorId: 'code' };
+    for (const { name, text } of createLauncherScripts(bin, target, 'win32'))
+      writeFileSync(join(bin, name), text);
+    assert.deepEqual(JSON.parse(run(['a b'], 'input').stdout), [['a b'], 'input', '1']);
+    symlinkSync(process.execPath, join(bin, 'node.exe'));
+    assert.deepEqual(JSON.parse(run(['a b'], 'input').stdout), [['a b'], 'input', null]);
   });
 
   it('explains a missing extension, and is repaired only by the editor that installed it', async () => {
