@@ -99,6 +99,7 @@ export const commandTable = {
 
   'eddy.commandLine.install': { title: "Install 'eddy' Command" },
   'eddy.commandLine.uninstall': { title: "Uninstall 'eddy' Command" },
+  'eddy.mcp.copyConfiguration': { title: 'Copy MCP Configuration', palette: hasProject },
   'eddy.project.importCompose': { title: 'Import from Docker Compose…', palette: hasProject,
     menus: [menu('explorer/context', `${composeFile} && ${hasProject}`, 'eddy@1')] },
   'eddy.project.saveCluster': { title: 'Save Cluster as Project File', target: 'cluster',

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { cliPath } from '../package/mcpClient.ts';
 import { captureTestEnd, openWorkbench, repeatUntil, runCommand, type Workbench } from './workbench.ts';
 
@@ -57,5 +59,21 @@ describe('MCP server in the editor', function () {
     await accepted.or(rejection).first().waitFor();
     assert.deepEqual(await rejection.allInnerTexts(), []);
     assert.match(await accepted.innerText(), new RegExp(`^${toolCount}\\stools`));
+  });
+
+  it('starts in another client, from the copied configuration', async () => {
+    const { page } = workbench;
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await runCommand(page, 'Eddy: Copy MCP Configuration');
+    await page.locator('.notification-list-item', { hasText: 'Copied the MCP configuration' }).waitFor();
+    const { mcpServers } = JSON.parse(await page.evaluate(() => navigator.clipboard.readText()));
+    const client = new Client({ name: 'test', version: '1.0.0' });
+    try {
+      await client.connect(new StdioClientTransport(mcpServers.eddy));
+      const { tools } = await client.listTools();
+      assert.ok(tools.some(({ name }) => name === 'publish'));
+    } finally {
+      await client.close();
+    }
   });
 });

@@ -14,6 +14,7 @@ import { applyPendingChanges } from './applyPendingChanges.ts';
 import { clusterDataCommands } from './clusterDataCommands.ts';
 import { ClusterFileTracker } from './clusterFileTracker.ts';
 import { importFromCompose } from './importFromCompose.ts';
+import { copyMcpConfiguration, offerMcpConfiguration } from './mcpConfiguration.ts';
 import { registerMcpServer } from './registerMcpServer.ts';
 import { saveClusterAsFile } from './saveClusterAsFile.ts';
 import { SnapshotStore } from './snapshotStore.ts';
@@ -33,13 +34,16 @@ export function registerProject(
     trackProjectSource(view, log),
     announceCluster(clusters.local, log, getWindowId(context)),
     registerMcpServer(context),
+    offerMcpConfiguration(clusters.local, context.globalState),
   );
+  const terminal = registerTerminalCommand(context, log);
   const snapshots = new SnapshotStore(clusters.local.storagePaths.snapshotDirectory, vscode.l10n);
   return {
     'eddy.project.importCompose': (resource) => importFromCompose(clusters, names, resource),
     'eddy.project.saveCluster': saveClusterAsFile,
     'eddy.project.apply': () => applyPendingChanges(clusters.local, log).finally(() => tracker.schedule()),
     ...clusterDataCommands(clusters, snapshots),
-    ...registerTerminalCommand(context, log),
+    'eddy.mcp.copyConfiguration': () => copyMcpConfiguration(terminal.launchers),
+    ...terminal.handlers,
   } satisfies Handlers;
 }

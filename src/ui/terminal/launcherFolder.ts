@@ -25,6 +25,11 @@ export class LauncherFolder {
     this.#target = target;
   }
 
+  /** The launcher that other programs start. */
+  get commandPath(): string {
+    return join(this.path, process.platform === 'win32' ? 'eddy.cmd' : 'eddy');
+  }
+
   /** Returns the path of a file that has the name of a launcher, but is not one. */
   async findConflict(): Promise<string | undefined> {
     return (await this.#readFiles()).find((file) => file.currentText !== undefined && !isLauncher(file))

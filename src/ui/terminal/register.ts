@@ -21,6 +21,8 @@ export function registerTerminalCommand(context: vscode.ExtensionContext, log: v
     const isEnabled = vscode.workspace.getConfiguration(section).get('command', true);
     setVariables(context, isEnabled ? terminalFolder.path : undefined);
     if (isEnabled) terminalFolder.install().catch(warn);
+    // A copied MCP configuration can still use the launcher.
+    else terminalFolder.update().catch(warn);
   };
   applySetting();
   userFolder.update().catch(warn);
@@ -29,7 +31,7 @@ export function registerTerminalCommand(context: vscode.ExtensionContext, log: v
       if (event.affectsConfiguration(section)) applySetting();
     }),
   );
-  return installCommands(userFolder);
+  return { handlers: installCommands(userFolder), launchers: terminalFolder };
 }
 
 /** The values do not depend on the cluster, because VS Code marks open terminals as stale after a change. */

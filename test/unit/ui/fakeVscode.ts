@@ -183,6 +183,7 @@ export {
   stub as debug,
   stub as InputBoxValidationSeverity,
   stub as languages,
+  stub as lm,
   stub as ProgressLocation,
   stub as QuickInputButtons,
   stub as QuickPickItemKind,
