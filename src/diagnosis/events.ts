@@ -142,7 +142,21 @@ export interface TopicDeleted {
   readonly topic: string;
 }
 
+/**
+ * The reason why the brokers wait for silent clients.
+ * - `debugger`: a debug session of the editor is paused.
+ * - `always`: the user has requested it, for a debugger that Eddy cannot observe.
+ */
+export type HoldMode = 'debugger' | 'always' | 'off';
+
+export interface HoldChanged {
+  readonly type: 'holdChanged';
+  readonly at: number;
+  readonly mode: HoldMode;
+}
+
 export type ClientActivity =
+  | HoldChanged
   | Disconnected
   | BatchSent
   | Fetched

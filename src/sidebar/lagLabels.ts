@@ -13,7 +13,7 @@ import {
   describeNote,
   describeStatus,
 } from '../diagnosis/progress/describeProgress.ts';
-import type { Progress } from '../diagnosis/progress/groupProgress.ts';
+import { isPaused, type Progress } from '../diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
 import type { ItemView } from './tree.ts';
 
@@ -25,6 +25,7 @@ const maxExactDeliveries = 10;
 
 export function progressIcon(progress: Progress | undefined): Pick<ItemView, 'icon' | 'color'> {
   if (progress?.isFine) return { icon: 'pass' };
+  if (isPaused(progress)) return { icon: 'debug-pause' };
   if (needsAttention(progress)) return { icon: 'warning', color: 'list.warningForeground' };
   if (progress?.status === 'stopped' || progress?.status === 'unassigned') return { icon: 'circle-slash' };
   if (progress?.status === 'rebalancing') return { icon: 'sync' };

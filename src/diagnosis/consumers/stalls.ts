@@ -43,7 +43,7 @@ export interface Stall
 
 /** The state of the groups as rules read it. */
 export interface Consumers extends ConsumerState {
-  /** Without the groups whose members exceed their poll interval. */
+  /** Without the groups whose members exceed their poll interval, and without paused members. */
   readonly stalls: readonly Stall[];
 }
 
@@ -68,6 +68,9 @@ export class StallSampler {
     );
     const stalls = consumers.waitingPartitions
       .filter(({ group: { groupId } }) => groupIds.has(groupId) && !evicted.has(groupId))
+      .filter(
+        ({ owner }) => !owner || consumers.members.findPauseStart(owner.memberId, state.now) === undefined,
+      )
       .flatMap((partition) => this.#findStall(state, partition) ?? []);
     return { ...consumers, stalls };
   }
@@ -78,7 +81,7 @@ export class StallSampler {
     const { waiting, range } = measurement;
     if (wait === undefined || consumer === undefined || waiting?.first === undefined || range === undefined)
       return undefined;
-    const durationMs = state.now - wait.since;
+    const durationMs = state.now - wait.since - wait.pausedMs;
     if (durationMs < readAfterMs) return undefined;
     if (!waitingPartition.source.reportsFetches && !isSuspectedStall(waitingPartition)) return undefined;
     const backlog = {

@@ -10,6 +10,7 @@ import {
   findIdleReason,
   type GroupProgress,
   isTimeout,
+  type PauseFact,
   type PlainFactType,
   type Progress,
   type ProgressFact,
@@ -29,6 +30,9 @@ export function describeStatus(progress: StatusAndFact, l10n: Localizer): string
 /** Like `describeStatus`, but returns undefined for a group that is simply reading or caught up. */
 export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Localizer): string | undefined {
   if (fact?.type === 'unsubscribed') return l10n.t('not subscribed');
+  if (fact?.type === 'paused') return l10n.t('paused in debugger');
+  if (fact?.type === 'possiblyPaused') return l10n.t('possibly paused');
+  if (fact?.type === 'rejoinedAfterPause') return l10n.t('rejoined after a pause');
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
   if (fact?.type === 'noLeader') return l10n.t('no leader');
@@ -76,7 +80,11 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     case 'received':
       return describeReceipt(fact, l10n);
     case 'departed':
-      return describeDeparture(fact, l10n);
+      return describeDeparture(fact, l10n) + describeClientLimits(fact.settings ?? [], l10n);
+    case 'paused':
+    case 'possiblyPaused':
+    case 'rejoinedAfterPause':
+      return describePause(fact, l10n) + describeClientLimits(fact.settings, l10n);
     case 'notReceived':
       return l10n.t(
         'Has not fetched offset {0}, which has waited since {1}.',
@@ -133,6 +141,26 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     default:
       return describeMembers(fact, l10n);
   }
+}
+
+function describePause({ type, at }: PauseFact, l10n: ProgressLocalizer): string {
+  const time = l10n.time(at);
+  switch (type) {
+    case 'paused':
+      return l10n.t('Has sent no heartbeat since {0}. Eddy keeps it in the group while you debug.', time);
+    case 'possiblyPaused':
+      return l10n.t(
+        'May be paused in the debugger. It sends heartbeats, but a message has waited since {0}.',
+        time,
+      );
+    case 'rejoinedAfterPause':
+      return l10n.t('Left the group at {0} after a pause, so it may have processed messages twice.', time);
+  }
+}
+
+function describeClientLimits(settings: readonly string[], l10n: Localizer): string {
+  if (settings.length === 0) return '';
+  return ` ${l10n.t('This client leaves by itself after a long pause. To prevent that, raise {0}.', listNames(settings))}`;
 }
 
 function describeReceipt(

@@ -61,6 +61,20 @@ export interface DepartureFact {
   readonly at: number;
   /** The oldest message that the member had received and not committed. */
   readonly offset?: number | undefined;
+  /** Set if the client left during a pause. See `PauseFact`. */
+  readonly settings?: readonly string[];
+}
+
+/**
+ * - `paused`: the member has been silent since `at`, and the brokers wait for it.
+ * - `possiblyPaused`: a debugger is paused, and a member with heartbeats has not committed since `at`.
+ * - `rejoinedAfterPause`: the client ended its membership at `at`, although the brokers waited.
+ */
+export interface PauseFact {
+  readonly type: 'paused' | 'possiblyPaused' | 'rejoinedAfterPause';
+  readonly at: number;
+  /** The timeouts that the client enforces itself, in the terms of its library. */
+  readonly settings: readonly string[];
 }
 
 /**
@@ -106,6 +120,7 @@ export type ProgressFact =
   /** The member is connected, but sends neither heartbeats nor fetches. `at` is its last heartbeat. */
   | { readonly type: 'silent'; readonly at: number }
   | DepartureFact
+  | PauseFact
   /** The group has an offset in this topic, but its members read only other topics. */
   | { readonly type: 'unsubscribed'; readonly topic: string }
   /** `at` is the time at which the last member left, if it was observed. */
@@ -176,6 +191,10 @@ export function isUnsubscribed(progress: Pick<Progress, 'fact'> | undefined): bo
   return progress?.fact?.type === 'unsubscribed';
 }
 
+export function isPaused(progress: Pick<Progress, 'fact'> | undefined): boolean {
+  return progress?.fact?.type === 'paused' || progress?.fact?.type === 'possiblyPaused';
+}
+
 /** Returns true if a member has departed, and it was neither an orderly stop nor a requested removal. */
 export function isAbruptDeparture(fact: ProgressFact | undefined): boolean {
   return fact?.type === 'departed' && fact.cause !== 'left' && fact.cause !== 'removed';
@@ -184,7 +203,7 @@ export function isAbruptDeparture(fact: ProgressFact | undefined): boolean {
 /** Returns the `reason` field of JSON output, which explains why no consumer is reading. */
 export function findIdleReason(
   fact: ProgressFact | undefined,
-): DepartureFact['cause'] | 'silent' | 'unsubscribed' | undefined {
+): DepartureFact['cause'] | 'paused' | 'silent' | 'unsubscribed' | undefined {
   switch (fact?.type) {
     case 'departed':
       return fact.cause;
@@ -193,6 +212,7 @@ export function findIdleReason(
     case 'received':
       return fact.isSilent ? 'silent' : undefined;
     case 'disconnected':
+    case 'paused':
     case 'silent':
     case 'unsubscribed':
       return fact.type;
@@ -295,6 +315,9 @@ function isGroupFact(fact: ProgressFact): boolean {
 const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'noMembers',
   'silent',
+  'paused',
+  'possiblyPaused',
+  'rejoinedAfterPause',
   'unsubscribed',
   'rebalancing',
   'noPartitions',

@@ -1,31 +1,12 @@
 /** Decides whether a consumer is running for a partition, and reports what happened to it otherwise. */
-import { formatMember, type GroupState, listSubscribedTopics, type MemberState } from '../clusterState.ts';
+import { formatMember, listSubscribedTopics, type MemberState } from '../clusterState.ts';
 import { findDepartureFact } from './findDepartureFact.ts';
 import { isAbruptDeparture, type ProgressFact } from './groupProgress.ts';
 import { judgePartition, type Verdict } from './judgePartition.ts';
+import { findAwaitedPause } from './judgePause.ts';
 import { hasManualConsumer } from './manualConsumer.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
-import type { Departure, MemberIndex } from './memberIndex.ts';
-
-/** The members of one group, at the time of an update. */
-export interface Membership {
-  readonly group: GroupState;
-  readonly index: MemberIndex;
-  readonly now: number;
-  readonly rebalancingSince: number | undefined;
-  /** The departure of the last member, if the group is empty. */
-  readonly lastDeparture: Departure | undefined;
-  /** The topics that the members read. Undefined if they are unknown. */
-  readonly topics: ReadonlySet<string> | undefined;
-  /** True if the group is empty, and a consumer has assigned one of its partitions to itself. */
-  readonly isManual: boolean;
-}
-
-/** Includes the assigned topics, because a subscription can be a pattern or a topology. */
-export function findCurrentTopics({ members }: GroupState): ReadonlySet<string> | undefined {
-  const assigned = members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic));
-  return assigned.length === 0 ? undefined : new Set([...assigned, ...listSubscribedTopics({ members })]);
-}
+import type { Membership } from './membership.ts';
 
 export function judgeMembers(membership: Membership, view: PartitionView, measurement: Measurement): Verdict {
   if (membership.rebalancingSince !== undefined) return judgeWithoutPartitions(membership);
@@ -91,13 +72,14 @@ function explainNoOwner(
   return hasSurvivor && isAbruptDeparture(fact) ? fact : unsubscribed;
 }
 
-function judgeWithoutPartitions({ group, index, now, rebalancingSince, lastDeparture }: Membership): Verdict {
+function judgeWithoutPartitions(membership: Membership): Verdict {
+  const { group, index, now, rebalancingSince, lastDeparture } = membership;
   if (rebalancingSince !== undefined) {
     const awaited = group.members.find(({ isAwaited }) => isAwaited);
     const member = awaited && formatMember(awaited);
     const isDisconnected = awaited !== undefined && index.hadStopped(awaited.memberId, now);
     const fact = { type: 'rebalancing', at: rebalancingSince, member, isDisconnected } as const;
-    return { status: 'rebalancing', isFine: false, fact };
+    return { status: 'rebalancing', isFine: false, fact: findAwaitedPause(membership) ?? fact };
   }
   if (group.members.length > 0)
     return unassigned({ type: 'noPartitions', topics: listSubscribedTopics(group) });

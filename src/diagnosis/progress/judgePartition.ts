@@ -20,7 +20,7 @@ const minBlockedMs = 10_000;
 /** A consumer that has not received a message again for this long is no longer retrying it. */
 const maxRetryAgeMs = 20_000;
 /** The time for which a group's note reports messages that it may have lost. */
-const lossNoteMs = 5 * 60_000;
+export const lossNoteMs = 5 * 60_000;
 /** A message that waits longer on a retry topic is overdue. */
 const maxBackoffMs = 5 * 60_000;
 /** A few offsets that were not read can be transaction markers, which many clients never commit. */

@@ -11,6 +11,7 @@ import type { CommitInterval } from './commitInterval.ts';
 import type { Redelivery } from './groupProgress.ts';
 import { updateLagTrend } from './lagTrend.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
+import type { MemberIndex } from './memberIndex.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
 import { type Deliveries, readDeliveries } from './readDeliveries.ts';
 
@@ -37,7 +38,9 @@ export interface Measurement extends Deliveries {
   readonly redeliveries: readonly Redelivery[];
 }
 
-export function measurePartition(view: PartitionView): Measurement {
+const maxRetryGapMs = 3_000;
+
+export function measurePartition(view: PartitionView, members: MemberIndex): Measurement {
   const { source, history, owner, readers } = view;
   const range = source.getRange(history);
   const deliveries = readDeliveries(readers, history);
@@ -53,7 +56,6 @@ export function measurePartition(view: PartitionView): Measurement {
   const from = start ?? (history.committed === undefined ? history.firstEnd : undefined);
   let waiting = from === undefined ? undefined : countWaiting(view, range, from, deliveries);
   if (start === undefined) waiting = waiting?.count ? { ...waiting, isApproximate: true } : undefined;
-  advanceWait(view, from, waiting);
   advanceTrend(view, range);
   const next = waiting?.first?.offset;
   // With a shared client ID, a retry of any other message can belong to another group.
@@ -62,7 +64,21 @@ export function measurePartition(view: PartitionView): Measurement {
     history.rewoundAt,
     deliveries.isAmbiguous ? undefined : next,
   ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
+  advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
   return { ...deliveries, range, from, waiting, redeliveries };
+}
+
+/** A consumer that keeps retrying is running, so the debugger has paused another process. */
+function measurePause(
+  { source: { now }, history: { consumer } }: PartitionView,
+  members: MemberIndex,
+  redeliveries: readonly Redelivery[],
+  since: number,
+): number {
+  const retriedAt = redeliveries.findLast(({ reason }) => reason === 'seek')?.at ?? 0;
+  const period = { from: Math.max(since, retriedAt + maxRetryGapMs), until: now };
+  if (consumer === undefined) return members.pauses.getPausedMs(period);
+  return members.getPausedMs(consumer.memberId, period);
 }
 
 /** A consumer applies `auto.offset.reset` if it has no commit, or if the commit is outside the log. */
@@ -104,16 +120,29 @@ function advanceWait(
   { source: { now }, group, history, owner, readers }: PartitionView,
   from: number | undefined,
   waiting: MessageCount | undefined,
+  getPausedMs: (since: number) => number,
 ): void {
   if (history.wait?.from !== from || !waiting?.count) history.wait = undefined;
   if (from === undefined || !waiting?.count) return;
   const next = waiting.first?.offset;
   const receivedAt = findDeliveryTime(readers, next ?? from);
   if (history.wait === undefined && owner === undefined && receivedAt === undefined) return;
-  history.wait ??= { from, since: now, initialMembers: group.members, ownedMs: 0, ownedAt: now, restarts: 0 };
+  history.wait ??= {
+    from,
+    since: now,
+    initialMembers: group.members,
+    ownedMs: 0,
+    ownedAt: now,
+    pausedMs: 0,
+    updatedAt: now,
+    restarts: 0,
+  };
   const { wait } = history;
   wait.receivedAt ??= receivedAt;
   wait.messageAgeMs = waiting.first && now - waiting.first.timestamp;
-  if (owner !== undefined) wait.ownedMs += now - (wait.ownedAt ?? now);
+  const pausedMs = getPausedMs(wait.updatedAt);
+  wait.pausedMs += pausedMs;
+  wait.updatedAt = now;
+  if (owner !== undefined && wait.ownedAt !== undefined) wait.ownedMs += now - wait.ownedAt - pausedMs;
   wait.ownedAt = owner && now;
 }

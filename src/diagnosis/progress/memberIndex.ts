@@ -3,6 +3,7 @@ import { BoundedMap } from '../../base/boundedMap.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
 import { isPollTimeout } from '../history/handovers.ts';
+import { DebuggerPauses, getOverlapMs, type Period, resumeGraceMs } from './debuggerPauses.ts';
 import type { DepartureFact } from './groupProgress.ts';
 
 export interface Departure extends Pick<DepartureFact, 'cause' | 'at'> {
@@ -22,6 +23,9 @@ export interface Evictions {
   readonly periodMs: number;
 }
 
+/** A client has ended its membership during a pause, because of a timeout that it enforces itself. */
+type PauseExit = Pick<Evictions, 'cause' | 'at'>;
+
 interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client'> {
   readonly connectedAt: number;
   activeAt: number;
@@ -31,6 +35,9 @@ interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client'>
   /** It counts as an eviction if the same connection becomes active again. */
   removal?: MemberRemoved | undefined;
   evictions?: Evictions;
+  /** The latest silence that the brokers have waited for, including the grace period. */
+  pause?: Period;
+  pauseExit?: PauseExit;
 }
 
 const maxConsumers = 5_000;
@@ -44,6 +51,7 @@ const minAbsenceMs = 500;
 const backgroundHeartbeatFamilies: readonly ClientFamily[] = ['java', 'librdkafka', 'go'];
 
 export class MemberIndex {
+  readonly pauses = new DebuggerPauses();
   readonly #byConnection = new BoundedMap<number, Consumer>(maxConsumers);
   readonly #byMemberId = new BoundedMap<string, Consumer>(maxConsumers);
   /** The latest departure of each member. With the consumer protocol, a member returns with the same ID. */
@@ -51,6 +59,7 @@ export class MemberIndex {
 
   observe(activity: ClientActivity): void {
     if (activity.type === 'memberActive') this.#addActivity(activity);
+    else if (activity.type === 'holdChanged') this.pauses.observe(activity);
     else if (activity.type === 'leaveSent') this.#addLeave(activity);
     else if (activity.type === 'disconnected') this.#byConnection.delete(activity.client.connectionId);
     else if (activity.type === 'offsetRead') {
@@ -142,6 +151,44 @@ export class MemberIndex {
       .filter(({ at, periodMs }) => now - at <= 3 * periodMs + maxHeartbeatAgeMs);
   }
 
+  /** Returns the time of the member's last request if it is silent, and the brokers wait for it. */
+  findPauseStart(memberId: string, now: number): number | undefined {
+    if (this.pauses.mode !== 'always' && !this.pauses.includes(now)) return undefined;
+    if (this.hasLeft(memberId) || !this.isSilent(memberId, now)) return undefined;
+    return this.#byMemberId.get(memberId)?.activeAt;
+  }
+
+  /** Returns the part of a period that the member may have spent in a debugger. The period ends now. */
+  getPausedMs(memberId: string, period: Period): number {
+    const consumer = this.#findConnected(memberId);
+    if (consumer === undefined) return 0;
+    const pause = this.#findPause(consumer, period.until);
+    return Math.max(this.pauses.getPausedMs(period), pause === undefined ? 0 : getOverlapMs(pause, period));
+  }
+
+  findPauseExit(memberId: string): PauseExit | undefined {
+    return this.#findConnected(memberId)?.pauseExit;
+  }
+
+  #findConnected(memberId: string): Consumer | undefined {
+    const consumer = this.#byMemberId.get(memberId);
+    return consumer && this.#byConnection.has(consumer.client.connectionId) ? consumer : undefined;
+  }
+
+  /** Returns the consumer's current or latest silence that the brokers have waited for. */
+  #findPause(consumer: Consumer, now: number): Period | undefined {
+    const from = this.findPauseStart(consumer.memberId, now);
+    return from === undefined ? consumer.pause : { from, until: now + resumeGraceMs };
+  }
+
+  /** Records the end of a silence. Returns true if the consumer has just resumed. */
+  #resume(consumer: Consumer, at: number): boolean {
+    const pause = this.#findPause(consumer, at);
+    if (pause === undefined) return false;
+    consumer.pause = pause;
+    return at < pause.until;
+  }
+
   #addLeave({ at, client, memberId, clientReason }: LeaveSent): void {
     const consumer = this.#byMemberId.get(memberId);
     if (consumer === undefined) return;
@@ -152,10 +199,12 @@ export class MemberIndex {
   #addRemoval(removal: MemberRemoved): void {
     const consumer = this.#byMemberId.get(removal.memberId);
     if (consumer === undefined) return;
+    const wasPaused = this.#resume(consumer, removal.at) || this.pauses.includes(removal.at);
     consumer.removedAt = removal.at;
     this.#addDeparture(consumer, removal);
     if (!canBeEviction(removal, consumer)) return;
-    if (removal.clientReason) addEviction(consumer, removal);
+    if (wasPaused && removal.cause === 'left') consumer.pauseExit = { cause: 'pollInterval', at: removal.at };
+    else if (removal.clientReason) addEviction(consumer, removal);
     else consumer.removal = removal;
   }
 
@@ -178,6 +227,10 @@ export class MemberIndex {
   #addActivity({ at, client, groupId, memberId }: MemberActive): void {
     const previous = this.#byConnection.get(client.connectionId);
     const isKnown = previous?.groupId === groupId && previous.memberId === memberId;
+    const hasResumed = previous?.groupId === groupId && this.#resume(previous, at);
+    // When librdkafka times out its own session, it joins as a new member without leaving.
+    if (hasResumed && !isKnown && client.family === 'librdkafka' && !this.findLeave(previous.memberId))
+      previous.pauseExit = { cause: 'sessionTimeout', at };
     const inherited = previous?.groupId === groupId ? previous : { connectedAt: at };
     const consumer: Consumer = isKnown ? previous : { ...inherited, client, groupId, memberId, activeAt: at };
     // A member can use several connections. The one with its latest request represents it.

@@ -5,6 +5,7 @@ import {
   findIdleReason,
   type GroupProgress,
   isAbruptDeparture,
+  isPaused,
   isUnsubscribed,
   type Progress,
 } from './groupProgress.ts';
@@ -14,12 +15,14 @@ import {
  * not known to be fine either, but these states are part of normal work.
  */
 export function needsAttention(progress: Progress | undefined): boolean {
-  if (progress === undefined || progress.isFine || isUnsubscribed(progress)) return false;
+  if (progress === undefined || progress.isFine || isUnsubscribed(progress) || isPaused(progress))
+    return false;
   const { status, fact, waiting } = progress;
   // Many applications end without leaving. After the session timeout, that matters if messages may wait.
   if (fact?.type === 'departed' && fact.cause === 'disconnected') return waiting !== 0;
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
-  if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing') return true;
+  if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing' || fact?.type === 'rejoinedAfterPause')
+    return true;
   if (status === 'stopped') return fact?.type === 'disconnected';
   if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
   if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;

@@ -18,6 +18,9 @@ export interface Wait {
   ownedMs: number;
   /** The time of the previous update, if the partition had an owner then. */
   ownedAt: number | undefined;
+  /** The time that the consumer may have spent in a debugger. It is not part of `ownedMs`. */
+  pausedMs: number;
+  updatedAt: number;
   /** The time of the message's first delivery. */
   receivedAt?: number | undefined;
   /** The age of the message at the latest update, according to its timestamp. */

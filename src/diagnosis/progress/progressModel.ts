@@ -21,11 +21,13 @@ import {
   summarizeProgress,
 } from './groupProgress.ts';
 import { isOwnChangelog } from './isOwnChangelog.ts';
-import { findCurrentTopics, judgeIdleGroup, judgeMembers, type Membership } from './judgeMembers.ts';
+import { judgeIdleGroup, judgeMembers } from './judgeMembers.ts';
 import type { Verdict } from './judgePartition.ts';
+import { judgePause } from './judgePause.ts';
 import { findManualConsumer, hasManualConsumer } from './manualConsumer.ts';
 import { type Measurement, measurePartition, type PartitionView } from './measurePartition.ts';
 import { type Departure, MemberIndex } from './memberIndex.ts';
+import { findCurrentTopics, type Membership } from './membership.ts';
 import { PartitionHistory } from './partitionHistory.ts';
 import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
 
@@ -179,8 +181,8 @@ export class ProgressModel {
       isManual: members.length === 0 && views.some(hasManualConsumer),
     };
     const partitions = [...views, ...listUnreadViews(source, group, views)].flatMap((view) => {
-      const measurement = measurePartition(view);
-      const verdict = judgeMembers(membership, view, measurement);
+      const measurement = measurePartition(view, this.members);
+      const verdict = judgePause(membership, view, judgeMembers(membership, view, measurement));
       if (isUnsubscribed(verdict)) {
         view.history.consumer = undefined;
         if (view.history.committed === undefined) return [];

@@ -48,7 +48,8 @@ class BlockedRebalanceCheck implements Check<Evidence> {
         if (!isAwaited || (subscription.length === 0 && group.kind === 'classic')) continue;
         const since = this.#awaitedSince.get(memberId) ?? now;
         awaitedSince.set(memberId, since);
-        if (now - since < minWaitMs || !members.isRunning(memberId, now)) continue;
+        const pausedMs = members.getPausedMs(memberId, { from: since, until: now });
+        if (now - since - pausedMs < minWaitMs || !members.isRunning(memberId, now)) continue;
         const { groupId } = group;
         problems.push({
           key: groupId,

@@ -7,6 +7,7 @@ import {
   type TopicPartition,
   type TransactionState,
 } from '../clusterState.ts';
+import type { Consumers } from '../consumers/stalls.ts';
 import type { Problem, Rule } from '../rule.ts';
 
 interface Evidence {
@@ -41,10 +42,12 @@ export const openTransaction: Rule<Evidence> = {
 };
 
 /** A later transaction in the same partition is not the cause, so each partition counts once. */
-function evaluate(state: ClusterState): readonly Problem<Evidence>[] {
+function evaluate(state: ClusterState, { members }: Consumers): readonly Problem<Evidence>[] {
   const seen = new Set<string>();
   return state.openTransactions
-    .filter(({ startedAt }) => state.now - startedAt >= minOpenMs)
+    .filter(
+      ({ startedAt }) => members.pauses.getRunningMs({ from: startedAt, until: state.now }) >= minOpenMs,
+    )
     .toSorted((a, b) => a.startedAt - b.startedAt)
     .flatMap((transaction) => {
       const partitions = transaction.partitions.filter((partition) => !seen.has(formatPartition(partition)));

@@ -20,6 +20,7 @@ import type { ClusterState } from '../../diagnosis/clusterState.ts';
 import { Diagnoser, getFindingId } from '../../diagnosis/diagnoser.ts';
 import type {
   ClientActivity,
+  HoldMode,
   ObservedClient,
   RequestSent,
   RequestUnsupported,
@@ -100,6 +101,7 @@ export class ClusterMonitor {
   #diagnoser: Diagnoser | undefined;
   #loggedFindings: ReadonlySet<string> = new Set();
   #latest: { readonly at: number; readonly findings: readonly Finding[] } | undefined;
+  #holdMode: HoldMode = 'off';
   #pausedUntil = 0;
   #hasNewActivity = false;
 
@@ -154,7 +156,13 @@ export class ClusterMonitor {
   restart(): void {
     if (this.#host.now() < this.#pausedUntil) return;
     this.#diagnoser = new Diagnoser(this.#rules);
+    this.#diagnoser.observe({ type: 'holdChanged', at: this.#host.now(), mode: this.#holdMode });
     this.groups.restartWaits();
+  }
+
+  setHold(mode: HoldMode): void {
+    this.#holdMode = mode;
+    this.#emit({ type: 'holdChanged', at: this.#host.now(), mode });
   }
 
   /** Stops the rules until clients have recovered. A fault makes a correct application look faulty. */

@@ -42,6 +42,7 @@ const maxReuseMs = 4_000;
 const changingActivities: ReadonlySet<ClientActivity['type']> = new Set([
   'batchSent',
   'commitSent',
+  'holdChanged',
   'memberRemoved',
   'topicDeleted',
 ]);

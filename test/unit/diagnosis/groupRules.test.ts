@@ -115,6 +115,21 @@ describe('mixed-subscriptions', () => {
 });
 
 describe('open-transaction', () => {
+  it('does not count the time in a debugger', () => {
+    const cluster = createCluster(openTransaction);
+    const partition = { topic: 'orders', partition: 0 };
+    cluster.ranges.set('orders-0', { start: 0, end: 1, lastStable: 0 });
+    cluster.groups = [fakeGroup('payment', [fakeMember('app', partition)])];
+    cluster.openTransactions = [
+      { transactionalId: 'checkout', startedAt: cluster.now, partitions: [partition] },
+    ];
+    cluster.observe({ type: 'holdChanged', mode: 'debugger' });
+    assert.deepEqual(cluster.run(60), []);
+    cluster.observe({ type: 'holdChanged', mode: 'off' });
+    assert.deepEqual(cluster.run(10), []);
+    assert.equal(cluster.run(20).length, 1);
+  });
+
   function block(committed: number) {
     const cluster = createCluster(openTransaction);
     cluster.ranges.set('orders-0', { start: 0, end: 3, lastStable: 2 });

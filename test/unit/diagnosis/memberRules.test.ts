@@ -116,6 +116,15 @@ describe('blocked-rebalance', () => {
     assert.match(cluster.runAlive(1), /waited 20 s for member app-1/);
   });
 
+  it('does not count the time in a debugger', () => {
+    const cluster = block();
+    cluster.observe({ type: 'holdChanged', mode: 'debugger' });
+    assert.equal(cluster.runAlive(60), '');
+    cluster.observe({ type: 'holdChanged', mode: 'off' });
+    assert.equal(cluster.runAlive(10), '');
+    assert.match(cluster.runAlive(20), /for member app-1/);
+  });
+
   it('ignores a member without heartbeats, and a worker of Kafka Connect', () => {
     const cluster = block();
     cluster.heartbeat();

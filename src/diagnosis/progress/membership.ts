@@ -1,0 +1,23 @@
+/** The input from which the progress model judges a group's members. */
+import { type GroupState, listSubscribedTopics } from '../clusterState.ts';
+import type { Departure, MemberIndex } from './memberIndex.ts';
+
+/** The members of one group, at the time of an update. */
+export interface Membership {
+  readonly group: GroupState;
+  readonly index: MemberIndex;
+  readonly now: number;
+  readonly rebalancingSince: number | undefined;
+  /** The departure of the last member, if the group is empty. */
+  readonly lastDeparture: Departure | undefined;
+  /** The topics that the members read. Undefined if they are unknown. */
+  readonly topics: ReadonlySet<string> | undefined;
+  /** True if the group is empty, and a consumer has assigned one of its partitions to itself. */
+  readonly isManual: boolean;
+}
+
+/** Includes the assigned topics, because a subscription can be a pattern or a topology. */
+export function findCurrentTopics({ members }: GroupState): ReadonlySet<string> | undefined {
+  const assigned = members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic));
+  return assigned.length === 0 ? undefined : new Set([...assigned, ...listSubscribedTopics({ members })]);
+}

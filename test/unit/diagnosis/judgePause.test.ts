@@ -1,0 +1,125 @@
+/** Tests the status, notes and findings of consumers while a debugger is paused. */
+import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
+import type { ClientFamily } from '../../../src/diagnosis/clientFamily.ts';
+import type { HoldMode } from '../../../src/diagnosis/events.ts';
+import { describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
+import { needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
+import { ConsumerScenario } from './consumerScenario.ts';
+import { readGroups, summarize } from './summarizeGroup.ts';
+
+const pollTimeoutReason = 'consumer poll timeout has expired.';
+
+/** Returns a consumer that has just received an unusual message, which `stuck-consumer` would blame. */
+function receive(family: ClientFamily, mode: HoldMode): ConsumerScenario {
+  const scenario = new ConsumerScenario(family).publish(10).start().fetch(0).commit(10);
+  scenario.poison().publish(2).fetch(10).run(1, 'blocked');
+  return hold(scenario, mode);
+}
+
+function hold(scenario: ConsumerScenario, mode: HoldMode): ConsumerScenario {
+  scenario.cluster.observe({ type: 'holdChanged', mode });
+  return scenario;
+}
+
+function show({ cluster }: ConsumerScenario): string {
+  const [progress] = readGroups(cluster);
+  assert.ok(progress !== undefined);
+  const mark = needsAttention(progress) ? '! ' : '';
+  return `${mark}${describeStatus(progress, englishLocalizer)}: ${summarize(progress)}`;
+}
+
+function showAfter(scenario: ConsumerScenario, ...args: Parameters<ConsumerScenario['run']>): string {
+  scenario.run(...args);
+  return show(scenario);
+}
+
+describe('A consumer at a breakpoint', () => {
+  for (const mode of ['debugger', 'always'] as const) {
+    it(`has no stall until it has run again for long enough (${mode})`, () => {
+      const scenario = receive('kafkajs', mode);
+      assert.match(showAfter(scenario, 90, 'silent'), /^paused in debugger: reading 3 .*since 0 s/);
+      if (mode === 'debugger') hold(scenario, 'off');
+      assert.match(showAfter(scenario, 8, 'blocked'), /^reading: /);
+      assert.deepEqual([...scenario.reported], []);
+      assert.match(showAfter(scenario, 15, 'blocked'), /^! not committing/);
+      assert.deepEqual([...scenario.reported], ['stuck-consumer']);
+    });
+
+    it(`is stopped after its connection has closed (${mode})`, () => {
+      const scenario = receive('kafkajs', mode);
+      scenario.run(30, 'silent');
+      assert.match(show(scenario.kill()), /^! stopped/);
+    });
+
+    it(`names the setting of a client that has timed itself out (${mode})`, () => {
+      const scenario = receive('librdkafka', mode);
+      assert.match(showAfter(scenario, 90, 'silent'), /raise session.timeout.ms, max.poll.interval.ms/);
+      if (mode === 'debugger') hold(scenario, 'off');
+      scenario.join().fetch(10).commit(13);
+      assert.match(showAfter(scenario, 10), /^! rejoined after a pause: caught-up .*session.timeout.ms/);
+      assert.match(showAfter(scenario, 300), /^caught up/);
+    });
+  }
+
+  it('may be paused if its heartbeat thread continues, also while the user steps', () => {
+    const scenario = receive('java', 'debugger');
+    for (let step = 0; step < 150; step++) {
+      hold(scenario, 'off').run(1, 'blocked');
+      hold(scenario, 'debugger').run(1, 'blocked');
+    }
+    assert.match(show(scenario), /^possibly paused: reading 3 .*max.poll.interval.ms/);
+    assert.deepEqual([...scenario.reported], []);
+  });
+
+  it('explains the rebalance that waits for it', () => {
+    const scenario = receive('go', 'debugger');
+    scenario.run(30, 'silent');
+    scenario.cluster.groups = scenario.cluster.groups.map((group) => ({
+      ...group,
+      state: 'PreparingRebalance',
+      members: group.members.map((member) => ({ ...member, isAwaited: true })),
+    }));
+    assert.match(show(scenario), /^paused in debugger: rebalancing/);
+  });
+
+  for (const [family, reason] of [
+    ['java', pollTimeoutReason],
+    ['librdkafka', undefined],
+  ] as const) {
+    it(`names the poll interval instead of reporting slow processing (${family})`, () => {
+      const scenario = receive(family, 'debugger');
+      for (let round = 0; round < 3; round++) {
+        scenario.run(30, 'blocked');
+        assert.match(showAfter(scenario.remove('left', reason), 5), /stopped.*raise max.poll.interval.ms/);
+        scenario.join().fetch(10);
+      }
+      scenario.run(1, 'blocked');
+      assert.deepEqual([...scenario.reported], []);
+    });
+  }
+});
+
+describe('Other consumers during a pause', () => {
+  it('keep their check mark', () => {
+    assert.equal(showAfter(receive('java', 'debugger').commit(13), 60), 'caught up: caught-up ✓ 0');
+  });
+
+  it('keep a stall that started before it', () => {
+    const scenario = receive('java', 'off');
+    scenario.run(20, 'blocked');
+    assert.equal(hold(scenario, 'debugger').run(60, 'blocked')[0]?.rule, 'stuck-consumer');
+    assert.match(show(scenario), /^! not committing/);
+  });
+
+  it('are reported if they retry', () => {
+    const scenario = receive('java', 'debugger');
+    for (let retry = 0; retry < 25; retry++) scenario.fetch(10).run(1);
+    assert.match(show(scenario), /^! retrying/);
+    assert.deepEqual([...scenario.reported], ['stuck-consumer']);
+  });
+
+  it('are reported if they send heartbeats, and no debugger is known to be paused', () => {
+    assert.match(showAfter(receive('java', 'always'), 20, 'blocked'), /^! not committing/);
+  });
+});
