@@ -30,6 +30,8 @@ const registryOrSchemaFile = `${hasRegistry} || ${schemaFile}`;
 const savedCluster = /^cluster\.(remote|other\.remote)/;
 const runningBroker = /^broker\.running\.own/;
 const reachableBroker = /^broker\.running\.own(\.slow)?(\.faulty)?$/;
+const treeLayout = 'eddy.explorer.layout != list';
+const listLayout = 'eddy.explorer.layout == list';
 const anyTopic = /^topic\./;
 const userTopic = /^topic\.user/;
 const anyGroup = /^group(\.fixed)?$/;
@@ -168,6 +170,14 @@ export const commandTable = {
     menus: [toolbarItem('explorer', '3_sort@0', 'eddy.cluster.remote'),
       toolbarItem('groups', 'navigation@1', 'eddy.cluster.remote'),
       onlyIf('eddy.cluster.remote', rowItem(/^(topics|more\.focusable)/, 'inline@0'))] },
+  'eddy.explorer.viewAsTree': { title: 'View as Tree', icon: 'list-tree', palette: listLayout,
+    menus: [toolbarItem('explorer', '2_view@0', `${connected} && ${listLayout}`),
+      toolbarItem('workspaceTopics', '0_view@1', listLayout),
+      onlyIf(listLayout, rowItem(/^topics/, 'inline@3'))] },
+  'eddy.explorer.viewAsList': { title: 'View as List', icon: 'list-flat', palette: treeLayout,
+    menus: [toolbarItem('explorer', '2_view@0', `${connected} && ${treeLayout}`),
+      toolbarItem('workspaceTopics', '0_view@1', treeLayout),
+      onlyIf(treeLayout, rowItem(/^topics/, 'inline@3'))] },
   'eddy.explorer.sortByName': { title: 'Sort Topics by Name',
     palette: `${connected} && eddy.explorer.sort == records`,
     menus: [toolbarItem('explorer', '3_sort@1', connected)] },

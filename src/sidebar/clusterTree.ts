@@ -30,6 +30,7 @@ import type { ConfigsResult } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
 import { withFindings } from './findingItems.ts';
 import { asOfText, joinLabels, noMajorityText } from './labels.ts';
+import { markFolderProblems } from './markFolderProblems.ts';
 import { addMessageCounts } from './messageCounts.ts';
 import { nextStepNodes } from './nextSteps.ts';
 import { dimNode, noticeNode } from './notices.ts';
@@ -135,12 +136,8 @@ function snapshotTree(
 ): readonly TreeNode[] {
   const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, l10n)];
   if (snapshot !== undefined) {
-    const node = withFindings(
-      createNode(snapshot),
-      diagnosis,
-      sortByFocus(snapshot.groups, viewOptions),
-      l10n,
-    );
+    const groups = sortByFocus(snapshot.groups, viewOptions);
+    const node = markFolderProblems(withFindings(createNode(snapshot), diagnosis, groups, l10n));
     if (failure !== undefined) return [...rows, dimNode(node, asOfText(snapshot.at, l10n))];
     return snapshot.withoutMajority ? [noMajorityRow(l10n), node] : [node];
   }

@@ -75,7 +75,7 @@ function markView(
     description: joinLabels([label, view.description]),
     tooltip: [...explanations, view.tooltip].join('\n\n'),
     // A topic without a leader keeps its error icon.
-    ...(view.icon === 'error' ? {} : { icon: 'warning', color: 'list.warningForeground' }),
+    ...(view.icon === 'error' ? {} : { icon: 'warning', color: 'list.warningForeground', problem: label }),
     accessibilityLabel: joinLabels([view.accessibilityLabel, label]),
   };
 }

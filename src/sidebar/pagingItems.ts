@@ -5,12 +5,12 @@ import type { TreeNode } from './tree.ts';
 import type { ArrangedRows, PagedList } from './viewOptions.ts';
 
 export function rowCountText(
-  { visible, omittedCount, totalCount, focusCount }: ArrangedRows<unknown>,
+  { visible, omitted, totalCount, focusCount }: ArrangedRows<unknown>,
   l10n: FormattingLocalizer,
 ): string {
   const total = l10n.count(totalCount);
   if (focusCount !== undefined) return l10n.t('{0} of {1} in focus', l10n.count(focusCount), total);
-  const matchingCount = visible.length + omittedCount;
+  const matchingCount = visible.length + omitted.length;
   return matchingCount === totalCount
     ? total
     : l10n.t('{0} of {1}, filtered', l10n.count(matchingCount), total);
@@ -22,7 +22,7 @@ export function moreNodes(
   rows: ArrangedRows<unknown>,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  if (rows.omittedCount === 0) return [];
+  if (rows.omitted.length === 0) return [];
   const node = noticeNode(list, {
     label: moreText(list, rows, l10n),
     description: l10n.t('select to show more, or use the filter'),
@@ -36,10 +36,10 @@ export function moreNodes(
 
 function moreText(
   list: PagedList,
-  { omittedCount, totalCount, focusCount = totalCount }: ArrangedRows<unknown>,
+  { omitted, totalCount, focusCount = totalCount }: ArrangedRows<unknown>,
   l10n: FormattingLocalizer,
 ): string {
-  const count = l10n.count(omittedCount);
-  if (omittedCount <= totalCount - focusCount) return l10n.t('{0} more outside the focus', count);
+  const count = l10n.count(omitted.length);
+  if (omitted.length <= totalCount - focusCount) return l10n.t('{0} more outside the focus', count);
   return list === 'topics' ? l10n.t('More topics: {0}', count) : l10n.t('More groups: {0}', count);
 }

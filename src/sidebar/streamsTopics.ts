@@ -100,25 +100,20 @@ function applicationNode(
   l10n: FormattingLocalizer,
 ): TreeNode {
   const description = l10n.t('Streams topics: {0}', l10n.count(rows.length));
-  // A collapsed row must not hide a failure, so it has the icon of its most severe topic.
-  const problem = ['list.errorForeground', 'list.warningForeground']
-    .map((color) => rows.find(({ view }) => view.color === color)?.view)
-    .find((view) => view !== undefined);
   return {
     id: `streams ${application}`,
     target: {},
     view: {
       label: application,
       description,
-      tooltip: [
-        l10n.t('The changelog and repartition topics of the Kafka Streams application {0}.', application),
-        ...(problem === undefined ? [] : [problem.accessibilityLabel]),
-      ].join('\n'),
-      icon: problem?.icon ?? 'type-hierarchy-sub',
-      ...(problem?.color !== undefined && { color: problem.color }),
+      tooltip: l10n.t(
+        'The changelog and repartition topics of the Kafka Streams application {0}.',
+        application,
+      ),
+      icon: 'type-hierarchy-sub',
       context: 'streamsApplication',
       collapsible: 'collapsed',
-      accessibilityLabel: joinLabels([application, description, problem?.accessibilityLabel]),
+      accessibilityLabel: joinLabels([application, description]),
     },
     // The parent row shows the prefix. Without it, a narrow side bar has room for the part that differs.
     children: rows.map((row) => ({

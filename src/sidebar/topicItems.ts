@@ -35,6 +35,7 @@ import { getNamingAction, namingIssuesText } from './namingSummary.ts';
 import { markAge, markGroupAge } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
 import { foldStreamsTopics, type StreamsTopics } from './streamsTopics.ts';
+import { groupTopicRows } from './topicFolders.ts';
 import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
 import { arrangeTopics, type TreeViewOptions } from './viewOptions.ts';
@@ -85,7 +86,9 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
       l10n,
     ),
   );
-  const children = foldStreamsTopics(rows, input.streamsTopics, input.viewOptions, l10n);
+  const foldedRows = foldStreamsTopics(rows, input.streamsTopics, input.viewOptions, l10n);
+  const omittedTopics = arranged.omitted.map(({ name }) => name);
+  const children = groupTopicRows(foldedRows, { ...input.viewOptions, omittedTopics }, l10n);
   const label = l10n.t('Topics');
   const misnamedCount = visible.filter(
     ({ name, internal }) => !internal && input.namingWarning(name) !== undefined,
@@ -165,6 +168,7 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
         waitText,
       ),
       ...topicIcon(topic, health, waitText !== undefined, isPinned),
+      problem: health?.label ?? (waitText && l10n.t('blocked by a transaction')),
       context: topic.internal ? 'topic.internal' : isPinned ? 'topic.user.pinned' : 'topic.user',
       collapsible: 'collapsed',
       accessibilityLabel: joinLabels([name, ...accessibilityParts]),

@@ -38,6 +38,8 @@ export interface ItemView {
   readonly icon?: string;
   /** The ID of a theme color. The icon and text must convey the same information without the color. */
   readonly color?: string;
+  /** The problem that the icon indicates, for the folders above the row. It contains no changing age. */
+  readonly problem?: string | undefined;
   /** The context value that the `when` clauses of menus test. */
   readonly context: string;
   readonly collapsible: Collapsible;

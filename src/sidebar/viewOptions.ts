@@ -7,7 +7,11 @@ import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
 
 export type PagedList = 'topics' | 'groups';
 
+/** `tree` groups long topic names in folders. */
+export type TopicLayout = 'tree' | 'list';
+
 export interface TreeViewOptions {
+  readonly layout: TopicLayout;
   /** Words that a name must contain, in any order. An empty filter matches every name. */
   readonly filter: string;
   readonly sort: 'name' | 'records';
@@ -19,13 +23,14 @@ export interface TreeViewOptions {
   readonly focus?: FocusSelection | undefined;
   /** The number of pages that the user has added to each list of a remote cluster. */
   readonly extraPages: Readonly<Record<PagedList, number>>;
-  /** The topics that the user has created or navigated to. They are listed even outside the focus. */
+  /** Topics that the user has created or navigated to are listed even outside the focus or page. */
   readonly revealed: ReadonlySet<string>;
 }
 
 export const topicPageSize = 1_000;
 
 export const defaultViewOptions: TreeViewOptions = {
+  layout: 'tree',
   filter: '',
   sort: 'name',
   pinned: new Set(),
@@ -36,8 +41,8 @@ export const defaultViewOptions: TreeViewOptions = {
 
 export interface ArrangedRows<Item> {
   readonly visible: readonly Item[];
-  /** The number of items that match the filter but are not listed. */
-  readonly omittedCount: number;
+  /** The items that match the filter but are not listed. */
+  readonly omitted: readonly Item[];
   /** The number of items before filtering. */
   readonly totalCount: number;
   /** The number of items in the focus. Set only if the list is narrowed to them. */
@@ -67,9 +72,17 @@ export function arrangeTopics(
   const matching = topics
     .filter(({ name }) => matchesFilter(name))
     .sort((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
-  if (!isPaged) return takeRows(matching.sort(bySize), maxRows, topics.length);
-  const rows = takeRemoteRows('topics', matching, isPreferred, topics.length, options);
+  if (!isPaged) return addRevealed(takeRows(matching.sort(bySize), maxRows, topics.length), revealed);
+  const rows = addRevealed(takeRemoteRows('topics', matching, isPreferred, topics.length, options), revealed);
   return { ...rows, visible: rows.visible.toSorted(bySize) };
+}
+
+function addRevealed(rows: ArrangedRows<TopicInfo>, revealed: ReadonlySet<string>): ArrangedRows<TopicInfo> {
+  return {
+    ...rows,
+    visible: [...rows.visible, ...rows.omitted.filter(({ name }) => revealed.has(name))],
+    omitted: rows.omitted.filter(({ name }) => !revealed.has(name)),
+  };
 }
 
 /** A group that needs attention is listed even outside the focus. */
@@ -126,7 +139,7 @@ function takeRemoteRows<Item>(
 function takeRows<Item>(sorted: readonly Item[], maxRows: number, totalCount: number): ArrangedRows<Item> {
   return {
     visible: sorted.slice(0, maxRows),
-    omittedCount: Math.max(0, sorted.length - maxRows),
+    omitted: sorted.slice(maxRows),
     totalCount,
   };
 }

@@ -80,6 +80,14 @@ describe('first-run experience', function () {
     await next.waitFor({ state: 'detached' });
   });
 
+  it('keeps the topic selected in the list and in the tree', async () => {
+    const row = page.getByRole('treeitem', { name: topic, selected: true });
+    await runCommand(page, 'Eddy: View as List');
+    await row.getByText(topic, { exact: true }).waitFor();
+    await runCommand(page, 'Eddy: View as Tree');
+    await row.getByText('created.v1', { exact: true }).waitFor();
+  });
+
   it('starts the cluster automatically only when the window uses Eddy', async () => {
     await stopCluster(page);
     await runCommand(page, 'View: Close All Editors');

@@ -12,14 +12,14 @@ import { findInCode, goToCode } from './findInCode.ts';
 import { TopicHover } from './topicHover.ts';
 import { TopicLenses } from './topicLenses.ts';
 import { TopicWatch } from './topicWatch.ts';
-import { type ViewVisibility, WorkspaceTopics } from './workspaceTopics.ts';
+import { type KafkaView, WorkspaceTopics } from './workspaceTopics.ts';
 
 export function registerTopicsInCode(
   context: vscode.ExtensionContext,
   live: LiveCluster,
   clusters: ClusterAccess,
   sources: NameSources,
-  explorer: ViewVisibility,
+  explorer: KafkaView,
 ) {
   const watch = new TopicWatch(live, clusters);
   const lenses = new TopicLenses(sources.names, watch);

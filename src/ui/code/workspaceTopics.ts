@@ -6,6 +6,8 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { groupTopicRows } from '../../sidebar/topicFolders.ts';
+import { defaultViewOptions, type TopicLayout } from '../../sidebar/viewOptions.ts';
 import { workspaceTopicsTree } from '../../sidebar/workspaceTopicsTree.ts';
 import { formatAsyncApi } from '../../workspace/model/asyncApiDocument.ts';
 import { formatMermaidDiagram } from '../../workspace/model/mermaidDiagram.ts';
@@ -18,14 +20,17 @@ import type { NameSources } from '../naming/topicOccurrences.ts';
 
 const viewId = 'eddy.workspaceTopics';
 
-/** The visibility of the Kafka view. */
-export interface ViewVisibility {
+/** The visibility and layout of the Kafka view. */
+export interface KafkaView {
   readonly isVisible: boolean;
   readonly onDidChangeVisibility: vscode.Event<unknown>;
+  readonly layout: TopicLayout;
+  readonly onDidChangeLayout: vscode.Event<void>;
 }
 
 export class WorkspaceTopics implements vscode.Disposable {
   readonly #sources: NameSources;
+  readonly #explorer: KafkaView;
   readonly #pane = new TreePane(viewId);
   readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
   readonly #disposables = new DisposableStore();
@@ -43,8 +48,9 @@ export class WorkspaceTopics implements vscode.Disposable {
       ),
   } satisfies Handlers;
 
-  constructor(sources: NameSources, explorer: ViewVisibility) {
+  constructor(sources: NameSources, explorer: KafkaView) {
     this.#sources = sources;
+    this.#explorer = explorer;
     const startScan = () => {
       if (explorer.isVisible) sources.names.startScan();
     };
@@ -53,6 +59,7 @@ export class WorkspaceTopics implements vscode.Disposable {
       this.#pane,
       this.#pane.view.onDidChangeVisibility(render),
       explorer.onDidChangeVisibility(startScan),
+      explorer.onDidChangeLayout(render),
       sources.names.onDidChange(render),
       sources.topics.onDidChange(render),
     );
@@ -96,7 +103,8 @@ export class WorkspaceTopics implements vscode.Disposable {
     if (!this.#pane.view.visible) return;
     const clusterTopics = new Set(topics.current);
     const rows = workspaceTopicsTree(names.topicReferences, (topic) => clusterTopics.has(topic), this.#l10n);
-    this.#pane.show(rows);
+    const { layout } = this.#explorer;
+    this.#pane.show(groupTopicRows(rows, { ...defaultViewOptions, layout }, this.#l10n));
     const count = rows.filter(({ target }) => target.topic !== undefined).length;
     this.#pane.view.description = count === 0 ? '' : this.#l10n.count(count);
   }

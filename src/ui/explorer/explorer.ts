@@ -26,7 +26,12 @@ import { schemasNodeId } from '../../sidebar/schemaItems.ts';
 import { findStreamsTopics, type StreamsTopics } from '../../sidebar/streamsTopics.ts';
 import type { Target } from '../../sidebar/tree.ts';
 import { getTreeDemand } from '../../sidebar/treeDemand.ts';
-import { defaultViewOptions, type TreeViewOptions, topicPageSize } from '../../sidebar/viewOptions.ts';
+import {
+  defaultViewOptions,
+  type TopicLayout,
+  type TreeViewOptions,
+  topicPageSize,
+} from '../../sidebar/viewOptions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
@@ -40,6 +45,7 @@ const viewId = 'eddy.explorer';
 const groupsViewId = 'eddy.groups';
 const showInternalKey = 'eddy.explorer.showInternal';
 const isFilteredKey = 'eddy.explorer.isFiltered';
+const layoutKey = 'eddy.explorer.layout';
 const sortKey = 'eddy.explorer.sort';
 
 export class Explorer implements vscode.Disposable {
@@ -59,6 +65,7 @@ export class Explorer implements vscode.Disposable {
   );
   readonly #clusterPane = new TreePane(viewId);
   readonly #groupPane = new TreePane(groupsViewId);
+  readonly #layoutChanged = new vscode.EventEmitter<void>();
   readonly #abortController = new AbortController();
   readonly #disposables = new DisposableStore();
   /** Set while either view is visible. */
@@ -89,11 +96,13 @@ export class Explorer implements vscode.Disposable {
     this.#showInternal = globalState.get(showInternalKey, false);
     this.#viewOptions = {
       ...defaultViewOptions,
+      layout: globalState.get(layoutKey, defaultViewOptions.layout),
       sort: globalState.get(sortKey, 'name'),
     };
     this.#disposables.addAll(
       this.#clusterPane,
       this.#groupPane,
+      this.#layoutChanged,
       this.#clusterPane.view.onDidChangeVisibility(() => this.#updatePolling()),
       this.#groupPane.view.onDidChangeVisibility(() => this.#updatePolling()),
       clusters.onDidChange(() => {
@@ -122,6 +131,7 @@ export class Explorer implements vscode.Disposable {
     );
     void vscode.commands.executeCommand('setContext', showInternalKey, this.#showInternal);
     void vscode.commands.executeCommand('setContext', sortKey, this.#viewOptions.sort);
+    void vscode.commands.executeCommand('setContext', layoutKey, this.layout);
     this.#render();
     this.#updatePolling();
   }
@@ -198,6 +208,24 @@ export class Explorer implements vscode.Disposable {
     await this.#globalState.update(sortKey, sort);
     await vscode.commands.executeCommand('setContext', sortKey, sort);
     await this.#updateViewOptions({ sort });
+  }
+
+  get layout(): TopicLayout {
+    return this.#viewOptions.layout;
+  }
+
+  readonly onDidChangeLayout = this.#layoutChanged.event;
+
+  /** Reveals the selected topic again, because it may move into a collapsed folder. */
+  async setLayout(layout: TopicLayout): Promise<void> {
+    const [selected, ...others] = this.#clusterPane.view.selection;
+    await this.#globalState.update(layoutKey, layout);
+    await vscode.commands.executeCommand('setContext', layoutKey, layout);
+    this.#viewOptions = { ...this.#viewOptions, layout };
+    this.#render();
+    this.#layoutChanged.fire();
+    if (this.isVisible && selected?.topic !== undefined && others.length === 0)
+      await this.#clusterPane.reveal(selected.id);
   }
 
   /** Pinned topics are listed first, and belong to the focus. */

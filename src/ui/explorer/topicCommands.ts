@@ -36,6 +36,8 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
     'eddy.explorer.hideInternal': () => explorer.setShowInternal(false),
     'eddy.explorer.filter': () => promptForFilter(explorer, l10n),
     'eddy.explorer.clearFilter': () => explorer.setFilter(''),
+    'eddy.explorer.viewAsTree': () => explorer.setLayout('tree'),
+    'eddy.explorer.viewAsList': () => explorer.setLayout('list'),
     'eddy.explorer.sortByName': () => explorer.setSort('name'),
     'eddy.explorer.sortByRecords': () => explorer.setSort('records'),
     'eddy.explorer.showMore': (list) => explorer.showMore(list),

@@ -3,31 +3,23 @@ import assert from 'node:assert/strict';
 import type { ConfigEntry } from '../../../src/client/adminService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
 import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus.ts';
-import { noSecurity, sanitizeSecuritySettings } from '../../../src/clusters/embedded/embeddedSecurity.ts';
-import { noFindings } from '../../../src/clusters/live/liveFindings.ts';
+import { sanitizeSecuritySettings } from '../../../src/clusters/embedded/embeddedSecurity.ts';
 import { selectFocus } from '../../../src/clusters/live/selectFocus.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
-import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';
+import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
+import { buildTree, running } from './buildTree.ts';
 import {
   createGroups,
   createSnapshot,
   heldPartition,
-  l10n,
   orders,
   partition,
   retrying,
   topic,
 } from './support.ts';
-
-const running: Extract<ClusterStatus, { readonly kind: 'running' }> = {
-  kind: 'running',
-  bootstrapServers: ['127.0.0.1:9092', '127.0.0.1:9093', '127.0.0.1:9094'],
-  nodes: [1, 2, 3].map((nodeId) => ({ nodeId, port: 9091 + nodeId, state: 'running' })),
-  memory: undefined,
-};
 
 function withFaults(faults: Readonly<Record<number, NodeStatus['networkFault']>>): typeof running {
   const nodes = running.nodes.map((item) => {
@@ -35,28 +27,6 @@ function withFaults(faults: Readonly<Record<number, NodeStatus['networkFault']>>
     return networkFault === undefined ? item : { ...item, networkFault };
   });
   return { ...running, nodes };
-}
-
-function buildTree(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
-  const state: ExplorerState = {
-    status: running,
-    snapshot: createSnapshot(),
-    failure: undefined,
-    remotes: [],
-    currentLocation: 'local',
-    remote: undefined,
-    diagnosis: noFindings,
-    showInternal: false,
-    streamsTopics: new Map(),
-    viewOptions: defaultViewOptions,
-    activities: [],
-    acls: undefined,
-    security: noSecurity.settings,
-    configs: () => undefined,
-    getNamingWarning: () => undefined,
-    ...change,
-  };
-  return clusterTree(state, l10n);
 }
 
 function node(id: string, roots: readonly TreeNode[] = buildTree()): TreeNode {
@@ -120,7 +90,7 @@ describe('cluster tree', () => {
       const { view } = node('streams shop', build());
       assert.deepEqual(
         [view.description, view.icon, view.collapsible],
-        ['Streams topics: 2', 'error', 'collapsed'],
+        ['no leader · Streams topics: 2', 'error', 'collapsed'],
       );
       assert.deepEqual(node(`topic ${store}`, build()).target, { topic: store });
     });
