@@ -52,8 +52,8 @@ export async function withSystemAuthorities<Result>(
 }
 
 /**
- * Adds the system's CAs to Node's own, once `withSystemAuthorities` has loaded them. The process-wide defaults
- * stay unchanged, because other extensions share them.
+ * Adds the system's CAs to Node's own, once `withSystemAuthorities` has loaded them. The process-wide
+ * defaults stay unchanged, because other extensions share them.
  */
 export function trustSystemAuthorities(tls: TlsOptions): Pick<ConnectionOptions, 'secureContext'> {
   if (tls.insecure === true || systemAuthorities.length === 0) return {};
