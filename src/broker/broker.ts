@@ -8,15 +8,15 @@ import type { brokerRegistrationApi } from '../protocol/messages/brokerRegistrat
 import type { Api, Decoded } from '../protocol/schema.ts';
 import { AutoTopicCreation } from './autoTopicCreation.ts';
 import { BrokerLifecycle } from './brokerLifecycle.ts';
+import type { BrokerOptions } from './brokerOptions.ts';
 import { ClientMetrics } from './clientMetrics.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
 import { type BrokerConfigs, dynamicConfigs } from './config/configs.ts';
-import { type ListenerDescription, nodeConfigs } from './config/nodeConfigs.ts';
-import { Controller, type CreateTopicPolicy } from './controller/controller.ts';
+import { nodeConfigs } from './config/nodeConfigs.ts';
+import { Controller } from './controller/controller.ts';
 import { diffImages } from './controller/diffImages.ts';
 import {
   brokerResource,
-  type Endpoint,
   type MetadataChange,
   MetadataImage,
   type TopicImage,
@@ -24,15 +24,15 @@ import {
 } from './controller/metadataImage.ts';
 import { decodeMetadataRecord } from './controller/metadataRecord.ts';
 import { ControllerChannel } from './controllerChannel.ts';
-import type { Disk } from './disk.ts';
 import { FetchSessionCache } from './fetch/fetchSessionCache.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
 import type { ControlHandler } from './handlers/eddyControl.ts';
 import { createPeerContext } from './handlers/peerContext.ts';
 import { allHandlers } from './handlers/table.ts';
+import type { ClientHold } from './hold/clientHold.ts';
 import type { MemoryLimit } from './memoryLimit.ts';
 import type { MessageReset } from './messageReset.ts';
-import type { Peers, Reply } from './peers.ts';
+import type { Reply } from './peers.ts';
 import { ProducerIdManager } from './producerIdManager.ts';
 import { Purgatory } from './purgatory.ts';
 import { type CommittedBatch, QuorumNode } from './quorum/quorumNode.ts';
@@ -40,8 +40,7 @@ import { decodeSnapshot, type Snapshot } from './quorum/snapshot.ts';
 import { quorumTimeouts } from './quorum/timeouts.ts';
 import { createQuorumSender } from './quorumSender.ts';
 import { ReplicaManager } from './replica/replicaManager.ts';
-import type { ScramHashes } from './sasl/scram.ts';
-import { Authorizer, type AuthorizerOptions } from './security/authorizer.ts';
+import { Authorizer } from './security/authorizer.ts';
 import { ClientQuotaManager } from './security/clientQuotaManager.ts';
 import { MutationQuotas } from './security/mutationQuotas.ts';
 import type { QuotaClient } from './security/quotas.ts';
@@ -50,30 +49,6 @@ import { SnapshotGenerator } from './snapshotGenerator.ts';
 import { Timers } from './timers.ts';
 import { TransactionalWrites } from './transaction/transactionalWrites.ts';
 import { TransactionCoordinator } from './transactionCoordinator.ts';
-
-export interface BrokerOptions {
-  readonly nodeId: number;
-  readonly voters: readonly number[];
-  readonly clusterId: string;
-  readonly endpoint: Endpoint;
-  readonly listeners?: readonly ListenerDescription[] | undefined;
-  readonly configs: BrokerConfigs;
-  readonly disk: Disk;
-  readonly peers: Peers;
-  /** Shared by all nodes in the process. */
-  readonly memoryLimit: MemoryLimit;
-  /** Shared by all nodes in the process. */
-  readonly messageReset: MessageReset;
-  readonly createTopicPolicy: CreateTopicPolicy;
-  /** If omitted, all operations are allowed. */
-  readonly authorizer?: AuthorizerOptions | undefined;
-  readonly scramHashes?: ScramHashes | undefined;
-  readonly now: number;
-  random(): number;
-  newUuid(): string;
-  readonly observer: ClusterObserver;
-  readonly controlHandler?: ControlHandler | undefined;
-}
 
 /**
  * The timeout for requests to the controller: forwarded requests, partition changes and producer ID
@@ -100,6 +75,7 @@ export class Broker {
   readonly messageReset: MessageReset;
   readonly observer: ClusterObserver;
   readonly controlHandler: ControlHandler | undefined;
+  readonly hold: ClientHold;
   readonly quorum: QuorumNode;
   readonly controllerChannel: ControllerChannel;
   readonly replicas: ReplicaManager;
@@ -134,6 +110,7 @@ export class Broker {
     this.mutationQuotas = new MutationQuotas(this.image.quotas, configs);
     this.memoryLimit = memoryLimit;
     this.messageReset = options.messageReset;
+    this.hold = options.hold;
     this.observer = options.observer;
     this.controlHandler = options.controlHandler;
     this.timers = new Timers(now);

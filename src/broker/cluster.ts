@@ -3,6 +3,7 @@
  * simulator) passes in bytes and the current time, and gets back bytes and the next deadline. This code never
  * waits, reads a clock or generates its own randomness.
  */
+
 import type { Api, Decoded } from '../protocol/schema.ts';
 import { assert } from './assert.ts';
 import { Broker } from './broker.ts';
@@ -11,6 +12,7 @@ import { type ConnectedClient, Connection, type ConnectionHost } from './connect
 import type { Endpoint } from './controller/metadataImage.ts';
 import { Disk } from './disk.ts';
 import { clientHandlers } from './handlers/table.ts';
+import { ClientHold } from './hold/clientHold.ts';
 import { LogMemory } from './log/logMemory.ts';
 import { MemoryLimit } from './memoryLimit.ts';
 import { MessageReset } from './messageReset.ts';
@@ -61,6 +63,7 @@ export class Cluster {
   readonly clusterId: string;
   /** Exposed for the host's status report. */
   readonly memoryLimit: MemoryLimit;
+  readonly hold: ClientHold;
   readonly #messageReset = new MessageReset();
   readonly #options: ClusterOptions;
   readonly #nodes: ReadonlyMap<number, Node>;
@@ -79,6 +82,7 @@ export class Cluster {
     this.#options = options;
     this.#now = options.now;
     this.#timers = new Timers(options.now);
+    this.hold = new ClientHold(this.#timers, (event) => options.observer?.clientHeld?.(event));
     this.clusterId = options.clusterId ?? randomUuid(options.random);
     const { memory = new LogMemory() } = options;
     this.memoryLimit = new MemoryLimit({
@@ -174,6 +178,7 @@ export class Cluster {
     };
     const connection = new Connection(host, client);
     node.connections.add(connection);
+    this.hold.presence.onOpened(connection);
     return connection;
   }
 
@@ -236,6 +241,7 @@ export class Cluster {
       disk: node.disk,
       peers: this.#createPeers(node),
       memoryLimit: this.memoryLimit,
+      hold: this.hold,
       messageReset: this.#messageReset,
       createTopicPolicy: this.#options.createTopicPolicy ?? (() => undefined),
       authorizer: this.#options.authorizer,

@@ -2,10 +2,12 @@
  * Callbacks that report cluster events, for example to show them in a timeline. An observer cannot influence
  * the cluster.
  */
+
 import type { ErrorName } from '../protocol/errors.ts';
 import type { RequestHeader } from '../protocol/frames.ts';
 import type { Api } from '../protocol/schema.ts';
 import type { GroupEvent, OffsetChange } from './group/groupEvents.ts';
+import type { ClientHeldEvent } from './hold/clientHold.ts';
 
 /** A completed client request. */
 export interface RequestTrace {
@@ -72,6 +74,7 @@ export interface ClusterObserver {
   /** Not called for the duplicate of an idempotent producer's batch. */
   batchAppended?(batch: AppendedBatch): void;
   groupEvent?(event: GroupEvent): void;
+  clientHeld?(event: ClientHeldEvent): void;
   offsetChanged?(change: OffsetChange): void;
   /** Called when a starting node has renamed the directories of partitions that are not assigned to it. */
   strayLogsMoved?(nodeId: number, directories: readonly string[]): void;

@@ -157,6 +157,7 @@ export class Connection {
   close(isClosedByClient = false): void {
     if (!this.#closed) this.#host.broker.observer.connectionClosed?.(this);
     this.#closed = true;
+    this.#host.broker.hold.presence.onClosed(this);
     this.#responses.cancelAll();
     this.#backlog.length = 0;
     this.#backlogBytes = 0;

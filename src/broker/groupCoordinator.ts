@@ -2,6 +2,7 @@
  * The group coordinator of a node, with one shard for each partition of `__consumer_offsets` that it leads.
  * The group logic is in `group/`.
  */
+
 import type { AutoTopicCreation } from './autoTopicCreation.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
 import type { BrokerConfigs } from './config/configs.ts';
@@ -12,12 +13,14 @@ import { offsetsTopicName } from './group/coordinatorPartition.ts';
 import { defaultGroupConfigs, type GroupConfigs } from './group/groupConfigs.ts';
 import { GroupCoordinatorShard } from './group/shard.ts';
 import type { TopicDirectory } from './group/shardState.ts';
+import type { ClientHold } from './hold/clientHold.ts';
 import type { MessageReset } from './messageReset.ts';
 import { partitionKey } from './partitionKey.ts';
 import type { ShareStateLifecycle } from './share/shareStateClient.ts';
 
 export interface GroupCoordinatorHost extends CoordinatorRuntimeHost {
   readonly configs: BrokerConfigs;
+  readonly hold: ClientHold;
   readonly observer: ClusterObserver;
   readonly messageReset: MessageReset;
   readonly autoTopics: Pick<AutoTopicCreation, 'createWithSettings'>;
@@ -32,6 +35,7 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
         new GroupCoordinatorShard({
           configs: readGroupConfigs(host.configs, host.image),
           timers: host.timers,
+          hold: host.hold,
           topics: createTopicDirectory(host),
           append,
           shareStates,

@@ -1,4 +1,4 @@
-/** Reports a client request and its response to the cluster's observer. */
+/** Reports a client request and its response to the cluster's observer and to the hold. */
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 import type { RequestHeader } from '../protocol/frames.ts';
 import type { Api } from '../protocol/schema.ts';
@@ -16,7 +16,7 @@ interface ObservedRequest {
 
 /** Returns the callback for the response, which is undefined if the client expects none. */
 export function observeRequest(
-  { observer, timers, nodeId }: Broker,
+  { observer, timers, nodeId, hold }: Broker,
   { connection, client, header, api, request }: ObservedRequest,
 ): (response: object | null | undefined) => void {
   const at = timers.now;
@@ -31,7 +31,10 @@ export function observeRequest(
   });
   const { requestCompleted } = observer;
   return (response) => {
-    if (response) onResponse?.(response);
+    if (response) {
+      hold.presence.onResponse(connection, api.name, request as object, response);
+      onResponse?.(response);
+    }
     requestCompleted?.({
       at,
       nodeId,

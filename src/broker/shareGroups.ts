@@ -2,9 +2,11 @@
  * A node's components for share groups (KIP-932), apart from the group coordinator. They deliver records from
  * the partitions that the node leads, and store the delivery state.
  */
+
 import type { BrokerConfigs } from './config/configs.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
+import type { ClientHold } from './hold/clientHold.ts';
 import type { MessageReset } from './messageReset.ts';
 import type { Peers } from './peers.ts';
 import type { Partition } from './replica/partition.ts';
@@ -15,6 +17,7 @@ import { ShareCoordinator } from './shareCoordinator.ts';
 
 interface ShareGroupsHost extends CoordinatorRuntimeHost, ShareStateClientHost {
   readonly configs: BrokerConfigs;
+  readonly hold: ClientHold;
   readonly messageReset: MessageReset;
 }
 

@@ -20,6 +20,8 @@ export class Timers {
   #now: number;
   /** The start time plus the length of all clock jumps (`skip` and `leap`). */
   #activeOriginMs: number;
+  #skippedMs = 0;
+  #wokeAtMs = Number.NEGATIVE_INFINITY;
   #sequence = 0;
   readonly #timeouts: DeadlineHeap;
   readonly #expiries: DeadlineHeap;
@@ -42,6 +44,16 @@ export class Timers {
    */
   get activeMs(): number {
     return this.#now - this.#activeOriginMs;
+  }
+
+  /** The current time minus all skipped time. Use it to measure a client's timeout across a sleep. */
+  get awakeMs(): number {
+    return this.#now - this.#skippedMs;
+  }
+
+  /** The time at which the last `skip` ended. */
+  get wokeAtMs(): number {
+    return this.#wokeAtMs;
   }
 
   /** Calls `run` at the time `at`. A deadline in the past runs at the next `advanceTo`. */
@@ -70,6 +82,8 @@ export class Timers {
   skip(ms: number): void {
     this.#expiries.postponeAll(ms);
     this.leap(ms);
+    this.#skippedMs += ms;
+    this.#wokeAtMs = this.#now;
   }
 
   /** Advances the clock by `ms` and postpones all deadlines, except those from `scheduleExpiry`. */

@@ -2,8 +2,10 @@
  * The transaction coordinator of a node, with one shard for each partition of `__transaction_state` that it
  * leads.
  */
+
 import type { BrokerConfigs } from './config/configs.ts';
 import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
+import type { ClientHold } from './hold/clientHold.ts';
 import { transactionTopicName } from './internalTopics.ts';
 import type { Peers } from './peers.ts';
 import type { ProducerIdManager } from './producerIdManager.ts';
@@ -12,6 +14,7 @@ import { TransactionShard } from './transaction/transactionShard.ts';
 
 export interface TransactionCoordinatorHost extends CoordinatorRuntimeHost {
   readonly configs: BrokerConfigs;
+  readonly hold: ClientHold;
   readonly producerIds: ProducerIdManager;
 }
 
@@ -31,6 +34,7 @@ export class TransactionCoordinator extends CoordinatorRuntime<TransactionShard>
       createShard: (partition, append) =>
         new TransactionShard({
           timers,
+          hold: host.hold,
           append,
           markers: new MarkerSender({ image, timers, peers }, partition.leaderEpoch),
           maxTimeoutMs: configs.number('transaction.max.timeout.ms'),

@@ -64,6 +64,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
       memoryChanged: () => {},
     },
   );
+  if (values['hold-paused-clients']) cluster.server.setHold('always');
   const { bootstrapServers, registryUrl } = cluster;
   const control = recorder?.attach(cluster.server);
   const ui = uiPort === undefined ? undefined : await startUi({ ...cluster, ...uiAccess }, uiPort, control);
@@ -204,6 +205,7 @@ interface BrokerOptionValues extends SecurityArguments, StartArguments {
   readonly 'restore-strays': boolean;
   readonly 'allow-deletion': boolean;
   readonly 'stop-with-stdin': boolean;
+  readonly 'hold-paused-clients': boolean;
   readonly ui: boolean;
   readonly 'ui-port'?: string | undefined;
   readonly 'no-open': boolean;
@@ -232,6 +234,7 @@ function parseBrokerOptions(args: readonly string[]): BrokerOptionValues {
       advertise: { type: 'string' },
       'enforce-naming': { type: 'boolean', default: false },
       'stop-with-stdin': { type: 'boolean', default: false },
+      'hold-paused-clients': { type: 'boolean', default: false },
       ui: { type: 'boolean', default: false },
       'ui-port': { type: 'string' },
       'no-open': { type: 'boolean', default: false },

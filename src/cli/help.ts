@@ -39,6 +39,7 @@ const commands: Readonly<Record<string, CommandHelp>> = {
   --topic name:partitions create a topic; can be repeated
   --set NAME=VALUE        set a broker config, such as num.partitions=1; can be repeated
   --fast-rejoin           a restarted consumer does not wait for its old session to expire
+  --hold-paused-clients   for debugging: connected but silent clients never time out; hides slow handlers
   --memory-limit 1024     maximum memory for the messages of all brokers, in MiB
   --data-dir DIR          store data in this directory and reuse it at the next start; default: in memory
   --flush os|always       with --data-dir: os survives a process crash; always also survives a power failure

@@ -63,7 +63,13 @@ export class ClientSockets {
       if (!this.#canRead(socket, connection)) socket.pause();
     });
     socket.setNoDelay(true);
-    socket.setTimeout(maxIdleMs, () => socket.destroy());
+    socket.setTimeout(maxIdleMs);
+    socket.on('timeout', () =>
+      run(() => {
+        if (cluster.hold.getHeldMs(maxIdleMs) > 0) socket.setTimeout(maxIdleMs);
+        else socket.destroy();
+      }),
+    );
     const continueRequests = (): void => {
       // An empty chunk starts the requests that the congestion has held back.
       if (connection.backlogBytes > 0) run(() => cluster.receive(connection, Buffer.alloc(0)));

@@ -2,6 +2,7 @@
  * Derives user-facing events from changes to the active controller's metadata: controllers, fenced brokers,
  * leaders, ISRs and topics, each with its reason. It must not modify the cluster.
  */
+
 import type { Broker } from '../broker/broker.ts';
 import type { Cluster } from '../broker/cluster.ts';
 import type {
@@ -10,6 +11,7 @@ import type {
   PartitionRegistration,
   TopicImage,
 } from '../broker/controller/metadataImage.ts';
+import type { ClientHeldEvent } from '../broker/hold/clientHold.ts';
 import type { BrokerAbsenceReason, ClusterEvent, GroupEvent, LeaderChangeReason } from './control.ts';
 import { formatClusterEvent } from './formatClusterEvent.ts';
 
@@ -78,6 +80,10 @@ export class ClusterEventLog {
 
   recordGroupEvent(event: GroupEvent): void {
     this.#emit({ type: 'group', at: event.at, event });
+  }
+
+  recordClientHeld(event: ClientHeldEvent): void {
+    this.#emit(event);
   }
 
   #emit(event: ClusterEvent): void {

@@ -9,6 +9,7 @@ import type { PortDenial } from '../base/describePortDenial.ts';
 import type { RequestTrace } from '../broker/clusterObserver.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
+import type { ClientHeldEvent } from '../broker/hold/clientHold.ts';
 import type { TokenRules } from '../broker/sasl/tokenRules.ts';
 import type { ClientList, TopicPublisher } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
@@ -246,6 +247,7 @@ export type ClusterEvent =
     }
   /** Every partition has a leader and enough in-sync replicas again. */
   | { readonly type: 'healthy'; readonly at: number }
+  | ClientHeldEvent
   | { readonly type: 'group'; readonly at: number; readonly event: GroupEvent };
 
 export interface MemoryStatus {
@@ -358,6 +360,8 @@ export type ControlRequest =
    * snapshot is rejected, the cluster is unchanged.
    */
   | { readonly type: 'restoreSnapshot'; readonly path: string }
+  /** Reports whether a debug session is paused. While it is, silent clients do not time out. */
+  | { readonly type: 'holdPausedClients'; readonly on: boolean }
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'listGroupTopics'; readonly groupId: string };

@@ -20,6 +20,7 @@ export function createObserver(
       getMonitor().onGroupEvent(event);
       eventLog.recordGroupEvent(event);
     },
+    clientHeld: (event) => eventLog.recordClientHeld(event),
     topicAutoCreated: (name, clientId) => {
       eventLog.recordAutoCreate(name, clientId);
       if (clientId !== undefined) getMonitor().onTopicAutoCreated(name, clientId);

@@ -1,4 +1,5 @@
 /** Formats cluster events as log lines. Pure. */
+import type { ClientDeadline } from '../broker/hold/clientHold.ts';
 import type { BrokerAbsenceReason, ClusterEvent } from './control.ts';
 
 /**
@@ -13,6 +14,13 @@ const absenceDescriptions: Readonly<Record<BrokerAbsenceReason, string>> = {
   restarted: 'restarted',
   unregistered: 'is no longer registered',
   leadershipMoved: 'resigned as leader',
+};
+
+const timeoutEffects: Readonly<Record<ClientDeadline['deadline'], string>> = {
+  session: 'removed it from group',
+  rebalance: 'stopped waiting for it in the rebalance of group',
+  recordLock: 'released its messages in group',
+  transaction: 'aborted its transaction',
 };
 
 /** Returns undefined for events that are not logged here. */
@@ -45,6 +53,8 @@ export function formatClusterEvent(event: ClusterEvent): string | undefined {
       const { groupId, clientId, savedMs } = event.event;
       return `group ${groupId}: fast rejoin removed ${clientId}, which had closed its connections; Kafka would have waited ${Math.ceil(savedMs / 1000)} s longer`;
     }
+    case 'clientHeld':
+      return `waiting for ${event.clientId || 'a client'}, which may be paused in a debugger; Kafka would have ${timeoutEffects[event.deadline]} ${event.id}`;
     default:
       return undefined;
   }

@@ -227,6 +227,12 @@ export class KafkaServer {
     return getMemoryStatus(this.#cluster);
   }
 
+  /** Postpones the timeouts of silent clients: while a debugger is paused, or always. */
+  setHold(mode: 'debugger' | 'always' | 'off'): void {
+    this.#run(() => this.#cluster.hold.set(mode !== 'off'));
+    this.monitor.setHold(mode);
+  }
+
   /** Turns the tracing of client requests on or off. */
   traceRequests(on: boolean): void {
     this.#observer.requestCompleted = on ? (trace) => this.#host.onRequestCompleted?.(trace) : undefined;

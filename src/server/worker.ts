@@ -22,6 +22,7 @@ const namingGuard = new NamingGuard(log);
 let server: KafkaServer | undefined;
 let startOptions: ServerOptions | undefined;
 let isTracing = false;
+let isDebuggerPaused = false;
 /** Set for an in-memory cluster that has a memory file. */
 let memoryStore: MemoryFileStore | undefined;
 /** Serializes requests, so that a stop waits for the preceding start. */
@@ -53,6 +54,7 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
       if (server !== undefined) return badRequest(id, 'The cluster is already running.');
       server = await start(message.options);
       startOptions = message.options;
+      isDebuggerPaused = false;
       setImmediate(onStarted);
       const { listening: brokers, schemaRegistry } = server;
       return { type: 'listening', id, brokers, schemaRegistry, isRestored: memoryStore?.disks !== undefined };
@@ -69,6 +71,10 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
     case 'traceRequests':
       requireServer().traceRequests(message.on);
       isTracing = message.on;
+      return { type: 'done', id };
+    case 'holdPausedClients':
+      requireServer().setHold(message.on ? 'debugger' : 'off');
+      isDebuggerPaused = message.on;
       return { type: 'done', id };
     case 'saveSnapshot':
       requireServer().saveSnapshot(message.path);
@@ -109,6 +115,7 @@ async function restoreSnapshot(path: string): Promise<void> {
     await server.close();
     server = await startServer(options, disks);
     server.traceRequests(isTracing);
+    if (isDebuggerPaused) server.setHold('debugger');
   } catch (error) {
     server = undefined;
     reportFailure(error);

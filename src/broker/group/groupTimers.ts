@@ -3,17 +3,27 @@
  * an existing one with the same group and name. The class uses the broker's `Timers`, so tests can control
  * time.
  */
+import { type ClientHold, holdCheckIntervalMs } from '../hold/clientHold.ts';
 import type { Timer, Timers } from '../timers.ts';
 
 interface GroupTimer extends Timer {
   readonly dueAtMs: number;
 }
 
+interface MemberTimeout {
+  readonly deadline: 'session' | 'rebalance';
+  /** Returns the IDs of the members that the coordinator is still waiting for. */
+  listLateMembers(): readonly string[];
+  expire(): void;
+}
+
 export class GroupTimers {
   readonly #timers: Timers;
+  readonly #hold: ClientHold | undefined;
   readonly #byGroup = new Map<string, Map<string, GroupTimer>>();
 
-  constructor(timers: Timers) {
+  constructor(timers: Timers, hold?: ClientHold) {
+    this.#hold = hold;
     this.#timers = timers;
   }
 
@@ -34,6 +44,21 @@ export class GroupTimers {
     const timers = this.#byGroup.get(groupId);
     if (timers === undefined) this.#byGroup.set(groupId, new Map([[name, timer]]));
     else timers.set(name, timer);
+  }
+
+  /** Like `schedule`, but the hold can postpone the timeout (see `hold/clientHold.ts`). */
+  scheduleTimeout(groupId: string, name: string, timeoutMs: number, timeout: MemberTimeout): void {
+    const { deadline, listLateMembers, expire } = timeout;
+    const dueAtMs = this.#timers.awakeMs + timeoutMs;
+    const check = (): void => {
+      const overdueMs = this.#timers.awakeMs - dueAtMs;
+      const heldMembers = listLateMembers().filter((memberId) =>
+        this.#hold?.postpones({ deadline, id: groupId, memberId }, timeoutMs, overdueMs),
+      );
+      if (heldMembers.length === 0) expire();
+      else this.schedule(groupId, name, holdCheckIntervalMs, check);
+    };
+    this.schedule(groupId, name, timeoutMs, check);
   }
 
   isScheduled(groupId: string, name: string): boolean {

@@ -45,9 +45,11 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
 
   /** Fences the member unless it sends a heartbeat within `timeoutMs`. */
   scheduleSessionTimeout(shard: ShardState, groupId: string, memberId: string, timeoutMs: number): void {
-    shard.timers.schedule(groupId, sessionTimerName(memberId), timeoutMs, () =>
-      this.fence(shard, groupId, memberId, 'sessionTimeout'),
-    );
+    shard.timers.scheduleTimeout(groupId, sessionTimerName(memberId), timeoutMs, {
+      deadline: 'session',
+      listLateMembers: () => [memberId],
+      expire: () => this.fence(shard, groupId, memberId, 'sessionTimeout'),
+    });
   }
 
   /**
@@ -60,10 +62,14 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
     { memberId, epoch }: TimedMember,
     timeoutMs: number,
   ): void {
-    shard.timers.schedule(groupId, revocationTimerName(memberId), timeoutMs, () => {
-      const isEpochUnchanged =
-        this.#operations.getGroups(shard).get(groupId)?.members.get(memberId)?.epoch === epoch;
-      if (isEpochUnchanged) this.fence(shard, groupId, memberId, 'revocationTimeout');
+    const isEpochUnchanged = (): boolean =>
+      this.#operations.getGroups(shard).get(groupId)?.members.get(memberId)?.epoch === epoch;
+    shard.timers.scheduleTimeout(groupId, revocationTimerName(memberId), timeoutMs, {
+      deadline: 'rebalance',
+      listLateMembers: () => (isEpochUnchanged() ? [memberId] : []),
+      expire: () => {
+        if (isEpochUnchanged()) this.fence(shard, groupId, memberId, 'revocationTimeout');
+      },
     });
   }
 

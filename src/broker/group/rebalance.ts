@@ -84,9 +84,11 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
     return;
   }
   completeJoins(shard, group);
-  shard.timers.schedule(group.groupId, syncTimerName, group.rebalanceTimeoutMs, () =>
-    expireSync(shard, group),
-  );
+  shard.timers.scheduleTimeout(group.groupId, syncTimerName, group.rebalanceTimeoutMs, {
+    deadline: 'rebalance',
+    listLateMembers: () => [...group.pendingSync],
+    expire: () => expireSync(shard, group),
+  });
 }
 
 /** Clears the assignments of the current generation and fails the pending SyncGroup requests. */
@@ -129,8 +131,13 @@ function scheduleInitialDelay(
 function scheduleJoinTimeout(shard: ShardState, group: ClassicGroup): void {
   // Wait at least 1 ms, because a client can request a rebalance timeout of 0. A timer with no delay would
   // always be due and would keep the other timers from running.
-  shard.timers.schedule(group.groupId, joinTimerName, Math.max(group.rebalanceTimeoutMs, 1), () => {
-    if (isCurrentGroup(shard, group)) completeJoinPhase(shard, group);
+  shard.timers.scheduleTimeout(group.groupId, joinTimerName, Math.max(group.rebalanceTimeoutMs, 1), {
+    deadline: 'rebalance',
+    listLateMembers: () =>
+      [...group.members.values()].filter((member) => !member.isAwaitingJoin).map(({ id }) => id),
+    expire: () => {
+      if (isCurrentGroup(shard, group)) completeJoinPhase(shard, group);
+    },
   });
 }
 

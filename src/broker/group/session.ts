@@ -52,9 +52,11 @@ export function removeMember(shard: ShardState, group: ClassicGroup, member: Cla
 }
 
 function schedule(shard: ShardState, group: ClassicGroup, memberId: string, timeoutMs: number): void {
-  shard.timers.schedule(group.groupId, heartbeatTimerName(memberId), timeoutMs, () =>
-    shard.onSessionTimeout(group, memberId),
-  );
+  shard.timers.scheduleTimeout(group.groupId, heartbeatTimerName(memberId), timeoutMs, {
+    deadline: 'session',
+    listLateMembers: () => (group.members.get(memberId)?.hasSatisfiedHeartbeat === false ? [memberId] : []),
+    expire: () => shard.onSessionTimeout(group, memberId),
+  });
 }
 
 function heartbeatTimerName(memberId: string): string {

@@ -1,4 +1,5 @@
 /** Removes a classic group member whose session has expired, and rebalances the group. */
+import type { ClientHold } from '../hold/clientHold.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import type { MemberLoss } from './groupEvents.ts';
 import { completeJoinPhase, rebalanceOrCompleteJoin } from './rebalance.ts';
@@ -14,6 +15,25 @@ export function expireSession(shard: ShardState, group: ClassicGroup, memberId: 
   const member = group.members.get(memberId);
   if (member?.hasSatisfiedHeartbeat === true) return;
   removeAndRebalance(shard, group, { type: 'sessionTimeout', memberId });
+}
+
+/**
+ * Expires the previous member of a connection that joins without a member ID after a sleep or a hold. Such a
+ * client, for example librdkafka, has timed out its own session, and would otherwise wait for that session.
+ */
+export function expireAbandonedSession(
+  shard: ShardState,
+  hold: ClientHold,
+  groupId: string,
+  connection: object,
+): void {
+  const group = shard.groups.get(groupId);
+  const client = hold.presence.findMember(connection, groupId);
+  const member = group?.members.get(client?.memberId ?? '');
+  if (group === undefined || client === undefined || member?.identity.groupInstanceId !== null) return;
+  const { sessionTimeoutMs } = member.terms;
+  if (hold.wasInterrupted(sessionTimeoutMs) && hold.presence.wasSilent(client, sessionTimeoutMs))
+    expireSession(shard, group, member.id);
 }
 
 /** Removes a member or a pending member ID, and starts or continues the rebalance. */

@@ -9,8 +9,10 @@
  * that a failover could still lose. The state always matches the log, so a new shard can replay the log and
  * continue.
  */
+
 import { errorCodes } from '../../protocol/errors.ts';
 import { gather } from '../gather.ts';
+import type { ClientHold } from '../hold/clientHold.ts';
 import type { ShareStateLifecycle } from '../share/shareStateClient.ts';
 import type { Timer, Timers } from '../timers.ts';
 import { leaveConsumerGroup } from './consumer/classicMembers.ts';
@@ -44,7 +46,7 @@ import { deleteOffsets, deleteOffsetsOfTopic } from './offsetDelete.ts';
 import { fetchOffsets, type OffsetFetchOptions } from './offsetFetch.ts';
 import { advanceCommittedOffsets } from './offsetReset.ts';
 import { OffsetStore } from './offsetStore.ts';
-import { expireSession } from './sessionExpiry.ts';
+import { expireAbandonedSession, expireSession } from './sessionExpiry.ts';
 import type { CreateTopics, RequestContext, ShardState, TopicDirectory } from './shardState.ts';
 import { describeShareGroup } from './share/describe.ts';
 import {
@@ -78,6 +80,7 @@ import { TransactionalOffsets } from './transactionalOffsets.ts';
 interface GroupCoordinatorShardOptions {
   readonly configs: GroupConfigs;
   readonly timers: Timers;
+  readonly hold?: ClientHold;
   readonly append: AppendRecords;
   /** The client for the share coordinator, which stores the offsets of share groups. */
   readonly shareStates: ShareStateLifecycle;
@@ -99,12 +102,14 @@ export class GroupCoordinatorShard {
   readonly fastRejoin: FastRejoin | undefined;
   readonly #state: ShardState;
   readonly #timers: Timers;
+  readonly #hold: ClientHold | undefined;
   readonly #onOffsetChanged: ShardState['onOffsetChanged'];
   #expirationTimer: Timer | undefined;
 
   constructor(options: GroupCoordinatorShardOptions) {
     const { configs, timers, append, shareStates, topics, newMemberId, createTopics, onEvent } = options;
     this.#timers = timers;
+    this.#hold = options.hold;
     this.#onOffsetChanged = options.onOffsetChanged;
     const state: ShardState = {
       configs,
@@ -125,7 +130,7 @@ export class GroupCoordinatorShard {
         };
         append(records, onDone, writer);
       }),
-      timers: new GroupTimers(timers),
+      timers: new GroupTimers(timers, options.hold),
       createTopics: createTopics ?? (() => new Map()),
       onEvent: onEvent ?? (() => {}),
       onSessionTimeout: (group, memberId) => expireSession(state, group, memberId),
@@ -169,6 +174,8 @@ export class GroupCoordinatorShard {
     context: RequestContext,
     respond: messages.Respond<messages.JoinGroupResponse>,
   ): void {
+    if (request.memberId === '' && this.#hold !== undefined && context.connection !== undefined)
+      expireAbandonedSession(this.#state, this.#hold, request.groupId, context.connection);
     joinGroup(this.#state, request, context, respond);
   }
 

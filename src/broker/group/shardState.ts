@@ -69,6 +69,8 @@ export interface RequestContext {
   readonly clientId: string;
   /** The host as DescribeGroups returns it. Kafka's format is `/127.0.0.1`. */
   readonly clientHost: string;
+  /** Identifies the client's connection. */
+  readonly connection?: object;
   /** The client's permissions, which limit the topics that a regular expression can match. */
   readonly permissions: ClientPermissions;
 }

@@ -2,8 +2,10 @@
  * Connects a `SharePartition` on the partition leader to the share coordinator. It loads the state on the
  * first fetch and persists every change. The state transitions are in `sharePartition.ts`.
  */
+
 import { errorCodes } from '../../protocol/errors.ts';
 import { ApiError } from '../controller/apiError.ts';
+import { type ClientHold, holdCheckIntervalMs } from '../hold/clientHold.ts';
 import type { Purgatory } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { Timer, Timers } from '../timers.ts';
@@ -21,6 +23,7 @@ import { startingOffset } from './startingOffset.ts';
 
 export interface LeaderSharePartitionHost {
   readonly timers: Timers;
+  readonly hold: ClientHold;
   readonly purgatory: Purgatory;
   readonly states: ShareStateClient;
   getConfigs(groupId: string): ShareGroupConfigs;
@@ -39,6 +42,8 @@ export class LeaderSharePartition {
   readonly #onStale: () => void;
   #sharePartition: SharePartition | undefined;
   #lockTimer: Timer | undefined;
+  /** Like all times of locks, it is in `Timers.awakeMs`. */
+  #locksCheckedAtMs = Number.NEGATIVE_INFINITY;
   #isClosed = false;
   #errorCode: number = errorCodes.NONE;
 
@@ -94,7 +99,7 @@ export class LeaderSharePartition {
   }
 
   acquire(request: AcquireRequest): readonly AcquiredRecords[] {
-    const acquired = this.#sharePartition?.acquire(request, this.configs, this.#host.timers.now) ?? [];
+    const acquired = this.#sharePartition?.acquire(request, this.configs, this.#host.timers.awakeMs) ?? [];
     this.#scheduleLockExpiry();
     return acquired;
   }
@@ -106,7 +111,7 @@ export class LeaderSharePartition {
     done: AcknowledgeCallback,
   ): void {
     try {
-      const now = this.#host.timers.now;
+      const now = this.#host.timers.awakeMs;
       // Before the state is loaded, no member can have acquired any record.
       if (this.#sharePartition === undefined)
         throw new ApiError(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
@@ -146,7 +151,7 @@ export class LeaderSharePartition {
     const { states, timers, purgatory } = this.#host;
     const state = { ...written, stateEpoch: sharePartition.stateEpoch, leaderEpoch: this.leaderEpoch };
     states.write(this.#id, state, ({ errorCode, errorMessage = null }) => {
-      sharePartition.completeWrite(id, errorCode === errorCodes.NONE, this.configs, timers.now);
+      sharePartition.completeWrite(id, errorCode === errorCodes.NONE, this.configs, timers.awakeMs);
       if (!this.#isClosed) this.#scheduleLockExpiry();
       purgatory.touch(this);
       const code = toMemberError(errorCode);
@@ -157,13 +162,23 @@ export class LeaderSharePartition {
 
   /** Schedules the release of the records whose acquisition lock expires next. */
   #scheduleLockExpiry(): void {
-    const { timers, purgatory } = this.#host;
+    const { timers, hold, purgatory } = this.#host;
     const sharePartition = this.#sharePartition;
     this.#lockTimer?.cancel();
     const expiryMs = sharePartition?.nextLockExpiryMs ?? Infinity;
     if (sharePartition === undefined || this.#isClosed || expiryMs === Infinity) return;
-    this.#lockTimer = timers.scheduleExpiry(expiryMs, () => {
-      this.#write(sharePartition.expireLocks(this.configs, timers.now), () => {});
+    const isHeld = (memberId: string, overdueMs: number): boolean =>
+      hold.postpones(
+        { deadline: 'recordLock', id: this.groupId, memberId },
+        this.configs.lockDurationMs,
+        overdueMs,
+      );
+    // A held lock is checked at fixed times, so that frequent fetches cannot delay the check.
+    const isHeldLock = expiryMs <= this.#locksCheckedAtMs;
+    const dueAtMs = isHeldLock ? this.#locksCheckedAtMs + holdCheckIntervalMs : expiryMs;
+    this.#lockTimer = timers.scheduleExpiry(timers.now + dueAtMs - timers.awakeMs, () => {
+      this.#locksCheckedAtMs = timers.awakeMs;
+      this.#write(sharePartition.expireLocks(this.configs, timers.awakeMs, isHeld), () => {});
       this.#scheduleLockExpiry();
       purgatory.touch(this);
     });

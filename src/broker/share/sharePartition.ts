@@ -7,6 +7,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { ApiError } from '../controller/apiError.ts';
+import { ackTypes, typesByOffset } from './ackTypes.ts';
 import { deliveryStates, isTerminalState, type StateBatch } from './deliveryStates.ts';
 import { gapsBetween, mergeRuns, type OffsetRun, runsFrom, updateRuns } from './offsetRuns.ts';
 
@@ -71,8 +72,6 @@ export interface Acknowledgement extends OffsetRun {
 export const batchNotFoundMessage =
   'Batch record not found. The request batch offsets are not found in the cache.';
 
-/** Kafka's `AcknowledgeType` values. */
-const ackTypes = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 };
 const unowned = { memberId: '', lockExpiryMs: 0, writeId: 0 };
 
 export class SharePartition {
@@ -223,12 +222,17 @@ export class SharePartition {
   /**
    * Releases the records whose lock has expired. They become available immediately, before the change is
    * persisted. This is safe because they were never acknowledged.
+   * @param isHeld returns true if a member retains an expired lock
    * @returns undefined if no lock has expired
    */
-  expireLocks(limits: DeliveryLimits, now: number): StateWrite | undefined {
+  expireLocks(
+    limits: DeliveryLimits,
+    now: number,
+    isHeld?: (memberId: string, overdueMs: number) => boolean,
+  ): StateWrite | undefined {
     const writeId = this.#lastWriteId + 1;
     const runs = this.#runs.map((run) =>
-      isAcquired(run) && run.lockExpiryMs <= now
+      isAcquired(run) && run.lockExpiryMs <= now && !isHeld?.(run.memberId, now - run.lockExpiryMs)
         ? { ...run, state: releasedState(run, limits), writeId }
         : run,
     );
@@ -389,22 +393,6 @@ function checkOwner(run: InFlightRun, memberId: string): void {
   }
   if (!isAcquired(run)) fail('The batch cannot be acknowledged. The batch is not in the acquired state.');
   if (run.memberId !== memberId) fail('Member is not the owner of batch record');
-}
-
-/** Splits a range into runs with the same acknowledge type. A single type applies to the whole range. */
-function typesByOffset(
-  firstOffset: number,
-  lastOffset: number,
-  acknowledgeTypes: readonly number[],
-): readonly (OffsetRun & { readonly type: number })[] {
-  const [type = ackTypes.gap] = acknowledgeTypes;
-  if (acknowledgeTypes.length === 1) return [{ firstOffset, lastOffset, type }];
-  const perOffset = acknowledgeTypes.map((acknowledgeType, index) => ({
-    firstOffset: firstOffset + index,
-    lastOffset: firstOffset + index,
-    type: acknowledgeType,
-  }));
-  return mergeRuns(perOffset, (current, next) => current.type === next.type);
 }
 
 /** @throws INVALID_RECORD_STATE if the group does not allow lock renewal */

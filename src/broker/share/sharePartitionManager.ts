@@ -1,6 +1,8 @@
 /** Manages the share partitions that this broker leads and the share sessions of their members. */
+
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
+import type { ClientHold } from '../hold/clientHold.ts';
 import { partitionKey } from '../partitionKey.ts';
 import type { Purgatory } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
@@ -14,6 +16,7 @@ interface SharePartitionManagerHost {
   readonly configs: BrokerConfigs;
   readonly image: MetadataImage;
   readonly timers: Timers;
+  readonly hold: ClientHold;
   readonly purgatory: Purgatory;
 }
 
@@ -24,8 +27,14 @@ export class SharePartitionManager {
   readonly #groups = new Map<string, Map<string, LeaderSharePartition>>();
 
   constructor(host: SharePartitionManagerHost, states: ShareStateClient) {
-    const { timers, purgatory } = host;
-    this.#host = { timers, purgatory, states, getConfigs: (groupId) => shareGroupConfigs(host, groupId) };
+    const { timers, hold, purgatory } = host;
+    this.#host = {
+      timers,
+      hold,
+      purgatory,
+      states,
+      getConfigs: (groupId) => shareGroupConfigs(host, groupId),
+    };
   }
 
   /**

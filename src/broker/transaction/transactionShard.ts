@@ -3,9 +3,11 @@
  * log before it takes effect. Until then, other requests for the transactional ID fail with
  * CONCURRENT_TRANSACTIONS.
  */
+
 import { errorCodes } from '../../protocol/errors.ts';
 import type { CoordinatorShard } from '../coordinatorRuntime.ts';
 import { type AppendRecords, isWritten } from '../group/coordinatorLog.ts';
+import { type ClientHold, holdCheckIntervalMs } from '../hold/clientHold.ts';
 import type { Timer, Timers } from '../timers.ts';
 import { type EndTxnRequest, validateEndTxn } from './endTransaction.ts';
 import type { MarkerSender } from './markerSender.ts';
@@ -16,6 +18,7 @@ type Transaction = states.TransactionMetadata;
 
 export interface TransactionShardOptions {
   readonly timers: Timers;
+  readonly hold?: ClientHold;
   readonly append: AppendRecords;
   readonly markers: MarkerSender;
   /** `transaction.max.timeout.ms` */
@@ -43,6 +46,8 @@ interface TransactionEntry {
   hasPendingTransition: boolean;
   /** Aborts the transaction when it times out. */
   timer: Timer | undefined;
+  /** The deadline of the ongoing transaction, in `Timers.awakeMs`. */
+  dueAtMs?: number | undefined;
 }
 
 type ErrorCallback = (errorCode: number) => void;
@@ -288,21 +293,28 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   #scheduleTimeout(entry: TransactionEntry): void {
-    const { timers } = this.#options;
+    const { timers, hold } = this.#options;
     entry.timer?.cancel();
     entry.timer = undefined;
-    const { state, startedAt, timeoutMs } = entry.transaction;
-    if (state !== 'Ongoing' || this.#isClosed) return;
+    const { transactionalId: id, state, startedAt, timeoutMs } = entry.transaction;
+    if (state !== 'Ongoing' || this.#isClosed) {
+      entry.dueAtMs = undefined;
+      return;
+    }
+    const dueAtMs = entry.dueAtMs ?? timers.awakeMs + startedAt + timeoutMs - timers.now;
+    entry.dueAtMs = dueAtMs;
     const abort = (): void => {
       if (entry.transaction.state !== 'Ongoing') return;
       // Wait for the pending write, because it may add a partition that also needs an abort marker.
       if (entry.hasPendingTransition) entry.timer = timers.schedule(timers.now + retryDelayMs, abort);
+      else if (hold?.postpones({ deadline: 'transaction', id }, timeoutMs, timers.awakeMs - dueAtMs))
+        entry.timer = timers.scheduleExpiry(timers.now + holdCheckIntervalMs, abort);
       else
         this.#writePrepared(entry, states.prepareFenceProducer(entry.transaction, timers.now), () =>
           this.#scheduleTimeout(entry),
         );
     };
-    entry.timer = timers.scheduleExpiry(Math.max(startedAt + timeoutMs, timers.now + retryDelayMs), abort);
+    entry.timer = timers.scheduleExpiry(timers.now + Math.max(dueAtMs - timers.awakeMs, retryDelayMs), abort);
   }
 
   /** Periodically deletes the transactional IDs that were unused for `transactional.id.expiration.ms`. */

@@ -15,7 +15,7 @@ import type { RunCommand, Scenario } from './scenario.ts';
 import { createWordCountTopology } from './streamsCommands.ts';
 import { parseDuration } from './transcript.ts';
 
-const requestTimeoutMs = 60_000;
+const requestTimeoutMs = 120_000;
 const rebalanceTimeoutMs = 60_000;
 
 /** The client-side state of a consumer process. */
@@ -56,6 +56,14 @@ const poll: RunCommand = (scenario, { words }) => {
   return settle(scenario);
 };
 
+/** `start-over alice` joins a classic group without a member ID, on the same connection. */
+const startOver: RunCommand = (scenario, { words: [name = ''] }) => {
+  const process = getProcess(scenario, name);
+  process.memberId = '';
+  joinClassicGroup(scenario, process);
+  return settle(scenario);
+};
+
 /** `close alice` closes the connections of a process. Its next request opens a new one. */
 const close: RunCommand = (scenario, { words }) => {
   for (const name of words) {
@@ -87,6 +95,7 @@ const failHeartbeat: RunCommand = (scenario, { words: [groupId = ''], options })
 export const processCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['launch', launch],
   ['poll', poll],
+  ['start-over', startOver],
   ['close', close],
   ['reset-connections', resetConnections],
   ['fail-heartbeat', failHeartbeat],

@@ -9,6 +9,7 @@ import { recordCommands } from './recordCommands.ts';
 import { ScenarioCluster } from './scenarioCluster.ts';
 import { type ShareSession, shareCommands } from './shareCommands.ts';
 import { type ScenarioThread, streamsCommands } from './streamsCommands.ts';
+import { type ScenarioProducer, transactionCommands } from './transactionCommands.ts';
 import {
   parseCommand,
   parseDuration,
@@ -33,6 +34,8 @@ export interface Scenario {
   readonly sessions: Map<string, ShareSession>;
   /** Consumer processes with their own connections, by name. */
   readonly processes: Map<string, ScenarioProcess>;
+  /** Transactional producers, by transactional ID. */
+  readonly producers: Map<string, ScenarioProducer>;
   /** The ID of the scenario's idempotent producer, which is created on first use. */
   producerId?: number | undefined;
 }
@@ -47,6 +50,7 @@ const commands: ReadonlyMap<string, RunCommand> = new Map([
   ...processCommands,
   ...shareCommands,
   ...streamsCommands,
+  ...transactionCommands,
 ]);
 const maxSeeds = 100;
 
@@ -82,7 +86,14 @@ function startScenario({ words, options }: ScenarioCommand): Scenario {
     const cluster = new ScenarioCluster({ nodes, configs, seed, unclean, syncIntervalMs });
     cluster.waitFor('the cluster is ready', () => cluster.cluster.isReady);
     if (cluster.controllerId === controllerId)
-      return { cluster, members: new Map(), threads: new Map(), sessions: new Map(), processes: new Map() };
+      return {
+        cluster,
+        members: new Map(),
+        threads: new Map(),
+        sessions: new Map(),
+        processes: new Map(),
+        producers: new Map(),
+      };
   }
   throw new Error(`no seed up to ${maxSeeds} makes ${controllerId} the controller`);
 }

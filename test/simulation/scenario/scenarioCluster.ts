@@ -62,6 +62,8 @@ export class ScenarioCluster {
       network: this.network,
       messageSerializer: serializingCarrier,
       observer: {
+        clientHeld: ({ clientId, deadline, id }) =>
+          this.note(`the ${deadline} timeout of ${clientId} in ${id} is held`),
         groupEvent: (event) => {
           if (event.type === 'fastRejoin')
             this.note(`fast rejoin removes ${event.clientId}, ${Math.round(event.savedMs / 1000)} s early`);
@@ -110,6 +112,11 @@ export class ScenarioCluster {
 
   advance(ms: number): void {
     this.#runUntil(this.#timers.now + ms, () => false);
+  }
+
+  sleep(ms: number): void {
+    this.#timers.skip(ms);
+    this.cluster.advanceTo(this.#timers.now);
   }
 
   leap(ms: number): void {

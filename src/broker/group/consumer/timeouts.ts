@@ -47,9 +47,11 @@ export function scheduleRejoinTimeout(
 ): void {
   const timerName = revocationTimerName(memberId);
   if (shard.timers.isScheduled(groupId, timerName)) return;
-  shard.timers.schedule(groupId, timerName, metadata.rebalanceTimeoutMs, () =>
-    consumerTimers.fence(shard, groupId, memberId, 'revocationTimeout'),
-  );
+  shard.timers.scheduleTimeout(groupId, timerName, metadata.rebalanceTimeoutMs, {
+    deadline: 'rebalance',
+    listLateMembers: () => [memberId],
+    expire: () => consumerTimers.fence(shard, groupId, memberId, 'revocationTimeout'),
+  });
 }
 
 /**
