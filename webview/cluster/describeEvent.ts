@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeFaultRequest } from '../describeFault.ts';
+import { describeHold } from '../describeHold.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';
 import type { IconName } from '../icons.ts';
 import { selectMainPartition } from './eventTarget.ts';
@@ -77,6 +78,13 @@ export function describeEvent(event: ClusterEvent): EventDescription {
         kind: l10n.t('Recovered'),
         what: l10n.t('All partitions accept writes again'),
         why: '',
+      };
+    case 'clientHeld':
+      return {
+        icon: 'debug-pause',
+        kind: l10n.t('Debugger'),
+        what: `${event.id}: ${l10n.t('{0} paused in debugger', event.clientId)}`,
+        why: describeHold(event.deadline),
       };
     case 'group':
       return { icon: 'arrow-swap', kind: l10n.t('Rebalance'), ...describeGroupEvent(event.event) };

@@ -34,6 +34,7 @@ function isConsequence(
 ): boolean {
   const elapsedMs = event.at - cause.at;
   if (event.type === 'nodeAction' || event.type === 'topic') return false;
+  if (event.type === 'clientHeld' || cause.type === 'clientHeld') return false;
   // Each rebalance starts its own block, which contains only events of that group.
   if (event.type === 'group') {
     const isSameGroup = cause.type === 'group' && cause.event.groupId === event.event.groupId;

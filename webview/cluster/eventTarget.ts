@@ -13,6 +13,8 @@ export function findEventTarget(event: ClusterEvent): EventLinkTarget | undefine
   switch (event.type) {
     case 'group':
       return event.event.type === 'removed' ? undefined : { view: 'groups', group: event.event.groupId };
+    case 'clientHeld':
+      return event.deadline === 'transaction' ? undefined : { view: 'groups', group: event.id };
     case 'topic':
       return event.change === 'deleted' ? undefined : toMessagesTarget(event.topic);
     case 'leader':

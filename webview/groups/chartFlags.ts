@@ -7,6 +7,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupEvent } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeFaultRequest } from '../describeFault.ts';
+import { describeHold } from '../describeHold.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';
 import { formatClock } from '../format.ts';
 import { inlineStyle } from '../inlineStyle.ts';
@@ -123,6 +124,8 @@ export function summarizeGroupEvent(event: GroupEvent): string {
         event.name,
         Math.ceil(event.savedMs / 1000),
       );
+    case 'held':
+      return `${l10n.t('{0} paused in debugger', event.name)}; ${describeHold(event.deadline)}`;
     case 'fault':
       return describeFaultRequest(event.request);
     case 'rebalance': {

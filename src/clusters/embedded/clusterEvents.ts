@@ -4,7 +4,10 @@ import type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 const maxEvents = 2_000;
 const maxRequests = 5_000;
 
-export type GroupTimelineEvent = Extract<ClusterEvent, { readonly type: 'group' | 'nodeAction' }>;
+export type GroupTimelineEvent = Extract<
+  ClusterEvent,
+  { readonly type: 'group' | 'nodeAction' | 'clientHeld' }
+>;
 
 export class ClusterEvents {
   #events: readonly ClusterEvent[] = [];
@@ -43,7 +46,9 @@ export class ClusterEvents {
   getGroupEvents(groupId: string): readonly GroupTimelineEvent[] {
     return this.#events.filter(
       (event): event is GroupTimelineEvent =>
-        event.type === 'nodeAction' || (event.type === 'group' && event.event.groupId === groupId),
+        event.type === 'nodeAction' ||
+        (event.type === 'group' && event.event.groupId === groupId) ||
+        (event.type === 'clientHeld' && event.deadline !== 'transaction' && event.id === groupId),
     );
   }
 

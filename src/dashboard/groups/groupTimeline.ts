@@ -26,7 +26,10 @@ export function buildGroupTimeline(entries: readonly GroupTimelineEvent[]): Grou
   for (const entry of entries) {
     if (entry.type === 'nodeAction')
       timeline.events.push({ at: entry.at, kind: 'fault', request: entry.request });
-    else timeline.add(entry.event);
+    else if (entry.type === 'clientHeld') {
+      const { at, clientId, deadline } = entry;
+      timeline.events.push({ at, kind: 'held', name: shortClientId(clientId), deadline });
+    } else timeline.add(entry.event);
   }
   return timeline;
 }

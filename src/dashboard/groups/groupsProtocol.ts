@@ -3,7 +3,7 @@ import type { GroupKind } from '../../client/groups/groupKinds.ts';
 import type { PartitionOffset, StreamsTasks, Subtopology } from '../../client/model.ts';
 import type { DisplayedFinding } from '../../clusters/live/displayedFinding.ts';
 import type { ProgressStatus } from '../../diagnosis/progress/groupProgress.ts';
-import type { NodeRequest, RebalanceReason } from '../../server/control.ts';
+import type { ClusterEvent, NodeRequest, RebalanceReason } from '../../server/control.ts';
 import type { PracticeProtocol } from './groupsRequests.ts';
 
 /** A message from the host to the Groups view. */
@@ -218,6 +218,12 @@ export type GroupEvent =
     }
   /** Fast rejoin removed a member. Kafka would have waited `savedMs` longer for it. */
   | { readonly at: number; readonly kind: 'fastRejoin'; readonly name: string; readonly savedMs: number }
+  | {
+      readonly at: number;
+      readonly kind: 'held';
+      readonly name: string;
+      readonly deadline: Extract<ClusterEvent, { readonly type: 'clientHeld' }>['deadline'];
+    }
   | { readonly at: number; readonly kind: 'fault'; readonly request: NodeRequest };
 
 /** A comparison of the rates at which messages arrive and are committed. */

@@ -1,5 +1,5 @@
 /** Compares the rates of a group that is reading. The result describes its status, and never replaces it. */
-import type { Progress } from '../../diagnosis/progress/groupProgress.ts';
+import { isPaused, type Progress } from '../../diagnosis/progress/groupProgress.ts';
 import type { GroupPace, PartitionRow } from '../dashboardProtocol.ts';
 import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 
@@ -7,11 +7,12 @@ export type PacePartition = PartitionRates & Pick<PartitionRow, 'partition' | 'l
 
 /** Returns null if the rates are unknown, or if they add nothing to the status. */
 export function measurePace(
-  { status, isFine }: Pick<Progress, 'status' | 'isFine'>,
+  { status, isFine, fact }: Pick<Progress, 'status' | 'isFine'> & Partial<Pick<Progress, 'fact'>>,
   partitions: readonly PacePartition[],
   idleConsumers: number,
 ): GroupPace | null {
   if (status !== 'reading' && status !== 'caught-up') return null;
+  if (isPaused({ fact })) return null;
   const total = sumRates(partitions);
   const { producedPerSecond, consumedPerSecond } = total;
   if (producedPerSecond === undefined || consumedPerSecond === undefined) return null;

@@ -202,6 +202,9 @@ export class MemberIndex {
     const wasPaused = this.#resume(consumer, removal.at) || this.pauses.includes(removal.at);
     consumer.removedAt = removal.at;
     this.#addDeparture(consumer, removal);
+    // The brokers wait for a connected member, so librdkafka has timed out its own session.
+    if (wasPaused && removal.cause === 'sessionTimeout' && consumer.client.family === 'librdkafka')
+      consumer.pauseExit = { cause: 'sessionTimeout', at: removal.at };
     if (!canBeEviction(removal, consumer)) return;
     if (wasPaused && removal.cause === 'left') consumer.pauseExit = { cause: 'pollInterval', at: removal.at };
     else if (removal.clientReason) addEviction(consumer, removal);
@@ -227,10 +230,7 @@ export class MemberIndex {
   #addActivity({ at, client, groupId, memberId }: MemberActive): void {
     const previous = this.#byConnection.get(client.connectionId);
     const isKnown = previous?.groupId === groupId && previous.memberId === memberId;
-    const hasResumed = previous?.groupId === groupId && this.#resume(previous, at);
-    // When librdkafka times out its own session, it joins as a new member without leaving.
-    if (hasResumed && !isKnown && client.family === 'librdkafka' && !this.findLeave(previous.memberId))
-      previous.pauseExit = { cause: 'sessionTimeout', at };
+    if (previous !== undefined) this.#resume(previous, at);
     const inherited = previous?.groupId === groupId ? previous : { connectedAt: at };
     const consumer: Consumer = isKnown ? previous : { ...inherited, client, groupId, memberId, activeAt: at };
     // A member can use several connections. The one with its latest request represents it.

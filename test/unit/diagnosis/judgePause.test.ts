@@ -56,7 +56,7 @@ describe('A consumer at a breakpoint', () => {
       const scenario = receive('librdkafka', mode);
       assert.match(showAfter(scenario, 90, 'silent'), /raise session.timeout.ms, max.poll.interval.ms/);
       if (mode === 'debugger') hold(scenario, 'off');
-      scenario.join().fetch(10).commit(13);
+      scenario.remove('sessionTimeout').join().fetch(10).commit(13);
       assert.match(showAfter(scenario, 10), /^! rejoined after a pause: caught-up .*session.timeout.ms/);
       assert.match(showAfter(scenario, 300), /^caught up/);
     });

@@ -21,6 +21,8 @@ describe('measurePace', () => {
       partition(1, { lag: 1_204, consumedPerSecond: 21, consumer: 'practice-3' }),
       partition(2),
     ];
+    const fact = { type: 'paused', at: 0, settings: [] } as const;
+    assert.equal(measurePace({ ...reading, fact }, partitions, 2), null);
     assert.deepEqual(measurePace(reading, partitions, 2), {
       kind: 'fallingBehind',
       partition: 1,

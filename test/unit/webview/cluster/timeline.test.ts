@@ -1,6 +1,8 @@
 /** Tests how the timeline groups events by cause, and how it describes them. */
 import assert from 'node:assert/strict';
+import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
 import type { ClusterEvent } from '../../../../src/dashboard/dashboardProtocol.ts';
+import { buildGroupTimeline } from '../../../../src/dashboard/groups/groupTimeline.ts';
 import { describeEvent } from '../../../../webview/cluster/describeEvent.ts';
 import { groupEventsByCause } from '../../../../webview/cluster/eventBlocks.ts';
 import { findEventTarget } from '../../../../webview/cluster/eventTarget.ts';
@@ -53,6 +55,32 @@ describe('timeline', () => {
       what: 'billing: fast rejoin removed app',
       why: 'it closed its connections; Kafka would have waited 29 s longer',
     });
+  });
+
+  it('shows a paused client separately, with what Kafka would have done', () => {
+    const held = {
+      type: 'clientHeld',
+      at: 9,
+      id: 'billing',
+      clientId: 'app',
+      memberId: 'app-1',
+      deadline: 'session',
+    } as const;
+    const transaction = { ...held, deadline: 'transaction' } as const;
+    assert.deepEqual(groupTimes([kill, held, elected]), [[9], [0, 600]]);
+    assert.partialDeepStrictEqual(describeEvent(held), {
+      what: 'billing: app paused in debugger',
+      why: 'Kafka would have removed it after its session timeout',
+    });
+    assert.deepEqual([held, transaction].map(findEventTarget), [
+      { view: 'groups', group: 'billing' },
+      undefined,
+    ]);
+    const store = new ClusterEvents();
+    store.add([held, transaction, { ...held, id: 'other' }], []);
+    assert.deepEqual(buildGroupTimeline(store.getGroupEvents('billing')).events, [
+      { at: 9, kind: 'held', name: 'app', deadline: 'session' },
+    ]);
   });
 
   it('lists consequences in order under their cause, with the newest cause first', () => {
