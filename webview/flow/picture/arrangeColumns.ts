@@ -45,7 +45,7 @@ export function foldColumns({ nodes, edges }: Arrangement, columnCount: number):
   );
 }
 
-/** @param getDirection returns 1 for an edge that points to the right, and -1 for one that points to the left */
+/** @param getDirection returns 1 for an edge that points to the right, and otherwise -1 */
 function runDagre(
   connected: readonly LayoutNode[],
   edges: readonly LayoutEdge[],

@@ -53,7 +53,7 @@ function renderPicture(): TemplateResult {
 }
 
 function renderFitted(unfolded: FlowLayout): TemplateResult {
-  // Only the window's size selects the layout, so that a new line in the toolbar does not rearrange the picture.
+  // Only the window's size selects the layout, so that a new line in the toolbar moves no node.
   const space = {
     width: window.innerWidth - reservedSize.width,
     height: window.innerHeight - reservedSize.height,

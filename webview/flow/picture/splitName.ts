@@ -1,6 +1,6 @@
 /** Splits the name of a node into lines. */
 
-/** The positions at which a name can break, best first: after a dot, after another separator, in camel case. */
+/** The possible breaks, best first: after a dot, after another separator, in camel case. */
 const breakPatterns = [/(?<=\.)(?=.)/g, /(?<=[-_/:])(?=.)/g, /(?<=[a-z])(?=[A-Z])/g];
 /** A shorter name fits into a node of about the minimum width. */
 const minSplitLength = 18;
