@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { mock } from 'node:test';
 import { Cluster } from '../../../src/broker/cluster.ts';
+import { ClientHold } from '../../../src/broker/hold/clientHold.ts';
 import { encodeRequestFrame, FrameReader } from '../../../src/protocol/frames.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
@@ -79,6 +80,23 @@ describe('ClientSockets', () => {
 
   it('does not attribute an idle timeout to the client', async () => {
     assert.equal(await observeClose(() => {}, 500), false);
+  });
+
+  it('closes an idle connection only after the hold has ended', async () => {
+    const server = await start({ configs: { 'connections.max.idle.ms': '50' } });
+    server.setHold('debugger');
+    const checks = mock.method(ClientHold.prototype, 'getHeldMs').mock;
+    const socket = connect(server.listening[0]?.port ?? 0, '127.0.0.1').resume();
+    try {
+      await eventually('three idle timeouts', () => checks.calls[2]);
+      assert.equal(socket.destroyed, false);
+      server.setHold('off');
+      await once(socket, 'close');
+    } finally {
+      mock.restoreAll();
+      socket.destroy();
+      await server.close();
+    }
   });
 
   it('starts further requests of a client only as it reads the responses', async () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
 import { Connection, type ConnectionHost } from '../../../src/broker/connection.ts';
 import { type Handler, handler } from '../../../src/broker/handlers/handler.ts';
+import { ClientHold } from '../../../src/broker/hold/clientHold.ts';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
 import { ClientQuotaManager } from '../../../src/broker/security/clientQuotaManager.ts';
 import { Quotas } from '../../../src/broker/security/quotas.ts';
@@ -62,6 +63,7 @@ class ConnectionHarness {
       ]),
       broker: {
         observer,
+        hold: new ClientHold(new Timers(0), () => {}),
         timers: this.timers,
         purgatory: new Purgatory(this.timers),
         quotaManager: new ClientQuotaManager(new Quotas(), new BrokerConfigs({})),
@@ -317,7 +319,12 @@ describe('Connection', () => {
 function createHost(test: ConnectionHarness): ConnectionHost {
   return {
     handlers: new Map(),
-    broker: { observer: {}, timers: { now: 0 }, purgatory: new Purgatory(new Timers(0)) } as never,
+    broker: {
+      observer: {},
+      hold: new ClientHold(new Timers(0), () => {}),
+      timers: { now: 0 },
+      purgatory: new Purgatory(new Timers(0)),
+    } as never,
     maxRequestBytes: 1_000,
     write: () => {},
     close: (reason) => {
