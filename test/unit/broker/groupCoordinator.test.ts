@@ -5,6 +5,7 @@ import { MetadataImage, type TopicImage } from '../../../src/broker/controller/m
 import { offsetsTopicName } from '../../../src/broker/group/coordinatorPartition.ts';
 import { offsetCommitRecord } from '../../../src/broker/group/records.ts';
 import { GroupCoordinator } from '../../../src/broker/groupCoordinator.ts';
+import { ClientHold } from '../../../src/broker/hold/clientHold.ts';
 import { Log } from '../../../src/broker/log/log.ts';
 import { defaultLogConfig } from '../../../src/broker/log/logConfig.ts';
 import { MessageReset } from '../../../src/broker/messageReset.ts';
@@ -57,6 +58,7 @@ class CoordinatorNode {
       timers: this.timers,
       purgatory: this.purgatory,
       observer: {},
+      hold: new ClientHold(new Timers(0), () => {}),
       messageReset: new MessageReset(),
       autoTopics: { createWithSettings: () => new Map() },
     };
