@@ -80,15 +80,19 @@ export function describeEvent(event: ClusterEvent): EventDescription {
         why: '',
       };
     case 'clientHeld':
-      return {
-        icon: 'debug-pause',
-        kind: l10n.t('Debugger'),
-        what: `${event.id}: ${l10n.t('{0} paused in debugger', event.clientId)}`,
-        why: describeHold(event.deadline),
-      };
+      return describeHeldClient(event);
     case 'group':
       return { icon: 'arrow-swap', kind: l10n.t('Rebalance'), ...describeGroupEvent(event.event) };
   }
+}
+
+function describeHeldClient(event: Extract<ClusterEvent, { readonly type: 'clientHeld' }>): EventDescription {
+  return {
+    icon: 'debug-pause',
+    kind: l10n.t('Debugger'),
+    what: `${event.id}: ${l10n.t('{0} paused in debugger', event.clientId)}`,
+    why: describeHold(event.deadline),
+  };
 }
 
 type TopicEvent = Extract<ClusterEvent, { readonly type: 'topic' }>;

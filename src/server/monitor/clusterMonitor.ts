@@ -156,7 +156,7 @@ export class ClusterMonitor {
   restart(): void {
     if (this.#host.now() < this.#pausedUntil) return;
     this.#diagnoser = new Diagnoser(this.#rules);
-    this.#diagnoser.observe({ type: 'holdChanged', at: this.#host.now(), mode: this.#holdMode });
+    if (this.#holdMode !== 'off') this.setHold(this.#holdMode);
     this.groups.restartWaits();
   }
 
