@@ -2,8 +2,12 @@
 import type { Localizer } from '../base/localizer.ts';
 import { checkTopicName } from './check.ts';
 import type { NameContext, NamingConvention, NamingFinding } from './convention.ts';
+import { NameIndex } from './nameIndex.ts';
 import { isViolation } from './policy.ts';
 import { findPlaceholder } from './validity.ts';
+
+/** The index of each topic list. It is undefined after the first check, for which a scan is cheaper. */
+const indexes = new WeakMap<readonly string[], NameIndex | undefined>();
 
 /** Names in the baseline are exempt from the convention. They existed when the convention was adopted. */
 export function checkNewName(
@@ -12,8 +16,24 @@ export function checkNewName(
   context: NameContext,
   baseline: ReadonlySet<string> | undefined,
 ): readonly NamingFinding[] {
-  const findings = checkTopicName(name, convention, context);
+  const existing = findCandidates(name, context.existing ?? []);
+  const findings = checkTopicName(name, convention, { ...context, existing });
   return baseline?.has(name) ? omitConventionFindings(findings) : findings;
+}
+
+/** Returns the topics to compare with. The tree checks a thousand names against the same list. */
+function findCandidates(name: string, topics: readonly string[]): readonly string[] {
+  if (!indexes.has(topics)) {
+    indexes.set(topics, undefined);
+    return topics;
+  }
+  let index = indexes.get(topics);
+  if (index === undefined) {
+    index = new NameIndex();
+    for (const topic of topics) index.add(topic);
+    indexes.set(topics, index);
+  }
+  return index.findRelated(name);
 }
 
 /** Keeps only the findings for which Kafka itself rejects a name. */

@@ -1,6 +1,7 @@
 /** Tests that naming warnings are cached until the topic list changes. */
 import assert from 'node:assert/strict';
 import { checkTopicName } from '../../../src/naming/check.ts';
+import { checkNewName } from '../../../src/naming/checkNewName.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingWarningCache } from '../../../src/sidebar/namingWarningCache.ts';
 import { l10n, orders } from './support.ts';
@@ -16,6 +17,24 @@ describe('NamingWarningCache', () => {
     assert.ok((warning?.explanation ?? '').length > 0);
     assert.ok((warning?.suggestion ?? '').startsWith('ecommerce.'));
     assert.equal(cache.get(orders, [orders]), undefined);
+  });
+
+  it('finds a collision without comparing every pair of topics', () => {
+    const names = [...Array.from({ length: 200 }, (_, index) => `shop.step${index}`), 'shop_step7'];
+    let readCount = 0;
+    const allTopics = new Proxy(names, {
+      get(target, key) {
+        readCount++;
+        return Reflect.get(target, key);
+      },
+    });
+    const cache = new NamingWarningCache(
+      (name, existing) => checkNewName(name, defaultConvention, { existing }, undefined),
+      l10n,
+    );
+    const colliding = names.filter((name) => cache.get(name, allTopics)?.label === 'name collision');
+    assert.deepEqual(colliding, ['shop.step7', 'shop_step7']);
+    assert.ok(readCount < 20 * names.length, `${readCount} reads`);
   });
 
   it('checks a name again only after the topic list changes or the cache is cleared', () => {
