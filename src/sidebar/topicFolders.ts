@@ -43,10 +43,20 @@ export function groupTopicRows(
   if (layout === 'list') return rows;
   const entries = rows.map((row): Entry => {
     const { topic } = row.target;
-    return { row, path: topic === undefined || pinned.has(topic) ? [] : getFolderPath(topic) };
+    if (topic === undefined) return { row, path: [] };
+    const entry = { row, path: getFolderPath(topic) };
+    return pinned.has(topic) ? { row: shortenPinnedRow(entry), path: [] } : entry;
   });
   const isExpanded = rows.length <= maxExpandedTopics;
   return buildLevel(entries, [], { filter, isExpanded, omittedCounts: countByPrefix(omittedTopics), l10n });
+}
+
+/** Moves the prefix to the description, like the folder of a file in VS Code's Open Editors view. */
+function shortenPinnedRow({ row, path }: Entry): TreeNode {
+  if (!needsFolder([{ row, path }], [])) return row;
+  const label = row.view.label.slice(toPrefix(path).length);
+  const description = joinLabels([row.view.description, path.join('.')]);
+  return { ...row, view: { ...row.view, label, description } };
 }
 
 /** A version or a failure suffix does not identify a topic, so the segment before it stays in the label. */

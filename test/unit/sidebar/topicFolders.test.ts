@@ -67,12 +67,14 @@ describe('topic folders', () => {
     assert.equal(outline(build(['shop', 'shop.order', created])), 'shop shop(order order.event(created.v1))');
   });
 
-  it('shows full names in the list layout and for pinned topics', () => {
+  it('shows full names in the list layout', () => {
     assert.equal(outline(build([created, shipped], { layout: 'list' })), `${created} ${shipped}`);
-    assert.equal(
-      outline(build([created, shipped], { pinned: new Set([shipped]) })),
-      `${shipped} shop.order.event(created.v1)`,
-    );
+  });
+
+  it('lists a pinned topic first, with its folder in the description', () => {
+    const rows = build([created, shipped], { pinned: new Set([shipped]) });
+    assert.equal(outline(rows), 'shipped.v1 shop.order.event(created.v1)');
+    assert.equal(rows[0]?.view.description, '1 partition · shop.order.event');
   });
 
   it('changes only the label of a topic row, and gives commands no topic for a folder', () => {
