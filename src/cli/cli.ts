@@ -43,6 +43,11 @@ async function main(args: readonly string[]): Promise<void> {
     process.stdout.write(`${process.env.EDDY_VERSION ?? '0.0.0'}\n`);
     return;
   }
+  const proxy = process.env.https_proxy || process.env.HTTPS_PROXY;
+  if (proxy) {
+    const noProxy = process.env.no_proxy || process.env.NO_PROXY || '';
+    (await import('./proxy/proxyAgent.ts')).installProxyAgent({ proxy, noProxy, warn: printError });
+  }
   if (command === 'broker') return (await import('./brokerCommand.ts')).brokerCommand(rest);
   if (command === undefined) throw new UsageError('missing command');
   const run = commands.get(command);

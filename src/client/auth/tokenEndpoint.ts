@@ -2,10 +2,11 @@
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../base/errors.ts';
+import { toRequestOptions } from '../connection/requestOptions.ts';
 import { KafkaError, localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 import { maskCredentials, omitUrlCredentials } from './maskCredentials.ts';
-import { trustSystemAuthorities, withSystemAuthorities } from './systemAuthorities.ts';
+import { withSystemAuthorities } from './systemAuthorities.ts';
 
 const tooManyRequests = 429;
 const timeoutMs = 10_000;
@@ -72,7 +73,7 @@ async function postForm(
   const isSecure = url.protocol === 'https:';
   const { request } = isSecure ? await import('node:https') : await import('node:http');
   const options = {
-    ...(isSecure && trustSystemAuthorities({})),
+    ...toRequestOptions(url, {}, request),
     method: 'POST',
     headers: {
       authorization,

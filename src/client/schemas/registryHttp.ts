@@ -7,7 +7,7 @@ import type { IncomingMessage } from 'node:http';
 import { maskCredentials } from '../auth/maskCredentials.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { getBearerToken } from '../auth/tokens.ts';
-import { toNodeTlsOptions } from '../connection/tlsOptions.ts';
+import { toRequestOptions } from '../connection/requestOptions.ts';
 import { toKafkaError } from '../errors.ts';
 import type { RegistryProfile } from '../model.ts';
 import { RegistryError } from './registryService.ts';
@@ -50,11 +50,11 @@ export async function sendRegistryRequest(
   let signal: AbortSignal | undefined;
   const send = async (): Promise<IncomingMessage> => {
     signal = AbortSignal.timeout(timeoutSeconds * 1_000);
-    const { protocol, hostname, port, pathname } = new URL(profile.url);
+    const url = new URL(profile.url);
+    const { protocol, pathname } = url;
     const isSecure = protocol === 'https:';
     const { request } = isSecure ? await import('node:https') : await import('node:http');
-    const address = { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port || (isSecure ? 443 : 80)) };
-    const connection = isSecure ? toNodeTlsOptions(profile.tls ?? {}, address) : address;
+    const connection = toRequestOptions(url, profile.tls ?? {}, request);
     return await new Promise<IncomingMessage>((resolve, reject) => {
       request({ ...connection, method, path: pathname.replace(/\/+$/, '') + path, headers, signal }, resolve)
         .on('error', reject)

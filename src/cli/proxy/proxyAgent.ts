@@ -1,0 +1,98 @@
+/**
+ * Applies `HTTPS_PROXY` to the command line's HTTPS requests. In the editor, VS Code does this. A host that
+ * the proxy cannot reach gets a direct connection, because `NO_PROXY` often omits internal hosts. The route
+ * is selected before the request is sent, so no request is sent twice.
+ */
+import { once } from 'node:events';
+import https from 'node:https';
+import { isIPv6, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls';
+import { errorCode, errorMessage } from '../../base/errors.ts';
+import { matchesNoProxy } from './matchesNoProxy.ts';
+import { openTunnel } from './openTunnel.ts';
+
+export interface ProxyOptions {
+  readonly proxy: string;
+  readonly noProxy: string;
+  /** The limit for the tunnel, and for a handshake. */
+  readonly timeoutMs?: number;
+  warn(message: string): void;
+}
+
+/** Leaves time for a direct connection within the 10 s of a token request. */
+const defaultTimeoutMs = 4_000;
+const localHosts = 'localhost,127.0.0.1,::1';
+
+export function installProxyAgent(options: ProxyOptions): void {
+  // With NODE_USE_ENV_PROXY, Node's own agent already uses the proxy.
+  if (Object(https.globalAgent.options).proxyEnv) return;
+  https.globalAgent = new ProxyAgent(options);
+}
+
+class ProxyAgent extends https.Agent {
+  readonly #settings: ProxyOptions;
+  /** The targets that only a direct connection has reached. They skip the proxy until a connection fails. */
+  readonly #directTargets = new Set<string>();
+  readonly #warnedTargets = new Set<string>();
+
+  constructor(settings: ProxyOptions) {
+    super(https.globalAgent.options);
+    this.#settings = settings;
+  }
+
+  override createConnection(
+    options: https.RequestOptions,
+    callback: (error: Error | null, socket: Duplex) => void,
+  ): undefined {
+    this.#connect(options as ConnectionOptions).then(
+      (socket) => callback(null, socket),
+      callback as (error: Error) => void,
+    );
+  }
+
+  async #connect(options: ConnectionOptions): Promise<TLSSocket> {
+    const { proxy, noProxy, timeoutMs = defaultTimeoutMs } = this.#settings;
+    const { host = 'localhost', port } = options;
+    if (matchesNoProxy(`${localHosts},${noProxy}`, host, Number(port))) return connect(options);
+    const target = isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
+    const connectDirectly = (): TLSSocket =>
+      connect(options)
+        .once('secureConnect', () => this.#directTargets.add(target))
+        .once('error', () => this.#directTargets.delete(target));
+    if (this.#directTargets.has(target)) return connectDirectly();
+    let tunnel: Socket;
+    try {
+      tunnel = await openTunnel(proxy, target, timeoutMs);
+    } catch (error) {
+      this.#warn(target, error);
+      return connectDirectly();
+    }
+    try {
+      return await completeHandshake(connect({ ...options, socket: tunnel }), timeoutMs);
+    } catch (error) {
+      tunnel.destroy();
+      // A proxy that inspects TLS presents its own certificate. If there is no direct route, the caller needs
+      // the certificate error to load the system's CAs.
+      const socket = await completeHandshake(connectDirectly(), timeoutMs).catch(() => Promise.reject(error));
+      this.#warn(target, error);
+      return socket;
+    }
+  }
+
+  #warn(target: string, error: unknown): void {
+    if (this.#warnedTargets.has(target)) return;
+    this.#warnedTargets.add(target);
+    const reason = errorMessage(error) || errorCode(error);
+    this.#settings.warn(
+      `cannot reach ${target} through HTTPS_PROXY (${reason}). Connecting directly. Check the proxy, or add the host to NO_PROXY`,
+    );
+  }
+}
+
+async function completeHandshake(socket: TLSSocket, timeoutMs: number): Promise<TLSSocket> {
+  const message = `No TLS handshake through HTTPS_PROXY in ${timeoutMs / 1000} s.`;
+  const timer = setTimeout(() => socket.destroy(new Error(message)), timeoutMs);
+  await once(socket, 'secureConnect').finally(() => clearTimeout(timer));
+  return socket;
+}
