@@ -25,7 +25,7 @@ import {
   sharedStartOptions,
 } from './startArguments.ts';
 import { tokenOptions } from './tokenArguments.ts';
-import { announceUi, parseUiPort, type RunningUi } from './uiArguments.ts';
+import { announceUi, parseUiOrigin, parseUiPort, type RunningUi, type UiAddress } from './uiArguments.ts';
 
 const minMemoryMebibytes = 16;
 const maxMemoryMebibytes = 1_048_576;
@@ -34,7 +34,7 @@ const maxMemoryMebibytes = 1_048_576;
 export async function brokerCommand(args: readonly string[]): Promise<void> {
   const values = parseBrokerOptions(args);
   const explicit = parseExplicitOptions(values);
-  const uiPort = parseUiOptions(values);
+  const uiAddress = parseUiOptions(values);
   const schemas = (values.schema ?? []).map(parseSchema);
   const file = await selectClusterFile(values);
   const merged = mergeArguments(file, explicit);
@@ -67,7 +67,8 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   if (values['hold-paused-clients']) cluster.server.setHold('always');
   const { bootstrapServers, registryUrl } = cluster;
   const control = recorder?.attach(cluster.server);
-  const ui = uiPort === undefined ? undefined : await startUi({ ...cluster, ...uiAccess }, uiPort, control);
+  const ui =
+    uiAddress === undefined ? undefined : await startUi({ ...cluster, ...uiAccess }, uiAddress, control);
   process.stdout.write(`ready ${bootstrapServers.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
   printListeners(options);
@@ -115,9 +116,14 @@ function runUntilStopped(
   });
 }
 
-/** Returns the port of the dashboard, or undefined without `--ui`. */
-function parseUiOptions(values: BrokerOptionValues): number | undefined {
-  if (values.ui) return parseUiPort(values['ui-port'], '--ui-port');
+/** Returns the address of the dashboard, or undefined without `--ui`. */
+function parseUiOptions(values: BrokerOptionValues): UiAddress | undefined {
+  if (values.ui)
+    return {
+      port: parseUiPort(values['ui-port'], '--ui-port'),
+      origin: parseUiOrigin(values['ui-origin'], '--ui-origin'),
+    };
+  if (values['ui-origin'] !== undefined) throw new UsageError('--ui-origin requires --ui');
   if (values['ui-port'] !== undefined) throw new UsageError('--ui-port requires --ui');
   if (values['no-open']) throw new UsageError('--no-open requires --ui');
   return undefined;
@@ -126,7 +132,7 @@ function parseUiOptions(values: BrokerOptionValues): number | undefined {
 /** Closes the cluster if the dashboard cannot start. */
 async function startUi(
   cluster: LaunchedCluster,
-  port: number,
+  address: UiAddress,
   inProcess: InProcessControl | undefined,
 ): Promise<RunningUi> {
   const { server, bootstrapServers, registryUrl, security } = cluster;
@@ -140,7 +146,7 @@ async function startUi(
   };
   try {
     const { serveUi } = await import('./ui/serveUi.ts');
-    return await serveUi({ port, portOption: '--ui-port', profile, allowsWrites: true, inProcess });
+    return await serveUi({ ...address, portOption: '--ui-port', profile, allowsWrites: true, inProcess });
   } catch (error) {
     await server.close();
     throw error;
@@ -208,6 +214,7 @@ interface BrokerOptionValues extends SecurityArguments, StartArguments {
   readonly 'hold-paused-clients': boolean;
   readonly ui: boolean;
   readonly 'ui-port'?: string | undefined;
+  readonly 'ui-origin'?: string | undefined;
   readonly 'no-open': boolean;
 }
 
@@ -237,6 +244,7 @@ function parseBrokerOptions(args: readonly string[]): BrokerOptionValues {
       'hold-paused-clients': { type: 'boolean', default: false },
       ui: { type: 'boolean', default: false },
       'ui-port': { type: 'string' },
+      'ui-origin': { type: 'string' },
       'no-open': { type: 'boolean', default: false },
     },
   }).values;

@@ -5,10 +5,11 @@ import { parseClusterArguments } from './clusterCommand.ts';
 import { printError } from './output.ts';
 import { resolveUiProfile } from './ui/connectProfile.ts';
 import { limitMemory } from './ui/limitMemory.ts';
-import { announceUi, parseUiPort } from './uiArguments.ts';
+import { announceUi, parseUiOrigin, parseUiPort } from './uiArguments.ts';
 
 const options = {
   port: { type: 'string' },
+  origin: { type: 'string' },
   'no-open': { type: 'boolean', default: false },
   'allow-writes': { type: 'boolean', default: false },
 } as const;
@@ -17,9 +18,16 @@ export async function uiCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
   if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
   const port = parseUiPort(values.port, '--port');
+  const origin = parseUiOrigin(values.origin, '--origin');
   const profile = await resolveUiProfile(values);
   const { serveUi } = await import('./ui/serveUi.ts');
-  const ui = await serveUi({ port, portOption: '--port', profile, allowsWrites: values['allow-writes'] });
+  const ui = await serveUi({
+    port,
+    origin,
+    portOption: '--port',
+    profile,
+    allowsWrites: values['allow-writes'],
+  });
   const stop = (): void => void ui.close().then(() => process.exit(0));
   process.once('SIGINT', stop).once('SIGTERM', stop);
   announceUi(ui, values['no-open']);

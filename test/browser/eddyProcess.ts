@@ -10,7 +10,7 @@ export const builtCli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs')
 export interface EddyProcess {
   readonly processId: number | undefined;
   /** Returns the rest of the output line that starts with this word, such as the link after `ui`. */
-  printed(word: 'ui' | 'ready' | 'registry'): string;
+  printed(word: 'ui' | 'forwarded' | 'ready' | 'registry'): string;
   /** Sends a control command, such as `kill 2`, to the standard input of `eddy broker`. */
   control(command: string): void;
   log(): string;

@@ -146,7 +146,8 @@ export class BrowserChannel implements HostChannel {
 
 /** The token is sent as a subprotocol, because URLs appear in logs. */
 function openWebSocket(): WebSocket {
-  const url = `ws://${location.host}/socket?language=${encodeURIComponent(navigator.language)}`;
+  const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
+  const url = `${scheme}://${location.host}/socket?language=${encodeURIComponent(navigator.language)}`;
   return new WebSocket(url, ['eddy', `token.${linkToken ?? stringOr(token.read(), '')}`]);
 }
 

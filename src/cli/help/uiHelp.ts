@@ -9,6 +9,7 @@ export const uiHelp: CommandHelp = {
 secret token. Flow and test messages use the code in the current folder.
 
   --port ${defaultUiPort}               port of the dashboard; 0 uses a free port
+  --origin URL              also accept this address of a reverse proxy, and print its link
   --no-open                 do not open the browser
   --allow-writes            allow changes to a cluster that is not a local Eddy; default: it is read-only
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
@@ -19,4 +20,5 @@ ${connectionOptions}`,
 
 export const brokerUiOptions = `  --ui                    also serve the dashboard, print "ui http://...", and open it in the browser
   --ui-port ${defaultUiPort}          with --ui: port of the dashboard; 0 uses a free port
+  --ui-origin URL         with --ui: also accept this address of a reverse proxy
   --no-open               with --ui: do not open the browser`;

@@ -6,7 +6,7 @@ import { errorMessage, errorStack } from '../../base/errors.ts';
 import { getUserStateFolder } from '../../base/userStateFolder.ts';
 import { PortUnavailableError } from '../../server/portUnavailableError.ts';
 import { printError as log } from '../output.ts';
-import type { RunningUi } from '../uiArguments.ts';
+import type { RunningUi, UiAddress } from '../uiArguments.ts';
 import { loadSecret } from './accessToken.ts';
 import { loadAssets } from './assets.ts';
 import type { ConnectOptions } from './connectCluster.ts';
@@ -17,8 +17,7 @@ import { createLanguageSelector } from './pageLanguage.ts';
 import { uiLimits } from './uiLimits.ts';
 import { UiServer } from './uiServer.ts';
 
-export interface UiOptions extends ConnectOptions {
-  readonly port: number;
+export interface UiOptions extends ConnectOptions, UiAddress {
   /** The command's option that sets `port`, for error messages. */
   readonly portOption: string;
 }
@@ -27,7 +26,7 @@ export interface UiOptions extends ConnectOptions {
 const maxCloseMs = 3_000;
 
 /** Resolves when the server listens. On failure, nothing stays open. */
-export async function serveUi({ port, portOption, ...connection }: UiOptions): Promise<RunningUi> {
+export async function serveUi({ port, origin, portOption, ...connection }: UiOptions): Promise<RunningUi> {
   // This bundle is in `dist`.
   const packageRoot = fileURLToPath(new URL('..', import.meta.url));
   const selectLanguage = createLanguageSelector(packageRoot);
@@ -39,6 +38,7 @@ export async function serveUi({ port, portOption, ...connection }: UiOptions): P
   const server = new UiServer({
     assets,
     secret,
+    origin,
     limits: uiLimits,
     log,
     openTab: (socket, tag) => openTab(socket, selectLanguage(tag), services),
@@ -62,5 +62,11 @@ export async function serveUi({ port, portOption, ...connection }: UiOptions): P
   });
   // The editor logs these too. A failure in a view must not end the cluster of `broker --ui`.
   process.on('unhandledRejection', (error) => log(`unexpected error: ${errorStack(error)}`));
-  return { link: server.link, openBrowser: () => openBrowser(server.createLaunchLink(), log), close };
+  const forwardedLink = origin && `${origin}/${new URL(server.link).hash}`;
+  return {
+    link: server.link,
+    forwardedLink,
+    openBrowser: () => openBrowser(server.createLaunchLink(), log),
+    close,
+  };
 }

@@ -19,13 +19,15 @@ import { deriveToken, isSameToken } from './accessToken.ts';
 import type { Asset } from './assets.ts';
 import { type PageHandler, PageSocket } from './pageSocket.ts';
 import { RateLimiter } from './rateLimiter.ts';
-import { checkRequest, getSecurityHeaders, type Rejection } from './requestGuards.ts';
+import { checkRequest, getSecurityHeaders, originAdvice, type Rejection } from './requestGuards.ts';
 import type { UiLimits } from './uiLimits.ts';
 
 export interface UiServerOptions {
   readonly secret: Buffer;
   readonly assets: ReadonlyMap<string, Asset>;
   readonly limits: UiLimits;
+  /** An origin to accept in addition to loopback. */
+  readonly origin?: string | undefined;
   /** Called for each authenticated WebSocket. `language` is the page's unchecked language tag. */
   openTab(socket: PageSocket, language: string): PageHandler;
   /** Returns the message with the texts that a rejected page needs to explain the rejection. */
@@ -49,6 +51,7 @@ export class UiServer {
   readonly #tabs = new Map<WebSocket, Promise<void>>();
   #servers: readonly Server[] = [];
   #port = 0;
+  #hasLoggedOrigin = false;
   #launch: { readonly path: string; readonly expiresAtMs: number } | undefined;
 
   constructor(options: UiServerOptions) {
@@ -105,7 +108,12 @@ export class UiServer {
 
   /** The requests of other origins do not count against the rate limit, so they cannot lock the user out. */
   #check(request: IncomingMessage, isUpgrade: boolean): Rejection | undefined {
-    const rejection = checkRequest(request, isUpgrade);
+    const rejection = checkRequest(request, isUpgrade, this.#options.origin);
+    // A page cannot show why its script or WebSocket was rejected.
+    if (rejection?.status === 403 && !this.#hasLoggedOrigin) {
+      this.#hasLoggedOrigin = true;
+      this.#options.log(`rejected a request from another web address. ${originAdvice}`);
+    }
     if (rejection !== undefined || this.#httpRate.tryAcquire()) return rejection;
     return { status: 429, reason: 'Too many requests. Try again in a few seconds.' };
   }

@@ -14,11 +14,17 @@ interface RecordedTab {
   isClosed: boolean;
 }
 
-export async function startTestServer(limits: Partial<UiLimits> = {}, secret = randomBytes(32), port = 0) {
+export async function startTestServer(
+  limits: Partial<UiLimits> = {},
+  secret = randomBytes(32),
+  port = 0,
+  origin?: string,
+) {
   const tabs: RecordedTab[] = [];
   const logs: string[] = [];
   const server = new UiServer({
     secret,
+    origin,
     assets: new Map([['/', { contentType: 'text/html', body: 'the page' }]]),
     limits: { ...uiLimits, ...limits },
     getTexts: () => ({ type: 'init' }),

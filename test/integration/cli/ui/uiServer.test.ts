@@ -106,17 +106,46 @@ describe('the server of eddy ui', () => {
   describe('other sites', () => {
     it('rejects another Host, also with the token', async () => {
       const { link, port, tabs } = await start();
-      for (const host of [
-        `rebound.example:${port}`,
-        `127.0.0.1.example:${port}`,
-        '127.0.0.1',
-        `localhost:${port + 1}`,
-      ]) {
+      for (const host of [`rebound.example:${port}`, `127.0.0.1.example:${port}`]) {
         assert.equal((await httpRequest(link, '/', { headers: { host } })).status, 403, host);
         await assert.rejects(connectPage(link, { headers: { host }, origin: `http://${host}` }), /403/);
       }
       assert.deepEqual(tabs, []);
       assert.equal((await httpRequest(link, '/', { headers: { host: `localhost:${port}` } })).status, 200);
+    });
+
+    it('accepts a forwarded port on each loopback name, also with HTTPS', async () => {
+      const { link, port, tabs } = await start();
+      for (const host of ['127.0.0.1', `localhost:${port + 1}`, '[::1]:8443']) {
+        assert.equal((await httpRequest(link, '/', { headers: { host } })).status, 200, host);
+        for (const scheme of ['http', 'https'])
+          await connectPage(link, { headers: { host }, origin: `${scheme}://${host}` });
+      }
+      assert.equal(tabs.length, 6);
+    });
+
+    it('accepts exactly the named origin, with either Host, and still requires the token', async () => {
+      const origin = 'https://desk.test';
+      const { server, link, tabs } = await startTestServer({}, undefined, 0, origin);
+      try {
+        for (const headers of [{}, { host: 'desk.test' }]) {
+          await connectPage(link, { headers, origin });
+          const withoutToken = await connectPage(new URL(link).origin, { headers, origin });
+          assert.equal(await withoutToken.closeCode, 4401);
+          for (const other of ['http://desk.test', 'https://desk.test:8443'])
+            await assert.rejects(connectPage(link, { headers, origin: other }), /403/);
+        }
+        assert.equal(tabs.length, 2);
+      } finally {
+        await server.close();
+      }
+    });
+
+    it('logs once why the page of an unnamed origin cannot connect', async () => {
+      const { link, logs } = await start();
+      for (const origin of ['https://desk.test', 'https://lab.test'])
+        await assert.rejects(connectPage(link, { origin }), /403/);
+      assert.equal(logs.filter((line) => line.includes('--origin')).length, 1);
     });
 
     it('rejects another Origin, and a WebSocket without one', async () => {
@@ -134,7 +163,17 @@ describe('the server of eddy ui', () => {
       const policy = String((await httpRequest(link, '/')).headers['content-security-policy']).split('; ');
       const sources = new Set(policy.flatMap((directive) => directive.split(' ').slice(1)));
       const emptyStyle = `'sha256-${createHash('sha256').digest('base64')}'`;
-      assert.deepEqual(sources, new Set([`'none'`, `'self'`, emptyStyle, `ws://127.0.0.1:${port}`, 'blob:']));
+      assert.deepEqual(
+        sources,
+        new Set([
+          `'none'`,
+          `'self'`,
+          emptyStyle,
+          `ws://127.0.0.1:${port}`,
+          `wss://127.0.0.1:${port}`,
+          'blob:',
+        ]),
+      );
       for (const directive of [
         `default-src 'none'`,
         `script-src 'self'`,
