@@ -8,6 +8,7 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { unknownAuthorityCodes, withSystemAuthorities } from './auth/systemAuthorities.ts';
+import { toNodeTlsOptions } from './auth/tlsOptions.ts';
 import { ClusterClient } from './clusterClient.ts';
 import { parseBrokerAddress } from './connection/connectionPool.ts';
 import {
@@ -16,7 +17,6 @@ import {
   readProbeFrame,
   saslHandshakeRequest,
 } from './connection/probeFrames.ts';
-import { toNodeTlsOptions } from './connection/tlsOptions.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 

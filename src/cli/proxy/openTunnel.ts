@@ -4,8 +4,8 @@ import http from 'node:http';
 import https from 'node:https';
 import type { Socket } from 'node:net';
 import querystring from 'node:querystring';
+import { toRequestOptions } from '../../client/auth/requestOptions.ts';
 import { withSystemAuthorities } from '../../client/auth/systemAuthorities.ts';
-import { toRequestOptions } from '../../client/connection/requestOptions.ts';
 
 /**
  * @param proxy a URL or `host:port`. Errors never contain it, because it can contain a password.

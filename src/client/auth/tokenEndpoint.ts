@@ -2,10 +2,10 @@
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../base/errors.ts';
-import { toRequestOptions } from '../connection/requestOptions.ts';
 import { KafkaError, localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 import { maskCredentials, omitUrlCredentials } from './maskCredentials.ts';
+import { toRequestOptions } from './requestOptions.ts';
 import { withSystemAuthorities } from './systemAuthorities.ts';
 
 const tooManyRequests = 429;

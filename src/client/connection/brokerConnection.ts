@@ -13,11 +13,11 @@ import { saslAuthenticateApi } from '../../protocol/messages/saslAuthenticate.ts
 import { saslHandshakeApi } from '../../protocol/messages/saslHandshake.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { logIn } from '../auth/login.ts';
+import { toNodeTlsOptions } from '../auth/tlsOptions.ts';
 import { brokerError, type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
 import type { NetworkUsage } from './networkUsage.ts';
 import type { ResponseBuffers } from './responseBuffers.ts';
-import { toNodeTlsOptions } from './tlsOptions.ts';
 import { watchSilence } from './watchSilence.ts';
 
 export interface BrokerAddress {

@@ -5,9 +5,9 @@
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { maskCredentials } from '../auth/maskCredentials.ts';
+import { toRequestOptions } from '../auth/requestOptions.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { getBearerToken } from '../auth/tokens.ts';
-import { toRequestOptions } from '../connection/requestOptions.ts';
 import { toKafkaError } from '../errors.ts';
 import type { RegistryProfile } from '../model.ts';
 import { RegistryError } from './registryService.ts';

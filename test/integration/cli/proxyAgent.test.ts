@@ -7,7 +7,7 @@ import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
 import { pipeline } from 'node:stream';
 import tls from 'node:tls';
 import { installProxyAgent, type ProxyOptions } from '../../../src/cli/proxy/proxyAgent.ts';
-import { toRequestOptions } from '../../../src/client/connection/requestOptions.ts';
+import { toRequestOptions } from '../../../src/client/auth/requestOptions.ts';
 import { sendRegistryRequest } from '../../../src/client/schemas/registryHttp.ts';
 import { createCertificate } from '../../../src/connection/certificate.ts';
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect, createServer, rootCertificates, type Server } from 'node:tls';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
-import { toNodeTlsOptions } from '../../../src/client/connection/tlsOptions.ts';
+import { toNodeTlsOptions } from '../../../src/client/auth/tlsOptions.ts';
 import { loadTlsOptions } from '../../../src/connection/loadTlsOptions.ts';
 import type { ClusterSecrets, SavedAccess } from '../../../src/connection/savedCluster.ts';
 import { temporaryDirectory } from '../server/temporaryDirectory.ts';

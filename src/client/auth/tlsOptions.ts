@@ -1,11 +1,13 @@
 /** Converts a cluster's TLS settings to `node:tls` options. */
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
-import { trustSystemAuthorities } from '../auth/systemAuthorities.ts';
 import type { TlsOptions } from '../model.ts';
-import type { BrokerAddress } from './brokerConnection.ts';
+import { trustSystemAuthorities } from './systemAuthorities.ts';
 
-export function toNodeTlsOptions(tls: TlsOptions, { host, port }: BrokerAddress): ConnectionOptions {
+export function toNodeTlsOptions(
+  tls: TlsOptions,
+  { host, port }: { readonly host: string; readonly port: number },
+): ConnectionOptions {
   const { ca, cert, key, passphrase, anyName, insecure } = tls;
   // The name is sent for SNI, which does not allow IP addresses.
   const servername = tls.serverName ?? (isIP(host) === 0 ? host : undefined);
