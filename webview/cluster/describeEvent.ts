@@ -90,7 +90,7 @@ function describeHeldClient(event: Extract<ClusterEvent, { readonly type: 'clien
   return {
     icon: 'debug-pause',
     kind: l10n.t('Debugger'),
-    what: `${event.id}: ${l10n.t('{0} paused in debugger', event.clientId)}`,
+    what: `${event.id}: ${l10n.t('{0} may be paused in a debugger', event.clientId)}`,
     why: describeHold(event.deadline),
   };
 }

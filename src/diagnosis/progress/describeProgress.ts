@@ -31,7 +31,7 @@ export function describeStatus(progress: StatusAndFact, l10n: Localizer): string
 export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Localizer): string | undefined {
   if (fact?.type === 'unsubscribed') return l10n.t('not subscribed');
   if (fact?.type === 'paused') return l10n.t('paused in debugger');
-  if (fact?.type === 'possiblyPaused') return l10n.t('possibly paused');
+  if (fact?.type === 'held' || fact?.type === 'possiblyPaused') return l10n.t('possibly paused');
   if (fact?.type === 'rejoinedAfterPause') return l10n.t('rejoined after a pause');
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
@@ -82,6 +82,7 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     case 'departed':
       return describeDeparture(fact, l10n) + describeClientLimits(fact.settings ?? [], l10n);
     case 'paused':
+    case 'held':
     case 'possiblyPaused':
     case 'rejoinedAfterPause':
       return describePause(fact, l10n) + describeClientLimits(fact.settings, l10n);
@@ -148,6 +149,11 @@ function describePause({ type, at }: PauseFact, l10n: ProgressLocalizer): string
   switch (type) {
     case 'paused':
       return l10n.t('Has sent no heartbeat since {0}. Eddy keeps it in the group while you debug.', time);
+    case 'held':
+      return l10n.t(
+        'Has sent no heartbeat since {0}, so it is paused or blocked. Eddy keeps it in the group because of --hold-paused-clients.',
+        time,
+      );
     case 'possiblyPaused':
       return l10n.t(
         'May be paused in the debugger. It sends heartbeats, but a message has waited since {0}.',

@@ -67,11 +67,12 @@ export interface DepartureFact {
 
 /**
  * - `paused`: the member has been silent since `at`, and the brokers wait for it.
+ * - `held`: the same with `--hold-paused-clients`, where no debugger is known to be paused.
  * - `possiblyPaused`: a debugger is paused, and a member with heartbeats has not committed since `at`.
  * - `rejoinedAfterPause`: the client ended its membership at `at`, although the brokers waited.
  */
 export interface PauseFact {
-  readonly type: 'paused' | 'possiblyPaused' | 'rejoinedAfterPause';
+  readonly type: 'paused' | 'held' | 'possiblyPaused' | 'rejoinedAfterPause';
   readonly at: number;
   /** The timeouts that the client enforces itself, in the terms of its library. */
   readonly settings: readonly string[];
@@ -192,7 +193,8 @@ export function isUnsubscribed(progress: Pick<Progress, 'fact'> | undefined): bo
 }
 
 export function isPaused(progress: Pick<Progress, 'fact'> | undefined): boolean {
-  return progress?.fact?.type === 'paused' || progress?.fact?.type === 'possiblyPaused';
+  const type = progress?.fact?.type;
+  return type === 'paused' || type === 'held' || type === 'possiblyPaused';
 }
 
 /** Returns true if a member has departed, and it was neither an orderly stop nor a requested removal. */
@@ -211,6 +213,8 @@ export function findIdleReason(
       return fact.at === undefined ? undefined : 'left';
     case 'received':
       return fact.isSilent ? 'silent' : undefined;
+    case 'held':
+      return 'paused';
     case 'disconnected':
     case 'paused':
     case 'silent':
@@ -316,6 +320,7 @@ const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'noMembers',
   'silent',
   'paused',
+  'held',
   'possiblyPaused',
   'rejoinedAfterPause',
   'unsubscribed',

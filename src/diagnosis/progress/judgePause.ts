@@ -6,8 +6,15 @@ import { getMaxCommitDelayMs, lossNoteMs, type Verdict } from './judgePartition.
 import type { PartitionView } from './measurePartition.ts';
 import type { Membership } from './membership.ts';
 
+/** A pause explains none of these facts, so it must not hide them. */
+const unrelatedFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
+  'noLeader',
+  'skippedAhead',
+  'beyondEnd',
+]);
+
 export function judgePause(membership: Membership, view: PartitionView, verdict: Verdict): Verdict {
-  if (verdict.fact?.type === 'noLeader') return verdict;
+  if (verdict.fact !== undefined && unrelatedFactTypes.has(verdict.fact.type)) return verdict;
   const fact = findPause(membership, view, verdict) ?? findExit(membership, view, verdict);
   if (fact === undefined) return verdict;
   const isStalled = verdict.status === 'retrying' || verdict.status === 'not-committing';
@@ -29,6 +36,7 @@ function findPause(
   if (owner === undefined || status === 'stopped' || status === 'rebalancing') return undefined;
   const silent = findSilentPause(membership, owner);
   if (silent !== undefined && !readers.some((reader) => reader.isFetching(now))) return silent;
+  if (index.isSilent(owner.memberId, now)) return undefined;
   // A debugger can suspend only the handler's thread. A slow handler of another process looks the same.
   if (wait === undefined || status !== 'reading' || fact?.type === 'backoff') return undefined;
   if (!index.pauses.includes(now) || now - wait.since < getMaxCommitDelayMs(group)) return undefined;
@@ -41,7 +49,7 @@ function findSilentPause({ group, index, now }: Membership, member: MemberState)
   const settings = listPollLimits(member);
   if (member.family === 'librdkafka' && group.kind === 'classic')
     settings.unshift(getSettingName('sessionTimeout', member));
-  return { type: 'paused', at, settings };
+  return { type: index.pauses.mode === 'always' ? 'held' : 'paused', at, settings };
 }
 
 /** Returns no setting for a client that does not limit the time between its polls. */

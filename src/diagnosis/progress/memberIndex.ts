@@ -1,5 +1,6 @@
 /** Tracks the heartbeats of members, how they departed, and their evictions. */
 import { BoundedMap } from '../../base/boundedMap.ts';
+import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
 import { isPollTimeout } from '../history/handovers.ts';
@@ -154,25 +155,30 @@ export class MemberIndex {
   /** Returns the time of the member's last request if it is silent, and the brokers wait for it. */
   findPauseStart(memberId: string, now: number): number | undefined {
     if (this.pauses.mode !== 'always' && !this.pauses.includes(now)) return undefined;
-    if (this.hasLeft(memberId) || !this.isSilent(memberId, now)) return undefined;
-    return this.#byMemberId.get(memberId)?.activeAt;
+    const from = this.#findHoldable(memberId)?.activeAt;
+    if (from === undefined || this.hasLeft(memberId) || !this.isSilent(memberId, now)) return undefined;
+    if (this.pauses.mode === 'always') return from;
+    // A pause does not explain a silence that was already reported before it.
+    return this.pauses.getRunningMs({ from, until: now }) > minSilenceMs ? undefined : from;
   }
 
   /** Returns the part of a period that the member may have spent in a debugger. The period ends now. */
   getPausedMs(memberId: string, period: Period): number {
-    const consumer = this.#findConnected(memberId);
+    const consumer = this.#findHoldable(memberId);
     if (consumer === undefined) return 0;
     const pause = this.#findPause(consumer, period.until);
     return Math.max(this.pauses.getPausedMs(period), pause === undefined ? 0 : getOverlapMs(pause, period));
   }
 
   findPauseExit(memberId: string): PauseExit | undefined {
-    return this.#findConnected(memberId)?.pauseExit;
+    return this.#findHoldable(memberId)?.pauseExit;
   }
 
-  #findConnected(memberId: string): Consumer | undefined {
+  /** The brokers hold only connected members, and no practice consumers. */
+  #findHoldable(memberId: string): Consumer | undefined {
     const consumer = this.#byMemberId.get(memberId);
-    return consumer && this.#byConnection.has(consumer.client.connectionId) ? consumer : undefined;
+    if (consumer === undefined || isPracticeClientId(consumer.client.clientId)) return undefined;
+    return this.#byConnection.has(consumer.client.connectionId) ? consumer : undefined;
   }
 
   /** Returns the consumer's current or latest silence that the brokers have waited for. */

@@ -5,10 +5,15 @@ import type { ClientFamily } from '../../../src/diagnosis/clientFamily.ts';
 import type { HoldMode } from '../../../src/diagnosis/events.ts';
 import { describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
-import { ConsumerScenario } from './consumerScenario.ts';
+import { ConsumerScenario, orders } from './consumerScenario.ts';
+import { fakeClient } from './fakeCluster.ts';
 import { readGroups, summarize } from './summarizeGroup.ts';
 
 const pollTimeoutReason = 'consumer poll timeout has expired.';
+const silentTexts = {
+  debugger: /^paused in debugger: reading 3 .*since 0 s/,
+  always: /^possibly paused: reading 3 .*since 0 s.*blocked.*--hold-paused-clients/,
+};
 
 /** Returns a consumer that has just received an unusual message, which `stuck-consumer` would blame. */
 function receive(family: ClientFamily, mode: HoldMode): ConsumerScenario {
@@ -38,7 +43,7 @@ describe('A consumer at a breakpoint', () => {
   for (const mode of ['debugger', 'always'] as const) {
     it(`has no stall until it has run again for long enough (${mode})`, () => {
       const scenario = receive('kafkajs', mode);
-      assert.match(showAfter(scenario, 90, 'silent'), /^paused in debugger: reading 3 .*since 0 s/);
+      assert.match(showAfter(scenario, 90, 'silent'), silentTexts[mode]);
       if (mode === 'debugger') hold(scenario, 'off');
       assert.match(showAfter(scenario, 8, 'blocked'), /^reading: /);
       assert.deepEqual([...scenario.reported], []);
@@ -70,6 +75,16 @@ describe('A consumer at a breakpoint', () => {
     }
     assert.match(show(scenario), /^possibly paused: reading 3 .*max.poll.interval.ms/);
     assert.deepEqual([...scenario.reported], []);
+  });
+
+  it('shows skipped messages instead of its rejoin', () => {
+    const scenario = receive('librdkafka', 'debugger');
+    scenario.run(90, 'silent');
+    hold(scenario, 'off').remove('sessionTimeout').join().publish(5).run(1);
+    const client = fakeClient('app', 'librdkafka', 2);
+    scenario.cluster.observe({ type: 'fetched', client, ...orders, offset: 18 });
+    scenario.run(3, 'blocked');
+    assert.equal(readGroups(scenario.cluster)[0]?.fact?.type, 'skippedAhead');
   });
 
   it('explains the rebalance that waits for it', () => {
@@ -110,6 +125,20 @@ describe('Other consumers during a pause', () => {
     scenario.run(20, 'blocked');
     assert.equal(hold(scenario, 'debugger').run(60, 'blocked')[0]?.rule, 'stuck-consumer');
     assert.match(show(scenario), /^! not committing/);
+  });
+
+  it('keep a silence that started long before it', () => {
+    const scenario = receive('kafkajs', 'off');
+    const before = showAfter(scenario, 25, 'silent');
+    assert.match(before, /^! not committing/);
+    assert.equal(showAfter(hold(scenario, 'debugger'), 60, 'silent'), before);
+  });
+
+  it('are not shown as paused if they are practice consumers, which the brokers do not hold', () => {
+    const scenario = new ConsumerScenario('eddy');
+    scenario.clientId = 'practice-1';
+    scenario.publish(10).start().fetch(0).commit(5).run(1);
+    assert.match(showAfter(hold(scenario, 'debugger'), 25, 'silent'), /^! not committing/);
   });
 
   it('are reported if they retry', () => {

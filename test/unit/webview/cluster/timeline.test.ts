@@ -69,7 +69,7 @@ describe('timeline', () => {
     const transaction = { ...held, deadline: 'transaction' } as const;
     assert.deepEqual(groupTimes([kill, held, elected]), [[9], [0, 600]]);
     assert.partialDeepStrictEqual(describeEvent(held), {
-      what: 'billing: app paused in debugger',
+      what: 'billing: app may be paused in a debugger',
       why: 'Kafka would have removed it after its session timeout',
     });
     assert.deepEqual([held, transaction].map(findEventTarget), [
