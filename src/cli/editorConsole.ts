@@ -7,7 +7,7 @@ import { fstatSync } from 'node:fs';
 export const consoleInputHint =
   "On Windows, typed input requires Node.js 22.15 or later on the PATH, because the editor's runtime cannot read the console";
 
-/** Returns false for a file or a pipe, and on every other runtime. */
+/** Also returns true for NUL. Returns false for a file or a pipe, and on every other runtime. */
 export function isEditorConsole(name: 'stdin' | 'stdout'): boolean {
   if (process.platform !== 'win32' || process.versions.electron === undefined) return false;
   if (process[name].isTTY) return false;

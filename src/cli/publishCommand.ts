@@ -85,8 +85,6 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
   if (values.timestamp !== undefined && values.timestamp !== 'now')
     throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
-  if (query.file === undefined && isEditorConsole('stdin'))
-    throw new UsageError(`no message was sent. Pass a file, or use a pipe. ${consoleInputHint}`);
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   const onImplicitRegistry = isRegistryImplicit(values) ? printError : undefined;
   return await withCluster(values, async (service, registry) => {
@@ -256,6 +254,9 @@ async function publish(publishing: Publishing, validated?: ValidatedFile): Promi
   const hasRejectedLine = failure?.line !== undefined;
   if (failure !== undefined && !hasRejectedLine && sent === 0 && isUnreachable(failure.error))
     throw failure.error;
+  // This is not an error, because a script's `<nul` looks the same as the console.
+  if (sent === 0 && publishing.file === undefined && isEditorConsole('stdin'))
+    printError(`warning: there was no input. Pass a file, or use a pipe. ${consoleInputHint}`);
   if (sent > 0 && topicNames?.includes(topic) === false) printError(describeNewTopic(topic, topicNames));
   if (failure !== undefined) printError(formatFailure(failure, topic));
   else if (lineError !== undefined)

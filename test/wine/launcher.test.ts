@@ -119,11 +119,16 @@ describe("the command line on the editor's runtime", () => {
   after(() => broker?.kill());
 
   it('explains that prompts and typed messages need Node.js', async () => {
-    for (const command of ['publish notes', 'topic delete notes']) {
+    for (const [command, expectedCode] of Object.entries({ 'publish notes': 0, 'topic delete notes': 2 })) {
       const { code, stderr } = await shell.run(`${eddy} ${command} ${broker.servers} <nul`);
-      assert.equal(code, 2, stderr);
+      assert.equal(code, expectedCode, stderr);
       assert.match(stderr, /Node\.js 22\.15 or later/);
     }
+  });
+
+  it('publishes redirected input', async () => {
+    const result = await shell.run(`${eddy} publish notes --format=text ${broker.servers} <notes.txt`);
+    assert.deepEqual(result, { code: 0, stdout: '1 message sent to notes\n', stderr: '' });
   });
 
   it('reads and writes pipes without a change', async () => {
