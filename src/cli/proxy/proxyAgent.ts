@@ -9,6 +9,7 @@ import { isIPv6, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls';
 import { errorCode, errorMessage } from '../../base/errors.ts';
+import { mayLackAuthority } from '../../client/auth/systemAuthorities.ts';
 import { matchesNoProxy } from './matchesNoProxy.ts';
 import { openTunnel } from './openTunnel.ts';
 
@@ -72,9 +73,11 @@ class ProxyAgent extends https.Agent {
       return await completeHandshake(connect({ ...options, socket: tunnel }), timeoutMs);
     } catch (error) {
       tunnel.destroy();
-      // A proxy that inspects TLS presents its own certificate. If there is no direct route, the caller needs
-      // the certificate error to load the system's CAs.
-      const socket = await completeHandshake(connectDirectly(), timeoutMs).catch(() => Promise.reject(error));
+      // A proxy that inspects TLS presents its own certificate. The caller needs the certificate error of
+      // either route to load the system's CAs.
+      const socket = await completeHandshake(connectDirectly(), timeoutMs).catch((directError: unknown) => {
+        throw mayLackAuthority(directError) ? directError : error;
+      });
       this.#warn(target, error);
       return socket;
     }

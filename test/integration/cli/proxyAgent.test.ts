@@ -1,11 +1,16 @@
 /** Tests registry requests through a proxy on loopback. */
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import https from 'node:https';
 import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import tls from 'node:tls';
+import { promisify } from 'node:util';
 import { installProxyAgent, type ProxyOptions } from '../../../src/cli/proxy/proxyAgent.ts';
 import { toRequestOptions } from '../../../src/client/auth/requestOptions.ts';
 import { sendRegistryRequest } from '../../../src/client/schemas/registryHttp.ts';
@@ -109,6 +114,26 @@ describe('a registry behind a proxy', () => {
     await startProxy((await startRegistry('proxy')).port);
     server.close();
     await assert.rejects(read(), /not trusted/);
+  });
+
+  it("is reached directly with the system's CAs if the proxy closes its tunnel", async function () {
+    // Only Linux takes the system's CAs from SSL_CERT_FILE.
+    if (process.platform !== 'linux') this.skip();
+    const { port, access } = await startRegistry();
+    const server = createServer().on('connect', (_, socket) => socket.end('HTTP/1.1 200 OK\r\n\r\n'));
+    const profile = { url: `https://${host}:${port}`, tls: { ...access, ca: undefined } };
+    const source = (path: string): string => JSON.stringify(import.meta.resolve(`../../../src/${path}`));
+    const script = `
+      import { installProxyAgent } from ${source('cli/proxy/proxyAgent.ts')};
+      import { sendRegistryRequest } from ${source('client/schemas/registryHttp.ts')};
+      installProxyAgent({ proxy: '${host}:${await listen(server)}', noProxy: '', warn() {} });
+      console.log(await sendRegistryRequest(${JSON.stringify(profile)}, 'GET', '/').then(({ text }) => text, String));`;
+    const folder = mkdtempSync(join(tmpdir(), 'eddy-proxy-'));
+    const env = { SSL_CERT_FILE: join(folder, 'ca.pem') };
+    writeFileSync(env.SSL_CERT_FILE, access.ca);
+    const running = promisify(execFile)(process.execPath, ['--input-type=module', '-e', script], { env });
+    const { stdout } = await running.finally(() => rmSync(folder, { recursive: true }));
+    assert.equal(stdout, '[]\n');
   });
 
   it("is verified by its IP address if the agent omits the host, like VS Code's", async () => {
