@@ -169,7 +169,7 @@ describe('lessons', function () {
     await runCommand(page, 'Eddy: Show All Lessons');
     await learn.getByRole('button', { name: 'Delete them' }).click();
     await learn.getByText('Lesson topics').waitFor({ state: 'detached' });
-    await page.getByRole('treeitem', { name: 'learn.order' }).waitFor({ state: 'detached' });
+    await page.getByRole('treeitem', { name: 'learn.order' }).first().waitFor({ state: 'detached' });
   });
 
   function currentStep() {

@@ -34,6 +34,9 @@ describe('Topics in This Workspace', function () {
   it('navigates from a topic to the line that publishes to it', async () => {
     await openEddy(page);
     await page.getByRole('button', { name: 'Topics in This Workspace Section' }).click();
+    // The tree draws only the rows that fit.
+    await page.getByRole('button', { name: 'Kafka Section' }).click();
+    await page.getByRole('button', { name: 'Consumer Groups Section' }).click();
     await page.getByRole('treeitem', { name: /^orderCreated/ }).click();
     await page.screenshot({ path: join(screenshotDir, 'workspace-topics.png') });
     // The neighbouring views are still rendering, which moves the rows.
@@ -52,8 +55,6 @@ describe('Topics in This Workspace', function () {
       'export const relay = (row) => new Kafka({}).producer().send({ topic: row.topic, messages: [] });';
     writeFileSync(join(web, 'relay.js'), `import { Kafka } from 'kafkajs';\n${send}\n`);
     await runCommand(page, 'Eddy: Check Topic Names in Workspace');
-    // The tree draws only the rows that fit.
-    await page.getByRole('button', { name: 'Kafka Section' }).click();
     await page.getByRole('treeitem', { name: 'audit · Used by web, direction unknown' }).click();
     await page.getByRole('treeitem', { name: 'Unknown topics · Published by web' }).waitFor();
   });
