@@ -82,9 +82,12 @@ describe('first-run experience', function () {
 
   it('keeps the topic selected in the list and in the tree', async () => {
     const row = page.getByRole('treeitem', { name: topic, selected: true });
-    await runCommand(page, 'Eddy: View as List');
+    // `runCommand` presses Escape, which would clear the selection.
+    const topics = page.getByRole('treeitem', { name: /^Topics/ });
+    await topics.hover();
+    await topics.getByRole('button', { name: 'View as List' }).click();
     await row.getByText(topic, { exact: true }).waitFor();
-    await runCommand(page, 'Eddy: View as Tree');
+    await topics.getByRole('button', { name: 'View as Tree' }).click();
     await row.getByText('created.v1', { exact: true }).waitFor();
   });
 

@@ -36,7 +36,6 @@ describe('Topics in This Workspace', function () {
     await page.getByRole('button', { name: 'Topics in This Workspace Section' }).click();
     // The tree draws only the rows that fit.
     await page.getByRole('button', { name: 'Kafka Section' }).click();
-    await page.getByRole('button', { name: 'Consumer Groups Section' }).click();
     await page.getByRole('treeitem', { name: /^orderCreated/ }).click();
     await page.screenshot({ path: join(screenshotDir, 'workspace-topics.png') });
     // The neighbouring views are still rendering, which moves the rows.
