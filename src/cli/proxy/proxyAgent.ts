@@ -1,7 +1,6 @@
 /**
  * Applies `HTTPS_PROXY` to the command line's HTTPS requests. In the editor, VS Code does this. A host that
- * the proxy cannot reach gets a direct connection, because `NO_PROXY` often omits internal hosts. The route
- * is selected before the request is sent, so no request is sent twice.
+ * the proxy cannot reach gets a direct connection, because `NO_PROXY` often omits internal hosts.
  */
 import { once } from 'node:events';
 import https from 'node:https';
@@ -10,6 +9,7 @@ import type { Duplex } from 'node:stream';
 import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls';
 import { errorCode, errorMessage } from '../../base/errors.ts';
 import { mayLackAuthority } from '../../client/auth/systemAuthorities.ts';
+import type { ProxiedSocket } from '../../client/auth/withDirectFallback.ts';
 import { matchesNoProxy } from './matchesNoProxy.ts';
 import { openTunnel } from './openTunnel.ts';
 
@@ -35,6 +35,8 @@ class ProxyAgent extends https.Agent {
   readonly #settings: ProxyOptions;
   /** The targets that only a direct connection has reached. They skip the proxy until a connection fails. */
   readonly #directTargets = new Set<string>();
+  /** Each target is probed once, because a firewall can make the probe wait for its timeout. */
+  readonly #directProbes = new Map<string, Promise<boolean>>();
   readonly #warnedTargets = new Set<string>();
 
   constructor(settings: ProxyOptions) {
@@ -52,7 +54,7 @@ class ProxyAgent extends https.Agent {
     );
   }
 
-  async #connect(options: ConnectionOptions): Promise<TLSSocket> {
+  async #connect(options: ConnectionOptions): Promise<Socket> {
     const { proxy, noProxy, timeoutMs = defaultTimeoutMs } = this.#settings;
     const { host = 'localhost', port } = options;
     if (matchesNoProxy(`${localHosts},${noProxy}`, host, Number(port))) return connect(options);
@@ -70,7 +72,12 @@ class ProxyAgent extends https.Agent {
       return connectDirectly();
     }
     try {
-      return await completeHandshake(connect({ ...options, socket: tunnel }), timeoutMs);
+      const socket: ProxiedSocket = await completeHandshake(
+        connect({ ...options, socket: tunnel }),
+        timeoutMs,
+      );
+      socket.findDirectAgent = () => this.#findDirectAgent(target, options, timeoutMs);
+      return socket;
     } catch (error) {
       tunnel.destroy();
       // A proxy that inspects TLS presents its own certificate. The caller needs the certificate error of
@@ -83,6 +90,18 @@ class ProxyAgent extends https.Agent {
     }
   }
 
+  async #findDirectAgent(
+    target: string,
+    options: ConnectionOptions,
+    timeoutMs: number,
+  ): Promise<https.Agent | undefined> {
+    const probe = this.#directProbes.get(target) ?? hasDirectRoute(options, timeoutMs);
+    this.#directProbes.set(target, probe);
+    if (!(await probe)) return undefined;
+    this.#warn(target, new Error('HTTP 403'));
+    return new https.Agent();
+  }
+
   #warn(target: string, error: unknown): void {
     if (this.#warnedTargets.has(target)) return;
     this.#warnedTargets.add(target);
@@ -90,6 +109,15 @@ class ProxyAgent extends https.Agent {
     this.#settings.warn(
       `cannot reach ${target} through HTTPS_PROXY (${reason}). Connecting directly. Check the proxy, or add the host to NO_PROXY`,
     );
+  }
+}
+
+async function hasDirectRoute(options: ConnectionOptions, timeoutMs: number): Promise<boolean> {
+  try {
+    (await completeHandshake(connect(options), timeoutMs)).destroy();
+    return true;
+  } catch (error) {
+    return mayLackAuthority(error);
   }
 }
 

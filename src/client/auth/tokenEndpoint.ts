@@ -7,6 +7,7 @@ import type { SaslOptions } from '../model.ts';
 import { maskCredentials, omitUrlCredentials } from './maskCredentials.ts';
 import { toRequestOptions } from './requestOptions.ts';
 import { withSystemAuthorities } from './systemAuthorities.ts';
+import { withDirectFallback } from './withDirectFallback.ts';
 
 const tooManyRequests = 429;
 const timeoutMs = 10_000;
@@ -83,9 +84,14 @@ async function postForm(
     },
     signal: AbortSignal.timeout(timeoutMs),
   };
-  const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    request(url, options, resolve).on('error', reject).end(String(form));
-  });
+  const response = await withDirectFallback(
+    (route) =>
+      new Promise<IncomingMessage>((resolve, reject) => {
+        request(url, { ...options, ...route }, resolve)
+          .on('error', reject)
+          .end(String(form));
+      }),
+  );
   let text = '';
   for await (const chunk of response.setEncoding('utf8')) {
     text += chunk;

@@ -3,11 +3,12 @@
  * credentials go only to the configured address.
  */
 import { Buffer } from 'node:buffer';
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, RequestOptions } from 'node:http';
 import { maskCredentials } from '../auth/maskCredentials.ts';
 import { toRequestOptions } from '../auth/requestOptions.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { getBearerToken } from '../auth/tokens.ts';
+import { withDirectFallback } from '../auth/withDirectFallback.ts';
 import { toKafkaError } from '../errors.ts';
 import type { RegistryProfile } from '../model.ts';
 import { RegistryError } from './registryService.ts';
@@ -48,13 +49,13 @@ export async function sendRegistryRequest(
     ...(body && { 'content-type': mediaType }),
   };
   let signal: AbortSignal | undefined;
-  const send = async (): Promise<IncomingMessage> => {
+  const send = async (route?: RequestOptions): Promise<IncomingMessage> => {
     signal = AbortSignal.timeout(timeoutSeconds * 1_000);
     const url = new URL(profile.url);
     const { protocol, pathname } = url;
     const isSecure = protocol === 'https:';
     const { request } = isSecure ? await import('node:https') : await import('node:http');
-    const connection = toRequestOptions(url, profile.tls ?? {}, request);
+    const connection = { ...toRequestOptions(url, profile.tls ?? {}, request), ...route };
     return await new Promise<IncomingMessage>((resolve, reject) => {
       request({ ...connection, method, path: pathname.replace(/\/+$/, '') + path, headers, signal }, resolve)
         .on('error', reject)
@@ -62,7 +63,7 @@ export async function sendRegistryRequest(
     });
   };
   try {
-    const response = await withSystemAuthorities(profile.tls ?? {}, send);
+    const response = await withSystemAuthorities(profile.tls ?? {}, () => withDirectFallback(send));
     const status = response.statusCode ?? 0;
     const received = await readBody(response);
     const text = status < 400 ? received : maskCredentials(received, listSecrets(profile, login));

@@ -109,6 +109,19 @@ describe('a registry behind a proxy', () => {
       assert.doesNotMatch(warnings.join(), /secret/);
     });
 
+  for (const [title, hasDirectRoute, text] of [
+    ["is reached directly if it rejects the proxy's address", true, '[]'],
+    ['reports its 403 if there is no direct route', false, 'forbidden'],
+  ] as const)
+    it(title, async () => {
+      const { server, access, read } = await startRegistry();
+      const rejecting = https.createServer(access, (_, response) => response.writeHead(403).end('forbidden'));
+      const { warnings } = await startProxy(await listen(rejecting));
+      if (!hasDirectRoute) server.close();
+      assert.deepEqual([await read(), await read()], [text, text]);
+      assert.equal(warnings.length, Number(hasDirectRoute));
+    });
+
   it('reports an untrusted certificate if there is no direct route', async () => {
     const { server, read } = await startRegistry();
     await startProxy((await startRegistry('proxy')).port);
