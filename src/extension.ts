@@ -34,6 +34,7 @@ import { openManual } from './ui/common/manual.ts';
 import { registerDashboard } from './ui/dashboard/dashboardPanel.ts';
 import { exampleCommands } from './ui/dashboard/exampleCommands.ts';
 import { practiceCommands } from './ui/dashboard/practiceCommands.ts';
+import { registerDebugging } from './ui/debug/register.ts';
 import type { KafkaFileDependencies } from './ui/editor/dependencies.ts';
 import { WorkspaceEnvironments } from './ui/editor/environments.ts';
 import { registerKafkaFiles } from './ui/editor/kafkaFiles.ts';
@@ -71,6 +72,7 @@ export function activate(context: vscode.ExtensionContext): void {
     trackContextKeys(clusters, services.remotes, activities),
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     registerClusterFileDiagnostics(),
+    ...registerDebugging(local, services.log),
     new ListenerLenses(services.names, clusters, services.payloads),
     startOnOpen(explorer, () => local.start()),
   );

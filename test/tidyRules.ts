@@ -67,6 +67,7 @@ const uiLayers = [
   'dashboard',
   'terminal',
   'project',
+  'debug',
   'findings',
   'learn',
 ];

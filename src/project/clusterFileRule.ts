@@ -281,7 +281,7 @@ const fileKeys = {
   containers: described(containers, "The addresses that the project's containers use."),
   terminalVariables: described(
     boolean,
-    "Gives the editor's new terminals KAFKA_BOOTSTRAP_SERVERS and SCHEMA_REGISTRY_URL while the cluster runs.",
+    'Gives new terminals and debug launches KAFKA_BOOTSTRAP_SERVERS and SCHEMA_REGISTRY_URL while the cluster runs.',
   ),
   disabledRules: described(
     listOf(described(oneOf(ruleIds), 'The ID of a rule.'), '["skipped-messages"]'),

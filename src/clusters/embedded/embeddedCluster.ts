@@ -25,7 +25,7 @@ import type {
 import { noClients } from './clientWatcher.ts';
 import type { ClusterControl } from './clusterControl.ts';
 import { ClusterEvents } from './clusterEvents.ts';
-import type { EmbeddedClusterControl } from './embeddedClusterControl.ts';
+import type { EmbeddedClusterControl, HoldControl } from './embeddedClusterControl.ts';
 
 type EmbeddedState =
   | { readonly kind: 'stopped' }
@@ -75,7 +75,7 @@ export class EmbeddedCluster {
   }
 
   /** The interface for views. Undefined unless the cluster is running. */
-  get control(): (EmbeddedClusterControl & ClusterControl) | undefined {
+  get control(): (EmbeddedClusterControl & ClusterControl & HoldControl) | undefined {
     if (this.#state.kind !== 'running') return undefined;
     return {
       nodes: this.#state.nodes,
@@ -84,6 +84,9 @@ export class EmbeddedCluster {
       clients: this.#clients,
       changeNode: (request) => this.changeNode(request),
       traceRequests: (on) => this.traceRequests(on),
+      holdPausedClients: async (on) => {
+        await this.#channel?.request({ type: 'holdPausedClients', on }, 'done');
+      },
       findPublishers: (positions) => this.findPublishers(positions),
       refreshNodes: () => this.refreshNodes(),
       listClients: async () =>

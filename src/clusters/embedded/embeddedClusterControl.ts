@@ -9,3 +9,8 @@ export interface EmbeddedClusterControl extends NodeControl {
   /** @param viewer identifies the caller, if several dashboards share the cluster */
   traceRequests(on: boolean, viewer?: object): Promise<void>;
 }
+
+export interface HoldControl {
+  /** Postpones the timeouts of connected clients, until it is turned off or the cluster stops. */
+  holdPausedClients(on: boolean): Promise<void>;
+}

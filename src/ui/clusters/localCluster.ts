@@ -14,7 +14,7 @@ import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
 import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
 import type { ClusterDataPaths } from '../../clusters/embedded/dataPaths.ts';
 import { EmbeddedCluster } from '../../clusters/embedded/embeddedCluster.ts';
-import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
+import type { EmbeddedClusterControl, HoldControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import { type EmbeddedSecurity, noSecurity } from '../../clusters/embedded/embeddedSecurity.ts';
 import { requestHandOver } from '../../clusters/embedded/handOver.ts';
 import { hasRunningMajority } from '../../clusters/embedded/majority.ts';
@@ -98,7 +98,7 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   /** The nodes and events of the embedded cluster. Undefined unless it runs in this window. */
-  get embedded(): EmbeddedClusterControl | undefined {
+  get embedded(): (EmbeddedClusterControl & HoldControl) | undefined {
     return this.#embedded.control;
   }
 

@@ -9,11 +9,7 @@ export function provideTerminalVariables(
 ): vscode.Disposable {
   let applied: Readonly<Record<string, string | undefined>> = {};
   const update = (): void => {
-    const profile = local.connection?.service.profile;
-    const variables =
-      profile !== undefined && local.projectFile?.content.terminalVariables === true
-        ? getClusterVariables(profile.bootstrapServers.join(','), profile.schemaRegistry?.url)
-        : {};
+    const variables = getTerminalVariables(local);
     // The status changes every second, and VS Code marks the open terminals as stale after each update.
     if (JSON.stringify(variables) === JSON.stringify(applied)) return;
     // The collection also has the PATH of the `eddy` command. VS Code restores a persistent collection before
@@ -26,4 +22,13 @@ export function provideTerminalVariables(
   };
   update();
   return local.onDidChangeStatus(update);
+}
+
+/** Returns no variables unless the cluster runs, and its file enables them. */
+export function getTerminalVariables(
+  local: Pick<LocalCluster, 'projectFile' | 'connection'>,
+): Readonly<Record<string, string | undefined>> {
+  const profile = local.connection?.service.profile;
+  if (profile === undefined || local.projectFile?.content.terminalVariables !== true) return {};
+  return getClusterVariables(profile.bootstrapServers.join(','), profile.schemaRegistry?.url);
 }

@@ -1,0 +1,46 @@
+/** Connects the debuggers of all languages to the local cluster. */
+import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
+import { getTerminalVariables } from '../project/terminalVariables.ts';
+import { addLaunchVariables } from './addLaunchVariables.ts';
+import { PausedSessions } from './pausedSessions.ts';
+
+const holdSetting = 'eddy.cluster.holdPausedClients';
+const allDebuggers = '*';
+
+export function registerDebugging(
+  local: LocalCluster,
+  log: vscode.LogOutputChannel,
+): readonly vscode.Disposable[] {
+  const sessions = new PausedSessions(updateHold);
+  function updateHold(): void {
+    const isHeld = sessions.isAnyPaused && vscode.workspace.getConfiguration().get(holdSetting, true);
+    local.embedded?.holdPausedClients(isHeld).catch((error: unknown) => {
+      log.error(`could not send the debugger's state to the cluster: ${errorMessage(error)}`);
+    });
+  }
+  return [
+    vscode.debug.registerDebugAdapterTrackerFactory(allDebuggers, sessions),
+    vscode.debug.onDidTerminateDebugSession((session) => sessions.remove(session)),
+    // A cluster starts without a hold, even during a pause.
+    local.onDidChangeConnection(updateHold),
+    vscode.workspace.onDidChangeConfiguration((event) => {
+      if (event.affectsConfiguration(holdSetting)) updateHold();
+    }),
+    vscode.debug.registerDebugConfigurationProvider(allDebuggers, {
+      async resolveDebugConfigurationWithSubstitutedVariables(folder, configuration) {
+        try {
+          return await addLaunchVariables(
+            configuration,
+            getTerminalVariables(local),
+            folder?.uri.fsPath ?? '',
+          );
+        } catch (error) {
+          log.warn(`"${configuration.name}" starts without the cluster's variables: ${errorMessage(error)}`);
+          return configuration;
+        }
+      },
+    }),
+  ];
+}

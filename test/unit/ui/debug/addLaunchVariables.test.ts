@@ -1,0 +1,44 @@
+/** Tests which of the cluster's variables a launch configuration receives. */
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { getClusterVariables } from '../../../../src/project/clusterVariables.ts';
+import { addLaunchVariables } from '../../../../src/ui/debug/addLaunchVariables.ts';
+import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
+
+describe('addLaunchVariables', () => {
+  const directory = temporaryDirectory();
+  const variables = getClusterVariables('127.0.0.1:9092', 'http://127.0.0.1:8081');
+  const launch = { type: 'java', name: 'Billing', request: 'launch' };
+  const resolveEnv = async (fields: object, offered = variables) =>
+    (await addLaunchVariables({ ...launch, ...fields }, offered, directory())).env;
+
+  it("adds the variables to the user's other variables", async () => {
+    const env = await resolveEnv({ env: { PORT: '80' }, envFile: 'missing.env' });
+    assert.deepEqual(env, { ...variables, PORT: '80' });
+  });
+
+  it("does not override the user's address under any name", async () => {
+    const env = await resolveEnv({ env: { KAFKA_BOOTSTRAP_SERVERS: 'localhost:29092' } });
+    assert.equal(env.KAFKA_BOOTSTRAP_SERVERS, 'localhost:29092');
+    assert.equal(env.SPRING_KAFKA_BOOTSTRAP_SERVERS, undefined);
+    assert.equal(env.SCHEMA_REGISTRY_URL, 'http://127.0.0.1:8081');
+  });
+
+  it('keeps the values of each envFile', async () => {
+    writeFileSync(join(directory(), 'a.env'), '\ufeffKAFKA_BOOTSTRAP_SERVERS=localhost:29092\r\n');
+    writeFileSync(join(directory(), 'b.env'), 'export SCHEMA_REGISTRY_URL=mock://test');
+    assert.deepEqual(await resolveEnv({ envFile: ['a.env', 'b.env'] }), {});
+  });
+
+  it('rejects an envFile above the limit', async () => {
+    writeFileSync(join(directory(), '.env'), '#'.repeat(1024 * 1024 + 1));
+    await assert.rejects(resolveEnv({ envFile: '.env' }), /at most 1 MiB/);
+  });
+
+  it('changes nothing for an attach, for a list in env, or without variables', async () => {
+    assert.equal(await resolveEnv({ request: 'attach' }), undefined);
+    assert.deepEqual(await resolveEnv({ env: ['PORT=80'] }), ['PORT=80']);
+    assert.equal(await resolveEnv({}, {}), undefined);
+  });
+});
