@@ -25,7 +25,7 @@ const taskContributions = { problemMatchers: [], problemPatterns: [], taskDefini
 /** Creates the folders `extensions`, with Eddy, and `builtin` in `folder`. */
 export function prepareExtensions(folder: string, vsix: string): void {
   installExtension(folder, vsix);
-  const builtins = join(installCodeServer(), 'lib', 'vscode', 'extensions');
+  const builtins = findBuiltins();
   for (const manifest of globSync('*/package.json', { cwd: builtins })) {
     const id = dirname(manifest);
     const target = join(folder, 'builtin', id);
@@ -43,4 +43,17 @@ export function prepareExtensions(folder: string, vsix: string): void {
     const stub = { name, publisher, version, engines, contributes };
     writeFileSync(join(target, 'package.json'), JSON.stringify(stub));
   }
+}
+
+/** Copies the prepared built-in extensions into `folder`, adds the debugger, and returns the copy. */
+export function copyWithDebugger(builtins: string, folder: string): string {
+  const id = 'ms-vscode.js-debug';
+  const copy = join(folder, 'builtin-with-debugger');
+  cpSync(builtins, copy, { recursive: true });
+  cpSync(join(findBuiltins(), id), join(copy, id), { recursive: true });
+  return copy;
+}
+
+function findBuiltins(): string {
+  return join(installCodeServer(), 'lib', 'vscode', 'extensions');
 }

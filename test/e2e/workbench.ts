@@ -10,7 +10,7 @@ import { type Browser, errors, type FrameLocator, type Locator, type Page } from
 import { type CodeServer, type CodeServerOptions, startCodeServer } from '../../scripts/codeServer.ts';
 import { packageExtension } from '../../scripts/package.ts';
 import { openBrowser } from './browser.ts';
-import { prepareExtensions } from './extensions.ts';
+import { copyWithDebugger, prepareExtensions } from './extensions.ts';
 
 export const screenshotDir = join(import.meta.dirname, '..', '..', 'test-results');
 
@@ -28,6 +28,8 @@ const maxAttempts = 10;
 interface WorkbenchOptions extends Partial<Pick<CodeServerOptions, 'trustWorkspace' | 'graceSeconds'>> {
   /** The texts of additional files in the workspace, by relative path. */
   readonly files?: Readonly<Record<string, string>>;
+  /** If true, the workbench has VS Code's JavaScript debugger. */
+  readonly hasDebugger?: boolean;
 }
 
 export interface Workbench {
@@ -44,7 +46,7 @@ export interface Workbench {
 export async function openWorkbench(
   settings: Readonly<Record<string, unknown>>,
   openFile: string,
-  { files = {}, ...options }: WorkbenchOptions = {},
+  { files = {}, hasDebugger = false, ...options }: WorkbenchOptions = {},
 ): Promise<Workbench> {
   const root = mkdtempSync(join(tmpdir(), 'eddy-e2e-'));
   mkdirSync(screenshotDir, { recursive: true });
@@ -59,9 +61,10 @@ export async function openWorkbench(
   const prepared = process.env.EDDY_TEST_EXTENSIONS;
   if (prepared === undefined) prepareExtensions(root, await packageExtension(root));
   else cpSync(join(prepared, 'extensions'), join(root, 'extensions'), { recursive: true });
+  const builtins = join(prepared ?? root, 'builtin');
   const host = await startCodeServer({
     root,
-    builtinExtensions: join(prepared ?? root, 'builtin'),
+    builtinExtensions: hasDebugger ? copyWithDebugger(builtins, root) : builtins,
     environment: {
       NODE_COMPILE_CACHE: join(prepared ?? root, 'compile-cache'),
       EDDY_STATE_DIR: join(root, 'state'),

@@ -125,7 +125,7 @@ export function summarizeGroupEvent(event: GroupEvent): string {
         Math.ceil(event.savedMs / 1000),
       );
     case 'held':
-      return `${l10n.t('{0} may be paused in a debugger', event.name)}; ${describeHold(event.deadline)}`;
+      return `${describeHold(event.deadline)} (${l10n.t('{0} may be paused in a debugger', event.name)})`;
     case 'fault':
       return describeFaultRequest(event.request);
     case 'rebalance': {

@@ -248,7 +248,8 @@ export class MemberIndex {
         this.#byMemberId.set(`${client.clientId}-${memberId}`, consumer);
     }
     const { removal } = consumer;
-    if (removal !== undefined && at - removal.at >= minAbsenceMs) addEviction(consumer, removal);
+    const isResubscription = removal?.cause === 'left' && at - removal.at < minAbsenceMs;
+    if (removal !== undefined && !isResubscription) addEviction(consumer, removal);
     consumer.removal = undefined;
     consumer.activeAt = at;
   }
