@@ -131,6 +131,7 @@ class ScriptReader {
       const previous = first.endsWith('+=(') ? (variables.get(name) ?? []) : [];
       return { success: this.assign(variables, name, [...previous, ...this.expand(rest, variables)]) };
     }
+    if (setsUnknownVariables(words)) this.#hasUnknownVariables = true;
     if (first === 'xargs') return this.#readXargs(words, variables, scope);
     if (first === 'local' || first === 'declare') for (const word of rest) scope.locals.add(toName(word));
     const start = words.findIndex((word) => !assignment.test(word));
@@ -274,6 +275,12 @@ class ScriptReader {
     if (script === unknownText) this.#hasUnknownVariables = true;
     return parseScript(script);
   }
+}
+
+/** Returns true for `eval`, and for a declaration such as `export $(cat .env)`. */
+function setsUnknownVariables([program, ...args]: Statement): boolean {
+  if (program !== 'export' && program !== 'declare') return program === 'eval';
+  return args.some((word) => /[$`]/.test(toName(word)));
 }
 
 const toName = (declaration: string): string => declaration.replace(/=.*/s, '');

@@ -114,6 +114,8 @@ command: |
     '. /opt/env.sh; if [ -z "$M" ]; then N=9; fi',
     'f() { [ -z "$2" ] && N=9; }; f $(probe)',
     'set -- $(probe); [ -z "$3" ] && N=9',
+    'export $(cat /opt/env); if [ -z "$M" ]; then N=9; fi',
+    'eval "$(probe)"; if [ -z "$M" ]; then N=9; fi',
     'probe || N=9',
     'case $(hostname) in a) N=9;; esac',
     'while probe; do N=9; done',
