@@ -45,11 +45,12 @@ export function splitSharedType(
   const types = [...new Map(found.map((type) => [type.discriminator?.value, type])).values()];
   if (types.length === 0) return [payload];
   const styles = new Set(related.map(({ style }) => style));
+  const hasUnknownValue = related.some(({ values }) => values.some((spellings) => spellings.length === 0));
+  if (hasUnknownValue) return [...types, payload];
   if (styles.has('guard')) return types;
   // The code after a single `if` can handle the other values.
   const isSpecialCase = !styles.has('case') && new Set(related.map(({ values }) => values.join())).size === 1;
-  const hasUnknownValue = related.some(({ values }) => values.some((spellings) => spellings.length === 0));
-  return isSpecialCase || hasUnknownValue || styles.has('default') ? [...types, payload] : types;
+  return isSpecialCase || styles.has('default') ? [...types, payload] : types;
 }
 
 /** Returns one type for each value of the branch that the payload can have. */

@@ -29,6 +29,12 @@ export function readEnumValues(
   });
 }
 
+/** Returns the result of `toString()` for each constant. */
+export function readEnumTexts(declared: JvmClass, index: ClassIndex): readonly (string | number)[] {
+  const printer = declared.methods.find(({ name }) => name === 'toString');
+  return readConstants(declared, index, printer, findUsedField(declared, printer));
+}
+
 /** Returns the texts that `valueOf` or a method such as `fromCode` accepts, or none if they are unknown. */
 export function readEnumInputs(declared: JvmClass, methodName: string, index: ClassIndex): readonly string[] {
   const names = declared.constants.map(({ name }) => name);

@@ -45,6 +45,7 @@ describe('types of branches', () => {
   const cases: readonly (readonly [string, Files, string])[] = [
     ['a guard in TypeScript', typescript("if (o.type !== 'a') return;"), 'a'],
     ['a guard in Python', python('if o.type not in ("a", "b"): continue'), 'a b'],
+    ['a guard with an unknown value', python('if o.type not in ("a", library.B): continue'), 'a other'],
     ['a guard in Go', go(`${decode}if o.Type != "a" { return }`), 'a'],
     ['a guard on a header', typescript("if (message.headers.eventType !== 'a') return;"), 'a'],
     ['a chain in TypeScript', typescript("if (o.type === 'a') f(); else if (o.type === 'b') g();"), 'a b'],

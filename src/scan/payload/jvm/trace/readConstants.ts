@@ -5,7 +5,7 @@ import { evaluateText } from '../evaluateText.ts';
 import { findVariable, readCall, readClassLiteral } from '../expressions.ts';
 import type { EnumConstant, JvmClass, JvmMethod } from '../jvmClass.ts';
 import { getSimpleName } from '../jvmType.ts';
-import { readEnumValues } from '../readEnumValues.ts';
+import { readEnumTexts, readEnumValues } from '../readEnumValues.ts';
 import type { ServiceConfig } from '../serviceConfig.ts';
 import type { ClassOption, MessagePart, TraceValue } from './traceValue.ts';
 
@@ -53,7 +53,9 @@ function readConstant(
   if (literal !== undefined && toPropertyName(name) === 'simpleName') return getSimpleName(literal);
   const owner = receiver && findConstant(receiver.text);
   if (owner === undefined) return undefined;
-  if (name === 'name' || name === 'toString') return owner.constant.name;
+  if (name === 'name') return owner.constant.name;
+  if (name === 'toString')
+    return String(readEnumTexts(owner.declared, index)[owner.declared.constants.indexOf(owner.constant)]);
   return evaluateText(findArgument(owner.declared, owner.constant, name), owner.declared, index);
 }
 
@@ -101,10 +103,13 @@ function getWireValue(
 }
 
 function findArgument(
-  { fields }: JvmClass,
+  { fields, constructors }: JvmClass,
   constant: EnumConstant,
   accessor: string,
 ): SyntaxNode | undefined {
   const properties = fields.filter(({ modifiers }) => !modifiers.includes('static'));
-  return constant.arguments[properties.findIndex(({ name }) => name === toPropertyName(accessor))];
+  const isProperty = ({ name }: { readonly name: string }): boolean => name === toPropertyName(accessor);
+  const position = constructors[0]?.parameters.findIndex(isProperty) ?? -1;
+  // Lombok generates a constructor in the order of the fields.
+  return constant.arguments[position >= 0 ? position : properties.findIndex(isProperty)];
 }

@@ -90,6 +90,17 @@ spring.kafka.consumer.properties.spring.json.trusted.packages=shop`,
     assert.deepEqual(await scanShapes(createFiles(body)), ['Order {type: string, at: string}']);
   });
 
+  for (const accessor of ['getCode', 'toString'])
+    it(`compares with the constructor argument that ${accessor}() of an enum returns`, async () => {
+      const files = createFiles(
+        `if (!Type.PAID.${accessor}().equals(order.type())) return; save();`,
+        `enum Type { PAID("p", "is paid"); final String label; final String code;
+          Type(String code, String label) { this.code = code; this.label = label; }
+          public String ${accessor}() { return code; } }`,
+      );
+      assert.deepEqual(await scanShapes(files), ['Order {type!: p, at: string}']);
+    });
+
   it('spells the constant of a case as the mapper does', async () => {
     const files = java(
       listener('Order order', 'switch (order.type()) { case PAID -> save(); }'),
