@@ -162,9 +162,16 @@ export function entry(key: ChildSelector, value: ChildSelector): EntriesReader {
   };
 }
 
-export function toEntry(key: SyntaxNode, value: Expression, read: ReadExpression): MappingEntry {
-  const keyLiteral = read(key);
-  return keyLiteral.kind === 'text' ? { key: keyLiteral.value, keyLiteral, value } : { key: key.text, value };
+/** @param isFieldName true if a bare name is the key itself, and not a variable that contains it */
+export function toEntry(
+  key: SyntaxNode,
+  value: Expression,
+  read: ReadExpression,
+  isFieldName = key.type === 'property_identifier' || key.parent?.type.endsWith('field_initializer'),
+): MappingEntry {
+  const expression = read(key);
+  if (expression.kind === 'text') return { key: expression.value, keyLiteral: expression, value };
+  return { key: key.text, computedKey: isFieldName ? undefined : expression, value };
 }
 
 /** Reads `...defaults`, which copies the entries of another mapping. */

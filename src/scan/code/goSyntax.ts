@@ -90,7 +90,9 @@ function readCompositeLiteral(
   const entries = elements.flatMap((child, index): readonly MappingEntry[] => {
     if (!isKeyed) return [{ key: names[index] ?? '', value: readValue(child) }];
     const key = field(child, 'key');
-    return key === undefined ? [] : [toEntry(key, readValue(field(child, 'value')), read)];
+    return key === undefined
+      ? []
+      : [toEntry(key, readValue(field(child, 'value')), read, type?.type !== 'map_type')];
   });
   const isStruct = type !== undefined && findElementType(type) === undefined;
   return { kind: 'mapping', type: isStruct ? type.text : undefined, entries, offset: body.startIndex };

@@ -108,6 +108,8 @@ export interface MappingEntry {
   readonly key: string;
   /** The key, if it is written as a string literal. */
   readonly keyLiteral?: StringLiteral | undefined;
+  /** The key, if it is an expression such as a constant. `key` is then only its source text. */
+  readonly computedKey?: Expression | undefined;
   readonly value: Expression;
 }
 
@@ -252,6 +254,8 @@ export interface Program {
   readonly declarations: ReadonlyMap<string, readonly Declaration[]>;
   /** The calls, constructor calls and annotations, in source order. */
   readonly calls: readonly Call[];
+  /** The offset of the innermost `if` or `switch` around each call that inserts into a collection. */
+  readonly conditionOffsets: ReadonlyMap<Call, number>;
   /** The struct literals, which are mappings with a type. */
   readonly structs: readonly Mapping[];
   /** The topic names in the SQL strings of the program. */

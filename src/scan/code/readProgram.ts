@@ -1,7 +1,10 @@
 /** Builds a `Program` in one traversal of a syntax tree, using the readers of its language. */
+
 import { addTo } from '../../base/multimap.ts';
 import type { SyntaxTree } from '../syntaxTree.ts';
 import { expandFunctionReference } from './callbackArguments.ts';
+import { addCall, putCall } from './callPatterns.ts';
+import { findAncestor } from './nodes.ts';
 import {
   type Call,
   createMethodCall,
@@ -51,6 +54,7 @@ export function readProgram(
   const imports: Import[] = [];
   const declarations = new Map<string, Declaration[]>();
   const calls: Call[] = [];
+  const conditionOffsets = new Map<Call, number>();
   const structs: Mapping[] = [];
   let packageName: string | undefined;
   let depth = 0;
@@ -83,7 +87,11 @@ export function readProgram(
     readDeclarations(node, collector, read);
     if (updateTypes.has(node.type)) declareUpdate(node, collector);
     const value = read(node);
-    if (value.kind === 'call' && value.offset === node.startIndex) calls.push(value);
+    if (value.kind === 'call' && value.offset === node.startIndex) {
+      calls.push(value);
+      const condition = isInsertion(value) ? findAncestor(node, conditionTypes) : undefined;
+      if (condition !== undefined) conditionOffsets.set(value, condition.startIndex);
+    }
     if (value.kind === 'mapping' && value.type !== undefined) structs.push(value);
   }
   return {
@@ -92,9 +100,20 @@ export function readProgram(
     imports,
     declarations,
     calls: [...new Set(calls)].flatMap((call) => [call, ...expandFunctionReference(call)]),
+    conditionOffsets,
     structs: [...new Set(structs)],
     sqlTopicNames: findSqlTopicNames(file),
   };
+}
+
+const conditionTypes = new Set([
+  ...['if', 'if_statement', 'if_expression', 'if_modifier'],
+  ...['switch_statement', 'switch_expression', 'when_expression', 'match_statement', 'match_expression'],
+]);
+
+function isInsertion({ callee }: Call): boolean {
+  if (callee.kind !== 'member' || callee.object.kind === 'call') return false;
+  return putCall.test(callee.name) || addCall.test(callee.name);
 }
 
 /** Giving all declarations the same object shape keeps the analysis fast. */
@@ -133,6 +152,8 @@ function readScalar(node: SyntaxNode): Expression | undefined {
 const updateTypes = new Set([
   ...['update_expression', 'inc_statement', 'dec_statement', 'assignment_statement', 'assignment_expression'],
   ...['augmented_assignment', 'augmented_assignment_expression', 'compound_assignment_expr'],
+  ...['assignment', 'operator_assignment'],
+  ...['unary_expression', 'prefix_unary_expression', 'postfix_unary_expression'],
 ]);
 /** An update does not replace the earlier value: the first topics remain after `topics += more`. */
 const updatedValue: Expression = { kind: 'unknown' };
@@ -142,7 +163,7 @@ function declareUpdate(
   { text, startIndex: from, endIndex: to }: SyntaxNode,
   collector: DeclarationCollector,
 ): void {
-  const name = /^(?:(\w+)\s*(?:\+\+|--|[-+*/]=)|(?:\+\+|--)(\w+)$)/.exec(text)?.slice(1).join('');
+  const name = /^(?:\$?(\w+)\s*(?:\+\+|--|[-+*/.]=)|(?:\+\+|--)\$?(\w+)$)/.exec(text)?.slice(1).join('');
   if (name !== undefined) collector.declare({ name, from, to, value: updatedValue, isAssignment: true });
 }
 

@@ -92,11 +92,16 @@ export const rubySyntax = createSyntax({
 function readPair(node: SyntaxNode, read: ReadExpression): readonly MappingEntry[] {
   const key = field(node, 'key');
   if (key === undefined) return [];
-  const { key: symbolName, keyLiteral } = toEntry(key, unknownValue, read);
+  const {
+    key: symbolName,
+    keyLiteral,
+    computedKey,
+  } = toEntry(key, unknownValue, read, key.type === 'hash_key_symbol');
   return [
     {
       key: symbolName,
       keyLiteral,
+      computedKey,
       value: readOptional(node, 'value', read) ?? createReference(symbolName, node.startIndex),
     },
   ];

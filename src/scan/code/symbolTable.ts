@@ -30,6 +30,7 @@ export class SymbolTable {
   readonly #callsByName = new Map<string, Call[]>();
   /** The calls that insert a value into a collection, such as `topics.add("orders")`. */
   readonly insertions: Call[] = [];
+  readonly conditionOffsets: Program['conditionOffsets'];
   /**
    * The calls in `insertions`, keyed by the declaration of the collection. The index is built on first use.
    */
@@ -50,7 +51,8 @@ export class SymbolTable {
   #classes: ScopeTree<Declaration> | undefined;
   #settingsPrefixes: ReadonlyMap<string, string> | undefined;
 
-  constructor({ declarations, calls, text }: Program) {
+  constructor({ declarations, calls, conditionOffsets, text }: Program) {
+    this.conditionOffsets = conditionOffsets;
     this.#text = text;
     this.#declarations = declarations;
     for (const call of calls) {

@@ -35,7 +35,7 @@ export function buildTokenProgram(text: string, syntax: TokenSyntax): Omit<Progr
   const reader = new TokenReader(syntax);
   reader.read(tokenise(text, syntax));
   const { calls, structs, declarations } = reader;
-  return { text, calls, structs, declarations };
+  return { conditionOffsets: new Map(), text, calls, structs, declarations };
 }
 
 class TokenReader {

@@ -364,6 +364,59 @@ func main() {
     'cat ? 1',
     'dog ? -',
   ],
+  'the value of a computed key instead of its source text': [
+    {
+      'a.py': `from kafka.admin import NewTopic\nANT = "ant"
+a = [NewTopic(name, size, 1) for name, size in {ANT: 3, library.OTHER: 4, **load()}.items()]`,
+      'a.js': `const { Kafka } = require('kafkajs'); const BEE = 'bee';
+      admin.createTopics({ topics: Object.keys({ [BEE]: 1, cat: 1 }).map((topic) => ({ topic })) });`,
+      'a.go': `package main\nimport "github.com/segmentio/kafka-go"\nconst Dog = "dog"
+func a() { for name := range map[string]bool{Dog: true} { add(kafka.TopicConfig{Topic: name}) } }`,
+    },
+    'ant 3 1',
+    ' ? 1',
+    'bee - -',
+    'cat - -',
+    'dog - -',
+  ],
+  'a config as unknown if it is added in a branch or after the declaration': [
+    {
+      ...java(`
+      NewTopic a() { var map = new HashMap<>(); if (big) map.put("segment.ms", "7"); return new NewTopic("ant", 1, 1).configs(map); }
+      void b() { if (big) { var map = new HashMap<>(); add(TopicBuilder.name("bee").configs(map).build());
+        map.put("segment.ms", "7"); add(TopicBuilder.name("cat").configs(map).build()); } }`),
+      'a.go': `package main\nimport "github.com/segmentio/kafka-go"
+func a() { entries := []kafka.ConfigEntry{}
+  if big { entries = append(entries, kafka.ConfigEntry{ConfigName: "segment.ms", ConfigValue: "7"}) }
+  add(kafka.TopicConfig{Topic: "dog", ConfigEntries: entries}) }`,
+      'a.js': `const { Kafka } = require('kafkajs'); const configEntries = [];
+      if (big) configEntries.push({ name: 'segment.ms', value: '7' });
+      admin.createTopics({ topics: [{ topic: 'eel', configEntries }] });
+      const topics = [];
+      if (isMissing) topics.push({ topic: 'fox', numPartitions: 2 });
+      admin.createTopics({ topics });`,
+    },
+    'ant 1 1 ?',
+    'bee - - ?',
+    'cat - - segment.ms,7',
+    'dog - - ?',
+    'eel - - ?',
+    'fox 2 -',
+  ],
+  'an updated count as unknown in every language': [
+    {
+      ...kotlin('fun a() { var size = 2\n size++\n add(NewTopic("ant", size, 1)) }'),
+      'A.cs': `using Confluent.Kafka.Admin;
+      class A { void B() { var size = 2; size++; Add(new TopicSpecification { Name = "bee", NumPartitions = size }); } }`,
+      'a.rb':
+        'require "kafka"\nkafka = Kafka.new([])\nn = 2\nn *= 2\nkafka.create_topic("cat", num_partitions: n)',
+      'a.php': "<?php use RdKafka\\Admin\\NewTopic;\n$size = 2; $size++; new NewTopic('dog', $size, 1);",
+    },
+    'ant ? 1',
+    'bee ? -',
+    'cat ? -',
+    'dog ? 1',
+  ],
 };
 
 function format(fact: Fact<number | object> | undefined): string {

@@ -139,7 +139,7 @@ function listConfigs(
   evaluator: ExactEvaluator,
 ): readonly (ConfigTemplate | undefined)[] {
   if (configs?.kind === 'map') return configs.entries.map(([key, value]) => toConfig(key(), value()));
-  if (configs?.kind !== 'list') return [undefined];
+  if (configs?.kind !== 'list' || configs.hasOptionalItems) return [undefined];
   return configs.items.map((item) => {
     const read = (key: string) => evaluator.readMember(item(), key);
     return toConfig(read('name') ?? read('ConfigName'), read('value') ?? read('ConfigValue'));
@@ -148,7 +148,6 @@ function listConfigs(
 
 function toConfig(key: ExactValue, value: ExactValue): ConfigTemplate | undefined {
   const [name = '', text] = [toText(key), toText(value)];
-  // A computed key of a literal is stored as its source text.
   return /^[a-z]+(?:\.[a-z\d]+)+$/.test(name) && text !== undefined ? [name, text] : undefined;
 }
 

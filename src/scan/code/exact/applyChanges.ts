@@ -1,29 +1,37 @@
 /** Applies the insertions and assignments of a file to the initial value of a list or map. */
-import { type Declaration, type Expression, simpleName } from '../program.ts';
+import { type Call, type Declaration, type Expression, simpleName } from '../program.ts';
 import type { SymbolTable } from '../symbolTable.ts';
 import { createText, type ExactEntry, type ExactValue } from './exactValue.ts';
 
 /** Calls that change a collection in a way that is not modelled. */
 const untrackedChange = /^(?:putAll|remove\w*|retainAll|clear|update)$/;
 
+/** An insertion is uncertain if it is in a branch, or if it follows the read of a local variable. */
 export function applyChanges(
   value: ExactValue,
   variable: Declaration,
+  readOffset: number,
   scopes: SymbolTable,
   evaluate: (expression: Expression | undefined) => ExactValue,
 ): ExactValue {
   if (value?.kind !== 'list' && value?.kind !== 'map') return value;
   const methods = scopes.getCallsOn(variable).map(({ callee }) => simpleName(callee) ?? '');
   if (methods.some((name) => untrackedChange.test(name))) return undefined;
-  const inserted = scopes
-    .getInsertions(variable)
-    .map(
-      ({ arguments: [first, second] }): ExactEntry => [
-        () => evaluate(first?.value),
-        () => evaluate(second?.value),
-      ],
-    );
-  if (value.kind === 'list') return { ...value, items: [...value.items, ...inserted.map(([item]) => item)] };
+  const insertions = scopes.getInsertions(variable);
+  const isUncertain = (call: Call): boolean =>
+    (scopes.conditionOffsets.get(call) ?? -1) >= (variable.end ?? 0) ||
+    (variable.owner === undefined && call.offset > readOffset);
+  if (value.kind === 'list') {
+    const added = insertions.map((call) => () => evaluate(call.arguments[0]?.value));
+    const hasOptionalItems = value.hasOptionalItems || insertions.some(isUncertain);
+    return { ...value, items: [...value.items, ...added], hasOptionalItems };
+  }
+  const inserted = insertions.map(
+    (call): ExactEntry => [
+      () => evaluate(call.arguments[0]?.value),
+      () => (isUncertain(call) ? undefined : evaluate(call.arguments[1]?.value)),
+    ],
+  );
   // An assigned member is unknown, because the assignment may depend on a condition.
   const assigned = methods
     .filter((name) => name.endsWith('='))

@@ -1,7 +1,7 @@
 /** Evaluates the calls of standard libraries whose result is certain. */
 import { equalsAny } from '../../patterns.ts';
 import { formatCall, listFactory, mapFactory, orElseCall, pairFactory } from '../callPatterns.ts';
-import { type Call, type Expression, expressionText, simpleName } from '../program.ts';
+import { type Call, type Expression, expressionText, simpleName, spreadKey } from '../program.ts';
 import { isLookup } from '../settingLookups.ts';
 import { fillTemplate } from '../stringLiterals.ts';
 import {
@@ -96,7 +96,11 @@ export function readCollectionView(map: ExactValue, name: string): ExactValue {
 }
 
 function listEntries(map: ExactValue): readonly ExactEntry[] | undefined {
-  if (map?.kind === 'map') return map.entries;
+  if (map?.kind === 'map')
+    return map.entries.map(([key, value]) => [
+      () => (toText(key()) === spreadKey ? undefined : key()),
+      value,
+    ]);
   if (map?.kind !== 'setting' || !map.isMap) return undefined;
   const key = `${map.key}.*`;
   return [

@@ -111,7 +111,10 @@ export class ExactEvaluator {
         if (struct !== undefined) return struct;
         return {
           kind: 'map',
-          entries: entries.map(({ key, value }) => [() => createText(key), () => evaluate(value)]),
+          entries: entries.map(({ key, computedKey, value }) => [
+            () => (computedKey ? evaluate(computedKey) : createText(key)),
+            () => evaluate(value),
+          ]),
         };
       }
       case 'choice':
@@ -160,7 +163,7 @@ export class ExactEvaluator {
     const { scopes, externalSymbols } = frame.file;
     const declarations = scopes.getDeclarations(name).filter(({ isFunction }) => !isFunction);
     if (declarations.length > 0 && !externalSymbols?.isImported(name.name))
-      return this.#readVariable(declarations, frame);
+      return this.#readVariable(declarations, frame, name.offset);
     if (declaresClass(name.name, frame)) return { kind: 'object', owner: name.name, frame };
     return this.#import(name.name, undefined, frame);
   }
@@ -251,7 +254,7 @@ export class ExactEvaluator {
     };
   }
 
-  #readVariable(declarations: readonly Declaration[], frame: Frame): ExactValue {
+  #readVariable(declarations: readonly Declaration[], frame: Frame, offset = Infinity): ExactValue {
     const [first] = declarations;
     if (first === undefined) return undefined;
     const { scopes } = frame.file;
@@ -290,7 +293,7 @@ export class ExactEvaluator {
         : { kind: 'setting', key: first.overriddenBy, fallback: () => value };
     if (mayBeReplaced(first, frame) && value?.kind === 'text' && !value.text.includes('${')) return undefined;
     return (
-      applyChanges(value, first, scopes, (expression) => this.evaluate(expression, frame)) ??
+      applyChanges(value, first, offset, scopes, (expression) => this.evaluate(expression, frame)) ??
       this.#findClass(type, frame)
     );
   }

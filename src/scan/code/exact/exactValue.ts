@@ -6,7 +6,12 @@ export type ExactValue =
   /** The text may contain placeholders: `${key:default}`. */
   | { readonly kind: 'text'; readonly text: string; readonly isNumber?: true }
   /** In a flattened list, an item that is a list contributes its own items. */
-  | { readonly kind: 'list'; readonly items: readonly LazyValue[]; readonly flattenedBy?: Call | undefined }
+  | {
+      readonly kind: 'list';
+      readonly items: readonly LazyValue[];
+      readonly flattenedBy?: Call | undefined;
+      readonly hasOptionalItems?: boolean;
+    }
   | { readonly kind: 'map'; readonly entries: readonly ExactEntry[] }
   | { readonly kind: 'pair'; readonly entry: ExactEntry }
   | ExactSetting
