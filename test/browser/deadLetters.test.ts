@@ -25,6 +25,9 @@ describe('dead letters in the dashboard', () => {
     await page.getByText('Latest reason: CrackException: too cold.').first().waitFor();
     await publishLetter('2', 'too hot');
     await page.getByText('Dead letters: 2. Latest reason: CrackException: too hot.').first().waitFor();
+    // This group reads the same topic, but did not cause the failures.
+    await client.admin.alterGroupOffsets('glaze', [{ topic: 'pots', partition: 0, offset: 3 }]);
+    await page.getByRole('row', { name: 'glaze' }).getByText('dead letters of this topic: 2').waitFor();
     await capture(page, 'dead-letter-flow');
 
     await page.goto(new URL('#/messages?topic=pots-dlt', page.url()).href);

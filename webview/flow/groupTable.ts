@@ -68,7 +68,12 @@ function renderStatus({ reading, topic }: GroupRow): TemplateResult {
   const isWarning = reading.needsAttention && reading.problem === undefined;
   return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderStaleTime(reading.staleAt)}${renderProblem(reading.problem)}<span class=${isWarning ? 'warn' : ''}>${status}</span>${
     note === '' ? nothing : html` · <span class=${isWorking(reading) ? 'muted' : ''}>${note}</span>`
-  }${listDeadLetters(topic).map((folded) => html` · ${renderFoldedTopic(folded)}`)}</span>`;
+  }${listDeadLetters(topic).map((folded) => html` · ${renderFoldedTopic(folded, describeDeadLetters)}`)}</span>`;
+}
+
+/** Any group that reads the topic may have caused them, so the text must not blame the row's group. */
+function describeDeadLetters(count: string): string {
+  return l10n.t('dead letters of this topic: {0}', count);
 }
 
 function describeReadingNote(reading: FlowReading): string {

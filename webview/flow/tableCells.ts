@@ -49,12 +49,15 @@ export function renderInference(reason: string): TemplateResult {
 }
 
 /** Renders a link that opens a retry, dead-letter or Streams topic. */
-export function renderFoldedTopic(topic: FoldedTopic): TemplateResult {
+export function renderFoldedTopic(
+  topic: FoldedTopic,
+  describeDeadLetters = (count: string): string => l10n.t('dead letters: {0}', count),
+): TemplateResult {
   const { name, kind } = topic;
   const count = describeCount(topic, frame.numbers.value).text;
   const open = (): void => openMessages(name);
   if (kind === 'streams') return renderLink(name, open);
-  const text = kind === 'retry' ? l10n.t('retries: {0}', count) : l10n.t('dead letters: {0}', count);
+  const text = kind === 'retry' ? l10n.t('retries: {0}', count) : describeDeadLetters(count);
   return html`${renderLink(text, open, `${text} (${name})`)}${renderLatestReason(name)}`;
 }
 

@@ -49,9 +49,7 @@ function renderOriginal(failure: RecordDetail['failure'], link: DeadLetterLinks[
 }
 
 function renderGroup(group: string | undefined): Part {
-  return group === undefined
-    ? nothing
-    : html` <span class="muted">· ${l10n.t('failed in {0}', group)}</span>`;
+  return group === undefined ? nothing : html`<div class="muted">${l10n.t('failed in {0}', group)}</div>`;
 }
 
 function renderStackTrace(trace: string | undefined): Part {
