@@ -9,6 +9,7 @@ import type { ClusterObserver } from '../broker/clusterObserver.ts';
 import { BrokerConfigs } from '../broker/config/configs.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import { codecs } from '../compression/codecs.ts';
+import type { HoldMode } from '../diagnosis/events.ts';
 import { validateDelay, validateFault } from '../faults/faultValidation.ts';
 import { Alarm } from './alarm.ts';
 import { ClientSockets } from './clientSockets.ts';
@@ -228,7 +229,7 @@ export class KafkaServer {
   }
 
   /** Postpones the timeouts of silent clients: while a debugger is paused, or always. */
-  setHold(mode: 'debugger' | 'always' | 'off'): void {
+  setHold(mode: HoldMode): void {
     this.#run(() => this.#cluster.hold.set(mode !== 'off'));
     this.monitor.setHold(mode);
   }

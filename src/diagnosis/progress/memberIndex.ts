@@ -263,7 +263,9 @@ function canBeEviction({ at, cause, clientReason }: MemberRemoved, { client, act
   if (clientReason) return isPollTimeout(clientReason);
   // KafkaJS and the Go clients have no poll interval, so they leave only on purpose.
   if (cause === 'left') return client.family !== 'kafkajs' && client.family !== 'go';
-  return !backgroundHeartbeatFamilies.includes(client.family) || at - activeAt <= maxHeartbeatAgeMs / 2;
+  if (!backgroundHeartbeatFamilies.includes(client.family)) return true;
+  // After a pause or a sleep, a client can send a last request just before it abandons its session.
+  return cause !== 'sessionTimeout' && at - activeAt <= maxHeartbeatAgeMs / 2;
 }
 
 function addEviction(consumer: Consumer, { at, cause }: MemberRemoved): void {

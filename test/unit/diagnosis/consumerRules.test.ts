@@ -182,6 +182,15 @@ describe('poll-timeout', () => {
       assert.deepEqual(scenario.commit(29).run(1), []);
     });
   }
+
+  it('reports a handler that ends just after its session timeout', () => {
+    const scenario = caughtUp('kafkajs').publish(5);
+    repeat(2, () => {
+      scenario.fetch(24).run(6, 'silent');
+      scenario.remove('sessionTimeout').join().run(1);
+    });
+    assert.match(findOnly(scenario, 'poll-timeout').message, /2 times/);
+  });
 });
 
 describe('never-commits', () => {

@@ -77,6 +77,16 @@ describe('A consumer at a breakpoint', () => {
     assert.deepEqual([...scenario.reported], []);
   });
 
+  it('is not reported as slow if it sends a request before it abandons its session', () => {
+    const scenario = receive('librdkafka', 'off');
+    for (let round = 0; round < 2; round++) {
+      hold(scenario, 'debugger').run(90, 'silent');
+      hold(scenario, 'off').run(1, 'blocked');
+      scenario.remove('sessionTimeout').join().fetch(10).run(1);
+    }
+    assert.deepEqual([...scenario.reported], []);
+  });
+
   it('shows skipped messages instead of its rejoin', () => {
     const scenario = receive('librdkafka', 'debugger');
     scenario.run(90, 'silent');
