@@ -25,10 +25,15 @@ export async function addLaunchVariables(
   // Most debuggers prefer `env` to `envFile`. Go's debugger accepts several files.
   for (const file of [configuration.envFile].flat())
     if (typeof file === 'string') ownNames.push(...(await readVariableNames(resolve(folder, file))));
-  // Windows ignores the case of names.
-  const ownAddresses = new Set(ownNames.map((name) => variables[name.toUpperCase()]));
+  const addresses = new Map(offered.map(([name, address]) => [normalizeName(name), address]));
+  const ownAddresses = new Set(ownNames.map((name) => addresses.get(normalizeName(name))));
   const added = offered.filter(([, address]) => !ownAddresses.has(address));
   return { ...configuration, env: { ...Object.fromEntries(added), ...env } };
+}
+
+/** Windows ignores the case of names. Spring Boot also accepts several separators. */
+function normalizeName(name: string): string {
+  return name.replace(/[._-]/g, '').toUpperCase();
 }
 
 async function readVariableNames(path: string): Promise<readonly string[]> {

@@ -25,6 +25,12 @@ describe('addLaunchVariables', () => {
     assert.equal(env.SCHEMA_REGISTRY_URL, 'http://127.0.0.1:8081');
   });
 
+  for (const name of ['spring.kafka.bootstrap-servers', 'SPRING_KAFKA_BOOTSTRAPSERVERS'])
+    it(`recognizes the user's address in ${name}`, async () => {
+      const env = { [name]: 'localhost:29092' };
+      assert.deepEqual(await resolveEnv({ env }, getClusterVariables('127.0.0.1:9092', undefined)), env);
+    });
+
   it('keeps the values of each envFile', async () => {
     writeFileSync(join(directory(), 'a.env'), '\ufeffKAFKA_BOOTSTRAP_SERVERS=localhost:29092\r\n');
     writeFileSync(join(directory(), 'b.env'), 'export SCHEMA_REGISTRY_URL=mock://test');
