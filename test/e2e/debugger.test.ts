@@ -1,6 +1,6 @@
 /** Tests a KafkaJS consumer at a breakpoint of VS Code's JavaScript debugger, and a slow one without it. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Kafka, logLevel } from 'kafkajs';
@@ -75,6 +75,14 @@ describe('a consumer in the debugger', function () {
     await producer.disconnect();
   }
 
+  async function waitForEviction(groupId: string): Promise<void> {
+    const admin = kafka.admin();
+    const findEmptyGroup = async () =>
+      (await admin.describeGroups([groupId])).groups.find(({ members }) => members.length === 0);
+    await admin.connect();
+    await eventually('the eviction', findEmptyGroup, 60_000).finally(() => admin.disconnect());
+  }
+
   it('stays in its group for longer than its session timeout, and shows no stall', async () => {
     const { page } = workbench;
     await publish('first', 'stop', 'last');
@@ -100,16 +108,18 @@ describe('a consumer in the debugger', function () {
     await workbench.page.locator('.debug-toolbar .codicon-debug-stop').click();
     await workbench.page.locator('.debug-toolbar').waitFor({ state: 'hidden' });
 
-    const admin = kafka.admin();
     const consumer = kafka.consumer({ groupId: 'slow', ...timeouts });
-    clean.defer(() => consumer.disconnect().finally(() => admin.disconnect()));
-    await admin.connect();
-    const isEvicted = async () => (await admin.describeGroups(['slow'])).groups[0]?.members.length === 0;
-    const waitForEviction = async (): Promise<void> => {
-      await eventually('the eviction', async () => (await isEvicted()) || undefined);
-    };
+    clean.defer(() => consumer.disconnect());
     await consumer.subscribe({ topic, fromBeginning: true });
-    await consumer.run({ eachMessage: waitForEviction });
+    await consumer.run({ eachMessage: () => waitForEviction('slow') });
     await row(/processing takes too long/).waitFor();
+  });
+
+  it('is evicted during a pause after the user turns the setting off', async () => {
+    await workbench.page.keyboard.press('F5');
+    await row(/^group billing.*paused in debugger/).waitFor();
+    const settings = JSON.stringify({ 'eddy.cluster.holdPausedClients': false });
+    writeFileSync(join(workbench.workspace, '.vscode', 'settings.json'), settings);
+    await waitForEviction('billing');
   });
 });
