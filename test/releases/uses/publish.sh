@@ -52,3 +52,24 @@ eddy read loans --max 1 --format json | jq -c '.value = "returned"' | eddy publi
 echo 1 | eddy publish counts --value-format integer
 eddy read counts --value-format integer --format json | jq -c '.value = 2' | eddy publish edited --value-format integer && bytes edited
 eddy read counts --value-format integer --format json | jq -c '.value = 3' | eddy publish unencoded && bytes unencoded
+
+## publish with a key, headers and a partition (since 0.4.0)
+start_empty --topic wide:3
+echo plain | eddy publish wide --key m-1 --header desk=north --partition 2
+echo '{"member":{"id":7}}' | eddy publish wide --key-field member.id
+printf 'desk:east\tm-2|null\n' | eddy publish wide --key-separator '|' --parse-headers --null-marker null
+bytes wide
+
+## publish CSV rows as objects (since 0.4.0)
+start_empty
+printf 'id,shelf,late\n1,007,true\n' > rows.csv; eddy publish loans rows.csv --key-field id
+bytes loans
+
+## publish an export of kcat (since 0.4.0)
+start_filled
+kcat -CqeJ -b 127.0.0.1:9092 -m 60 -t loans > export.json
+eddy publish copy export.json
+eddy publish copy export.json --timestamp now
+bytes copy
+eddy publish whole loans.jsonl --format values
+bytes whole

@@ -50,3 +50,10 @@ start_filled
 eddy trace m-1 --key
 eddy trace 2 --field id --format json
 eddy trace nowhere
+
+## read one key, objects and deliveries (since 0.4.0)
+start_filled
+eddy read loans --key m-1
+eddy read loans --format json --value-format json
+eddy read loans --max 1 --deliveries --format json
+eddy trace m-2 --key --deliveries --format json

@@ -33,3 +33,7 @@ eddy --version | sed -E 's/[0-9]+/N/g'
 eddy read --help > /dev/null
 eddy unknown
 eddy topics --unknown
+
+## list and select the types of a sample (since 0.4.0)
+eddy sample loans --list
+eddy sample loans --type missing
