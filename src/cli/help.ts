@@ -158,7 +158,7 @@ Exit codes: 0 success, also without a match, 2 invalid arguments, 3 a cluster re
     usage: '[options] TOPIC [FILE]',
     text: `Publishes the messages in FILE: JSON Lines, a JSON array, one formatted JSON value, CSV with a header line,
 or plain lines. If any message in the file is invalid or too large, nothing is sent. On standard input, each line
-is a value, unless the input is formatted JSON or the JSON or CSV output of eddy read.
+is a value, unless the input is formatted JSON, the JSON or CSV output of eddy read, or another tool's export.
 
   --format json|csv|text|values|kcat|rpk|kaf|kafkactl|kafbat|akhq|redpanda-console|confluent
                             input format; text sends each line unchanged as a value, and values sends each

@@ -34,7 +34,7 @@ export function renderSearchBar({
   const { query, topics, isPartial, filterError, retained } = records;
   if (filter.text.trim() === '' || filterError !== null || !isPartial) return nothing;
   const label =
-    topics.names.length > 1 ? l10n.t('Search the whole topics') : l10n.t('Search the whole topic');
+    topics.names.length > 1 ? l10n.t('Search all selected topics') : l10n.t('Search the whole topic');
   return html`<div class="search-bar" role="group" aria-label=${l10n.t('Search')}>
     ${icon('info')}<span class="grow">${l10n.t('The filter covers only the loaded messages ({0}).', numbers.count(retained))}</span>
     ${isNarrowed(query) ? button({ label: l10n.t('Search the selected range'), onPress: startSearch }) : nothing}
