@@ -36,10 +36,11 @@ export function findDeadLetterMismatches(
 ): FlowInput['mismatches'] {
   const counts = new Map(cluster?.topics.map(({ name, messageCount }) => [name, messageCount]));
   const subscribed = new Set(cluster?.groups.flatMap(listGroupTopics));
+  const { isDenied = () => false } = cluster ?? {};
   const pairs = pairDeadLetterTopics([...counts.keys(), ...code.topics], {
     isRead: (name) => subscribed.has(name) || code.findUsers(name, 'reads').length > 0,
     hasMessages: (name) => (counts.get(name) ?? 0) > 0,
-    isEmpty: (name) => !counts.has(name) || counts.get(name) === 0,
+    isEmpty: (name) => (counts.has(name) ? counts.get(name) === 0 : isDenied(name) === false),
   });
   return [...pairs].flatMap(([unread, empty]): FlowInput['mismatches'] => [
     [unread, empty],

@@ -16,6 +16,7 @@ export type SampleService = Partial<
 export interface SampleCluster {
   /** The message counts by topic. */
   readonly topics: Readonly<Record<string, number>>;
+  readonly isDenied?: (topic: string) => boolean | undefined;
   readonly offline?: readonly string[];
   readonly groups?: readonly FlowGroup[];
   readonly publishers?: readonly FlowPublisher[] | undefined;

@@ -52,6 +52,14 @@ describe('a dead-letter topic in the flow graph', () => {
     }
   });
 
+  it('is mismatched if it is missing, but not if a permission may hide it', () => {
+    const counterparts = [false, true, undefined].map((isDenied) => {
+      const cluster = { topics: { orders: 3, 'orders-dlt': 1 }, isDenied: () => isDenied };
+      return findTopic(build({ billing: withListener }, cluster), 'orders-dlt')?.mismatchedWith;
+    });
+    assert.deepEqual(counterparts, ['orders.DLT', undefined, undefined]);
+  });
+
   it('shows a mismatch in the code before a cluster runs', () => {
     const input = createInput({ billing: { ...withListener, writes: ['orders-dlt'] } });
     const graph = buildFlowGraph({ ...input, mismatches: [['orders.DLT', 'orders-dlt']] });
