@@ -83,7 +83,10 @@ function readLocalTypeSettings(
   const localPaths = settingsFolders.flatMap((folder) =>
     listFolder(join(root, serviceFolder, folder)).map(({ name }) => joinPath(serviceFolder, folder, name)),
   );
-  const environments = localPaths.filter((path) => environmentName.test(getBaseName(path)));
+  const environments = [
+    ...files.composePaths,
+    ...localPaths.filter((path) => environmentName.test(getBaseName(path))),
+  ];
   if (environments.some((path) => overridePattern.test(files.readText(path)))) return undefined;
   const allFiles = new SettingsFiles([...new Set([...files.paths, ...localPaths])], files.readText);
   return readTypeSettings(readServiceSettings(allFiles, serviceFolder, modules.listLibraries(serviceFolder)));

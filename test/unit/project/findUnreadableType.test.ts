@@ -154,6 +154,11 @@ describe('findUnreadableType', () => {
     ['another deserializer', foreignType, { [profilePath]: 'spring.kafka.consumer.value-deserializer=a.B' }],
     ['imported settings', foreignType, { [profilePath]: 'spring.config.import=configserver:' }],
     ['invalid YAML', foreignType, { 'payments/src/main/resources/application-dev.yml': 'a: [' }],
+    [
+      'a Compose file in another folder',
+      foreignType,
+      { 'docker/compose.yml': 'SPRING_JSON_TRUSTED_PACKAGES' },
+    ],
     ['settings in a Compose file', foreignType, { 'compose.yml': 'SPRING_JSON_TRUSTED_PACKAGES' }],
     [
       'a factory in the code',
