@@ -2,7 +2,8 @@
  * Orders the documents of a Quarkus or MicroProfile application. Its development mode uses the profile `dev`.
  */
 import { relaxKey } from '../../base/clientConfig.ts';
-import type { Setting, SettingsDocument } from './serviceSettings.ts';
+import { getValue } from '../model/fact.ts';
+import { ServiceSettings, type Setting, type SettingsDocument } from './serviceSettings.ts';
 import { joinPath } from './settingsFiles.ts';
 import { extensions, type JvmApplication, type ProfiledSources, splitList } from './springSources.ts';
 
@@ -20,8 +21,11 @@ export function readQuarkusSources(
       extensions.toReversed().flatMap((extension) => names.flatMap((name) => read(root, name + extension))),
     ),
   ];
-  const configured = readAll(['application']).flatMap((document) => document.get('quarkus.profile') ?? []);
-  const profiles = splitList(selectedProfile ?? configured.at(-1)?.text ?? 'dev');
+  const environment = [...read(folder, '.env'), ...variables];
+  const initial = new ServiceSettings({ documents: readAll(['application']), environment, getBuildProperty });
+  const configured = initial.get('quarkus.profile');
+  const isUnknown = selectedProfile === undefined && configured?.kind === 'unknown';
+  const profiles = splitList(selectedProfile ?? getValue(configured) ?? 'dev');
   const declaredProfiles = new Set(['prod']);
   const documents = readAll(['application', ...profiles.map((name) => `application-${name}`)]).map(
     (document) => {
@@ -39,7 +43,8 @@ export function readQuarkusSources(
   );
   return {
     documents,
-    environment: [...read(folder, '.env'), ...variables],
+    environment,
+    profiles: isUnknown ? 'unknown' : [],
     declaredProfiles,
     getBuildProperty,
   };

@@ -101,6 +101,12 @@ const cases: readonly (readonly [title: string, files: Files, expected: string |
   ].map((key) => [`the topic in ${key}`, { [yml]: `a.b: #{${key}}\n${key}: x` }, 'known x'] as const),
   ['the login of a topic', { [yml]: 'a.b: #{topic.sasl.password}\ntopic.sasl.password: x' }, 'unknown'],
   ['a Quarkus profile', { [properties]: '%dev.a.b=x\na.b=y\n%test.a.b=z' }, 'known x'],
+  [
+    'a placeholder as Quarkus profile',
+    { [properties]: 'quarkus.profile=#{P:qa}\n%qa.a.b=x\na.b=y' },
+    'known x',
+  ],
+  ['an unknown Quarkus profile', { [properties]: 'quarkus.profile=#{P}\n%qa.a.b=x\na.b=y' }, 'unknown'],
   ['appsettings', { 'app/appsettings.json': '{ "A": { "B": "x" } }' }, 'known x'],
   ['.env over a config file', { 'app/config/config.yaml': 'a.b: y', '.env': 'A_B=x' }, 'known x'],
   [
