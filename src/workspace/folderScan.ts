@@ -160,7 +160,7 @@ export class FolderScan {
         analysis.names,
         recogniser ? findLabelledNames(recogniser, text) : [],
       ),
-      uses: fileLinker.linkUses(analysis),
+      uses: fileLinker.linkUses(path, analysis, text),
       skipReason: analysis.skipReason ?? (analysis.isIncomplete ? 'incomplete' : undefined),
     };
   }

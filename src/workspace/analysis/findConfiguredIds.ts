@@ -20,7 +20,7 @@ export function findConfiguredIds(path: string, text: string): readonly Configur
   if (!idWord.test(text)) return [];
   const trees = [...parseConfigTrees(path, text)];
   if (path.endsWith('.conf')) trees.push(parseBlocks(text));
-  if (/\.(?:toml|ini)$/.test(path)) trees.push(parseIniTree(text));
+  if (path.endsWith('.toml')) trees.push(parseIniTree(text));
   const lines = new LineIndex(text);
   return trees
     .flatMap((tree) => listSettings(tree))

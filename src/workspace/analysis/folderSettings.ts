@@ -7,6 +7,7 @@ import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import { readServiceSettings } from '../settings/readServiceSettings.ts';
 import { ServiceSettings } from '../settings/serviceSettings.ts';
 import { type ParsedSettings, SettingsFiles } from '../settings/settingsFiles.ts';
+import type { PropertySource } from '../settings/springSources.ts';
 import type { Grammars } from './grammars.ts';
 import { readSources } from './payloadWorkspace.ts';
 import { maxFileBytes, type SourceFile } from './sourceFile.ts';
@@ -43,20 +44,30 @@ export class FolderSettings {
     return [...services, ...services.flatMap(({ variants }) => variants), own];
   }
 
-  #read(folder: string): ServiceSettings {
+  /** Returns the settings of the service that owns a file, with the file's text in an editor. */
+  readWithText(path: string, text: string): ServiceSettings {
+    return this.#read(this.modules.findOwner(path), this.files.withText(path, text));
+  }
+
+  #read(folder: string, files = this.files): ServiceSettings {
     const libraries = this.modules.listLibraries(folder);
     const propertySources = this.#sources
       .filter(({ path }) => [folder, ...libraries].includes(this.modules.findModule(path)))
       .flatMap(({ record }) => record.propertySources ?? []);
-    return readServiceSettings(this.files, folder, libraries, propertySources);
+    return readServiceSettings(files, folder, libraries, propertySources);
   }
 }
 
 /** Fills in `FileRecord.propertySources`. It may have to load a grammar, so it cannot be done on demand. */
 export async function readPropertySources(files: readonly SourceFile[], grammars: Grammars): Promise<void> {
-  for (const { path, record } of files)
-    if (record.hasPropertySource && !isTestPath(path))
-      record.propertySources ??= await readSources({ files, projects: [] }, grammars, (workspace) =>
-        findPropertySources(path, workspace),
-      );
+  for (const file of files) {
+    const { path, record } = file;
+    if (!record.hasPropertySource || isTestPath(path)) continue;
+    // A location that is not a literal may come from another file, which can have changed.
+    const isLiteral = ({ location }: PropertySource) => file.readText().includes(`"${location}"`);
+    if (record.propertySources?.every(isLiteral)) continue;
+    record.propertySources = await readSources({ files, projects: [] }, grammars, (workspace) =>
+      findPropertySources(path, workspace),
+    );
+  }
 }

@@ -44,10 +44,10 @@ export class IdLinker {
   }
 
   /** @param analysis the analysis of the file that contains the uses */
-  linkUses(uses: readonly LocatedUse[], analysis: FileAnalysis | undefined): readonly LocatedUse[] {
+  linkUses(uses: readonly LocatedUse[], analysis: FileAnalysis): readonly LocatedUse[] {
     return uses.map((use) => {
       const { role, path, line } = use;
-      if (role === undefined || analysis === undefined || isTestPath(path)) return use;
+      if (role === undefined || isTestPath(path)) return use;
       const isInLine = (item: { readonly line: number }) => item.line === line;
       const service = this.#getService(use.serviceFolder);
       const client = { ...analysis.ids?.clients.find(isInLine), path, line };

@@ -54,7 +54,8 @@ export interface LinkedFolder {
 
 /** Links one analysis, which can be that of an unsaved text, with the rest of the folder. */
 export interface FileLinker extends Pick<FolderLinker, 'linkNames'> {
-  linkUses(analysis: FileAnalysis): readonly LocatedUse[];
+  /** @param text the text in an editor, which replaces the saved one */
+  linkUses(path: string, analysis: FileAnalysis, text?: string): readonly LocatedUse[];
 }
 
 interface AnalysedFolder {
@@ -91,19 +92,23 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     unused: new UnusedSettings(analyses, files, modules, getSettings),
   });
   const ids = new IdLinker({ root, build, files, results, modules, getSettings });
+  const expand = (path: string, analysis: FileAnalysis, text: string | undefined): FileAnalysis => {
+    if (!isOwnConfiguration(path) || !binders.hasOnlyKafkaConnector(path)) return analysis;
+    const own = text === undefined ? getSettings(modules.findOwner(path)) : settings.readWithText(path, text);
+    return expandDestinations(path, analysis, own);
+  };
   const fileLinker: FileLinker = {
     linkNames: topics.linkNames.bind(topics),
-    linkUses: (analysis) => ids.linkUses(topics.linkUses(analysis.uses), analysis),
+    linkUses: (path, analysis, text) => {
+      const expanded = expand(path, analysis, text);
+      return ids.linkUses(topics.linkUses(expanded.uses), expanded);
+    },
   };
   const candidates = files.filter((file) => results.has(file) || file.record.labelledNames.length > 0);
-  const getExpanded = (file: SourceFile): FileAnalysis | undefined => {
-    const { path } = file;
+  const uses = candidates.flatMap((file) => {
     const analysis = results.get(file);
-    if (analysis === undefined || !isOwnConfiguration(path) || !binders.hasOnlyKafkaConnector(path))
-      return analysis;
-    return expandDestinations(path, analysis, getSettings(modules.findOwner(path)));
-  };
-  const uses = candidates.flatMap((file) => getExpanded(file) ?? []).flatMap(fileLinker.linkUses);
+    return analysis === undefined ? [] : fileLinker.linkUses(file.path, analysis);
+  });
   const facts: LinkedFacts = {
     files: candidates.flatMap((file) => linkFileNames(file, results.get(file), fileLinker) ?? []),
     uses,

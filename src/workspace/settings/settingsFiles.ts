@@ -36,6 +36,12 @@ export class SettingsFiles {
     for (const path of this.paths) addTo(this.#byFolder, joinPath(path, '..'), path);
   }
 
+  /** Returns a copy in which one file has another text. */
+  withText(path: string, text: string): SettingsFiles {
+    const readText = (other: string): string => (other === path ? text : this.readText(other));
+    return new SettingsFiles(this.paths, readText, new Map(this.#parsed));
+  }
+
   listFolder(folder: string): readonly string[] {
     return this.#byFolder.get(folder) ?? [];
   }

@@ -192,6 +192,30 @@ spring.cloud.stream.bindings.air-out.destination=flown`,
     });
   }
 
+  it('resolves the destination of a function in an open editor, also after an edit', async () => {
+    const text = `trip.name=sailed\nspring.cloud.stream.bindings.dock-in-0.destination=\${trip.name}.late`;
+    const saved = await scan({ 'build.gradle': streamBuild, [settingsPath]: text });
+    assert.deepEqual((await folderScan.scanText(settingsPath, text)).uses, saved.uses);
+    const { uses } = await folderScan.scanText(settingsPath, `\n${text.replace('sailed', 'flown')}`);
+    assert.deepEqual(
+      uses.filter(({ role }) => role === 'reads').map(({ name, line }) => [name, line]),
+      [['flown.late', 2]],
+    );
+  });
+
+  it('follows a change of the constant that names a property source', async () => {
+    folder.write({
+      'src/main/resources/sailed.properties': 'trip.name=sailed',
+      'src/main/resources/flown.properties': 'trip.name=flown',
+      'Setup.java': '@PropertySource(Sources.TRIPS) class Setup {}',
+      'Desk.java': listener(`topics = "\${trip.name}"`),
+    });
+    for (const name of ['sailed', 'flown']) {
+      const constants = `class Sources { static final String TRIPS = "classpath:${name}.properties"; }`;
+      assert.deepEqual(await listArrows({ 'Sources.java': constants }), [`reads ${name}`]);
+    }
+  });
+
   it('omits the default of getProperty if the key is set', async () => {
     const arrows = await listArrows({
       [settingsPath]: 'trip.name=sailed',
