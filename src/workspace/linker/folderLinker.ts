@@ -37,7 +37,6 @@ interface LinkerSources {
 
 export class FolderLinker {
   readonly #modules: ModuleGraph;
-  readonly #assignServices: AssignServices;
   readonly #settings: TopicSettings;
   readonly #configured: ConfiguredTopics;
   readonly #unused: UnusedSettings;
@@ -82,7 +81,6 @@ export class FolderLinker {
     this.#unused = unused;
     this.#configured = configured;
     this.#modules = modules;
-    this.#assignServices = assignServices;
     const routes = connectorRules.filter(({ setting }) => setting === 'route.topic.replacement');
     this.#outboxRoutes = [
       `outbox.event.${routedValue}`,
@@ -99,7 +97,9 @@ export class FolderLinker {
     const allUses = analyses.flatMap((analysis) => analysis.uses).map(this.#directions.verify);
     for (const { path, tentative } of allUses)
       if (tentative === undefined) this.#kafkaServices.add(this.#settings.getService(path));
-    const uses = allUses.filter(({ path }) => !isTestPath(path)).flatMap((use) => this.#expand(use));
+    const uses = allUses
+      .filter(({ path }) => !isTestPath(path))
+      .flatMap((use) => this.#expand(use, assignServices));
     this.#records = new RecordTopics(uses, configured, unused);
     this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
     for (const use of uses) {
@@ -140,13 +140,13 @@ export class FolderLinker {
   }
 
   /** Resolves the topic of each use. The name is empty if it is known only at run time. */
-  linkUses(uses: readonly UnresolvedUse[]): readonly LocatedUse[] {
+  linkUses(uses: readonly UnresolvedUse[], assign: AssignServices): readonly LocatedUse[] {
     const resolvedUses = uses
       .map(this.#directions.verify)
       .flatMap(
         (use) => this.#sharedModuleRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use],
       )
-      .flatMap((use) => this.#expand(use))
+      .flatMap((use) => this.#expand(use, assign))
       .filter((use) => !this.#records.isReportedElsewhere(use, uses))
       .map((use) => (this.#unused.has(use, use.serviceFolder) ? { ...use, role: undefined } : use))
       .map((use) => ({ use, topics: this.#resolveTopics(use) }));
@@ -179,8 +179,8 @@ export class FolderLinker {
   }
 
   /** Returns one use for each service that runs the code. */
-  #expand(use: UnresolvedUse): readonly ServiceUse[] {
-    const assignments = this.#assignServices(use);
+  #expand(use: UnresolvedUse, assign: AssignServices): readonly ServiceUse[] {
+    const assignments = assign(use);
     const services = this.#modules.findServices(use.path);
     const isInLibrary = assignments.every(
       ({ serviceFolder, isServiceInferred }) => isServiceInferred && !services.includes(serviceFolder),

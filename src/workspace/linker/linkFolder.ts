@@ -101,7 +101,8 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     linkNames: topics.linkNames.bind(topics),
     linkUses: (path, analysis, text) => {
       const expanded = expand(path, analysis, text);
-      return ids.linkUses(topics.linkUses(expanded.uses), expanded);
+      const assign = text === undefined ? assigner.assign : assigner.forText(path, text);
+      return ids.linkUses(topics.linkUses(expanded.uses, assign), expanded);
     },
   };
   const candidates = files.filter((file) => results.has(file) || file.record.labelledNames.length > 0);

@@ -72,6 +72,25 @@ export class ServiceAssigner {
     return running.length > 0 ? running : assignments.map(({ serviceFolder }) => infer(serviceFolder));
   };
 
+  /** Like `assign`, for the lines of a text in an editor. They may differ from those of the saved file. */
+  forText(path: string, text: string): AssignServices {
+    const { modules } = this.#input;
+    const module = modules.findModule(path);
+    const services = modules.findServices(path);
+    if (!javaOrKotlin.test(path) || services.every((service) => service === module)) return this.assign;
+    const file = this.#listSources(module).find((source) => source.path === path);
+    let members: readonly JvmMember[] | undefined;
+    return ({ line }) => {
+      members ??= this.#parseMembers(path, text);
+      const member = findMemberAt(members, line);
+      if (member === undefined) return services.map(infer);
+      // Overloads can have the same signature here, because it has only simple type names.
+      const isSame = (other: JvmMember) => toSignature(other) === toSignature(member);
+      const saved = file?.record.members?.filter(isSame)[members.filter(isSame).indexOf(member)];
+      return saved === undefined ? services.map(infer) : this.assign({ path, line: saved.firstLine });
+    };
+  }
+
   readonly #assignOrInfer: AssignServices = (source) => {
     try {
       return this.#assign(source);
@@ -97,9 +116,7 @@ export class ServiceAssigner {
     const file = this.#listSources(module).find((source) => source.path === path);
     if (file === undefined || !javaOrKotlin.test(path))
       return own.length > 0 ? own : this.#decideByFile(file, module, others);
-    const member = this.#readMembers(file).findLast(
-      ({ firstLine, lastLine }) => firstLine <= line && line <= lastLine,
-    );
+    const member = findMemberAt(this.#readMembers(file), line);
     if (member?.createdTypes.has('DeadLetterPublishingRecoverer'))
       this.#recovererLines.add(toKey({ path, line }));
     const running = others.flatMap((service) =>
@@ -173,13 +190,22 @@ export class ServiceAssigner {
 
   #readMembers(file: ModuleSource): readonly JvmMember[] {
     if (this.#parsedFiles.add(file).size > maxParsedFiles) throw new RangeError('too many files to parse');
-    const grammar = file.path.endsWith('.java') ? 'java' : 'kotlin';
-    file.record.members ??= readJvmMembers(
-      file.path,
-      this.#input.grammars.parseLoaded(grammar, file.readText()),
-    );
+    file.record.members ??= this.#parseMembers(file.path, file.readText());
     return file.record.members;
   }
+
+  #parseMembers(path: string, text: string): readonly JvmMember[] {
+    const grammar = path.endsWith('.java') ? 'java' : 'kotlin';
+    return readJvmMembers(path, this.#input.grammars.parseLoaded(grammar, text));
+  }
+}
+
+function findMemberAt(members: readonly JvmMember[], line: number): JvmMember | undefined {
+  return members.findLast(({ firstLine, lastLine }) => firstLine <= line && line <= lastLine);
+}
+
+function toSignature({ owner, name, types }: JvmMember): string {
+  return `${owner?.name}.${name}(${types.join()})`;
 }
 
 function toKey({ path, line }: SourceLine): string {

@@ -486,6 +486,22 @@ describe('services and their libraries', () => {
       assert.deepEqual(await listArrows(), expected);
     });
 
+  it('follows a method that an unsaved edit moves, and infers the services of a new one', async () => {
+    const scan = new FolderScan(folder.root, installedGrammars);
+    folder.write({
+      ...shared,
+      'bus/Inbox.java': sender(pay),
+      'till/Till.java': java('till', 'class Till { Sender sender; void run() { sender.pay(); } }'),
+    });
+    await scan.scan();
+    const edited = sender(`void post() { template.send("sent", ""); }\n${pay}`);
+    const { uses } = await scan.scanText('bus/Inbox.java', edited);
+    assert.deepEqual(
+      uses.map((use) => `${use.serviceFolder}${use.isServiceInferred ? '?' : ''} ${use.name}`).sort(),
+      ['mail? sent', 'till paid', 'till? sent'],
+    );
+  });
+
   it('updates the services of an unchanged library after edits of other files', async () => {
     const scan = new FolderScan(folder.root, installedGrammars);
     folder.write(shared);
