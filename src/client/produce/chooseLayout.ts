@@ -75,7 +75,7 @@ export function chooseLayout(sample: string | undefined, options: LayoutOptions)
     onWarning(l10n.t(template));
   }
   if (!allowsText) return /^[[{]/.test(first) ? 'valueLines' : 'csv';
-  const isCsv = (findMessageTable(sample)?.names.length ?? 0) > 1;
+  const isCsv = !isJson(first) && (findMessageTable(sample)?.names.length ?? 0) > 1;
   if (!hasWarned && (isCsv || isMessageArray(first) || hasLaterMessages(sample))) {
     const template =
       'Each line is sent as a value, without a key. To read keys and values, add --format {0}.';

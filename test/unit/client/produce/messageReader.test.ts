@@ -248,6 +248,7 @@ describe('message streams', () => {
 
   it('warns if the lines look like CSV or an array of messages', async () => {
     assert.match(await readWarnings(undefined, 'key,value\na,1\n'), /--format csv/);
+    assert.doesNotMatch(await readWarnings(undefined, '{"unit":"kg","value":2.5}\n'), /--format csv/);
     assert.match(await readWarnings(undefined, '[{"value":"a"}]\n'), /--format json/);
     assert.equal(await readWarnings(undefined, '[1,2]\n'), '');
   });
