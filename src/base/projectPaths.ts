@@ -10,11 +10,14 @@ const testPathPatterns: readonly RegExp[] = [
   /(?:Tests?|IT|Spec)\.(?:java|kt|cs|php|scala)$/,
   /(?:^|\/)(?:test_[^/]*|conftest)\.py$/,
 ];
+/** Each of `testPathPatterns` requires one of these words, so most paths need only this faster pattern. */
+const testWordPattern = /test|spec|e2e|fixtures|it[./]/i;
 /** Everything in a main source set is shipped, whatever its package or class is called. */
 const mainSourcesPattern = /(?<=^|\/)src\/(?:main|\w+Main)\/(?:java|kotlin|scala|groovy)\/.*/;
 
 /** Returns true for test files. Their use of a topic is not part of the application's behavior. */
 export function isTestPath(path: string): boolean {
+  if (!testWordPattern.test(path)) return false;
   const significantPath = path.replace(mainSourcesPattern, '');
   return testPathPatterns.some((pattern) => pattern.test(significantPath));
 }

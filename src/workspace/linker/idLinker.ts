@@ -45,17 +45,20 @@ export class IdLinker {
 
   /** @param analysis the analysis of the file that contains the uses */
   linkUses(uses: readonly LocatedUse[], analysis: FileAnalysis): readonly LocatedUse[] {
+    if (uses.length === 0) return uses;
+    const clients = indexByLine(analysis.ids?.clients ?? []);
+    const settings = indexByLine(analysis.settings);
+    const sourceUses = indexByLine(analysis.uses);
     return uses.map((use) => {
       const { role, path, line } = use;
       if (role === undefined || isTestPath(path)) return use;
-      const isInLine = (item: { readonly line: number }) => item.line === line;
       const service = this.#getService(use.serviceFolder);
-      const client = { ...analysis.ids?.clients.find(isInLine), path, line };
+      const client = { ...clients.get(line), path, line };
       if (role === 'writes') {
         const clientId = service.findClientId(client);
         return clientId === undefined ? use : { ...use, clientId };
       }
-      const topicKey = analysis.settings.find(isInLine)?.key ?? analysis.uses.find(isInLine)?.setting ?? '';
+      const topicKey = settings.get(line)?.key ?? sourceUses.get(line)?.setting ?? '';
       return { ...use, groupId: service.findGroupId(client, topicKey) ?? { kind: 'unknown' } };
     });
   }
@@ -89,6 +92,11 @@ export class IdLinker {
     this.#services.set(folder, service);
     return service;
   }
+}
+
+/** Returns the first item of each line. */
+function indexByLine<Item extends { readonly line: number }>(items: readonly Item[]): Map<number, Item> {
+  return new Map(items.toReversed().map((item) => [item.line, item]));
 }
 
 /** Other implementations of Reactive Messaging generate a random group. */
