@@ -59,7 +59,8 @@ export const builds = {
     entryPoints: {
       lint: 'src/lint/runLint.ts',
       settings: 'src/workspace/settingsBundle.ts',
-      lintWorker: 'src/workspace/worker.ts',
+      lintWorker: 'src/workspace/workerLauncher.ts',
+      lintWorkerMain: 'src/workspace/worker.ts',
       parserWorker: 'src/workspace/analysis/parserWorker.ts',
     },
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },

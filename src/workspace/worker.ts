@@ -18,6 +18,12 @@ const grammars = createBundledGrammars(ownsProcess);
 const backgroundParser = ownsProcess ? new ParserThread(join(__dirname, 'parserWorker.cjs')) : undefined;
 const scans = new Map<string, FolderScan>();
 const abortControllers = new Map<number, AbortController>();
+let onScanned: () => void;
+
+/** Resolves before the first scan's response, after which the command line ends this thread. */
+export const warmedUp = new Promise<void>((resolve) => {
+  onScanned = resolve;
+});
 
 parentPort?.on('message', (request: LintRequest) => {
   if (request.kind === 'cancel') {
@@ -50,7 +56,9 @@ async function handleRequest(request: Exclude<LintRequest, { kind: 'cancel' }>):
     // Use a temporary `FolderScan` for single files, so that the stored results for the whole folder are not
     // replaced.
     const scan = paths === undefined ? getFolderScan(folder) : new FolderScan(folder, grammars);
-    return { kind: 'scanned', id, result: await scan.scan({ ...options, paths }) };
+    const result = await scan.scan({ ...options, paths });
+    onScanned();
+    return { kind: 'scanned', id, result };
   } finally {
     abortControllers.delete(id);
   }
