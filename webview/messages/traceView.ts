@@ -96,7 +96,7 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     ${inlineStyle({ '--c-publisher': columns.showsPublisher ? 'fit-content(24%)' : '' })}
   >
     <div class="tr head" role="row">
-      ${header(l10n.t('Time'), 'time')}${header(l10n.t('Delay'), 'num')}${header(l10n.t('Topic'), 'step')}${columns.showsPublisher ? header(l10n.t('Published by'), 'source') : nothing}${header(l10n.t('Found in'), 'source match')}${header(l10n.t('Deliveries'))}${header(l10n.t('Value'), 'source')}
+      ${header(l10n.t('Time'), 'time')}${header(l10n.t('Delay'), 'num')}${header(l10n.t('Topic'), 'step')}${columns.showsPublisher ? header(l10n.t('Published by'), 'source') : nothing}${header(l10n.t('Found in'), 'source match')}${header(l10n.t('Deliveries'))}${header(l10n.t('Value'), 'step-value')}
     </div>
     ${steps.map((step, index) => renderStep(step, index, steps[index + 1], columns, input))}
   </div>`;
@@ -120,7 +120,7 @@ function renderStep(
     ${showsPublisher ? html`<span role="gridcell" class="mono source" title=${publisher ?? nothing}>${publisher}</span>` : nothing}
     <span role="gridcell" class="mono muted source match" title=${matchedIn}>${matchedIn}</span>
     <span role="gridcell">${renderStepDeliveries(record)}</span>
-    <span role="gridcell" class="cut source">${renderRowValue(record)}</span>
+    <span role="gridcell" class="cut step-value">${renderRowValue(record)}</span>
   </div>`;
 }
 

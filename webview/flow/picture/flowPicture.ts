@@ -16,6 +16,7 @@ import {
   minFittingScale,
   readableScale,
 } from './chooseFittingLayout.ts';
+import { findDensestArea } from './findDensestArea.ts';
 import type { FlowLayout, Size } from './flowLayout.ts';
 import { LayoutQueue } from './layoutQueue.ts';
 import { edgeKey, findNeighbourhood, listFocusStops, nodeKey } from './navigation.ts';
@@ -36,6 +37,7 @@ const visibleSize = signal<Size | undefined>(undefined);
 const prefersOverview = signal<boolean | undefined>(undefined);
 const layouts = new LayoutQueue(runLayoutWorker);
 let hadProblem = false;
+let wasOverview = false;
 let resizeObserver: ResizeObserver | undefined;
 let textContext: CanvasRenderingContext2D | null | undefined;
 
@@ -65,6 +67,8 @@ function renderFitted(unfolded: FlowLayout): TemplateResult {
   const preferredHeight = canFit ? Math.ceil(layout.height * Math.min(bestScale, readableScale)) + 1 : 0;
   const fittingScale = getFittingScale(layout, visibleSize.value ?? space);
   const isOverview = prefersOverview.value ?? canFit;
+  if (wasOverview && !isOverview) revealStart(document.querySelector('.flow-drawing') ?? undefined);
+  wasOverview = isOverview;
   const scale = Math.max(isOverview ? minOverviewScale : readableScale, fittingScale);
   return html`${renderNotice(undefined)}
     <div class="flow-picture" ${inlineStyle({ height: `${preferredHeight}px` })} ${ref(observeSize)}>
@@ -112,7 +116,7 @@ function renderDrawing(graph: PictureGraph, layout: FlowLayout, scale: number): 
     role="toolbar"
     aria-label=${l10n.t('Services and topics. The arrow keys move along the flow.')}
     ${inlineStyle({ width: `${layout.width}px`, height: `${layout.height}px`, zoom: String(scale) })}
-    ${ref(revealFirstProblem)}
+    ${ref(revealStart)}
     @pointerover=${focus.onPointerOver}
     @pointerleave=${focus.onPointerLeave}
     @focusin=${(event: FocusEvent) => focus.onFocusIn(event, stops)}
@@ -154,19 +158,29 @@ function getId([{ id }]: readonly [{ readonly id: string }, unknown]): string {
   return id;
 }
 
-/** A large picture opens at its first problem, or else at the node that Tab reaches. */
-function revealFirstProblem(drawing: Element | undefined): void {
+/** A large picture opens at its first problem, or else at the last used item, or at the most nodes. */
+function revealStart(drawing: Element | undefined): void {
   requestAnimationFrame(() => {
-    const item =
-      drawing?.querySelector('.flow-node.flow-problem') ?? drawing?.querySelector('[tabindex="0"]');
-    item?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    const picture = drawing?.parentElement;
+    if (!picture) return;
+    const view = picture.getBoundingClientRect();
+    const boxes = listStartItems(picture).map((item) => item.getBoundingClientRect());
+    const centre = findDensestArea(boxes, view);
+    if (centre === undefined) return;
+    picture.scrollBy(centre.x - view.x - view.width / 2, centre.y - view.y - view.height / 2);
   });
+}
+
+function listStartItems(picture: Element): readonly Element[] {
+  const problem = picture.querySelector('.flow-node.flow-problem');
+  if (problem !== null) return [problem];
+  return [...picture.querySelectorAll(focus.hasLastStop() ? '[tabindex="0"]' : '.flow-node')];
 }
 
 /** A problem outside the visible part would look like health. The picture holds still while it is in use. */
 function revealNewProblem(hasProblem: boolean): void {
   if (hasProblem && !hadProblem && focus.getActiveItem() === undefined) {
-    revealFirstProblem(document.querySelector('.flow-drawing') ?? undefined);
+    revealStart(document.querySelector('.flow-drawing') ?? undefined);
   }
   hadProblem = hasProblem;
 }

@@ -11,6 +11,10 @@ export function getActiveItem(): string | undefined {
   return hoveredItem.value ?? focusedItem.value;
 }
 
+export function hasLastStop(): boolean {
+  return lastStop.value !== undefined;
+}
+
 /** Returns the stop that had the focus last, or the nearest one if it was removed. */
 export function findTabStop(stops: readonly FocusStop[]): FocusStop | undefined {
   const last = lastStop.value;
