@@ -52,6 +52,10 @@ function hasWorseProblemThanGroups({ otherProblems, readings }: FlowGraph): bool
   return (otherProblems[0]?.rank ?? Infinity) < (readings[0]?.problem?.rank ?? Infinity);
 }
 
+function isUnknown({ isUnmeasured = false, unreadReason }: FlowReading): boolean {
+  return isUnmeasured || unreadReason !== undefined;
+}
+
 function listNames(names: ReadonlySet<string>): string {
   const text = [...names].sort().slice(0, maxListedNames).join(', ');
   return names.size > maxListedNames ? `${text}, …` : text;
@@ -85,7 +89,7 @@ function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: 
     const lead = l10n.t('Groups that need attention: {0} of {1}.', ...count(troubled));
     return { isWarning: true, lead, details: describeFirst(troubled) };
   }
-  const known = readings.filter(({ unreadReason }) => unreadReason === undefined);
+  const known = readings.filter((reading) => !isUnknown(reading));
   const inactive = known.filter((reading) => !isWorking(reading) && !isFormerSubscription(reading, graph));
   if (inactive.length > 0) {
     const lead = l10n.t('Groups that are not reading: {0} of {1}.', ...count(inactive));
@@ -93,7 +97,7 @@ function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: 
   }
   const active = readings.filter(isWorking);
   const unknown = readings.filter(
-    (reading) => reading.unreadReason !== undefined || (isWorking(reading) && reading.waiting === undefined),
+    (reading) => isUnknown(reading) || (isWorking(reading) && reading.waiting === undefined),
   );
   if (unknown.length > 0) {
     const lead = l10n.t('Groups whose lag is unknown: {0} of {1}.', ...count(unknown));

@@ -70,6 +70,10 @@ describe('the headline of the Flow view', () => {
       graphOf([groupReading('ledger', 'a', stuck)], [topicNode('refunds', { outage: 'noLeader' })]),
       '! Topics with offline partitions: refunds. Groups that need attention: 1 of 1. ledger: not committing.',
     ],
+    'does not report an unmeasured group as not reading': [
+      graphOf([{ ...audit, status: 'stopped', waiting: undefined, isUnmeasured: true }]),
+      'Groups whose lag is unknown: 1 of 1.',
+    ],
     'reports that nothing runs': [
       graphOf([], [serviceNode('mail', { state: 'notRunning' })]),
       'No consumer group is reading. Services not running: 1.',
