@@ -1,6 +1,7 @@
 /** The configuration of `eddy mcp`, for editors in which an extension cannot register an MCP server. */
 import * as vscode from 'vscode';
 import type { LocalCluster } from '../clusters/localCluster.ts';
+import { showNotice } from '../common/showNotice.ts';
 import type { LauncherFolder } from '../terminal/launcherFolder.ts';
 import { findMcpRoot, getMcpVariables, hasMcpApi } from './registerMcpServer.ts';
 
@@ -16,7 +17,8 @@ export async function copyMcpConfiguration(launchers: LauncherFolder): Promise<v
   await launchers.install();
   const eddy = { command: launchers.commandPath, args: ['mcp', '--workspace', root], env: getMcpVariables() };
   await vscode.env.clipboard.writeText(JSON.stringify({ mcpServers: { eddy } }, null, 2));
-  void vscode.window.showInformationMessage(
+  void showNotice(
+    'info',
     vscode.l10n.t(
       "Copied the MCP configuration. Paste it into your agent's MCP settings, such as .cursor/mcp.json.",
     ),
