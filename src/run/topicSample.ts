@@ -116,8 +116,8 @@ async function createDraft(
   return { text: example, source, notes: selected.notes.map(toEnglish), untrustedNotes };
 }
 
-function toEnglish({ template, values }: ShapeText): string {
-  return englishLocalizer.t(template, ...values);
+function toEnglish({ template, values, fullValues = values }: ShapeText): string {
+  return englishLocalizer.t(template, ...fullValues);
 }
 
 /** The code supplies the key and the headers even if a schema supplies the value. */

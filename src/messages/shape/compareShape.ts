@@ -25,6 +25,8 @@ import {
 export interface ShapeText {
   readonly template: string;
   readonly values: readonly string[];
+  /** The values with whole paths, for terminals and agents. */
+  readonly fullValues?: readonly string[];
 }
 
 export interface ShapeWarning extends ShapeText {

@@ -22,12 +22,11 @@ export function describeSample(
 } {
   const own = type?.payloads ?? found.payloads;
   const rejecters = listRejecters(found.payloads, own);
-  const nameFile = (receiver: DeclaredPayload): string => getDistinctFileName(receiver, found.payloads);
   const notes = [
     rejecters.map((handler) => describeMissingHandler(handler, type?.name ?? '')),
-    receivers.flatMap((receiver) => describeUnknownKeyAndHeaders(receiver, nameFile(receiver))),
-    receivers.flatMap((receiver) => describeOtherType(receiver, nameFile(receiver), source)),
-    receivers.flatMap((receiver) => describeOtherTypeId(receiver, nameFile(receiver), typeId)),
+    receivers.flatMap(describeUnknownKeyAndHeaders),
+    receivers.flatMap((receiver) => describeOtherType(receiver, source)),
+    receivers.flatMap((receiver) => describeOtherTypeId(receiver, typeId)),
   ].flatMap((ofKind) => ofKind.slice(0, maxNotesPerKind));
   if (source !== undefined) notes.unshift(...describeUnknownParts(source));
   if (
@@ -43,15 +42,21 @@ export function describeSample(
   }
   const unsatisfied = receivers.filter(
     (receiver) =>
-      describeOtherType(receiver, nameFile(receiver), source).length +
-        describeOtherTypeId(receiver, nameFile(receiver), typeId).length >
-      0,
+      describeOtherType(receiver, source).length + describeOtherTypeId(receiver, typeId).length > 0,
   );
   return {
     label: describeSource({ ...found, payloads: own }, source),
-    notes,
+    notes: notes.map((note) => shortenFile(note, found.payloads)),
     noted: [...rejecters, ...unsatisfied],
   };
+}
+
+/** A path as the first value would fill a line of the form before the note reaches its point. */
+function shortenFile(note: ShapeText, payloads: readonly DeclaredPayload[]): ShapeText {
+  const [first, ...rest] = note.values;
+  const payload = payloads.find(({ site }) => site.path === first);
+  if (payload === undefined) return note;
+  return { ...note, values: [getDistinctFileName(payload, payloads), ...rest], fullValues: note.values };
 }
 
 export function describeMissingHandler(handler: DeclaredPayload, typeName: string): ShapeText {
@@ -71,7 +76,7 @@ function describeUnknownParts({ value = {}, gaps, typeName }: DeclaredPayload): 
   return notes;
 }
 
-function describeUnknownKeyAndHeaders({ key, headers }: DeclaredPayload, file: string): readonly ShapeText[] {
+function describeUnknownKeyAndHeaders({ key, headers, site }: DeclaredPayload): readonly ShapeText[] {
   const notes = headers
     .filter(({ isRequired, schema }) => isRequired && schema['x-unknown'])
     .map(({ name }) => ({
@@ -81,7 +86,7 @@ function describeUnknownKeyAndHeaders({ key, headers }: DeclaredPayload, file: s
   if (key?.isRequired && key.schema['x-unknown'])
     notes.push({
       template: 'The key is a placeholder, because its type in {0} is unknown.',
-      values: [file],
+      values: [site.path],
     });
   return notes;
 }
@@ -135,11 +140,10 @@ function describeGap({ field, typeName, reason }: PayloadGap): ShapeText {
 /** A listener that reads only some of the source's fields needs no note. */
 function describeOtherType(
   receiver: DeclaredPayload,
-  file: string,
   source: DeclaredPayload | undefined,
 ): readonly ShapeText[] {
   if (source === undefined || receiver === source) return [];
-  const values = [file, receiver.typeName];
+  const values = [receiver.site.path, receiver.typeName];
   if (receiver.value === undefined)
     return [{ template: '{0} reads {1}, which is declared outside the workspace.', values }];
   const missing = listOtherFields(receiver.value, source.value ?? {}, '');
@@ -172,14 +176,11 @@ function acceptsType({ type, enum: symbols }: PayloadSchema, given: PayloadSchem
   return type === given.type || (type === 'number' && given.type === 'integer');
 }
 
-function describeOtherTypeId(
-  receiver: DeclaredPayload,
-  file: string,
-  typeId: string | undefined,
-): readonly ShapeText[] {
+function describeOtherTypeId(receiver: DeclaredPayload, typeId: string | undefined): readonly ShapeText[] {
+  const { path } = receiver.site;
   const [needed] = receiver.typeId?.values ?? [];
   if (needed === undefined && receiver.typeId?.isRequired && typeId === undefined)
-    return [{ template: '{0} needs the header __TypeId__, but its value is unknown.', values: [file] }];
+    return [{ template: '{0} needs the header __TypeId__, but its value is unknown.', values: [path] }];
   if (needed === undefined || typeId === undefined || acceptsTypeId(receiver, typeId)) return [];
-  return [{ template: '{0} needs a different __TypeId__: {1}.', values: [file, needed] }];
+  return [{ template: '{0} needs a different __TypeId__: {1}.', values: [path, needed] }];
 }

@@ -1,9 +1,11 @@
 /** Tests the sample that is created from the types of listeners and publishers. */
 import assert from 'node:assert/strict';
-import { fillPlaceholders } from '../../../../src/base/localizer.ts';
+import { englishLocalizer, fillPlaceholders } from '../../../../src/base/localizer.ts';
+import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
 import { checkPayload } from '../../../../src/messages/shape/checkPayload.ts';
 import type { ShapeText } from '../../../../src/messages/shape/compareShape.ts';
 import type { PayloadSchema } from '../../../../src/messages/shape/declaredPayload.ts';
+import { createTopicSample } from '../../../../src/run/topicSample.ts';
 import { readSchema } from '../../../../src/schema/kinds.ts';
 import { integer, listener, object, sample, text } from './payloadFixtures.ts';
 
@@ -135,6 +137,13 @@ describe('the source of a sample', () => {
     assert.deepEqual(sample(payloads).notes.map(toText), [
       'Audit.java reads Entry, which has other fields: actor.',
     ]);
+  });
+
+  it('names the whole path of another listener for terminals and agents', async () => {
+    const found = { payloads: [narrow, listener('Billing.java', order)], useCount: 2, unreadCount: 0 };
+    const schemas = { registry: undefined, choices: noChoices, folder: '.', l10n: englishLocalizer };
+    const { notes } = await createTopicSample('orders', { found, schemas }, undefined, 'type');
+    assert.deepEqual(notes, ['src/Audit.java reads Entry, which has other fields: actor.']);
   });
 
   it('is absent if nothing is known', () => {
