@@ -3,6 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
+import { showNotice } from '../common/showNotice.ts';
 import type { LauncherFolder } from './launcherFolder.ts';
 
 const isWindows = process.platform === 'win32';
@@ -24,7 +25,8 @@ export function installCommands(folder: LauncherFolder, environment = process.en
       void reportInstallation(folder.path, environment);
     },
     async 'eddy.commandLine.uninstall'() {
-      void vscode.window.showInformationMessage(
+      void showNotice(
+        'info',
         (await folder.remove())
           ? vscode.l10n.t("Removed the 'eddy' command from {0}.", folder.path)
           : vscode.l10n.t("This extension has not installed an 'eddy' command in {0}.", folder.path),
@@ -45,9 +47,10 @@ async function reportInstallation(
     .flatMap((entry) => programNames.map((name) => join(entry, name)))
     .find(existsSync);
   if (other === undefined)
-    void vscode.window.showInformationMessage(vscode.l10n.t("Installed the 'eddy' command in {0}.", folder));
+    void showNotice('info', vscode.l10n.t("Installed the 'eddy' command in {0}.", folder));
   else
-    void vscode.window.showWarningMessage(
+    void showNotice(
+      'warning',
       vscode.l10n.t(
         "Installed the 'eddy' command in {0}, but shells run {1}, which is earlier on your PATH. Remove that program, or change the order of your PATH.",
         folder,
