@@ -10,8 +10,10 @@ const services = ['checkout', 'payment', 'warehouse', 'notification'];
 const topicOf = (service: string): string => `ecommerce.${service}.event.completed.v1`;
 
 describe('the Flow view of a chain of services', () => {
-  const bed = new TestBed();
   const consumers: Consumer[] = [];
+  // This hook must run before the test bed stops the cluster.
+  after('disconnect the consumers', () => Promise.all(consumers.map((consumer) => consumer.disconnect())));
+  const bed = new TestBed();
   let page: Page;
   let brokers: string[];
   const connect = (clientId: string): Kafka => new Kafka({ clientId, brokers, logLevel: logLevel.NOTHING });
@@ -44,8 +46,6 @@ describe('the Flow view of a chain of services', () => {
         document.querySelectorAll('.flow-node').length === 9,
     );
   });
-
-  after('disconnect the consumers', () => Promise.all(consumers.map((consumer) => consumer.disconnect())));
 
   it('shows the whole picture at a readable size', async () => {
     await page.waitForFunction(() =>
