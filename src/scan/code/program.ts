@@ -76,6 +76,8 @@ export interface Call {
   readonly entryName?: StringLiteral;
   /** True if an anonymous class may change the new object. */
   readonly hasBody?: true;
+  /** True if the call iterates for a comprehension that has a condition. */
+  readonly isFiltered?: boolean;
   /** The offset at which the call starts. */
   readonly offset: number;
 }
@@ -191,6 +193,8 @@ export interface UnknownValue {
 }
 
 export const unknownValue: UnknownValue = { kind: 'unknown' };
+/** An update does not replace the earlier value: the first topics remain after `topics += more`. */
+export const updatedValue: UnknownValue = { kind: 'unknown' };
 
 /** A variable, constant, field, parameter, function or enum entry. */
 export interface Declaration {

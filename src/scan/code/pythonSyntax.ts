@@ -199,9 +199,11 @@ function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector,
     [{ value: read(field(node, 'right')) }],
     offset,
   );
+  const isFiltered =
+    node.type === 'for_in_clause' && namedChildren(node.parent).some(({ type }) => type === 'if_clause');
   declarePattern(
     field(node, 'left'),
-    { ...scopeFinder.enclosingScope(node), value: createElementAccess(elements, offset) },
+    { ...scopeFinder.enclosingScope(node), value: createElementAccess({ ...elements, isFiltered }, offset) },
     collector,
   );
 }

@@ -3,7 +3,7 @@
 import { addTo } from '../../base/multimap.ts';
 import type { SyntaxTree } from '../syntaxTree.ts';
 import { expandFunctionReference } from './callbackArguments.ts';
-import { addCall, putCall } from './callPatterns.ts';
+import { addCall, putCall, selfReference } from './callPatterns.ts';
 import { findAncestor } from './nodes.ts';
 import {
   type Call,
@@ -14,7 +14,9 @@ import {
   type Mapping,
   type MemberAccess,
   type Program,
+  simpleName,
   unknownValue,
+  updatedValue,
 } from './program.ts';
 import { findSqlTopicNames } from './sqlStatements.ts';
 import { pushReversed, SyntaxNode } from './syntaxNode.ts';
@@ -71,8 +73,7 @@ export function readProgram(
   const collector: DeclarationCollector = {
     declare: (declared) => addTo(declarations, declared.name, completeDeclaration(declared, current)),
     assignMember: ({ object, name, offset }, value) => {
-      if (value.kind !== 'unknown' || value.integer !== undefined)
-        calls.push(createMethodCall(object, `${name}=`, [value], offset));
+      calls.push(createMethodCall(object, `${name}=`, [value], offset));
     },
     import: (imported) => imports.push(imported),
     package: (name) => {
@@ -85,7 +86,7 @@ export function readProgram(
     pushReversed(pending, node.named);
     current = node;
     readDeclarations(node, collector, read);
-    if (updateTypes.has(node.type)) declareUpdate(node, collector);
+    if (updateTypes.has(node.type)) declareUpdate(node, collector, read);
     const value = read(node);
     if (value.kind === 'call' && value.offset === node.startIndex) {
       calls.push(value);
@@ -155,16 +156,18 @@ const updateTypes = new Set([
   ...['assignment', 'operator_assignment'],
   ...['unary_expression', 'prefix_unary_expression', 'postfix_unary_expression'],
 ]);
-/** An update does not replace the earlier value: the first topics remain after `topics += more`. */
-const updatedValue: Expression = { kind: 'unknown' };
+const updateOperator = /^(?:\+\+|--|(?:[-+*/.%]|\/\/|\*\*|<<|>>)=)$/;
 
-/** Records `count++` and `name += suffix`, so that the initial value is not the variable's only value. */
-function declareUpdate(
-  { text, startIndex: from, endIndex: to }: SyntaxNode,
-  collector: DeclarationCollector,
-): void {
-  const name = /^(?:\$?(\w+)\s*(?:\+\+|--|[-+*/.]=)|(?:\+\+|--)\$?(\w+)$)/.exec(text)?.slice(1).join('');
-  if (name !== undefined) collector.declare({ name, from, to, value: updatedValue, isAssignment: true });
+/** Records `count++` and `topic.name += suffix`, so that the initial value is not the only value. */
+function declareUpdate(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  if (!node.children.some(({ type }) => updateOperator.test(type))) return;
+  const [operand] = node.named;
+  const target = read(operand?.type === 'expression_list' ? operand.named[0] : operand);
+  const update = { from: node.startIndex, to: node.endIndex, value: updatedValue };
+  if (target.kind === 'member' && !selfReference.test(simpleName(target.object) ?? ''))
+    collector.assignMember(target, unknownValue);
+  else if (target.kind === 'member' || target.kind === 'reference')
+    collector.declare({ name: target.name, ...update, isAssignment: true });
 }
 
 function findBlockEnd({ parent }: SyntaxNode): number | undefined {

@@ -24,6 +24,8 @@ import { SymbolDeclarations } from './symbolDeclarations.ts';
 
 const noDeclarations: readonly Declaration[] = [];
 
+type CallArgument = readonly [call: Call, argument: Reference | MemberAccess];
+
 export class SymbolTable {
   readonly #declarations: Program['declarations'];
   readonly #symbols = new Map<string, SymbolDeclarations>();
@@ -36,6 +38,7 @@ export class SymbolTable {
    */
   #insertionsByDeclaration: ReadonlyMap<Declaration, readonly Call[]> | undefined;
   #callsByReceiver: ReadonlyMap<Declaration, readonly Call[]> | undefined;
+  #callsByArgument: Map<Declaration, CallArgument[]> | undefined;
   /** Caches the arguments that the file's call sites pass to each parameter. */
   readonly #argumentsByParameter = new Map<Declaration, readonly Expression[]>();
   /** Caches the inferred types of declarations that have no declared type. */
@@ -261,6 +264,23 @@ export class SymbolTable {
   getCallsOn(variable: Declaration): readonly Call[] {
     this.#callsByReceiver ??= this.#indexByReceiver([...this.#callsByName.values()].flat());
     return this.#callsByReceiver.get(variable) ?? [];
+  }
+
+  /** Returns the calls that receive a variable as an argument. */
+  getCallsWith(variable: Declaration): readonly CallArgument[] {
+    this.#callsByArgument ??= this.#indexByArgument();
+    return this.#callsByArgument.get(variable) ?? [];
+  }
+
+  #indexByArgument(): Map<Declaration, CallArgument[]> {
+    const index = new Map<Declaration, CallArgument[]>();
+    for (const call of [...this.#callsByName.values()].flat())
+      for (const { value } of call.arguments) {
+        if (value.kind !== 'reference' && value.kind !== 'member') continue;
+        const [variable] = this.getDeclarations(value);
+        if (variable !== undefined) addTo(index, variable, [call, value]);
+      }
+    return index;
   }
 
   #indexByReceiver(calls: readonly Call[]): ReadonlyMap<Declaration, readonly Call[]> {

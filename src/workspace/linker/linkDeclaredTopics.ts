@@ -38,8 +38,12 @@ export function linkDeclaredTopics(
   const isReplaced = ({ name, serviceFolder }: DeclaredTopic) =>
     explicit.some((topic) => topic.name === name && topic.serviceFolder === serviceFolder);
   const topics = [...explicit, ...fallbacks.filter((topic) => !isReplaced(topic))];
+  const updated = declarations.filter(({ isNameUpdated }) => isNameUpdated);
+  const wholeUses = uses.filter(
+    (use) => !updated.some(({ path, line }) => path === use.path && line === use.line),
+  );
   const named = deduplicate(topics).flatMap((topic) =>
-    topic.name === '' ? findNames(topic, topics, uses) : topic,
+    topic.name === '' ? findNames(topic, topics, wholeUses) : topic,
   );
   return deduplicate(named).sort((a, b) => a.path.localeCompare(b.path, 'en') || a.line - b.line);
 }

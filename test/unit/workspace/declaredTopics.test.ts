@@ -417,6 +417,50 @@ func a() { entries := []kafka.ConfigEntry{}
     'cat ? -',
     'dog ? 1',
   ],
+  'a map as unknown if another function may change it': [
+    {
+      ...other('Tuning', 'class Tuning { static void tune(Map target) { target.put("segment.ms", "8"); } }'),
+      ...java(`
+      void fill(Map target) { Tuning.tune(target); }
+      void show(Map source) { log.info(source); show(source); }
+      void a() { var map = new HashMap<>(); Library.load(map); add(new NewTopic("ant", 1, 1).configs(map)); }
+      void b() { var map = new HashMap<>(); map.put("segment.ms", "7"); fill(map); add(new NewTopic("bee", 1, 1).configs(map)); }
+      void c() { var map = new HashMap<>(); map.put("segment.ms", "7"); show(map); add(new NewTopic("cat", 1, 1).configs(map)); }`),
+      'a.js': `const { Kafka } = require('kafkajs'); const topic = { topic: 'dog', numPartitions: 2 };
+      Object.assign(topic, load()); admin.createTopics({ topics: [topic] });`,
+    },
+    'ant 1 1 ?',
+    'bee 1 1 ?',
+    'cat 1 1 segment.ms,7',
+    'dog ? ? ?',
+  ],
+  'a member as unknown after any change': [
+    {
+      'a.js': `const { Kafka } = require('kafkajs');
+      const a = { topic: 'ant', numPartitions: 2 }; a.numPartitions = cores / 2;
+      const b = { topic: 'bee', numPartitions: 2 }; b.numPartitions *= 2;
+      const c = { topic: 'cat', numPartitions: 2 }; ++c.numPartitions;
+      const d = { topic: 'dog', numPartitions: 2 }; log(-d.numPartitions);
+      admin.createTopics({ topics: [a, b, c, d] });`,
+    },
+    'ant ? -',
+    'bee ? -',
+    'cat ? -',
+    'dog 2 -',
+  ],
+  'the topics of a filtered comprehension as conditional': [
+    {
+      'a.py': `from kafka.admin import NewTopic
+a = [NewTopic(name, 2, 1) for name in ["ant"] if is_enabled(name)]
+b = [NewTopic(name, 2, 1) for name in ["bee"]]`,
+    },
+    'maybe ant 2 1',
+    'bee 2 1',
+  ],
+  'a name as unknown after a change of its suffix': [
+    kotlin('fun a() { var name = "ant"\n name += "-x"\n add(NewTopic(name, 2, 1)) }'),
+    ' 2 1',
+  ],
 };
 
 function format(fact: Fact<number | object> | undefined): string {

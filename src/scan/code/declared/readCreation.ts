@@ -17,6 +17,8 @@ import { type CreationRule, fieldSetters, type TopicField } from './creationRule
 /** Texts may contain placeholders. `null` is unknown, and an absent field is not set. */
 export interface TopicTemplate {
   readonly name: string | null;
+  /** True if the name is unknown because the code updates it. Its literals are then only parts of it. */
+  readonly isNameUpdated?: boolean | undefined;
   readonly partitions?: string | null | undefined;
   readonly replicas?: string | null | undefined;
   readonly configs?: readonly ConfigTemplate[] | null | undefined;
@@ -79,9 +81,11 @@ export function readCreation(
   const templates = evaluator.enumerate((): TopicTemplate => {
     const topic = select(rule.topic)?.();
     const name = toText(topic?.kind === 'list' ? evaluator.selectElement(topic, 'names') : topic) ?? null;
-    if (!isBuilt) return { ...unknownTemplate, name };
+    const isNameUpdated = name === null && evaluator.hasReadUpdate;
+    if (!isBuilt) return { ...unknownTemplate, name, isNameUpdated };
     return {
       name,
+      isNameUpdated,
       partitions: readCount('partitions'),
       replicas: readCount('replicas'),
       configs: readConfigs(),
@@ -100,6 +104,7 @@ function mergeAlternatives(templates: readonly TopicTemplate[]): readonly TopicT
       String(previous[field]) === String(template[field]) ? template[field] : null;
     byName.set(template.name, {
       name: template.name,
+      isNameUpdated: previous.isNameUpdated || template.isNameUpdated,
       partitions: merge('partitions'),
       replicas: merge('replicas'),
       configs: merge('configs'),

@@ -19,6 +19,7 @@ import {
   simpleName,
   spreadKey,
   toPropertyName,
+  updatedValue,
 } from '../program.ts';
 import { getSettingKey } from '../settingLookups.ts';
 import { maxValues } from '../stringLiterals.ts';
@@ -48,6 +49,7 @@ import {
   joinValues,
   toText,
 } from './exactValue.ts';
+import { mayBeChangedByCall } from './mayBeChangedByCall.ts';
 import { readTopicConfigConstant } from './topicConfigConstants.ts';
 
 const maxSteps = 50_000;
@@ -57,6 +59,8 @@ export class ExactEvaluator {
   isFiltered = false;
   /** True if any run has read the tag of a Go field, which another file may assign. */
   hasReadTag = false;
+  /** True if the current run has read a variable that has an update, such as `name += suffix`. */
+  hasReadUpdate = false;
   readonly #root: ValueResolver;
   readonly #budget = new WorkBudget(maxSteps);
   readonly #openedPaths = new Set<string>();
@@ -72,6 +76,7 @@ export class ExactEvaluator {
     const results: Result[] = [];
     do {
       this.isFiltered = false;
+      this.hasReadUpdate = false;
       results.push(run());
       this.#selections.length = this.#selections.findLastIndex(({ index, count }) => index + 1 < count) + 1;
       const last = this.#selections.at(-1);
@@ -286,16 +291,19 @@ export class ExactEvaluator {
       };
     }
     const value = this.#readAssigned(assignments, first, frame);
+    if (value?.kind !== 'list' && assignments.some((other) => other.value === updatedValue)) {
+      this.hasReadUpdate = true;
+      return undefined;
+    }
     if (first.overriddenBy && frame.file.externalSymbols?.path.endsWith('.go')) this.hasReadTag = true;
     if (first.overriddenBy !== undefined && (value === undefined || toText(value) !== undefined))
       return scopes.getCalls(`${name}=`).length > 0
         ? undefined
         : { kind: 'setting', key: first.overriddenBy, fallback: () => value };
     if (mayBeReplaced(first, frame) && value?.kind === 'text' && !value.text.includes('${')) return undefined;
-    return (
-      applyChanges(value, first, offset, scopes, (expression) => this.evaluate(expression, frame)) ??
-      this.#findClass(type, frame)
-    );
+    const changed = applyChanges(value, first, offset, scopes, (change) => this.evaluate(change, frame));
+    if (mayBeChangedByCall(changed, first, offset, frame, this.enter.bind(this))) return undefined;
+    return changed ?? this.#findClass(type, frame);
   }
 
   #readAssigned(assignments: readonly Declaration[], variable: Declaration, frame: Frame): ExactValue {
@@ -382,7 +390,7 @@ export class ExactEvaluator {
       return isSetting ? this.#readVariable([selected], frame) : this.evaluate(selected?.value, frame);
     }
     const result = evaluateLibraryCall(call, receiver, (argument) => this.evaluate(argument, caller));
-    this.isFiltered ||= filterCall.test(name);
+    this.isFiltered ||= call.isFiltered === true || filterCall.test(name);
     if (result !== undefined) return result;
     const [argument, ...others] = call.arguments;
     if (argument === undefined) return this.readMember(receiver, toPropertyName(name));

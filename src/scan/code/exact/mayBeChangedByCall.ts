@@ -1,0 +1,42 @@
+/** Detects a list or map that changes in a function to which it is passed, as in `fill(configs)`. */
+import { type Call, type Declaration, expressionText, simpleName } from '../program.ts';
+import { findArgument, type SymbolTable } from '../symbolTable.ts';
+import { untrackedChange } from './applyChanges.ts';
+import type { ExactValue, Frame } from './exactValue.ts';
+
+const changesFirstArgument = /^(?:Object\.assign|Collections\.addAll|maps\.Copy|delete)$/;
+
+/** Other library functions are assumed to change a collection only if it would otherwise be empty. */
+export function mayBeChangedByCall(
+  value: ExactValue,
+  variable: Declaration,
+  readOffset: number,
+  readFrame: Frame,
+  enter: (call: Call, caller: Frame) => { readonly functions: readonly Declaration[]; readonly frame: Frame },
+): boolean {
+  if (value?.kind !== 'list' && value?.kind !== 'map') return false;
+  const isEmpty = (value.kind === 'list' ? value.items : value.entries).length === 0;
+  // The loop also visits the parameters that it adds, once each.
+  const aliases = new Map([[variable, readFrame]]);
+  for (const [alias, caller] of aliases) {
+    if (alias !== variable && isChanged(alias, caller.file.scopes)) return true;
+    for (const [call, argument] of caller.file.scopes.getCallsWith(alias)) {
+      if (alias === variable && argument.offset === readOffset) continue;
+      const { callee, arguments: args } = call;
+      if (isEmpty) return true;
+      if (args[0]?.value === argument && changesFirstArgument.test(expressionText(callee))) return true;
+      // The earlier links of a chain may read the same variable.
+      if (callee.kind === 'member' && callee.object.kind === 'call') continue;
+      const { functions, frame } = enter(call, caller);
+      for (const parameter of frame.file.scopes.getParameters(functions[0]?.name ?? ''))
+        if (findArgument(parameter, args) === argument) aliases.set(parameter, frame);
+    }
+  }
+  return false;
+}
+
+function isChanged(parameter: Declaration, scopes: SymbolTable): boolean {
+  if (scopes.getInsertions(parameter).length > 0) return true;
+  const methods = scopes.getCallsOn(parameter).map(({ callee }) => simpleName(callee) ?? '');
+  return methods.some((name) => name.endsWith('=') || untrackedChange.test(name));
+}
