@@ -35,6 +35,8 @@ export function toRowType(schema: TopicEncoder): RowType {
   return { name: schema.name ?? schemaKindNames[schema.kind], fields: schema.fieldsAt([]) };
 }
 
-function formatPayloadType({ type, anyOf = [] }: PayloadSchema): string {
+function formatPayloadType({ type, format, anyOf = [] }: PayloadSchema): string {
+  // Unlike a plain string, a date or a UUID cannot be empty.
+  if (type === 'string' && format !== undefined) return `string (${format})`;
   return type ?? anyOf.map(formatPayloadType).join(' | ');
 }

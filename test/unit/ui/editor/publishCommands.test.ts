@@ -17,7 +17,10 @@ const loan: DeclaredPayload = {
   site: { path: 'Desk.java', line: 0 },
   typeName: 'Loan',
   declaration: undefined,
-  value: { type: 'object', properties: { isbn: { type: 'string' } } },
+  value: {
+    type: 'object',
+    properties: { isbn: { type: 'string' }, due: { type: 'string', format: 'date' } },
+  },
   gaps: [],
   key: undefined,
   headers: [],
@@ -72,6 +75,11 @@ describe('publishing from the editor to a topic with a schema', () => {
   it('gives CSV rows the types of the schema, or else of the code', async () => {
     assert.deepEqual(await publish('id\n001', 'Publish'), [encodedOrder]);
     assert.deepEqual(await publish('isbn\n978', 'Publish', 'loans'), [Buffer.from('{"isbn":"978"}')]);
+  });
+
+  it('omits an empty CSV cell if the code declares a format, such as a date', async () => {
+    const values = await publish('isbn,due\n978,\n,20260301', 'Publish', 'loans');
+    assert.deepEqual(values.map(String), ['{"isbn":"978"}', '{"isbn":"","due":"20260301"}']);
   });
 
   it('sends nothing from a file that does not match, and offers to publish it without encoding', async () => {
