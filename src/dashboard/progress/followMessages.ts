@@ -84,7 +84,11 @@ export function describeCopy(
   const { offset, partition, link } = copy;
   const target = link.topic + describeInference(link, l10n);
   const sentence = l10n.t('Offset {0} of partition {1} was forwarded to {2}.', offset, partition, target);
-  return link.reason === undefined ? sentence : `${sentence} ${link.reason}`;
+  const latest = link.reason === undefined ? sentence : `${sentence} ${link.reason}`;
+  // The samples can repeat a message, and they cover only a part of a large send.
+  const count = new Set(copies.map((message) => `${message.partition}:${message.offset}`)).size;
+  if (count === 1) return latest;
+  return `${l10n.t('At least {0} messages were forwarded.', count)} ${latest}`;
 }
 
 /** Returns true if the group is past the messages. */

@@ -206,6 +206,24 @@ describe('SendTracker with the history of an Eddy cluster', () => {
     assert.equal((await progressAt(2))[0], 'retried');
   });
 
+  it('counts each forwarded message of a send once', async () => {
+    const link = {
+      topic: 'dlt',
+      partition: 0,
+      offset: 0,
+      kind: 'deadLetter',
+      group: 'stock',
+      reason: 'No stock',
+    } as const;
+    tracker.add('send', { ...messages, partitions: [{ partition: 0, first: 2, last: 5 }] });
+    recorded = new Map([[5, { deadLetters: [link, { ...link, offset: 1 }] }]]);
+    await progressAt(1);
+    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /^Offset 5 /);
+    recorded.set(4, { deadLetters: [link] });
+    await progressAt(2);
+    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /^At least 2 messages were forwarded\. Offset/);
+  });
+
   it('reports a dead letter, and attributes it only to the group that it names', async () => {
     const link = {
       topic: 'orders-dlt',
