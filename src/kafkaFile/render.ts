@@ -16,11 +16,21 @@ export function renderRecord(
   now: number,
   functions?: TemplateFunctions,
 ): ValueOrProblem<FileRecord> {
-  const text = renderText(plan, (template) => {
+  const text = renderSeededText(plan, seed, now, functions);
+  return 'problem' in text ? text : encodeRecord(plan, text.value);
+}
+
+/** Returns the texts that `renderRecord` encodes. */
+export function renderSeededText(
+  plan: ProducerPlan,
+  seed: number,
+  now: number,
+  functions?: TemplateFunctions,
+): ValueOrProblem<MessageText> {
+  return renderText(plan, (template) => {
     functions?.seed(seed);
     return tryRendering(() => renderTemplate(template, now, functions));
   });
-  return 'problem' in text ? text : encodeRecord(plan, text.value);
 }
 
 export function renderText(

@@ -110,7 +110,7 @@ function renderAcksPicker({ acks }: Draft): TemplateResult {
 }
 
 /** Returns a hint about the risk of low acks, or about the partitions that the copies will go to. */
-function getOptionHint({ draft }: FormInput): string {
+function getOptionHint({ draft, draftInfo }: FormInput): string {
   if (draft.acks === '0')
     return l10n.t(
       'acks=0: the broker sends no response, so delivery is not confirmed and the offset is unknown.',
@@ -121,6 +121,7 @@ function getOptionHint({ draft }: FormInput): string {
   if (draft.partition !== null) {
     return l10n.t('All messages go to partition {0}, regardless of the key.', draft.partition);
   }
+  if (draftInfo?.topic === draft.topic && draftInfo.partitions === 1) return '';
   if (draft.key === '' && draft.keyFormat !== emptyFormat) {
     return l10n.t(
       'Without a key, copies go to all partitions in turn. A Java producer sends each batch to one partition.',

@@ -34,6 +34,7 @@ export function inspectDraft(input: DraftInfoInput): DraftInfo {
   const newTopic = limitToCluster(cluster, defaults);
   const partitions = topic?.partitions.length ?? newTopic.partitions;
   const bytes = name !== '' && partitions > 0 ? literalKey({ key, keyFormat }) : undefined;
+  const onlyPartition = isTemplate(key) && partitions === 1 ? 0 : null;
   return {
     topic: name,
     key,
@@ -41,8 +42,8 @@ export function inspectDraft(input: DraftInfoInput): DraftInfo {
     exists: topic !== undefined,
     partitions,
     replicas: topic?.partitions[0]?.replicas.length ?? newTopic.replicas,
-    keyPartition: bytes === undefined ? null : partitionForKey(bytes, partitions),
-    keyVaries: isTemplate(key),
+    keyPartition: bytes === undefined ? onlyPartition : partitionForKey(bytes, partitions),
+    keyVaries: isTemplate(key) && onlyPartition === null,
     nameProblem: name === '' ? null : rules.check(name, existing),
     creationError:
       name === '' || topic !== undefined ? null : (rules.validateCreation(name, existing) ?? null),

@@ -110,7 +110,7 @@ export interface DraftInfo {
   readonly replicas: number;
   /** The partition that the key maps to. null if there is no key or topic, or if the key varies. */
   readonly keyPartition: number | null;
-  /** True if the key is a template, so that each copy gets a different key. */
+  /** True if the key is a template, and each copy can go to a different partition. */
   readonly keyVaries: boolean;
   readonly nameProblem: TopicNameProblem | null;
   /** The localized reason why this topic may not be created. null if it may be created or already exists. */
@@ -147,7 +147,7 @@ export interface PublishResult {
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly topic: string;
-  /** The truncated key, or an empty string if there is none. */
+  /** The truncated key of the first message, or an empty string if there is none. */
   readonly key: string;
   readonly tombstone: boolean;
   readonly copies: number;

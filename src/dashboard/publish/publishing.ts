@@ -7,7 +7,7 @@ import type { SentRecord } from '../../client/model.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
 import type { ProducerPlan } from '../../kafkaFile/plan.ts';
 import { emptyFormat } from '../../kafkaFile/producerText.ts';
-import { renderRecord } from '../../kafkaFile/render.ts';
+import { encodeRecord, renderSeededText } from '../../kafkaFile/render.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { RecordToSend } from '../../messages/message.ts';
@@ -60,8 +60,9 @@ export async function publish(
       if (count < draft.copies) options.onProgress(count);
     },
   });
+  let firstKey: string | undefined;
   try {
-    await publisher.send(renderCopies(options));
+    await publisher.send(renderCopies(options, (key) => (firstKey ??= key)));
   } catch (thrown) {
     if (!(thrown instanceof RenderError)) throw thrown;
     if (sent.length === 0) return { problem: thrown.problem };
@@ -78,7 +79,7 @@ export async function publish(
       id: options.id,
       at: startMs,
       topic: draft.topic,
-      key: draft.keyFormat === emptyFormat ? '""' : draft.key.slice(0, maxKeyLength),
+      key: draft.keyFormat === emptyFormat ? '""' : (firstKey ?? draft.key).slice(0, maxKeyLength),
       tombstone: draft.tombstone,
       copies: draft.copies,
       partitions: toOffsetRanges(sent),
@@ -97,18 +98,24 @@ export async function publish(
  * Renders the copies lazily. Copies without a key or partition are distributed round-robin. A normal producer
  * would send a whole batch to one partition, which the user could mistake for a bug.
  */
-export function* renderCopies({
-  draft,
-  plan,
-  functions,
-  partitions,
-  seed,
-  now,
-}: Omit<PublishOptions, 'id' | 'signal' | 'onProgress' | 'problemText'>): Generator<RecordToSend> {
+export function* renderCopies(
+  {
+    draft,
+    plan,
+    functions,
+    partitions,
+    seed,
+    now,
+  }: Omit<PublishOptions, 'id' | 'signal' | 'onProgress' | 'problemText'>,
+  onKey?: (text: string) => void,
+): Generator<RecordToSend> {
   const isRoundRobin =
     plan.partition === undefined && plan.key === undefined && draft.copies > 1 && partitions > 0;
   for (let index = 0; index < draft.copies; index++) {
-    const rendered = renderRecord(plan, seed(), now(), functions);
+    const text = renderSeededText(plan, seed(), now(), functions);
+    if ('problem' in text) throw new RenderError(text.problem);
+    onKey?.(text.value.key ?? '');
+    const rendered = encodeRecord(plan, text.value);
     if ('problem' in rendered) throw new RenderError(rendered.problem);
     yield isRoundRobin ? { ...rendered.value, partition: index % partitions } : rendered.value;
   }

@@ -293,6 +293,14 @@ describe('DashboardSession', () => {
     );
   });
 
+  it('maps a key with a template to the only partition of a topic', async () => {
+    cluster.topics.set('single', [0]);
+    await openPage();
+    await send({ type: 'inspect', topic: 'single', key: '{{number.int}}', keyFormat: '' });
+    const { keyVaries, keyPartition } = last('draftInfo').info;
+    assert.deepEqual({ keyVaries, keyPartition }, { keyVaries: false, keyPartition: 0 });
+  });
+
   it('creates a topic unless the naming rules reject it', async () => {
     await openPage();
     creationError = 'The team says no.';

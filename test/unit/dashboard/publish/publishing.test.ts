@@ -150,6 +150,13 @@ describe('templates', () => {
     assert.equal(first?.timestamp, 7);
   });
 
+  it('reports the key that was sent instead of its template', async () => {
+    const broker = new FakeBroker();
+    const { key } = await send(broker, { key: '{{number.int(256)}}', keyFormat: 'short' });
+    assert.deepEqual(broker.batches[0]?.[0]?.key, Buffer.from([1, 2]));
+    assert.equal(key, '258');
+  });
+
   it('stops at a copy that fails to encode and reports what was sent', async () => {
     const sent = await send(new FakeBroker(), {
       value: '{{number.int(32000)}}',
