@@ -7,7 +7,7 @@ import { isViolation } from './policy.ts';
 import { findPlaceholder } from './validity.ts';
 
 /** The index of each topic list. It is undefined after the first check, for which a scan is cheaper. */
-const indexes = new WeakMap<readonly string[], NameIndex | undefined>();
+const indexes = new WeakMap<readonly string[], { readonly length: number; index?: NameIndex }>();
 
 /** Names in the baseline are exempt from the convention. They existed when the convention was adopted. */
 export function checkNewName(
@@ -23,17 +23,17 @@ export function checkNewName(
 
 /** Returns the topics to compare with. The tree checks a thousand names against the same list. */
 function findCandidates(name: string, topics: readonly string[]): readonly string[] {
-  if (!indexes.has(topics)) {
-    indexes.set(topics, undefined);
+  const cached = indexes.get(topics);
+  // A caller that creates several topics appends each one to its list.
+  if (cached?.length !== topics.length) {
+    indexes.set(topics, { length: topics.length });
     return topics;
   }
-  let index = indexes.get(topics);
-  if (index === undefined) {
-    index = new NameIndex();
-    for (const topic of topics) index.add(topic);
-    indexes.set(topics, index);
+  if (cached.index === undefined) {
+    cached.index = new NameIndex();
+    for (const topic of topics) cached.index.add(topic);
   }
-  return index.findRelated(name);
+  return cached.index.findRelated(name);
 }
 
 /** Keeps only the findings for which Kafka itself rejects a name. */
