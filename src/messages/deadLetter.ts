@@ -7,7 +7,7 @@ import { asBuffer, decodeUtf8 } from './bytes.ts';
 import { headerText } from './decoded.ts';
 import { decodeHeaders } from './formats/headers.ts';
 import type { MessageToSend, ReceivedRecord, RecordHeader } from './message.ts';
-import { originalTopicHeaders } from './readFailure.ts';
+import { originalTopicHeaders, readFailureOrigin } from './readFailure.ts';
 
 interface DeadLetter {
   /** The topic that the message is in now. */
@@ -47,6 +47,9 @@ export function findOriginalTopic({
 export function isDeadLetterOf(letter: DeadLetter, record: ReceivedRecord): boolean {
   if ((findOriginalTopic(letter) ?? record.topic) !== record.topic) return false;
   const { headers, value } = letter;
+  // A message that was sent back and failed again has a later position too.
+  const latest = readFailureOrigin(letter.topic, headers);
+  if (latest?.partition === record.partition && latest.offset === record.offset) return true;
   const decoded = { headers: decodeHeaders(headers) };
   const [partition, offset] = ['partition', 'offset'].map((suffix) => {
     const index = headers.findIndex(({ key }) => errorHeaders.test(key) && key.endsWith(suffix));

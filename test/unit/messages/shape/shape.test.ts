@@ -305,6 +305,14 @@ describe('a topic with several types', () => {
       assert.equal(readExample(await load([...events, letter])).glaze, 'ash', letter.topic);
   });
 
+  it('does not copy a message that was sent back and failed again', async () => {
+    const headers = ['0', '3']
+      .flatMap((offset) => Object.entries({ topic: 'pots', partition: '0', offset }))
+      .map(([name, value]) => ({ key: `kafka_dlt-original-${name}`, value: Buffer.from(value) }));
+    const letter = { ...record(0, { topic: 'pots.DLT' }), headers };
+    assert.equal(readExample(await load([...events, letter])).glaze, 'ash');
+  });
+
   it('marks a type that has only failed messages, and suggests another type', async () => {
     const shape = await tryLoad(events.slice(0, 3), withProgress({ redeliveries: [{ offset: 2 }] }));
     assert.deepEqual(
