@@ -71,7 +71,9 @@ export class TopicSearch {
   get isPartial(): boolean {
     const { from, partitions } = this.options.query;
     const isNarrowed = from.kind === 'time' || from.kind === 'offset' || partitions !== null;
-    return isNarrowed || !this.#listsAllMatches || this.#state.errors.length > 0;
+    const { errors, unstableCount } = this.#state;
+    const hasUnsearched = errors.length > 0 || unstableCount > 0 || this.options.topics.omitted > 0;
+    return isNarrowed || hasUnsearched || !this.#listsAllMatches;
   }
 
   get #listsAllMatches(): boolean {

@@ -21,6 +21,7 @@ import { noDialogs, traceDialogs } from './recordFixtures.ts';
 export class MessagesPage {
   readonly cluster = new FakeCluster();
   readonly session: MessagesSession;
+  readonly sendBackDialogs = { ...noDialogs };
   readonly copied: string[] = [];
   /** The text of all exports. */
   exported = '';
@@ -62,7 +63,7 @@ export class MessagesPage {
         close: async () => undefined,
         ...this.exportOptions,
       }),
-      sendBackDialogs: noDialogs,
+      sendBackDialogs: this.sendBackDialogs,
       traceDialogs,
       live: { snapshot: this.#snapshot },
       control: () => this.control as ClusterControl | undefined,

@@ -111,6 +111,25 @@ describe('the search of the Messages view', () => {
     assert.deepEqual(getState().search?.errors, ['orders-0: LEADER_NOT_AVAILABLE']);
   });
 
+  it('warns before Send Back if it has omitted messages or topics', async () => {
+    const warnings: boolean[] = [];
+    page.sendBackDialogs.checkWritable = () => true;
+    page.sendBackDialogs.confirmSendBack = async ({ isPartial }) => void warnings.push(isPartial);
+    const sendMatches = async (): Promise<void> => {
+      await search(text('order-12'));
+      await page.send({ type: 'sendBack', position: null });
+    };
+    await page.createTopics(...Array.from({ length: 50 }, (_, index) => `shop-${index}`));
+    await page.cluster.add([record(12, { headers: { 'dead-letter-topic': 'shop-0' } }), record(13)]);
+    await sendMatches();
+    page.cluster.firstOpenOffsets.set(0, 13);
+    await sendMatches();
+    page.cluster.firstOpenOffsets.clear();
+    await page.read('*', { kind: 'latest' });
+    await sendMatches();
+    assert.deepEqual(warnings, [false, true, true]);
+  });
+
   it('includes aborted messages only if the view shows them', async () => {
     await page.cluster.add([record(12, { transaction: { outcome: 'aborted' } })]);
     await search(text('order-12'));
