@@ -24,6 +24,15 @@ export interface ProxyOptions {
 /** Leaves time for a direct connection within the 10 s of a token request. */
 const defaultTimeoutMs = 4_000;
 const localHosts = 'localhost,127.0.0.1,::1';
+/** Some servers accept only certain client addresses. */
+const forbidden = 403;
+/** A proxy that inspects TLS accepts every tunnel, and reports an unreachable host inside it. */
+const gatewayErrors = [502, 503, 504];
+
+interface DirectRoute {
+  /** The fingerprint of the server's certificate. Absent if that certificate is not trusted yet. */
+  readonly fingerprint?: string;
+}
 
 export function installProxyAgent(options: ProxyOptions): void {
   // With NODE_USE_ENV_PROXY, Node's own agent already uses the proxy.
@@ -36,7 +45,7 @@ class ProxyAgent extends https.Agent {
   /** The targets that only a direct connection has reached. They skip the proxy until a connection fails. */
   readonly #directTargets = new Set<string>();
   /** Each target is probed once, because a firewall can make the probe wait for its timeout. */
-  readonly #directProbes = new Map<string, Promise<boolean>>();
+  readonly #directProbes = new Map<string, Promise<DirectRoute | undefined>>();
   readonly #warnedTargets = new Set<string>();
 
   constructor(settings: ProxyOptions) {
@@ -72,11 +81,12 @@ class ProxyAgent extends https.Agent {
       return connectDirectly();
     }
     try {
-      const socket: ProxiedSocket = await completeHandshake(
+      const socket: ProxiedSocket & TLSSocket = await completeHandshake(
         connect({ ...options, socket: tunnel }),
         timeoutMs,
       );
-      socket.findDirectAgent = () => this.#findDirectAgent(target, options, timeoutMs);
+      const fingerprint = socket.getPeerCertificate().fingerprint256;
+      socket.findDirectAgent = (status) => this.#findDirectAgent(target, options, status, fingerprint);
       return socket;
     } catch (error) {
       tunnel.destroy();
@@ -93,12 +103,18 @@ class ProxyAgent extends https.Agent {
   async #findDirectAgent(
     target: string,
     options: ConnectionOptions,
-    timeoutMs: number,
+    status: number,
+    proxiedFingerprint: string,
   ): Promise<https.Agent | undefined> {
-    const probe = this.#directProbes.get(target) ?? hasDirectRoute(options, timeoutMs);
+    if (status !== forbidden && !gatewayErrors.includes(status)) return undefined;
+    const { timeoutMs = defaultTimeoutMs } = this.#settings;
+    const probe = this.#directProbes.get(target) ?? findDirectRoute(options, timeoutMs);
     this.#directProbes.set(target, probe);
-    if (!(await probe)) return undefined;
-    this.#warn(target, new Error('HTTP 403'));
+    const route = await probe;
+    if (route === undefined) return undefined;
+    const isFromServer = route.fingerprint === proxiedFingerprint;
+    if (isFromServer && status !== forbidden) return undefined;
+    this.#warn(target, new Error(`HTTP ${status}`));
     return new https.Agent();
   }
 
@@ -112,12 +128,17 @@ class ProxyAgent extends https.Agent {
   }
 }
 
-async function hasDirectRoute(options: ConnectionOptions, timeoutMs: number): Promise<boolean> {
+async function findDirectRoute(
+  options: ConnectionOptions,
+  timeoutMs: number,
+): Promise<DirectRoute | undefined> {
   try {
-    (await completeHandshake(connect(options), timeoutMs)).destroy();
-    return true;
+    const socket = await completeHandshake(connect(options), timeoutMs);
+    const fingerprint = socket.getPeerCertificate().fingerprint256;
+    socket.destroy();
+    return { fingerprint };
   } catch (error) {
-    return mayLackAuthority(error);
+    return mayLackAuthority(error) ? {} : undefined;
   }
 }
 

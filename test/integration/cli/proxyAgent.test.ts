@@ -122,6 +122,28 @@ describe('a registry behind a proxy', () => {
       assert.equal(warnings.length, Number(hasDirectRoute));
     });
 
+  for (const status of [502, 503, 504])
+    it(`is reached directly if a trusted proxy inspects TLS and responds with ${status}`, async () => {
+      const { port, access } = await startRegistry();
+      const identity = (await startRegistry()).access;
+      const inspecting = https.createServer(identity, (_, response) => response.writeHead(status).end());
+      const { warnings } = await startProxy(await listen(inspecting));
+      const profile = { url: `https://${host}:${port}`, tls: { ...access, ca: access.ca + identity.ca } };
+      assert.equal((await sendRegistryRequest(profile, 'GET', '/subjects')).text, '[]');
+      assert.match(warnings.join(), new RegExp(`HTTP ${status}`));
+    });
+
+  it('reports its own 503 without a warning about the proxy', async () => {
+    const { server, port, read } = await startRegistry();
+    let count = 0;
+    server
+      .removeAllListeners('request')
+      .on('request', (_, response) => response.writeHead(503).end(`${++count}`));
+    const { warnings } = await startProxy(port);
+    assert.deepEqual([await read(), await read()], ['1', '2']);
+    assert.deepEqual(warnings, []);
+  });
+
   it('reports an untrusted certificate if there is no direct route', async () => {
     const { server, read } = await startRegistry();
     await startProxy((await startRegistry('proxy')).port);
