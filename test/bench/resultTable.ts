@@ -24,7 +24,9 @@ export function printGrowthRow(
   tenfold: number,
   unit: (value: number) => string = milliseconds,
 ): void {
-  printRow(label, unit(base), unit(tenfold), `${(tenfold / base).toFixed(1)} times`);
+  // CPU time advances in steps of the kernel's clock, so a short run can take 0 ms.
+  const growth = base === 0 ? 'unknown' : `${(tenfold / base).toFixed(1)} times`;
+  printRow(label, unit(base), unit(tenfold), growth);
 }
 
 export function milliseconds(value: number): string {
