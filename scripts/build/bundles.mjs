@@ -77,7 +77,7 @@ export const builds = {
   worker: {
     ...node,
     entryPoints: { worker: 'src/server/workerLauncher.ts', workerMain: 'src/server/worker.ts' },
-    plugins: [lazyBundles('schemas'), lazyModules(...rareModules), sharedLibraries()],
+    plugins: [lazyBundles('schemas'), lazyModules(...rareModules), sharedLibraries(), asciiOutput()],
   },
   schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
   javaStores: { ...node, entryPoints: { javaStores: 'src/connection/keyStore/javaStores.ts' } },
