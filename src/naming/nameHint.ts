@@ -18,5 +18,7 @@ export function mayBeOnlyUse(hint: NameHint, topic: string): boolean {
 }
 
 export function hasDeadLetterWord(text: string): boolean {
+  // Splitting into words is slow, and most names cannot match.
+  if (!/dl[qt]|dead|retry/i.test(text)) return false;
   return /\b(?:dlq|dlt|dead ?letters?|retry)\b/i.test(joinWords(text, ' '));
 }

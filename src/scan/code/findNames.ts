@@ -179,7 +179,8 @@ function findContradictedSinks(
 function withNameHint(site: TopicSite, values: ValueResolver): TopicSite {
   const { use, value } = site;
   if (use?.role === undefined || use.isChannel || use.certainty !== undefined) return site;
-  return { ...site, use: { ...use, nameHint: findNameHint(value, values) } };
+  const nameHint = findNameHint(value, values);
+  return nameHint === undefined ? site : { ...site, use: { ...use, nameHint } };
 }
 
 function findSqlSites({ sqlTopicNames = [] }: Program): readonly TopicSite[] {

@@ -39,6 +39,8 @@ const nestOptions = / consumer$/;
 export class ServiceIdLinker {
   readonly #sources: IdSources;
   readonly #resolved = new Map<Declaration, readonly Id[]>();
+  /** The results of `#get`, because all listeners and publishers look up the same keys. */
+  readonly #settingIds = new Map<string, Id | undefined>();
 
   constructor(sources: IdSources) {
     this.#sources = sources;
@@ -207,6 +209,12 @@ export class ServiceIdLinker {
 
   /** Returns the first of the settings that a file of the project sets. */
   #get(...keys: readonly string[]): Id | undefined {
+    const cacheKey = keys.join();
+    if (!this.#settingIds.has(cacheKey)) this.#settingIds.set(cacheKey, this.#readSetting(keys));
+    return this.#settingIds.get(cacheKey);
+  }
+
+  #readSetting(keys: readonly string[]): Id | undefined {
     const { settings } = this.#sources;
     const key = keys.find((candidate) => settings.find(candidate) !== undefined);
     return key === undefined

@@ -4,6 +4,7 @@
  */
 import { LineIndex } from '../../../base/lineIndex.ts';
 import { addTo } from '../../../base/multimap.ts';
+import { partitionPoint } from '../../../base/partitionPoint.ts';
 import { isTestPath } from '../../../base/projectPaths.ts';
 import { type CodeValue, readCodeValue } from '../codeValue.ts';
 import type { OpenFile } from '../crossFileResolver.ts';
@@ -43,6 +44,7 @@ export interface ProgramIds {
 
 const maxSites = 200;
 const maxReachedExpressions = 200;
+const clientAnnotation = /(?:KafkaListener|Incoming|Channel)$/;
 
 /** @param topicSites the sites of topics, and those that supply the ID sinks of other files */
 export function findIds(
@@ -75,7 +77,9 @@ export function findIds(
   });
   const nodes = new Map<number, Expression[]>();
   for (const node of [...program.calls, ...program.structs]) addTo(nodes, node.offset, node);
-  const annotations = program.calls.filter(({ form }) => form === 'annotation');
+  const annotations = program.calls
+    .filter(({ form, callee }) => form === 'annotation' && clientAnnotation.test(expressionText(callee)))
+    .sort((a, b) => a.offset - b.offset);
   const isStreams = program.imports.some(({ module }) => /kafka\.streams|Streamiz/.test(module));
   const useOffsets = new Set(topicSites.flatMap(({ use }) => (use?.role === undefined ? [] : use.offset)));
   const clients = [...useOffsets].map((offset): ClientUse => {
@@ -87,10 +91,7 @@ export function findIds(
     if (isStreams && isCall(/^(?:stream|table|addSource)$/i)) return { line, framework: 'streams' };
     const annotation =
       isCall(/^(?:KafkaListener|TopicPartition|Incoming|Channel)$/) &&
-      annotations.findLast(
-        (call) =>
-          call.offset <= offset && /(?:KafkaListener|Incoming|Channel)$/.test(expressionText(call.callee)),
-      );
+      annotations[partitionPoint(annotations, (call) => call.offset <= offset) - 1];
     if (annotation) return { line, ...readAnnotation(annotation, file) };
     return { line, offsets: sites.length === 0 ? [] : findReachedOffsets(roots, file) };
   });
