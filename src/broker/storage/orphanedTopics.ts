@@ -25,6 +25,8 @@ interface OrphanedTopic {
   readonly partitions: Map<number, OrphanedPartition>;
 }
 
+const unlimitedRetention = ['retention.ms', 'retention.bytes'].map((name) => ({ name, value: '-1' }));
+
 /** Returns the names of the restored topics. */
 export function restoreOrphanedTopics(
   disks: ReadonlyMap<number, Disk>,
@@ -111,7 +113,7 @@ function registerTopic({ id, name, partitions }: OrphanedTopic, image: MetadataI
     };
     image.replay({ type: 'Partition', value }, offset);
   }
-  const configs = name === offsetsTopicName ? offsetsTopicConfigs : [{ name: 'retention.ms', value: '-1' }];
+  const configs = name === offsetsTopicName ? offsetsTopicConfigs : unlimitedRetention;
   for (const config of configs) {
     const value = { resourceType: topicResource, resourceName: name, ...config };
     image.replay({ type: 'Config', value }, offset);

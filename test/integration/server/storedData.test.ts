@@ -87,7 +87,10 @@ describe('stored data', () => {
     const cluster = await start();
     assert.deepEqual(await cluster.wire.read(orders.name), expectedOrders);
     assert.equal(await cluster.wire.committed(groupId, orders.name), committed);
-    assert.deepEqual(await cluster.wire.configs(orders.name), { 'retention.ms': '-1' });
+    assert.deepEqual(await cluster.wire.configs(orders.name), {
+      'retention.ms': '-1',
+      'retention.bytes': '-1',
+    });
     assert.match(
       recoveryReports(cluster).join(),
       /the metadata was damaged on all brokers: topics restored .*orders/,
