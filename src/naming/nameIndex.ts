@@ -42,12 +42,13 @@ export class NameIndex {
   readonly #versions = new Map<string, readonly string[]>();
 
   add(name: string): void {
-    const letters = letterKey(name);
+    const spelling = normalizeSpelling(name);
+    const letters = letterKey(spelling);
     const group = this.#groups.get(letters) ?? this.#createGroup(letters);
     if (group.names.has(name)) return;
     group.names.add(name);
     if (group.hasSimilarGroup) this.#indexVariants(name);
-    addTo(this.#bySpelling, normalizeSpelling(name), name);
+    addTo(this.#bySpelling, spelling, name);
     const stem = versionStem(name);
     if (stem !== undefined) {
       const versions = this.#versions.get(stem);
@@ -57,13 +58,14 @@ export class NameIndex {
 
   /** Returns all names that may cause a finding for this one, in alphabetical order. */
   findRelated(name: string): readonly string[] {
-    const related = new Set(this.#bySpelling.get(normalizeSpelling(name)));
+    const spelling = normalizeSpelling(name);
+    const related = new Set(this.#bySpelling.get(spelling));
     for (const other of this.#versions.get(versionStem(name) ?? '') ?? []) related.add(other);
-    const letters = letterKey(name);
+    const letters = letterKey(spelling);
     if (this.#groups.get(letters)?.hasSimilarGroup ?? this.#indexSimilarGroups(deletionHashes(letters))) {
       for (const key of deletionVariants(name)) {
         for (const other of this.#byDeletionVariant.get(key) ?? [])
-          if (letterKey(other) !== letters) related.add(other);
+          if (letterKey(normalizeSpelling(other)) !== letters) related.add(other);
       }
     }
     return [...related].sort();
@@ -95,8 +97,8 @@ export class NameIndex {
 /**
  * Returns only the letters of a name. Names that differ only in digits, separators or case get the same key.
  */
-function letterKey(name: string): string {
-  return normalizeSpelling(name).replace(/[\d#]+/g, '');
+function letterKey(normalizedSpelling: string): string {
+  return normalizedSpelling.replace(/[\d#]+/g, '');
 }
 
 /**

@@ -141,6 +141,7 @@ function getParent(path: string): string {
 
 /** One scanned folder may contain another. For each key, the items of the last scan that has any remain. */
 function mergeScans<Item>(scans: readonly (readonly Item[])[], toKey: (item: Item) => string): Item[] {
+  if (scans.length === 1) return scans.flat();
   const entries = scans.flatMap((items) => {
     const itemsByKey = new Map<string, Item[]>();
     for (const item of items) addTo(itemsByKey, toKey(item), item);
