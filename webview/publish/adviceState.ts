@@ -13,7 +13,7 @@ import * as frame from '../state.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, mergeSuggestion } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
-import { formType, pickedType, switchType } from './typeEdits.ts';
+import { formType, loadTopicEdits, pickedType, switchType } from './typeEdits.ts';
 
 const checkDebounceMs = 250;
 
@@ -111,6 +111,7 @@ export function handleAdviceMessage(message: DashboardUpdate): void {
   response.value = message;
   const type = types.length > 1 ? { topic: message.topic, name: typeName } : null;
   const isOtherType = switchType(type, state.suggestedTopic.value === '');
+  if (message.topic !== state.suggestedTopic.value) loadTopicEdits(message.topic);
   // A later suggestion for the same topic replaces all fields or none, so that the IDs in the key and the
   // value stay equal.
   const isRenewable = state.editedFields.value.size === 0 || isOtherType;

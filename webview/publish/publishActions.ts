@@ -20,7 +20,7 @@ import * as state from './publishState.ts';
 import { parseDraft, parseListener } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
-import { restoreTypeEdits, saveTypeEdits } from './typeEdits.ts';
+import { leaveTopic, restoreTypeEdits, saveTypeEdits } from './typeEdits.ts';
 
 const inspectDebounceMs = 120;
 /** The content of the value field before a large value replaced it. */
@@ -237,6 +237,7 @@ function handleMessage(message: DashboardUpdate): void {
     openView('publish');
   }
   if (message.type === 'show' && message.view === 'publish' && message.topic !== undefined) {
+    if (message.listener !== undefined) leaveTopic(message.topic);
     changeDraft({ topic: message.topic });
     if (message.listener !== undefined) suggestForListener(message.topic, message.listener);
   }

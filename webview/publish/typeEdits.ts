@@ -1,4 +1,4 @@
-/** Stores the user's input for each message type, so that selecting another type loses nothing. */
+/** Stores the user's input for each topic and message type, so that selecting another one loses nothing. */
 import { signal } from '@preact/signals-core';
 import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
 import { asFields, stringOr } from '../saved.ts';
@@ -9,6 +9,7 @@ import { parseDraft } from './savedDraft.ts';
 
 interface TopicType {
   readonly topic: string;
+  /** Empty for the input of a topic that has no choice of types. */
   readonly name: string;
 }
 
@@ -40,8 +41,23 @@ export function switchType(next: TopicType | null, isRequested: boolean): boolea
   const isPicked = previous?.topic === next?.topic && isSameType(next, pickedType.value);
   if (previous !== null && (isRequested || isPicked)) storeEdits(previous);
   if (state.editedFields.value.size > 0) return false;
-  if (next !== null) loadEdits(next);
+  if (next !== null) loadEdits((edits) => isSameType(edits, next));
   return true;
+}
+
+/** Stores the input before a lens opens another topic. A large value stays, because only the form persists it. */
+export function leaveTopic(nextTopic: string): void {
+  const { topic, value } = state.draft.value;
+  if (topic === '' || topic === nextTopic || isLarge(value)) return;
+  storeEdits(formType.value?.topic === topic ? formType.value : { topic, name: '' });
+  formType.value = null;
+  state.draft.value = { ...state.draft.value, tombstone: false };
+}
+
+/** Fills an unedited form with the topic's stored input that the type picker cannot select. */
+export function loadTopicEdits(topic: string): void {
+  if (state.editedFields.value.size > 0) return;
+  loadEdits((edits) => edits.topic === topic && (edits.name === '' || formType.value === null));
 }
 
 export function saveTypeEdits(): unknown {
@@ -68,8 +84,8 @@ function storeEdits(type: TopicType): void {
   state.editedFields.value = new Set();
 }
 
-function loadEdits(type: TopicType): void {
-  const found = storedEdits.value.findLast((edits) => isSameType(edits, type));
+function loadEdits(matches: (type: TopicType) => boolean): void {
+  const found = storedEdits.value.findLast(matches);
   if (found === undefined) return;
   storedEdits.value = storedEdits.value.filter((edits) => edits !== found);
   const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers } = found.draft;

@@ -384,7 +384,7 @@ describe('dashboard actions', () => {
 
     it("fills the form for a listener, keeps typed text, and sets up only the listener's topic", () => {
       suggest('14');
-      publishing.changeDraft({ key: 'typed' });
+      publishing.changeDraft({ topic: 'parcels', key: 'typed' });
       const listener = { path: 'Parcels.java', line: 8 };
       page.receive({ type: 'show', view: 'publish', topic: 'parcels', listener });
       assert.deepEqual(page.last('suggest'), { type: 'suggest', topic: 'parcels', listener });
@@ -400,6 +400,29 @@ describe('dashboard actions', () => {
       publishing.changeDraft({ topic: 'parcel' });
       assert.equal(publishing.getSetUpStep(), undefined);
     });
+
+    for (const [name, typesBefore, typesAfter] of [
+      ['one type', [], []],
+      ['several types', ['Placed', 'Paid'], ['Placed', 'Paid']],
+      ['a new type', [], ['Placed', 'Paid']],
+      ['a removed type', ['Placed', 'Paid'], []],
+    ] as const) {
+      it(`shows the sample of another topic's lens, and restores the input of a topic with ${name}`, () => {
+        const selectLens = (topic: string, names: readonly string[] = []): string => {
+          page.receive({ type: 'show', view: 'publish', topic, listener: { path: 'Shop.java', line: 1 } });
+          const types = names.map((type) => ({ name: type, label: type }));
+          const suggestion = { ...label, types, typeName: 'Placed', fields: { value: topic } };
+          page.receive({ type: 'suggestion', topic, suggestion });
+          return draft.value.value;
+        };
+        selectLens('orders', typesBefore);
+        publishing.changeDraft({ key: 'k', value: 'typed', tombstone: true });
+        assert.deepEqual([selectLens('loans'), draft.value.key, draft.value.tombstone], ['loans', '', false]);
+        publishing.publishModel.restore(page.savedState.publish);
+        assert.deepEqual([selectLens('orders', typesAfter), draft.value.key], ['typed', 'k']);
+        assert.equal(hasEarlierEdits(), true);
+      });
+    }
 
     it("exchanges the input for another handler's lens, but not if its type disappears", () => {
       const suggestType = (typeName: string): string => {
