@@ -45,18 +45,24 @@ export async function writeRecords(
   onProgress: (done: number) => void,
   includesTopic = false,
 ): Promise<void> {
-  const writer = new ExportWriter(target, { format, sample: records, includesTopic });
+  // Optional columns are added only if a record needs them, because scripts may rely on the number of columns.
+  const writer = new ExportWriter(target, {
+    format,
+    includesTopic,
+    includesDecoded: records.some((record) => isDecoded(withoutGuesses(record))),
+    includesUncommitted: records.some(getUncommittedStatus),
+  });
   await writer.write(records, onProgress);
   await writer.end();
 }
 
 interface ExportWriterOptions {
   readonly format: ExportFormat;
-  /** The records that determine the optional columns of a CSV file. */
-  readonly sample: readonly StoredRecord[];
   readonly includesTopic: boolean;
-  /** Adds the CSV column `transaction` even if the sample does not need it. */
-  readonly includesUncommitted?: boolean;
+  /** Adds the CSV column `transaction`. */
+  readonly includesUncommitted: boolean;
+  /** Adds the CSV columns `exactKey` and `exactValue`. Without them, a row has no decoded data. */
+  readonly includesDecoded: boolean;
 }
 
 /** Writes records that arrive in several parts. */
@@ -126,17 +132,15 @@ function withTopic(layout: Layout, format: ExportFormat): Layout {
       };
 }
 
-/** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */
-function createCsvLayout({ sample, includesUncommitted }: ExportWriterOptions): Layout {
-  const [head, formatRow] = sample.some((record) => isDecoded(withoutGuesses(record)))
+function createCsvLayout({ includesDecoded, includesUncommitted }: ExportWriterOptions): Layout {
+  const [head, formatRow] = includesDecoded
     ? [decodedCsvHeader, writeDecodedCsvRow]
     : [csvHeader, writeCsvRow];
-  const hasUncommitted = includesUncommitted || sample.some(getUncommittedStatus);
   return {
-    head: `${byteOrderMark}${head}${hasUncommitted ? ',transaction' : ''}\r\n`,
+    head: `${byteOrderMark}${head}${includesUncommitted ? ',transaction' : ''}\r\n`,
     separator: '\r\n',
     foot: '\r\n',
-    formatRecord: hasUncommitted
+    formatRecord: includesUncommitted
       ? (record) => `${formatRow(record)},${getUncommittedStatus(record) ?? ''}`
       : formatRow,
   };

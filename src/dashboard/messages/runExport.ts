@@ -77,20 +77,18 @@ async function writeScope(
   const includesTopic = isTopicList(topic);
   if (scope === 'matches' && matches !== undefined) {
     const { includesUncommitted } = matches;
-    // The list can be empty, so the first matches also determine the columns of a CSV file.
-    const createWriter = (first: readonly StoredRecord[]): ExportWriter =>
-      new ExportWriter(target, { format, sample: [...shown, ...first], includesTopic, includesUncommitted });
-    let writer: ExportWriter | undefined;
+    // The CSV header is written first, and any later match can be decoded.
+    const writer = new ExportWriter(target, {
+      format,
+      includesTopic,
+      includesUncommitted,
+      includesDecoded: true,
+    });
     const { hasDeleted } = await matches.read(
-      async (records) => {
-        if (records.length === 0) return;
-        writer ??= createWriter(records);
-        await writer.write(records);
-      },
-      (fraction) => report({ kind: 'exportingMatches', count: writer?.count ?? 0, fraction }),
+      (records) => writer.write(records),
+      (fraction) => report({ kind: 'exportingMatches', count: writer.count, fraction }),
       signal,
     );
-    writer ??= createWriter([]);
     await writer.end();
     if (signal?.aborted) return { kind: 'exportCancelled', count: writer.count, file };
     return { kind: hasDeleted ? 'exportIncomplete' : 'exported', count: writer.count, file };

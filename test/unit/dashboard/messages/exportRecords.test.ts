@@ -5,7 +5,7 @@ import {
   writeRecords,
 } from '../../../../src/dashboard/messages/exportRecords.ts';
 import type { MessagesActionResult } from '../../../../src/dashboard/messages/messagesProtocol.ts';
-import { runExport } from '../../../../src/dashboard/messages/runExport.ts';
+import { type MatchSource, runExport } from '../../../../src/dashboard/messages/runExport.ts';
 import { toCsvCell, writeCsvRow } from '../../../../src/messages/csvRow.ts';
 import { record } from './recordFixtures.ts';
 
@@ -149,6 +149,26 @@ describe('record export', () => {
     await writeRecords(records, format, { write }, () => undefined);
     return text;
   }
+
+  it('writes the decoded fields of a match that follows plain matches in CSV', async () => {
+    const matches: MatchSource = {
+      includesUncommitted: false,
+      async read(write) {
+        await write([record(1)]);
+        const decoded = { value: { json: '{"total":7}', format: 'msgpack' } } as const;
+        await write([{ ...record(2, { value: new Uint8Array([0, 255]) }), decoded }]);
+        return { hasDeleted: false };
+      },
+    };
+    const chunks: string[] = [];
+    const write = async (chunk: string): Promise<void> => void chunks.push(chunk);
+    await runExport(
+      { topic: 'orders', all: [], shown: [], selected: undefined, matches },
+      async () => ({ scope: 'matches', format: 'csv', name: 'a.csv', write, close: async () => {} }),
+      () => {},
+    );
+    assert.match(chunks.join(''), /,exactValue\r\n.*,,\r\n.*""total"":7.*AP8=/);
+  });
 
   it('exports the selected scope, reports the result, and closes the file even if the disk is full', async () => {
     const results: MessagesActionResult[] = [];
