@@ -29,6 +29,8 @@ export class ConsoleLineReader {
   readonly #onWarning: (template: string, line: number) => void;
   readonly #warnings = new Set<string>();
   #headersDelimiter: string | undefined;
+  /** Set by the first line with metadata, because the consumer prints the same columns in every line. */
+  #hasKeyColumn: boolean | undefined;
 
   /** @param onWarning called once for each English template, whose placeholder is the line */
   constructor(overrides: MessageOverrides, onWarning: (template: string, line: number) => void) {
@@ -42,12 +44,13 @@ export class ConsoleLineReader {
   /** @throws {LineError} if a separator is missing */
   read(bytes: Buffer, line: number): MessageToSend {
     const { keySeparator, parsesHeaders } = this.#overrides;
-    let { rest, timestamp, partition } = this.#readMetadata(bytes.toString('latin1'));
+    let { rest, timestamp, partition } = this.#readMetadata(bytes.toString('latin1'), line);
+    const hasMetadata = rest.length < bytes.length;
     let headers: readonly RecordHeader[] = [];
     if (parsesHeaders) [headers, rest] = this.#readHeaders(rest, line);
     else if (rest.startsWith(noHeaders) || this.#seemsToHaveHeaders(rest))
       this.#warn('Line {0} seems to start with headers. To read them, add --parse-headers.', line);
-    if (keySeparator === undefined)
+    if (keySeparator === undefined || (hasMetadata && !this.#detectKeyColumn(rest, line)))
       return { timestamp, partition, headers, value: this.#toBytes(rest, line) };
     const parts = splitOnce(rest, this.#separator);
     if (parts === undefined)
@@ -56,21 +59,43 @@ export class ConsoleLineReader {
     return { timestamp, partition, headers, key, value: this.#toBytes(parts[1], line) };
   }
 
-  #readMetadata(text: string): Pick<MessageToSend, 'timestamp' | 'partition'> & { readonly rest: string } {
-    const { keySeparator, parsesHeaders } = this.#overrides;
-    const fieldCount = parsesHeaders && keySeparator !== undefined ? 3 : 2;
+  #detectKeyColumn(text: string, line: number): boolean {
+    this.#hasKeyColumn ??= text.includes(this.#separator);
+    if (!this.#hasKeyColumn)
+      this.#warn(
+        'Line {0} has no key after its metadata, so all lines with metadata are read without a key.',
+        line,
+      );
+    return this.#hasKeyColumn;
+  }
+
+  #readMetadata(
+    text: string,
+    line: number,
+  ): Pick<MessageToSend, 'timestamp' | 'partition'> & { readonly rest: string } {
     const numbers = new Map<string, number>();
     let rest = text;
     for (const [name, pattern] of metadataPatterns) {
       const match = pattern.exec(rest);
       if (match === null || !rest.startsWith(this.#separator, match[0].length)) continue;
-      const after = rest.slice(match[0].length + this.#separator.length);
-      // The match is a key or a header, such as "Partition:3".
-      if (after.split(this.#separator, fieldCount).length < fieldCount) break;
       numbers.set(name, Number(match[1] ?? -1));
-      rest = after;
+      rest = rest.slice(match[0].length + this.#separator.length);
+    }
+    // A single column such as "Partition:3" can also be the key or a header.
+    if (numbers.size === 1 && !numbers.has('timestamp') && this.#lacksColumn(rest)) {
+      this.#warn(
+        'The first column of line {0} may be metadata, but is read as a key or header. If the lines have neither, use only --null-marker null.',
+        line,
+      );
+      return { rest: text };
     }
     return { rest, timestamp: numbers.get('timestamp'), partition: numbers.get('partition') };
+  }
+
+  #lacksColumn(text: string): boolean {
+    const { keySeparator, parsesHeaders = false } = this.#overrides;
+    const columnCount = 1 + Number(parsesHeaders) + Number(keySeparator !== undefined);
+    return text.split(this.#separator, columnCount).length < columnCount;
   }
 
   #readHeaders(text: string, line: number): readonly [readonly RecordHeader[], string] {

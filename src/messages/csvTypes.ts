@@ -4,12 +4,22 @@ import { type JsonNode, parseJson, stringNode, toJsonNode } from '../schema/exac
 import type { SchemaField } from '../schema/schema.ts';
 import type { CellReader } from './csvObjects.ts';
 import { type CsvCell, type CsvTable, isPadded } from './csvText.ts';
+import type { PayloadSchema } from './shape/declaredPayload.ts';
+import { findExpectedText } from './shape/findExpectedText.ts';
 
 /** A schema, or a message type in the user's code. */
 export interface RowType {
   readonly name: string;
-  readonly fields: readonly SchemaField[];
+  readonly fields: readonly RowField[];
 }
+
+interface RowField extends SchemaField {
+  /** Undefined for the field of a schema, whose encoder validates the texts. */
+  readonly codeType?: PayloadSchema;
+}
+
+/** The declared JSON type, or a valid example if only the notation of a text differs. */
+type ExpectedCell = { readonly type: string } | { readonly example: string };
 
 /** A `time` is a number or a text. A `named` type is an object, a list, or a text such as a Timestamp. */
 type CellType = 'string' | 'number' | 'boolean' | 'time' | 'named';
@@ -35,7 +45,7 @@ export function chooseRowType({ names }: CsvTable, types: readonly RowType[]): R
 }
 
 /** Protobuf accepts both `order_id` and `orderId`. */
-function findField({ fields }: RowType, column: string): SchemaField | undefined {
+function findField({ fields }: RowType, column: string): RowField | undefined {
   return (
     fields.find(({ name }) => name === column) ??
     fields.find(({ name }) => findSimilarName(column, [name])?.isCertain)
@@ -50,7 +60,7 @@ function findField({ fields }: RowType, column: string): SchemaField | undefined
 export function createTypedCellReader(
   table: CsvTable,
   rowType: RowType | undefined,
-  onMismatch: (line: number, column: string, type: string) => void,
+  onMismatch: (line: number, column: string, expected: ExpectedCell) => void,
 ): CellReader {
   const trims = isPadded(table);
   const getText = ({ text, isQuoted }: CsvCell): string => (trims && !isQuoted ? text.trim() : text);
@@ -69,7 +79,11 @@ export function createTypedCellReader(
         return isNullable ? toJsonNode(null) : undefined;
       }
       const node = convertCell(text, type);
-      if (node === undefined) onMismatch(line, name, field?.type ?? type);
+      if (node === undefined) onMismatch(line, name, { type: field?.type ?? type });
+      else if (field?.codeType !== undefined && node.type === 'string') {
+        const example = findExpectedText(text, field.codeType);
+        if (example !== undefined) onMismatch(line, name, { example });
+      }
       return node ?? stringNode(text);
     };
   });

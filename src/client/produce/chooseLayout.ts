@@ -70,7 +70,7 @@ export function chooseLayout(sample: string | undefined, options: LayoutOptions)
   if (layout === 'valueLines') return layout;
   if (isConsumerOutput(sample)) {
     const template =
-      'These seem to be lines of the console consumer. To read their keys, add --key-separator.';
+      'These seem to be lines of the console consumer. To read their columns, add --key-separator.';
     if (!allowsText) throw new FileSyntaxError(firstItem.line, template);
     onWarning(l10n.t(template));
   }

@@ -15,10 +15,25 @@ export function* readRowValues(
 ): Generator<JsonItem> {
   const rowType = chooseRowType(table, types);
   const reported = new Set<string>();
-  const readCell = createTypedCellReader(table, rowType, (line, column, type) => {
+  const readCell = createTypedCellReader(table, rowType, (line, column, expected) => {
     if (reported.has(column)) return;
     reported.add(column);
-    onWarning(l10n.t('"{0}" in line {1} does not have the type {2}, so it stays text.', column, line, type));
+    onWarning(
+      'example' in expected
+        ? l10n.t(
+            '"{0}" in line {1} may not be valid for {2}. Use a value such as {3}.',
+            column,
+            line,
+            rowType?.name ?? '',
+            expected.example,
+          )
+        : l10n.t(
+            '"{0}" in line {1} does not have the type {2}, so it stays text.',
+            column,
+            line,
+            expected.type,
+          ),
+    );
   });
   const { line } = table.header;
   onWarning(

@@ -1,6 +1,6 @@
 /** Finds the types of CSV columns: the topic's schema, or else the message types in the code. */
 import type { RowType } from '../../messages/csvTypes.ts';
-import type { PayloadSchema, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
+import type { DeclaredPayload, PayloadSchema, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
 import { rankSources } from '../../messages/shape/listeners.ts';
 import { schemaKindNames } from '../../schema/schema.ts';
 import type { EncoderContext, TopicEncoder } from '../schemas/encoder.ts';
@@ -16,16 +16,7 @@ export function createRowTypeFinder(
     const loaded = await loadTopicEncoders(topic, await loadContext(), ['value']);
     const schema = 'encoders' in loaded ? loaded.encoders.get('value')?.schema : undefined;
     if (schema !== undefined) return [toRowType(schema)];
-    return rankSources((await findPayloads())?.payloads ?? []).map(({ typeName, value }) => ({
-      name: typeName,
-      fields: Object.entries(value?.properties ?? {}).flatMap(([field, type]) =>
-        [field, ...(type['x-aliases'] ?? [])].map((name) => ({
-          name,
-          type: formatPayloadType(type),
-          symbols: type.enum?.filter((symbol) => typeof symbol === 'string') ?? [],
-        })),
-      ),
-    }));
+    return rankSources((await findPayloads())?.payloads ?? []).map(toCodeRowType);
   };
   let found: Promise<readonly RowType[]> | undefined;
   return () => (found ??= find());
@@ -33,6 +24,20 @@ export function createRowTypeFinder(
 
 export function toRowType(schema: TopicEncoder): RowType {
   return { name: schema.name ?? schemaKindNames[schema.kind], fields: schema.fieldsAt([]) };
+}
+
+export function toCodeRowType({ typeName, value }: Pick<DeclaredPayload, 'typeName' | 'value'>): RowType {
+  return {
+    name: typeName,
+    fields: Object.entries(value?.properties ?? {}).flatMap(([field, type]) =>
+      [field, ...(type['x-aliases'] ?? [])].map((name) => ({
+        name,
+        type: formatPayloadType(type),
+        codeType: type,
+        symbols: type.enum?.filter((symbol) => typeof symbol === 'string') ?? [],
+      })),
+    ),
+  };
 }
 
 function formatPayloadType({ type, format, anyOf = [] }: PayloadSchema): string {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { parseOverrides } from '../../../../src/cli/publishOverrides.ts';
 import type { MessageReaderOptions } from '../../../../src/client/produce/messageReader.ts';
 import type { PayloadEncoders } from '../../../../src/client/produce/payloadEncoders.ts';
+import { toCodeRowType } from '../../../../src/client/produce/rowTypes.ts';
 import type { MessageOverrides } from '../../../../src/messages/messageOverrides.ts';
 import { readSchema } from '../../../../src/schema/kinds.ts';
 import type { SchemaKind } from '../../../../src/schema/schema.ts';
@@ -118,6 +119,38 @@ describe("the lines of Kafka's console tools", () => {
     }
   });
 
+  it('can have metadata without a key', async () => {
+    for (const metadata of [
+      'CreateTime:5',
+      'NO_TIMESTAMP',
+      'Partition:1\tOffset:8',
+      'CreateTime:5\tOffset:8',
+    ]) {
+      for (const overrides of [{ keySeparator: '\t' }, { nullMarker: 'null' }]) {
+        assert.deepEqual(await read(`${metadata}\tv\n${metadata}\tv\tw`, overrides), ['∅=v', '∅=v\tw']);
+        assert.deepEqual(await read(`${metadata}\th:1\tv`, { ...overrides, parsesHeaders: true }), [
+          '∅=v h:1',
+        ]);
+      }
+    }
+    const { messages, warnings } = await readInput('CreateTime:5\tPartition:1\tv', {
+      overrides: { keySeparator: '\t' },
+    });
+    assert.deepEqual([messages[0]?.timestamp, messages[0]?.partition], [5, 1]);
+    assert.match(warnings.join(), /^Line 1 has no key/);
+  });
+
+  it('need a key after the metadata if the first line has one', async () => {
+    const lines = await read('CreateTime:5\tk\tv\nCreateTime:5\tv', { keySeparator: '\t' });
+    assert.match(lines.join(), /^k=v,2 The key separator/);
+  });
+
+  it('cause a warning if a column can be metadata or a key', async () => {
+    const { warnings } = await readInput('Offset:8\tv', { overrides: { keySeparator: '\t' } });
+    assert.match(warnings.join(), /may be metadata.*--null-marker/);
+    assert.deepEqual(await read('Offset:8\tv', { nullMarker: 'null' }), ['∅=v']);
+  });
+
   it('stay whole without options, with a warning, and are never read as CSV', async () => {
     for (const text of ['CreateTime:5\tk\tv', 'h:1\tk\tv\nNO_HEADERS\tk\tv']) {
       const { messages, warnings } = await readInput(text, { fileName: 'a.txt' });
@@ -193,6 +226,27 @@ describe('CSV without a value column', () => {
     const { values, notes } = await readRows('zip,count\n10115,02\n1,many\n2,', { findRowTypes });
     assert.deepEqual(values, ['{"zip":"10115","count":2}', '{"zip":"1","count":"many"}', '{"zip":"2"}']);
     assert.match(notes, /types of Loan.\n"count" in line 3 does not have the type integer/);
+  });
+
+  it("reports the first cell of a column that the listener's type may reject", async () => {
+    const instant = { type: 'string', format: 'date-time' };
+    for (const [at, valid, invalid] of [
+      [instant, '2026-03-01T09:30:00.5+09:00', '2026-03-01 09:30'],
+      [instant, '2024-02-29T09:30:00Z', '2026-02-29T09:30:00Z'],
+      [{ anyOf: [instant, { type: 'null' }] }, '', '2026-03-01T09:30:00'],
+      [{ type: 'string', format: 'local-date-time' }, '2026-03-01T09:30', '46082.4'],
+      [{ type: 'string', format: 'local-time' }, '09:30:00', '9:30 AM'],
+      [{ type: 'string', format: 'date' }, '2026-03-01', '3/1/2026'],
+      [{ type: 'string', format: 'uuid' }, '0f8fad5b-d9cb-469f-a165-70867728950e', '7'],
+      [{ enum: ['NEW', 'PAID'] }, 'PAID', 'paid'],
+    ] as const) {
+      const findRowTypes = async () => [toCodeRowType({ typeName: 'Loan', value: { properties: { at } } })];
+      const { values, notes } = await readRows(`n,at\n1,${valid}\n2,${invalid}\n3,${invalid}`, {
+        findRowTypes,
+      });
+      assert.match(notes, /types of Loan.\n"at" in line 3 may not be valid for Loan. [^\n]+$/);
+      assert.equal(values[1], `{"n":2,"at":"${invalid}"}`);
+    }
   });
 
   const avroTypes = {
