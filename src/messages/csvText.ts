@@ -35,6 +35,8 @@ export interface CsvTable {
 
 /** The maximum number of lines that are searched for the header, not counting empty lines. */
 const maxHeaderCandidates = 20;
+/** The limit of Excel. It bounds the memory for a file that is one long line. */
+const maxColumns = 16_384;
 
 /**
  * Finds the first line that `isHeader` accepts, and detects the separator from it. Line endings must be LF or
@@ -78,6 +80,12 @@ function* validateRows(rows: Iterable<CsvRow>, names: readonly string[]): Genera
   let isHeader = true;
   for (const row of rows) {
     const { line, cells } = row;
+    if (cells.length > maxColumns)
+      throw new FileSyntaxError(
+        line,
+        'This row has more than {0} cells. Check the separators and line endings.',
+        maxColumns,
+      );
     const cellCount = countCells(row);
     if (row.isBroken)
       throw new FileSyntaxError(
@@ -85,7 +93,8 @@ function* validateRows(rows: Iterable<CsvRow>, names: readonly string[]): Genera
         'A quoted cell is not closed correctly. Write a quote inside a cell as "".',
       );
     if (isHeader) {
-      const duplicate = names.find((name, index) => name !== '' && names.indexOf(name) < index);
+      const lastColumns = new Map(names.map((name, column) => [name, column]));
+      const duplicate = names.find((name, column) => name !== '' && lastColumns.get(name) !== column);
       if (duplicate !== undefined)
         throw new FileSyntaxError(line, 'Two columns are named "{0}". Rename one of them.', duplicate);
       isHeader = false;
@@ -126,7 +135,8 @@ function* parseCsvRows(
         if (quotedEnd !== undefined) endIndex = findCellEnd(text, position, separator);
         cells.push({ text: text.slice(position, endIndex), isQuoted: false });
       }
-      isLast = text[endIndex] !== separator;
+      // `validateRows` rejects a row that is cut here.
+      isLast = text[endIndex] !== separator || cells.length > maxColumns;
       position = endIndex + (text[endIndex] === '\r' ? 2 : 1);
     }
     yield { line, cells, isBroken };

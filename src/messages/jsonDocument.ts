@@ -26,9 +26,7 @@ export function* splitJsonDocument(document: string): Generator<JsonItem> {
     const error = findJsonError(rest);
     const trailing = /after JSON at position (\d+)/.exec(error ?? '')?.[1];
     if (error !== undefined && trailing === undefined) {
-      // The error of `JSON.parse` does not always contain a position.
-      const { start: offset = 0, message = error } = parseJson(rest).problem ?? {};
-      const reason = message.replace(/^Invalid JSON: /, '');
+      const { offset, reason } = locateJsonError(rest, error);
       throw new FileSyntaxError(lines.lineAt(start + offset) + 1, 'This is not valid JSON: {0}', reason);
     }
     const json = rest.slice(0, Number(trailing ?? rest.length));
@@ -37,6 +35,20 @@ export function* splitJsonDocument(document: string): Generator<JsonItem> {
       yield { line: lines.lineAt(start + range.start) + 1, json: json.slice(range.start, range.end) };
     start += json.length;
   }
+}
+
+/** The error of `JSON.parse` does not always contain a position, and `parseJson` can reach a limit first. */
+function locateJsonError(text: string, error: string): { readonly offset: number; readonly reason: string } {
+  const { problem } = parseJson(text);
+  if (problem !== undefined && !problem.message.includes(' at most '))
+    return { offset: problem.start, reason: problem.message.replace(/^Invalid JSON: /, '') };
+  return { offset: Math.min(findErrorOffset(text, error) ?? 0, text.length - 1), reason: error };
+}
+
+function findErrorOffset(text: string, error: string): number | undefined {
+  if (error.startsWith('Unexpected end')) return text.length;
+  const position = /in JSON at position (\d+)/.exec(error)?.[1];
+  return position === undefined ? undefined : Number(position);
 }
 
 /** Yields the range of each item of a valid array, in characters. */
@@ -66,8 +78,7 @@ export function checkFirstValue(text: string): 'complete' | 'open' | 'invalid' {
   if (!/^\s*[[{]/.test(text)) return 'invalid';
   const error = findJsonError(text);
   if (error === undefined || /after JSON at position \d/.test(error)) return 'complete';
-  const position = Number(/in JSON at position (\d+)/.exec(error)?.[1]);
-  return error.startsWith('Unexpected end') || position >= text.length ? 'open' : 'invalid';
+  return (findErrorOffset(text, error) ?? 0) >= text.length ? 'open' : 'invalid';
 }
 
 export function isJson(text: string): boolean {

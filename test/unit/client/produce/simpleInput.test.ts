@@ -288,6 +288,23 @@ describe('CSV without a value column', () => {
   }
 });
 
+describe('a large file', () => {
+  it('can have as many columns as a spreadsheet, unless it is plain text', async () => {
+    const header = Array.from({ length: 16_384 }, (_, index) => `c${index}`).join();
+    assert.deepEqual(await read(header, {}, 'a.csv'), []);
+    assert.match((await read(`${header},x`, {}, 'a.csv')).join(), /^1 This row has more than 16384 cells/);
+    assert.deepEqual(await read(`${header},x,y`, {}, 'a.txt'), [`∅=${header},x,y`]);
+  });
+
+  it('reports the line of a syntax error beyond the limits of the exact parser', async () => {
+    for (const end of ['"open', '1,'])
+      assert.match(
+        (await read(`[\n${'1'.repeat(1001)},\n${end}`, {}, 'a.json')).join(),
+        /^3 This is not valid JSON/,
+      );
+  });
+});
+
 describe('the first row of a CSV file', () => {
   it('is rejected as a header if it looks like data', async () => {
     for (const text of [
