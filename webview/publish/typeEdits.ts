@@ -45,7 +45,7 @@ export function switchType(next: TopicType | null, isRequested: boolean): boolea
   return true;
 }
 
-/** Stores the input before a lens opens another topic. A large value stays, because only the form persists it. */
+/** Stores the input before a lens opens another topic. A large value stays, or a reload would lose it. */
 export function leaveTopic(nextTopic: string): void {
   const { topic, value } = state.draft.value;
   if (topic === '' || topic === nextTopic || isLarge(value)) return;

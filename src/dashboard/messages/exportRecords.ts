@@ -45,7 +45,7 @@ export async function writeRecords(
   onProgress: (done: number) => void,
   includesTopic = false,
 ): Promise<void> {
-  // Optional columns are added only if a record needs them, because scripts may rely on the number of columns.
+  // Scripts may rely on the number of columns, so an optional one is added only if a record needs it.
   const writer = new ExportWriter(target, {
     format,
     includesTopic,
