@@ -68,10 +68,12 @@ async function publish(): Promise<void> {
 async function measureOpening(): Promise<{ readonly tableMs: number; readonly pictureMs: number }> {
   await runCommand(page, 'Eddy: Open Dashboard');
   await view.getByRole('tab', { name: 'Publish' }).click();
+  await view.getByRole('tab', { name: 'Publish', selected: true }).waitFor();
   const body = await view.locator('body').elementHandle();
   await runCommand(page, 'Developer: Reload Webviews');
   while (await body?.isVisible().catch(() => false)) await sleep(100);
   return await view.getByRole('tab', { name: 'Flow' }).evaluate(async (tab: HTMLElement) => {
+    if (tab.ariaSelected === 'true') throw new Error('Flow is already open, so its time would be too short.');
     const start = performance.now();
     const waitFor = async (selector: string): Promise<number> => {
       while (document.querySelector(selector) === null) await new Promise(requestAnimationFrame);
