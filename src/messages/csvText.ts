@@ -35,8 +35,8 @@ export interface CsvTable {
 
 /** The maximum number of lines that are searched for the header, not counting empty lines. */
 const maxHeaderCandidates = 20;
-/** The limit of Excel. It bounds the memory for a file that is one long line. */
-const maxColumns = 16_384;
+/** Bounds the memory for a file that is one long line. */
+const maxColumns = 1_000_000;
 
 /**
  * Finds the first line that `isHeader` accepts, and detects the separator from it. Line endings must be LF or

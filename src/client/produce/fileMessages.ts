@@ -13,7 +13,6 @@ import {
   trimPartialCharacter,
 } from '../../messages/bytes.ts';
 import type { InputFormat } from '../../messages/inputFormat.ts';
-import { LineError } from '../../messages/lineError.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { KafkaError } from '../errors.ts';
@@ -23,8 +22,6 @@ import { Publisher } from './publisher.ts';
 import { checkLimits, type TopicLimits } from './topicLimits.ts';
 
 const chunkBytes = 64 * 1024;
-/** All messages stay in memory, and a file of short rows could exhaust the heap of the extension host. */
-const maxMessages = 5_000_000;
 
 export interface FileMessages {
   readonly messages: readonly LineMessage[];
@@ -64,13 +61,6 @@ export async function readMessages(
   })) {
     for (const message of batch) checkLimits(message, limits, false);
     messages.push(...batch);
-    const excess = messages[maxMessages];
-    if (excess !== undefined)
-      throw new LineError(
-        excess.line,
-        'The file has more than {0} million messages. Split it, or use "eddy publish".',
-        maxMessages / 1_000_000,
-      );
     await turn();
     if (signal.aborted) return undefined;
   }

@@ -289,10 +289,13 @@ describe('CSV without a value column', () => {
 });
 
 describe('a large file', () => {
-  it('can have as many columns as a spreadsheet, unless it is plain text', async () => {
-    const header = Array.from({ length: 16_384 }, (_, index) => `c${index}`).join();
+  it('can have more columns than a spreadsheet, but at most a million', async () => {
+    const header = Array.from({ length: 20_000 }, (_, index) => `c${index}`).join();
     assert.deepEqual(await read(header, {}, 'a.csv'), []);
-    assert.match((await read(`${header},x`, {}, 'a.csv')).join(), /^1 This row has more than 16384 cells/);
+    assert.match(
+      (await read(`a,b\n${'1,'.repeat(1_000_000)}1`, {}, 'a.csv')).join(),
+      /^2 This row has more than 1000000 cells/,
+    );
     assert.deepEqual(await read(`${header},x,y`, {}, 'a.txt'), [`∅=${header},x,y`]);
   });
 
