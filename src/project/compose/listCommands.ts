@@ -83,6 +83,8 @@ class ScriptReader {
   readonly #budget: ScriptBudget;
   /** True if the image or a file can set any variable. An env file can differ between machines. */
   #hasUnknownVariables: boolean;
+  /** True if the script has set variables from a command's output, which can override its defaults. */
+  #hasLoadedVariables = false;
 
   constructor(service: ComposeService, project: ProjectFolder, notes: ImportNotes, budget: ScriptBudget) {
     this.#budget = budget;
@@ -131,13 +133,16 @@ class ScriptReader {
       const previous = first.endsWith('+=(') ? (variables.get(name) ?? []) : [];
       return { success: this.assign(variables, name, [...previous, ...this.expand(rest, variables)]) };
     }
-    if (setsUnknownVariables(words)) this.#hasUnknownVariables = true;
+    const runsCommand = words.some((word) => /`|\$\((?!\()/.test(word));
+    if (setsUnknownVariables(words)) {
+      this.#hasUnknownVariables = true;
+      this.#hasLoadedVariables ||= runsCommand;
+    }
     if (first === 'xargs') return this.#readXargs(words, variables, scope);
     if (first === 'local' || first === 'declare') for (const word of rest) scope.locals.add(toName(word));
     const start = words.findIndex((word) => !assignment.test(word));
     if (start < 0 || /^(?:export|local|readonly|declare)$/.test(first)) {
       const assigned = this.#readAssignments(words, variables);
-      const runsCommand = words.some((word) => /`|\$\((?!\()/.test(word));
       return runsCommand ? this.#addCommand([unknownText], assigned, scope) : { success: assigned };
     }
     const command = this.expand(this.#allowUnsetVariable(words.slice(start)), variables);
@@ -149,8 +154,9 @@ class ScriptReader {
   }
 
   expand(words: Statement, variables: ShellVariables): Command {
+    const unset = this.#hasLoadedVariables ? [unknownText] : undefined;
     return words.flatMap((word) => {
-      const fields = expandWord(word, variables);
+      const fields = expandWord(word, { get: (name) => variables.get(name) ?? unset });
       this.spend(word.length + fields.join(' ').length);
       return fields;
     });

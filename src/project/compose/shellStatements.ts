@@ -87,12 +87,13 @@ function findPartEnd(text: string, start: number, isQuoted = false): number {
 
 /** Shell variables. A scalar is an array with one item, and `@` holds the arguments. */
 export type ShellVariables = ReadonlyMap<string, readonly string[]>;
+type VariableLookup = Pick<ShellVariables, 'get'>;
 
 /** Separates fields during expansion. */
 const fieldBreak = '\0';
 
 /** Removes the quotes from a word, replaces its variables, and splits it into fields. */
-export function expandWord(word: string, variables: ShellVariables): readonly string[] {
+export function expandWord(word: string, variables: VariableLookup): readonly string[] {
   const text = expandParts(word, variables, false);
   // An empty array has no field, even in quotes.
   return text === '' && /^["'][^@]*$/.test(word)
@@ -100,7 +101,7 @@ export function expandWord(word: string, variables: ShellVariables): readonly st
     : text.split(fieldBreak).filter((field) => field !== '');
 }
 
-function expandParts(text: string, variables: ShellVariables, isQuoted: boolean): string {
+function expandParts(text: string, variables: VariableLookup, isQuoted: boolean): string {
   const simpleReference = /\$(?:[A-Za-z_]\w*|[\d@*?#])/y;
   let result = '';
   for (let index = 0; index < text.length; ) {
@@ -118,7 +119,7 @@ function expandParts(text: string, variables: ShellVariables, isQuoted: boolean)
   return result;
 }
 
-function substitute(reference: string, variables: ShellVariables): string {
+function substitute(reference: string, variables: VariableLookup): string {
   if (/^`|^\$\(/.test(reference)) return unknownText;
   const arrayName = /^\$\{(\w+)\[[@*]\]\}$/.exec(reference)?.[1] ?? /^\$\{?(@)\}?$/.exec(reference)?.[1];
   if (arrayName !== undefined) return variables.get(arrayName)?.join(fieldBreak) ?? unknownText;
