@@ -26,7 +26,7 @@ import type { MessagesState } from './messagesProtocol.ts';
 import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './messagesRequests.ts';
 import { messagesRequest } from './messagesRequests.ts';
 import { MessagesSource } from './messagesSource.ts';
-import { hasWholeTopic, summarizeMessages } from './messagesSummary.ts';
+import { mayHaveMoreMessages, summarizeMessages } from './messagesSummary.ts';
 import { RecordActions, type RecordActionsDependencies } from './recordActions.ts';
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore, type StoreBounds } from './recordStore.ts';
@@ -289,8 +289,8 @@ export class MessagesSession implements ViewSession {
     if (record !== null) await this.#deadLetters.sendBack([record], false);
     else
       await this.#deadLetters.sendBack(
-        this.#list.shown,
-        this.#search.current?.isPartial ?? !hasWholeTopic(this.#source),
+        [...this.#list.shown],
+        this.#search.current?.isPartial ?? (await mayHaveMoreMessages(this.#source)),
       );
     this.#postRows();
   }

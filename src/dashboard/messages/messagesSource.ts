@@ -13,6 +13,7 @@ import { SubsetReader } from './deliveries/subsetReader.ts';
 import type { MessagesDecoder } from './messagesDecoder.ts';
 import { MessagesReader, type MessagesReaderOptions } from './messagesReader.ts';
 import type { MessagesQuery } from './messagesRequests.ts';
+import { fetchPartitionBounds } from './partitionBounds.ts';
 import { findQueriedTopics, type QueriedTopics } from './queriedTopics.ts';
 import type { RecordStore, StoreBounds } from './recordStore.ts';
 
@@ -141,6 +142,16 @@ export class MessagesSource {
       await reader.run();
     });
     return false;
+  }
+
+  /** Returns true if an open transaction hides messages from the query, or if that is unknown. */
+  async mayHideMessages(): Promise<boolean> {
+    const service = this.#options.frame.connection?.service;
+    if (service === undefined) return true;
+    return await fetchPartitionBounds(service, this.#topics.partitions, this.#query.uncommitted).then(
+      (bounds) => bounds.some(({ end, high }) => end < high),
+      () => true,
+    );
   }
 
   async cancel(): Promise<void> {

@@ -65,8 +65,13 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
   };
 }
 
+/** Returns true if the topics can have messages that are not in the unfiltered list. */
+export async function mayHaveMoreMessages(source: MessagesSource): Promise<boolean> {
+  return !hasWholeTopic(source) || (await source.mayHideMessages());
+}
+
 /** Returns true if the unfiltered list contains all messages of the query's topics. */
-export function hasWholeTopic({ query, reader, topics, visibleStore: store }: MessagesSource): boolean {
+function hasWholeTopic({ query, reader, topics, visibleStore: store }: MessagesSource): boolean {
   const { list, read, bounds } = store;
   const { kind } = query.from;
   const isLimited = read >= bounds.records || list.evictedBySize || store.isFullOfBytes;

@@ -130,6 +130,21 @@ describe('the search of the Messages view', () => {
     assert.deepEqual(warnings, [false, true, true]);
   });
 
+  it('warns before Send Back of the loaded messages too, if an open transaction hides some', async () => {
+    const warnings: boolean[] = [];
+    page.sendBackDialogs.checkWritable = () => true;
+    page.sendBackDialogs.chooseTopic = async () => null;
+    page.sendBackDialogs.confirmSendBack = async ({ isPartial }) => void warnings.push(isPartial);
+    await page.read('orders');
+    await page.send({ type: 'sendBack', position: null });
+    page.cluster.firstOpenOffsets.set(0, 12);
+    await addOrders(12, 2);
+    await page.send({ type: 'sendBack', position: null });
+    await page.send({ type: 'readRecords', query: { ...getState().query, uncommitted: true } });
+    await page.send({ type: 'sendBack', position: null });
+    assert.deepEqual(warnings, [false, true, false]);
+  });
+
   it('includes aborted messages only if the view shows them', async () => {
     await page.cluster.add([record(12, { transaction: { outcome: 'aborted' } })]);
     await search(text('order-12'));
