@@ -1,14 +1,16 @@
 /** Parses JSON, which may have comments, into a configuration tree. */
-import { type Node, parseTree } from 'jsonc-parser';
+import { type Node, type ParseError, parseTree } from 'jsonc-parser';
 import type { ConfigNode } from './configTree.ts';
 import { decodeScalar } from './scalars.ts';
 
 const maxDepth = 100;
 
-export function parseJsonTree(text: string): ConfigNode | undefined {
+export function parseJsonTree(text: string, onError?: (offset: number) => void): ConfigNode | undefined {
   // JSON has no `#` comments, but some files are preprocessed by a script that removes them.
-  const source = text.replace(/^[ \t]*#.*/gm, (line) => ' '.repeat(line.length));
-  const root = parseTree(source, [], { allowTrailingComma: true });
+  const source = text.replace(/^\uFEFF|^[ \t]*#.*/gm, (line) => ' '.repeat(line.length));
+  const errors: ParseError[] = [];
+  const root = parseTree(source, errors, { allowTrailingComma: true, allowEmptyContent: true });
+  if (errors[0] !== undefined) onError?.(errors[0].offset);
   return root === undefined ? undefined : convertNode(root, source, 0);
 }
 
@@ -32,6 +34,8 @@ function convertNode(node: Node, source: string, depth: number): ConfigNode | un
         items: (node.children ?? []).flatMap((child) => convertNode(child, source, depth + 1) ?? []),
       };
     case 'string':
+      // Without its closing quote, the end of the value is unknown.
+      if (source[node.offset + node.length - 1] !== '"') return undefined;
       return decodeScalar(
         source.slice(node.offset + 1, node.offset + node.length - 1),
         node.offset + 1,

@@ -91,11 +91,12 @@ export class ServiceSettings {
       kind: 'unknown',
       source,
     };
-    const key = /\$\{([^{}:]+):/.exec(text)?.[1];
-    if (fact.kind !== 'known' || key === undefined || this.#hasProfile() || this.find(key)) return fact;
+    if (fact.kind !== 'known' || this.#hasProfile()) return fact;
+    const defaultedKeys = text.match(/(?<=\$\{)[^{}:]+(?=:)/g)?.filter((key) => !this.find(key)) ?? [];
+    if (defaultedKeys.length === 0) return fact;
     // Developers select such a profile in their IDE, so its value is more likely than the default.
     const overrides = this.variants.filter(
-      (other) => other.#hasProfile(developmentProfile) && other.find(key),
+      (other) => other.#hasProfile(developmentProfile) && defaultedKeys.some((key) => other.find(key)),
     );
     return agree(overrides.map((other) => other.#expandOwn(text, source))) ?? fact;
   }

@@ -89,7 +89,7 @@ function joinLists(document: Map<string, Setting>): SettingsDocument {
 
 function parseTrees(path: string, text: string, onError: (offset: number) => void): readonly ConfigNode[] {
   if (/\.ya?ml$/.test(path)) return parseYamlTrees(text, { isComplete: true, onError });
-  if (path.endsWith('.json')) return [parseJsonTree(text) ?? []].flat();
+  if (path.endsWith('.json')) return [parseJsonTree(text, onError) ?? []].flat();
   if (path.endsWith('.ini')) return [parseIniTree(text)];
   if (!path.endsWith('.properties')) return [parseEnvironmentTree(text)];
   const documents = new Map<number, ConfigEntry[]>();

@@ -89,6 +89,14 @@ const cases: readonly (readonly [title: string, files: Files, expected: string |
   ['an invalid override', { [yml]: 'a.b: y\nspring.profiles.active: dev', [dev]: 'a: [' }, 'unknown'],
   ['an overridden invalid file', { [yml]: 'a: [', [properties]: 'a.b=x' }, 'known x'],
   ['an invalid file outside Spring', { 'app/config.yml': 'a: [' }, 'unknown'],
+  ['invalid JSON', { 'app/appsettings.json': '{ "A": { "B": "x }\n}' }, 'unknown'],
+  ['an invalid JSON override', { 'app/config.json': '{ "a.b": "y" }', 'app/local.json': '{ a' }, 'unknown'],
+  ['an empty JSON override', { 'app/config.json': '{ "a.b": "x" }', 'app/local.json': '\n' }, 'known x'],
+  [
+    'JSON with a BOM, a comment and a trailing comma',
+    { 'app/config.json': '\uFEFF{ /* c */ "a.b": "x", }' },
+    'known x',
+  ],
   ['an override that is too large', { [yml]: 'a.b: y', [properties]: '#'.repeat(600_000) }, 'unknown'],
   ['CRLF', { [yml]: 'a:\r\n  b: >\r\n    #{c}\r\n', [properties]: 'c=x\r\n' }, 'known x'],
   ['a required variable', { 'app/config.yml': 'a.b: #{B:?missing}' }, 'unknown'],
@@ -135,6 +143,13 @@ describe('the settings of a service', () => {
       [['in-0.ms', { kind: 'known', value: '5', source: { path: yml, line: 1 } }]],
     );
   });
+
+  for (const text of ['#{b:y}', '#{a:}#{b:y}', '#{c:z}#{b:y}', '#{a:#{b:y}}'])
+    it(`prefers the development profile to the default in ${text}`, () => {
+      const settings = read({ [properties]: 'c=', [dev]: 'b: x' });
+      const fact = settings.expand(text.replaceAll('#{', '${'), { path: 'App.java', line: 0 });
+      assert.deepEqual(fact, { kind: 'inferred', value: 'x', reason: 'inactive-profile' });
+    });
 
   it('replaces a list as a whole', () => {
     const facts = read({ [yml]: 'a: [{ b: x, c: y }, { b: z }]', [properties]: 'a[0].b=x' }).getBelow('a');
