@@ -19,13 +19,12 @@ interface Artifact extends Coordinates {
   /** The module's folder. */
   readonly path: string;
   readonly dependencies: (Coordinates | string)[];
-  /** The folders of the projects that a loop or a condition may add. */
-  readonly possibleDependencies?: Set<string>;
+  /** The dependencies that a loop, a condition or a Maven profile may add. */
+  readonly possibleDependencies: Set<Coordinates | string>;
   readonly parent?: Coordinates;
 }
 
-const unusedPomSections =
-  /<!--.*?-->|<(dependencyManagement|build|profiles|exclusions|reporting)>.*?<\/\1>/gs;
+const unusedPomSections = /<!--.*?-->|<(dependencyManagement|build|exclusions|reporting)>.*?<\/\1>/gs;
 const stringOrComment = /("[^"\n]*"|'[^'\n]*')|\/\/.*|\/\*[\s\S]*?\*\//g;
 const include = /\binclude\b[\s(]*((?:["'][^"'\n]+["'][\s,]*)+)/g;
 const projectProperty = /[pP]roject\(["']([^"']+)["']\)[?!]*\.(name|projectDir)\s*=[^"'\n]*["']([^"']+)/g;
@@ -55,14 +54,16 @@ export function readJvmDependencies(
   const listSources = groupSources(files, new Set(artifacts.map(({ path }) => path)));
   const result = new Map<string, readonly string[]>();
   for (const artifact of artifacts) {
-    const imported = [...(artifact.possibleDependencies ?? [])].filter((library) =>
-      importsClass(listSources(artifact.path), listSources(library)),
-    );
-    const folders = listReachable(artifact, (child) => child.parent && find(child.parent, child))
+    const toFolders = (target: Coordinates | string): readonly string[] =>
+      typeof target === 'string' ? [target] : find(target, artifact).map(({ path }) => path);
+    const withParents = listReachable(artifact, (child) => child.parent && find(child.parent, child));
+    const imported = withParents
+      .flatMap(({ possibleDependencies }) => [...possibleDependencies])
+      .flatMap(toFolders)
+      .filter((library) => importsClass(listSources(artifact.path), listSources(library)));
+    const folders = withParents
       .flatMap(({ dependencies }) => dependencies)
-      .flatMap((target) =>
-        typeof target === 'string' ? target : find(target, artifact).map(({ path }) => path),
-      )
+      .flatMap(toFolders)
       .concat(imported)
       .filter((folder) => folder !== artifact.path);
     result.set(artifact.path, [...(result.get(artifact.path) ?? []), ...folders]);
@@ -71,15 +72,25 @@ export function readJvmDependencies(
 }
 
 function readPom(path: string, build: BuildFiles): Artifact {
-  const text = build.read(path).replace(unusedPomSections, '');
+  const pom = build.read(path).replace(unusedPomSections, '');
+  const profiles = /<profiles>.*<\/profiles>/s.exec(pom)?.[0] ?? '';
+  const text = pom.replace(profiles, '');
   const parent = readCoordinates(/<parent>.*?<\/parent>/s.exec(text)?.[0] ?? '');
   const { name, group = parent.group } = readCoordinates(
     text.replace(/<(parent|dependencies)>.*?<\/\1>/gs, ''),
   );
-  const dependencies = (text.match(/<dependency>.*?<\/dependency>/gs) ?? [])
+  const defaultProfiles = profiles
+    .split(/<\/profile>\s*<profile>/)
+    .filter((xml) => /<activeByDefault>\s*true/.test(xml));
+  const dependencies = [text, ...defaultProfiles].flatMap(readPomDependencies);
+  const possibleDependencies = new Set(readPomDependencies(profiles));
+  return { path: posix.dirname(path), name: name || path, group, parent, dependencies, possibleDependencies };
+}
+
+function readPomDependencies(xml: string): readonly Coordinates[] {
+  return (xml.match(/<dependency>.*?<\/dependency>/gs) ?? [])
     .filter((dependency) => !/<scope>\s*test/.test(dependency))
     .map(readCoordinates);
-  return { path: posix.dirname(path), name: name || path, group, parent, dependencies };
 }
 
 function readCoordinates(xml: string): Coordinates {
@@ -190,5 +201,5 @@ function addGradleDependencies(
     else blocks.push(token === '{' ? [] : owners);
   }
   for (const target of undecided)
-    for (const owner of listProjects()) artifacts.get(owner)?.possibleDependencies?.add(target);
+    for (const owner of listProjects()) artifacts.get(owner)?.possibleDependencies.add(target);
 }

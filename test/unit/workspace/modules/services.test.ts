@@ -24,6 +24,8 @@ const sender = (methods: string) =>
 const dependencies = (line: string) => `dependencies {\n  ${line}\n}\n`;
 const pom = (name: string, rest = '') => `<project><artifactId>${name}</artifactId>${rest}</project>`;
 const busDependency = '<dependencies><dependency><artifactId>events</artifactId></dependency></dependencies>';
+const busProfile = (isDefault: boolean) =>
+  `<profiles><profile><activation><activeByDefault>${isDefault}</activeByDefault></activation>${busDependency}</profile></profiles>`;
 const goReader = (name: string, topic: string) =>
   `package ${name}\nimport "github.com/segmentio/kafka-go"\nfunc Read() { kafka.NewReader(kafka.ReaderConfig{Topic: "${topic}"}) }\n`;
 const pythonReader = (topic: string) =>
@@ -121,6 +123,28 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
       'bus/pom.xml': pom('events'),
       'till/pom.xml': pom('till', '<parent><artifactId>base</artifactId></parent>'),
       'mail/pom.xml': pom('mail', `<dependencyManagement>${busDependency}</dependencyManagement>`),
+    },
+    till,
+  ],
+  [
+    'reads the dependencies of a Maven profile that is active by default',
+    {
+      ...code,
+      'bus/pom.xml': pom('events'),
+      'till/pom.xml': pom('till', busProfile(true)),
+      'mail/pom.xml': pom('mail', busProfile(false)),
+    },
+    till,
+  ],
+  [
+    'applies another Maven profile to the modules that import the library',
+    {
+      ...code,
+      'base/pom.xml': pom('base', busProfile(false)),
+      'bus/pom.xml': pom('events'),
+      'till/pom.xml': pom('till', '<parent><artifactId>base</artifactId></parent>'),
+      'till/Desk.java': java('till', 'import shop.bus.Inbox;\nclass Desk { Inbox inbox; }'),
+      'mail/pom.xml': pom('mail', '<parent><artifactId>base</artifactId></parent>'),
     },
     till,
   ],
