@@ -434,6 +434,20 @@ func a() { entries := []kafka.ConfigEntry{}
     'cat 1 1 segment.ms,7',
     'dog ? ? ?',
   ],
+  'a map as unknown if the name of a library function indicates a change': [
+    {
+      ...java(`
+      void a() { var map = new HashMap<>(); map.put("segment.ms", "7"); Library.loadInto(file, map); add(new NewTopic("ant", 1, 1).configs(map)); }`),
+      'a.js': `const { Kafka } = require('kafkajs');
+      const c = { topic: 'cat', numPartitions: 2 }; _.merge(c, load());
+      const d = { topic: 'dog', numPartitions: 2 }; _.merge({}, d); all.merge(d);
+      admin.createTopics({ topics: [c] });
+      admin.createTopics({ topics: [d] });`,
+    },
+    'ant 1 1 ?',
+    'cat ? ? ?',
+    'dog 2 -',
+  ],
   'a member as unknown after any change': [
     {
       'a.js': `const { Kafka } = require('kafkajs');

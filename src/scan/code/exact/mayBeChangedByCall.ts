@@ -1,10 +1,13 @@
 /** Detects a list or map that changes in a function to which it is passed, as in `fill(configs)`. */
-import { type Call, type Declaration, expressionText, simpleName } from '../program.ts';
+import { type Call, type Declaration, type Expression, expressionText, simpleName } from '../program.ts';
 import { findArgument, type SymbolTable } from '../symbolTable.ts';
 import { untrackedChange } from './applyChanges.ts';
 import type { ExactValue, Frame } from './exactValue.ts';
 
 const changesFirstArgument = /^(?:Object\.assign|Collections\.addAll|maps\.Copy|delete)$/;
+/** Library functions that write to an argument, as in `_.merge(a, b)` or `Unmarshal(data, &a)`. */
+const writesFirstArgument = /^(?:assign|merge|defaults|extend|putAll)/i;
+const writesAnyArgument = /^(?:fill|populate|unmarshal|decode)|Into$/i;
 
 /** Other library functions are assumed to change a collection only if it would otherwise be empty. */
 export function mayBeChangedByCall(
@@ -28,11 +31,19 @@ export function mayBeChangedByCall(
       // The earlier links of a chain may read the same variable.
       if (callee.kind === 'member' && callee.object.kind === 'call') continue;
       const { functions, frame } = enter(call, caller);
+      if (functions.length === 0 && isOutputArgument(call, argument)) return true;
       for (const parameter of frame.file.scopes.getParameters(functions[0]?.name ?? ''))
         if (findArgument(parameter, args) === argument) aliases.set(parameter, frame);
     }
   }
   return false;
+}
+
+function isOutputArgument({ callee, arguments: args }: Call, argument: Expression): boolean {
+  const name = simpleName(callee) ?? '';
+  if (writesAnyArgument.test(name)) return true;
+  // With one argument, a call such as `all.putAll(configs)` changes its receiver.
+  return args.length > 1 && args[0]?.value === argument && writesFirstArgument.test(name);
 }
 
 function isChanged(parameter: Declaration, scopes: SymbolTable): boolean {
