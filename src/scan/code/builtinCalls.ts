@@ -17,7 +17,12 @@ import {
   wrapperCall,
 } from './callPatterns.ts';
 import { collectionViews, createSequence, getJoinedParts, joinCall, listKeys } from './lists.ts';
-import { createMapFromArguments, createMapFromPairs, createPairFromArguments } from './mappings.ts';
+import {
+  createMapFromArguments,
+  createMapFromPairs,
+  createPairFromArguments,
+  getConstants,
+} from './mappings.ts';
 import {
   anyElement,
   type Call,
@@ -154,7 +159,7 @@ function resolveCollection(
 ): readonly (Mapping | Sequence)[] {
   const content = args[0]?.value ?? (callee.kind === 'member' ? callee.object : undefined);
   if (content === undefined) return [];
-  const constants = values.getConstants(simpleName(content) ?? '');
+  const constants = getConstants(simpleName(content) ?? '', values.scopes);
   if (constants.entries.length > 0) return [createSequence(constants.entries.map(({ value }) => value))];
   return values.resolve(content).filter((value) => value.kind === 'mapping' || value.kind === 'sequence');
 }

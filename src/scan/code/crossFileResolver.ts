@@ -6,6 +6,7 @@
 
 import { ExternalSymbols } from './externalSymbols.ts';
 import type { ImportContext, OutlineIndex } from './imports.ts';
+import { getConstants } from './mappings.ts';
 import {
   anyElement,
   type Expression,
@@ -164,7 +165,7 @@ function resolveForExport(file: OpenFile, expression: Expression): readonly Expr
   const resolved = file.values.resolve(anchorAtTopLevel(file.scopes, expression));
   // A type resolves to its constants, as in `Object.values(Topics)`.
   const isType = resolved.length === 0 && /^[A-Z]/.test(simpleName(expression) ?? '');
-  const values = isType ? [file.values.getConstants(simpleName(expression) ?? '')] : resolved;
+  const values = isType ? [getConstants(simpleName(expression) ?? '', file.scopes)] : resolved;
   const objects = values.some((value) => createsObject(value, file))
     ? [toExternalValue(file, expression)]
     : [];

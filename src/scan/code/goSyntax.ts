@@ -144,7 +144,9 @@ function readAssignment(node: SyntaxNode, read: ReadExpression): Expression | un
   const offset = node.startIndex;
   if (left.type === 'index_expression')
     return createMethodCall(receiver, 'put', [read(field(left, 'index')), read(right)], offset);
-  if (left.type !== 'selector_expression') return undefined;
+  // `readProgram` records an update such as `+=`.
+  if (left.type !== 'selector_expression' || !node.children.some(({ type }) => type === '='))
+    return undefined;
   return createMethodCall(receiver, `${textAt(left, 'field')}=`, [read(right)], offset);
 }
 

@@ -13,6 +13,7 @@ import {
   simpleName,
   unknownValue,
 } from './program.ts';
+import type { SymbolTable } from './symbolTable.ts';
 
 /** Returns the possible values of an expression. */
 type Resolve = (expression: Expression) => readonly Expression[];
@@ -84,4 +85,16 @@ function indexByKey({ entries }: Mapping): ReadonlyMap<string, readonly Expressi
     else existing.push(value);
   }
   return values;
+}
+
+/** Returns the members of an enum or of a class of constants. */
+export function getConstants(type: string, scopes: SymbolTable): Mapping {
+  const members = scopes.getMembers(type);
+  const entries = members.flatMap(({ name, value, isFunction, parameter, type: declaredType }) => {
+    const isConstant = value?.kind === 'text' || value?.kind === 'concatenation' || declaredType === type;
+    return value !== undefined && isConstant && isFunction !== true && parameter === undefined
+      ? [{ key: name, value }]
+      : [];
+  });
+  return { kind: 'mapping', entries, offset: 0 };
 }

@@ -208,6 +208,8 @@ export interface Declaration {
   readonly type?: string | undefined;
   /** The assigned value, the result of a function, or the constructor call of an enum entry. */
   readonly value?: Expression | undefined;
+  /** The right side of `+=`. `value` is then `updatedValue`. */
+  readonly appended?: Expression | undefined;
   /** Set for a parameter. Its values are the arguments at the call sites in this file. */
   readonly parameter?: Parameter | undefined;
   /** The environment variable that overrides the value. */

@@ -73,6 +73,8 @@ export function readProgram(
   const collector: DeclarationCollector = {
     declare: (declared) => addTo(declarations, declared.name, completeDeclaration(declared, current)),
     assignMember: ({ object, name, offset }, value) => {
+      // The literal in `writer.topic += "-x"` is only a part of the value.
+      if (value.kind === 'text' && isUpdate(current)) return;
       calls.push(createMethodCall(object, `${name}=`, [value], offset));
     },
     import: (imported) => imports.push(imported),
@@ -86,7 +88,7 @@ export function readProgram(
     pushReversed(pending, node.named);
     current = node;
     readDeclarations(node, collector, read);
-    if (updateTypes.has(node.type)) declareUpdate(node, collector, read);
+    if (isUpdate(node)) declareUpdate(node, collector, read);
     const value = read(node);
     if (value.kind === 'call' && value.offset === node.startIndex) {
       calls.push(value);
@@ -127,6 +129,7 @@ function completeDeclaration(declared: Declaration, node: SyntaxNode): Declarati
     owner: declared.owner,
     type: declared.type,
     value: declared.value,
+    appended: declared.appended,
     parameter: declared.parameter,
     overriddenBy: declared.overriddenBy,
     isFunction: declared.isFunction,
@@ -158,16 +161,25 @@ const updateTypes = new Set([
 ]);
 const updateOperator = /^(?:\+\+|--|(?:[-+*/.%]|\/\/|\*\*|<<|>>)=)$/;
 
+function isUpdate(node: SyntaxNode): boolean {
+  return updateTypes.has(node.type) && node.children.some(({ type }) => updateOperator.test(type));
+}
+
 /** Records `count++` and `topic.name += suffix`, so that the initial value is not the only value. */
 function declareUpdate(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
-  if (!node.children.some(({ type }) => updateOperator.test(type))) return;
-  const [operand] = node.named;
-  const target = read(operand?.type === 'expression_list' ? operand.named[0] : operand);
-  const update = { from: node.startIndex, to: node.endIndex, value: updatedValue };
+  const target = read(unwrapOperand(node.named[0]));
+  const appended = node.children.some(({ type }) => type === '+=')
+    ? read(unwrapOperand(node.named.at(-1)))
+    : undefined;
+  const update = { from: node.startIndex, to: node.endIndex, value: updatedValue, appended };
   if (target.kind === 'member' && !selfReference.test(simpleName(target.object) ?? ''))
     collector.assignMember(target, unknownValue);
   else if (target.kind === 'member' || target.kind === 'reference')
     collector.declare({ name: target.name, ...update, isAssignment: true });
+}
+
+function unwrapOperand(operand: SyntaxNode | undefined): SyntaxNode | undefined {
+  return operand?.type === 'expression_list' ? operand.named[0] : operand;
 }
 
 function findBlockEnd({ parent }: SyntaxNode): number | undefined {

@@ -9,6 +9,7 @@ import { resolveBuiltinCall } from './builtinCalls.ts';
 import { collectionType, pairFactory, selfReference } from './callPatterns.ts';
 import { findPropertyArgument } from './constructions.ts';
 import type { ExternalSymbols } from './externalSymbols.ts';
+import { isUpdatedScalar } from './isUpdatedScalar.ts';
 import {
   createMapFromPairs,
   createPairFromArguments,
@@ -21,7 +22,6 @@ import {
   type Call,
   type Declaration,
   type Expression,
-  type Mapping,
   type MemberAccess,
   type Reference,
   type Sequence,
@@ -139,18 +139,6 @@ export class ValueResolver {
     return (this.#storedValues.get(key) ?? []).flatMap(this.resolve);
   }
 
-  /** Returns the members of an enum or of a class of constants. */
-  getConstants(type: string): Mapping {
-    const members = this.scopes.getMembers(type);
-    const entries = members.flatMap(({ name, value, isFunction, parameter, type: declaredType }) => {
-      const isConstant = value?.kind === 'text' || value?.kind === 'concatenation' || declaredType === type;
-      return value !== undefined && isConstant && isFunction !== true && parameter === undefined
-        ? [{ key: name, value }]
-        : [];
-    });
-    return { kind: 'mapping', entries, offset: 0 };
-  }
-
   /**
    * Caches a result. During the computation, the cache holds an empty result, so that a cyclic reference does
    * not cause endless recursion.
@@ -237,14 +225,16 @@ export class ValueResolver {
   #resolveDeclarations(declarations: readonly Declaration[]): ResolvedValues {
     if (declarations.length === 0) return [];
     return this.#memoise(this.#byDeclarations, declarations, () =>
-      declarations.flatMap((declaration) =>
-        this.#memoise(this.#byDeclaration, declaration, () => this.#resolveDeclaration(declaration)),
-      ),
+      isUpdatedScalar(declarations, this.#resolveOnce) ? [] : declarations.flatMap(this.#resolveOnce),
     );
   }
 
+  readonly #resolveOnce = (declaration: Declaration): ResolvedValues =>
+    this.#memoise(this.#byDeclaration, declaration, () => this.#resolveDeclaration(declaration));
+
   #resolveDeclaration(declaration: Declaration): ResolvedValues {
-    const { value, type, parameter } = declaration;
+    const { value, type, parameter, appended } = declaration;
+    if (appended !== undefined) return this.resolve(appended);
     const assigned = [...(value === undefined ? [] : [value]), ...this.scopes.getArguments(declaration)];
     const inserted = this.scopes
       .getInsertions(declaration)
@@ -397,6 +387,7 @@ export class ValueResolver {
     return substituteArguments(expression, (reference) => {
       if (!this.#budget.spend()) return unknownValue;
       const declared = this.scopes.resolveReference(reference);
+      if (isUpdatedScalar(declared, this.#resolveOnce)) return unknownValue;
       if (declared.some(({ parameter }) => parameter?.functionName === functionName)) {
         const options = declared.map(
           (declaration) => findArgument(declaration, call.arguments) ?? declaration.value ?? unknownValue,

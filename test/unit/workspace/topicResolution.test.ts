@@ -53,6 +53,59 @@ describe('the topics of publishers and listeners', () => {
     assert.deepEqual(arrows, ['reads flown', 'reads sailed']);
   });
 
+  const kotlinSender = (body: string) => `${spring}fun a(kafka: KafkaTemplate<String, String>) {\n${body}\n}`;
+  for (const [path, text] of Object.entries({
+    'Local.kt': kotlinSender('var name = "ant"\nname += "-x"\nkafka.send(name, "")'),
+    'Field.java': publisher(
+      'String name = "ant"; Sender() { this.name += "-x"; } void a() { kafka.send(this.name, ""); }',
+    ),
+    'Parameter.java': publisher(
+      'void a(String name) { name += "-x"; kafka.send(name, ""); }\nvoid b() { a("ant"); }',
+    ),
+    'Result.java': publisher(
+      'String a(String name) { name += "-x"; return name; } void b() { kafka.send(a("ant"), ""); }',
+    ),
+    'local.py':
+      'from kafka import KafkaProducer\ndef a():\n  name = "ant"\n  name += "-x"\n  KafkaProducer().send(name)',
+    'local.go':
+      'package a\nimport "github.com/segmentio/kafka-go"\nfunc a() { name := "ant"; name += "-x"; w := kafka.Writer{Topic: name} }',
+    'member.go':
+      'package a\nimport "github.com/segmentio/kafka-go"\nfunc a() { w := kafka.Writer{Topic: load()}; w.Topic += "-x" }',
+    'local.ts':
+      "import { Kafka } from 'kafkajs';\nlet topic = 'ant'; topic += '-x'; new Kafka({}).producer().send({ topic, messages: [] });",
+  }))
+    it(`reports no part of a name that += extends in ${path}`, async () => {
+      assert.deepEqual(await listArrows({ [path]: text }), ['writes ?']);
+    });
+
+  it('finds the topics of a list that += extends', async () => {
+    const send = 'for (name in names) kafka.send(name, "")';
+    const arrows = await listArrows({
+      'A.kt': kotlinSender(`val names = mutableListOf("ant")\nnames += "bee"\n${send}`),
+      'B.kt': kotlinSender(`val names = mutableSetOf<String>()\nnames += "cat"\n${send}`),
+      'C.kt': kotlinSender(`val names = ArrayList<String>()\nnames += "dog"\n${send}`),
+      'a.py':
+        'from kafka import KafkaConsumer\nnames = "eel".split(",")\nnames += ["fox"]\nKafkaConsumer().subscribe(names)',
+    });
+    assert.deepEqual(arrows, [
+      'reads eel',
+      'reads fox',
+      'writes ant',
+      'writes bee',
+      'writes cat',
+      'writes dog',
+    ]);
+  });
+
+  it('takes no topic from a JSON string without its closing quote', async () => {
+    const arrows = await listArrows({
+      'appsettings.json': '{ "Kafka": { "Topic": "orders\n} }',
+      'A.cs':
+        'using Confluent.Kafka;\nclass A { void B(IConsumer<string, string> c) { c.Subscribe(config["Kafka:Topic"]); } }',
+    });
+    assert.deepEqual(arrows, ['reads ?']);
+  });
+
   it('follows an import from a companion object', async () => {
     const arrows = await listArrows({
       'Sea.kt': 'package far\nclass Sea {\n  companion object {\n    const val SAILED = "sailed"\n  }\n}',
