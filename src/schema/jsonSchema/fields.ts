@@ -16,7 +16,7 @@ export function jsonSchemaFieldsAt(root: Subschema, path: readonly string[]): re
       const branches = withBranches([schema]);
       return {
         name,
-        type: branches.find(({ values }) => values.has('type'))?.types.join(' | ') ?? '',
+        type: listTypes(schema).join(' | '),
         symbols: branches.flatMap((subschema) => [
           ...subschema.strings('const'),
           ...subschema.strings('enum'),
@@ -27,10 +27,21 @@ export function jsonSchemaFieldsAt(root: Subschema, path: readonly string[]): re
 
 const branchKeywords = ['$ref', 'allOf', 'anyOf', 'oneOf', 'then', 'else', 'items'];
 
-function withBranches(schemas: readonly Subschema[]): readonly Subschema[] {
+function withBranches(
+  schemas: readonly Subschema[],
+  isLeaf?: (schema: Subschema) => boolean,
+): readonly Subschema[] {
   const all = new Set(schemas);
   for (const schema of all) {
+    if (isLeaf?.(schema)) continue;
     for (const branch of branchKeywords.flatMap((keyword) => schema.list(keyword))) all.add(branch);
   }
   return [...all];
+}
+
+/** Returns the types of all branches. A declared type hides those below it, such as an array's items. */
+function listTypes(schema: Subschema): readonly string[] {
+  const hasType = ({ values }: Subschema): boolean => values.has('type');
+  const typed = withBranches([schema], hasType).filter(hasType);
+  return [...new Set(typed.flatMap(({ types }) => types))];
 }
