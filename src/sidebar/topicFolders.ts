@@ -41,22 +41,45 @@ export function groupTopicRows(
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   if (layout === 'list') return rows;
+  const pinnedEndings = countByEnding(
+    rows.flatMap(({ target }) => target.topic ?? []).filter((topic) => pinned.has(topic)),
+  );
   const entries = rows.map((row): Entry => {
     const { topic } = row.target;
     if (topic === undefined) return { row, path: [] };
     const entry = { row, path: getFolderPath(topic) };
-    return pinned.has(topic) ? { row: shortenPinnedRow(entry), path: [] } : entry;
+    return pinned.has(topic) ? { row: shortenPinnedRow(entry, pinnedEndings), path: [] } : entry;
   });
   const isExpanded = rows.length <= maxExpandedTopics;
   return buildLevel(entries, [], { filter, isExpanded, omittedCounts: countByPrefix(omittedTopics), l10n });
 }
 
-/** Moves the prefix to the description, like the folder of a file in VS Code's Open Editors view. */
-function shortenPinnedRow({ row, path }: Entry): TreeNode {
+/**
+ * Moves the prefix to the description, like the folder of a file in VS Code's Open Editors view. The side bar
+ * often cuts the description, so the label alone must distinguish the pinned topics.
+ */
+function shortenPinnedRow({ row, path }: Entry, endingCounts: ReadonlyMap<string, number>): TreeNode {
   if (!needsFolder([{ row, path }], [])) return row;
-  const label = row.view.label.slice(toPrefix(path).length);
-  const description = joinLabels([row.view.description, path.join('.')]);
-  return { ...row, view: { ...row.view, label, description } };
+  for (let depth = path.length; depth > 0; depth -= 1) {
+    const folder = path.slice(0, depth);
+    const label = row.view.label.slice(toPrefix(folder).length);
+    if (endingCounts.get(label) !== 1) continue;
+    const description = joinLabels([row.view.description, folder.join('.')]);
+    return { ...row, view: { ...row.view, label, description } };
+  }
+  return row;
+}
+
+function countByEnding(topics: readonly string[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const topic of topics) {
+    const segments = topic.split('.');
+    for (const index of segments.keys()) {
+      const ending = segments.slice(index).join('.');
+      counts.set(ending, (counts.get(ending) ?? 0) + 1);
+    }
+  }
+  return counts;
 }
 
 /** A version or a failure suffix does not identify a topic, so the segment before it stays in the label. */

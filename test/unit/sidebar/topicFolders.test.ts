@@ -77,6 +77,19 @@ describe('topic folders', () => {
     assert.equal(rows[0]?.view.description, '1 partition · shop.order.event');
   });
 
+  it('starts the labels of pinned topics with the segment that distinguishes them', () => {
+    const names = ['mall.order.event.created.v1', created, shipped, 'shop.user.event.created.v1'];
+    assert.deepEqual(
+      build(names, { pinned: new Set(names) }).map(({ view }) => [view.label, view.description]),
+      [
+        ['mall.order.event.created.v1', '1 partition'],
+        [created, '1 partition'],
+        ['shipped.v1', '1 partition · shop.order.event'],
+        ['user.event.created.v1', '1 partition · shop'],
+      ],
+    );
+  });
+
   it('changes only the label of a topic row, and gives commands no topic for a folder', () => {
     const [flat] = build([created], { layout: 'list' });
     const [folder] = build([created]);
