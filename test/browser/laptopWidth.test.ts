@@ -62,4 +62,15 @@ describe('a dashboard that is 930 px wide', () => {
       );
     assert.ok(gap >= 12, `the gap is ${gap} px`);
   });
+
+  it("separates the state from the controller's star in the narrowest card", async () => {
+    const { page } = cluster;
+    await page.setViewportSize({ width: 838, height: 640 });
+    const gap = await page.locator('.broker header .fact + .fact').evaluate((controller) => {
+      const state = document.createRange();
+      state.selectNodeContents(controller.previousElementSibling ?? controller);
+      return controller.getBoundingClientRect().left - state.getBoundingClientRect().right;
+    });
+    assert.ok(gap >= 6, `the gap is ${gap} px`);
+  });
 });

@@ -28,7 +28,7 @@ export function renderBrokerCard(
   return html`<article class="broker ${isRunning ? '' : 'down'}" aria-label=${l10n.t('Broker {0}', card.id)}>
     <header>
       ${icon('server')}<h2>${l10n.t('Broker {0}', card.id)}</h2>${renderState(card)}
-      ${card.controller ? html`<span class="fact">${icon('star-full')}${l10n.t('controller')}</span>` : nothing}
+      ${card.controller ? html`<span class="fact controller" title=${l10n.t('controller')}>${icon('star-full')}<span class="cut">${l10n.t('controller')}</span></span>` : nothing}
       <span class="grow"></span>
       ${
         isControllable && !isRunning
