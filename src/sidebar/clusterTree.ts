@@ -29,11 +29,11 @@ import { brokersNode } from './brokerItems.ts';
 import type { ConfigsResult } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
 import { withFindings } from './findingItems.ts';
-import { asOfText, joinLabels, noMajorityText } from './labels.ts';
+import { asOfText, joinLabels } from './labels.ts';
 import { markFolderProblems } from './markFolderProblems.ts';
 import { addMessageCounts } from './messageCounts.ts';
 import { nextStepNodes } from './nextSteps.ts';
-import { dimNode, noticeNode } from './notices.ts';
+import { dimNode, noMajorityRow, noticeNode } from './notices.ts';
 import { pendingChangeNodes } from './pendingChangeItems.ts';
 import { topicPublisherNodes } from './publisherItems.ts';
 import { schemasNode, topicSubjectNodes, unavailablePortNode } from './schemaItems.ts';
@@ -124,12 +124,12 @@ function connectedTree(
   // After a failed read, the cluster data is outdated, but the status of the brokers is still current.
   const { nodes } = getServiceStatus(status);
   const hasLostMajority = state.failure !== undefined && nodes.length > 0 && !hasRunningMajority(nodes);
-  return hasLostMajority ? [noMajorityRow(l10n), ...rows] : rows;
+  return hasLostMajority ? [noMajorityRow(nodes, l10n), ...rows] : rows;
 }
 
 /** Returns the rows for the last snapshot, preceded by an error row if a later read failed. */
 function snapshotTree(
-  { failure, snapshot, remote, diagnosis, viewOptions }: ExplorerState,
+  { status, failure, snapshot, remote, diagnosis, viewOptions }: ExplorerState,
   kind: ConnectedStatus['kind'] | 'remote',
   l10n: FormattingLocalizer,
   createNode: (snapshot: ClusterSnapshot) => TreeNode,
@@ -139,7 +139,8 @@ function snapshotTree(
     const groups = sortByFocus(snapshot.groups, viewOptions);
     const node = markFolderProblems(withFindings(createNode(snapshot), diagnosis, groups, l10n));
     if (failure !== undefined) return [...rows, dimNode(node, asOfText(snapshot.at, l10n))];
-    return snapshot.withoutMajority ? [noMajorityRow(l10n), node] : [node];
+    const nodes = kind === 'remote' ? [] : getServiceStatus(status).nodes;
+    return snapshot.withoutMajority ? [noMajorityRow(nodes, l10n), node] : [node];
   }
   const loadingRow = noticeNode('reading', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
   return failure === undefined ? [loadingRow] : rows;
@@ -384,16 +385,5 @@ function unreachableRow(
     ...(remoteId === undefined
       ? { command: 'eddy.refresh' }
       : { command: 'eddy.cluster.test', argument: remoteId }),
-  });
-}
-
-function noMajorityRow(l10n: FormattingLocalizer): TreeNode {
-  return noticeNode('majority', {
-    label: noMajorityText(l10n),
-    tooltip: l10n.t(
-      'A majority of the voters must be connected to each other. Start the brokers that are down.',
-    ),
-    icon: 'error',
-    color: 'list.errorForeground',
   });
 }

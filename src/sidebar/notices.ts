@@ -2,7 +2,8 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type ClusterSnapshot, isStale, type PolledGroup } from '../clusters/live/clusterSnapshot.ts';
-import { asOfText, joinLabels } from './labels.ts';
+import type { NodeStatus } from '../server/control.ts';
+import { asOfText, joinLabels, noMajorityText } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & Partial<ItemView>): TreeNode {
@@ -66,4 +67,24 @@ export function dimNode(node: TreeNode, ageText?: string): TreeNode {
     },
     children: node.children.map((child) => dimNode(child)),
   };
+}
+
+/** @param nodes Empty if their state is unknown. */
+export function noMajorityRow(nodes: readonly NodeStatus[], l10n: FormattingLocalizer): TreeNode {
+  if (nodes.length > 0 && nodes.every(({ state }) => state !== 'running')) {
+    return noticeNode('majority', {
+      label: l10n.t('No broker is running'),
+      tooltip: l10n.t('Right-click a broker, and select Start Broker.'),
+      icon: 'error',
+      color: 'list.errorForeground',
+    });
+  }
+  return noticeNode('majority', {
+    label: noMajorityText(l10n),
+    tooltip: l10n.t(
+      'A majority of the voters must be connected to each other. Start the brokers that are down.',
+    ),
+    icon: 'error',
+    color: 'list.errorForeground',
+  });
 }

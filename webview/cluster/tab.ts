@@ -16,6 +16,7 @@ import { hasFault, renderBrokerCard, renderChip } from './brokerCard.ts';
 import { renderClientTable } from './clientTable.ts';
 import { clusterModel, exportEvents, runBrokerAction, showSection, togglePause } from './clusterActions.ts';
 import * as state from './clusterState.ts';
+import { describeLostMajority } from './describeLostMajority.ts';
 import { renderRequestTable, renderTimeline } from './timeline.ts';
 import { renderTransactions } from './transactions.ts';
 
@@ -205,7 +206,7 @@ function getFootnote({ embedded, isControllable }: ClusterView): string {
 function renderHealth(view: ClusterView): TemplateResult | typeof nothing {
   const error = frame.error.value;
   const majorityWarning = frame.cluster.value.withoutMajority
-    ? html`<span class="bad">${icon('error')}${l10n.t('No majority: no leader can be elected')}</span>`
+    ? html`<span class="bad">${icon('error')}${describeLostMajority(frame.cluster.value)}</span>`
     : nothing;
   if (error?.source === 'poll') {
     return html`${majorityWarning}<span>${icon('history')}${l10n.t('as of {0}', formatClock(error.since))}</span>`;

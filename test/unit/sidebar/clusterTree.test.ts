@@ -187,6 +187,14 @@ describe('cluster tree', () => {
     );
   });
 
+  it('reports that no broker is running, instead of a lost majority', () => {
+    const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
+    const status = { ...running, nodes: [{ nodeId: 1, port: 9092, state: 'killed' as const }] };
+    const snapshot = createSnapshot({ withoutMajority: true });
+    for (const state of [{ failure }, { snapshot }])
+      assert.equal(buildTree({ status, ...state })[0]?.view.label, 'No broker is running');
+  });
+
   it('does not label an isolated broker as the controller', () => {
     const { view } = node('broker 1', buildTree({ status: withFaults({ 1: { kind: 'isolated' } }) }));
     assert.equal(view.description, 'isolated · leader of 1');
