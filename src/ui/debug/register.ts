@@ -5,6 +5,7 @@ import type { LocalCluster } from '../clusters/localCluster.ts';
 import { getTerminalVariables } from '../project/terminalVariables.ts';
 import { addLaunchVariables } from './addLaunchVariables.ts';
 import { PausedSessions } from './pausedSessions.ts';
+import { waitForLaunchVariables } from './waitForLaunchVariables.ts';
 
 const holdSetting = 'eddy.cluster.holdPausedClients';
 const allDebuggers = '*';
@@ -29,8 +30,9 @@ export function registerDebugging(
       if (event.affectsConfiguration(holdSetting)) updateHold();
     }),
     vscode.debug.registerDebugConfigurationProvider(allDebuggers, {
-      async resolveDebugConfigurationWithSubstitutedVariables(folder, configuration) {
+      async resolveDebugConfigurationWithSubstitutedVariables(folder, configuration, token) {
         try {
+          if (!(await waitForLaunchVariables(local, configuration, log, token))) return undefined;
           return await addLaunchVariables(
             configuration,
             getTerminalVariables(local),

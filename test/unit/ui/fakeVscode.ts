@@ -129,6 +129,9 @@ const clipboard = {
 };
 
 export const env = withStubs({ language: 'en', remoteName: undefined, clipboard });
+export const debug = withStubs({
+  registerDebugConfigurationProvider: (_type: string, _provider: object): Disposable => stub,
+});
 export const extensions = withStubs({ getExtension: () => undefined });
 
 export const Uri = withStubs({
@@ -180,7 +183,6 @@ export class EventEmitter<Value> {
 
 export {
   stub as CodeActionKind,
-  stub as debug,
   stub as InputBoxValidationSeverity,
   stub as languages,
   stub as lm,
