@@ -5,6 +5,7 @@
 import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import type { Announcer } from './announcer.ts';
+import { describeLostMajority } from './cluster/describeLostMajority.ts';
 import { describeForAnnouncement } from './flow/describeFlow.ts';
 import { focusedGraph } from './flow/flowState.ts';
 import { describeGroupState } from './groups/groupState.ts';
@@ -23,7 +24,7 @@ export function announceChanges(announcer: Announcer): void {
     }
     if (status === 'stopped') return l10n.t('No cluster is running');
     return withoutMajority
-      ? l10n.t('No majority: no leader can be elected')
+      ? describeLostMajority(state.cluster.value)
       : l10n.t('{0}: {1} of {2} brokers running', name, brokers, expectedBrokers);
   });
   announceOnChange(announcer, false, () => {

@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ClusterSummary, DashboardError } from '../src/dashboard/dashboardProtocol.ts';
 import { getStartAction, openView, retry, selectCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
+import { describeLostMajority } from './cluster/describeLostMajority.ts';
 import { button, dropdown, iconButton } from './controls.ts';
 import { describeReadOnly } from './describeReadOnly.ts';
 import { renderEmptyState } from './emptyState.ts';
@@ -97,7 +98,7 @@ function renderClusterInfo(cluster: ClusterSummary): TemplateResult {
     cluster.status !== 'running'
       ? nothing
       : withoutMajority
-        ? html`<span class="bad fact">${icon('error')}<span class="cut" title=${l10n.t('No majority: no leader can be elected')}>${l10n.t('No majority: no leader can be elected')}</span></span>`
+        ? html`<span class="bad fact">${icon('error')}<span class="cut" title=${describeLostMajority(cluster)}>${describeLostMajority(cluster)}</span></span>`
         : !allBrokersUp
           ? html`<span class="warn fact">${icon('warning')}${l10n.t('{0} of {1} brokers', brokers, expectedBrokers)}</span>`
           : html`<span class="muted">${brokers === 1 ? l10n.t('1 broker') : l10n.t('{0} brokers', brokers)}</span>`

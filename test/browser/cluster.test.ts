@@ -75,6 +75,7 @@ describe('the Cluster view', () => {
     const { page } = cluster;
     await killBroker(page, 3);
     await page.locator('.status').getByText('No broker is available').waitFor();
+    await page.locator('.strip').getByText('No broker is available').waitFor();
     for (const id of [1, 2, 3]) await startBroker(page, id);
     await page.getByText('3 brokers', { exact: true }).waitFor();
     assert.ok(await button(page, 'Clear all faults').isDisabled());

@@ -127,7 +127,9 @@ function runningView(
   const servers = bootstrapServers.join(',');
   const tooltip = [
     l10n.t('Eddy: {0} of {1} brokers running at {2}', runningCount, nodes.length, servers),
-    ...(hasRunningMajority(nodes) ? [] : [l10n.t('No majority: no leader can be elected')]),
+    ...(runningCount === 0 || hasRunningMajority(nodes)
+      ? []
+      : [l10n.t('No majority: no leader can be elected')]),
     ...(faultyCount === 0 ? [] : [l10n.t('Brokers with injected faults: {0}', faultyCount)]),
     ...(isRegistryUnavailable ? [l10n.t('Schema registry made unavailable')] : []),
     ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
