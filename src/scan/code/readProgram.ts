@@ -110,7 +110,7 @@ export function readProgram(
 }
 
 const conditionTypes = new Set([
-  ...['if', 'if_statement', 'if_expression', 'if_modifier'],
+  ...['if', 'if_statement', 'if_expression', 'if_modifier', 'ternary_expression', 'binary_expression'],
   ...['switch_statement', 'switch_expression', 'when_expression', 'match_statement', 'match_expression'],
 ]);
 
@@ -159,7 +159,7 @@ const updateTypes = new Set([
   ...['assignment', 'operator_assignment'],
   ...['unary_expression', 'prefix_unary_expression', 'postfix_unary_expression'],
 ]);
-const updateOperator = /^(?:\+\+|--|(?:[-+*/.%]|\/\/|\*\*|<<|>>)=)$/;
+const updateOperator = /^(?:\+\+|--|(?:[-+*/.%|]|\/\/|\*\*|<<|>>)=)$/;
 
 function isUpdate(node: SyntaxNode): boolean {
   return updateTypes.has(node.type) && node.children.some(({ type }) => updateOperator.test(type));

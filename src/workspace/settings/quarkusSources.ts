@@ -26,7 +26,8 @@ export function readQuarkusSources(
   const configured = initial.get('quarkus.profile');
   const isUnknown = selectedProfile === undefined && configured?.kind === 'unknown';
   const profiles = splitList(selectedProfile ?? getValue(configured) ?? 'dev');
-  const declaredProfiles = new Set(['prod']);
+  const endings = isUnknown ? roots.flatMap((root) => files.listEndings(joinPath(root, 'application-'))) : [];
+  const declaredProfiles = new Set(['prod', ...endings.map((ending) => ending.replace(/\.\w+$/, ''))]);
   const documents = readAll(['application', ...profiles.map((name) => `application-${name}`)]).map(
     (document) => {
       if (document.unreadable) return document;

@@ -448,6 +448,25 @@ func a() { entries := []kafka.ConfigEntry{}
     'cat ? ? ?',
     'dog 2 -',
   ],
+  'a list that is passed to its own copy': [
+    java(`static final List<String> NAMES = List.of("ant");
+      void a() { var copy = new HashSet<>(NAMES); copy.containsAll(NAMES);
+        for (String name : NAMES) add(new NewTopic(name, 3, 1)); }`),
+    'ant 3 1',
+  ],
+  'a config as unknown after a conditional expression, a merge or a removal': [
+    {
+      'a.js': `const { Kafka } = require('kafkajs'); const configEntries = [];
+      big && configEntries.push({ name: 'segment.ms', value: '7' });
+      admin.createTopics({ topics: [{ topic: 'ant', configEntries }] });`,
+      'a.py': `from kafka.admin import NewTopic
+b = {"segment.ms": "7"}; b |= more; NewTopic("bee", 1, 1, topic_configs=b)
+c = {"segment.ms": "7"}; c.pop("segment.ms"); NewTopic("cat", 1, 1, topic_configs=c)`,
+    },
+    'ant - - ?',
+    'bee 1 1 ?',
+    'cat 1 1 ?',
+  ],
   'a member as unknown after any change': [
     {
       'a.js': `const { Kafka } = require('kafkajs');

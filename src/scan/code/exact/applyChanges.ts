@@ -4,7 +4,7 @@ import type { SymbolTable } from '../symbolTable.ts';
 import { createText, type ExactEntry, type ExactValue } from './exactValue.ts';
 
 /** Calls that change a collection in a way that is not modelled. */
-export const untrackedChange = /^(?:putAll|remove\w*|retainAll|clear|update)$/;
+export const untrackedChange = /^(?:putAll|remove\w*|retainAll|clear|update|pop|splice)$/;
 
 /** An insertion is uncertain if it is in a branch, or if it follows the read of a local variable. */
 export function applyChanges(

@@ -61,6 +61,8 @@ export class ExactEvaluator {
   hasReadTag = false;
   /** True if the current run has read a variable that has an update, such as `name += suffix`. */
   hasReadUpdate = false;
+  /** True during `mayBeChangedByCall`, which must not recurse: a call's receiver can read its argument. */
+  #isCheckingCalls = false;
   readonly #root: ValueResolver;
   readonly #budget = new WorkBudget(maxSteps);
   readonly #openedPaths = new Set<string>();
@@ -302,8 +304,11 @@ export class ExactEvaluator {
         : { kind: 'setting', key: first.overriddenBy, fallback: () => value };
     if (mayBeReplaced(first, frame) && value?.kind === 'text' && !value.text.includes('${')) return undefined;
     const changed = applyChanges(value, first, offset, scopes, (change) => this.evaluate(change, frame));
-    if (mayBeChangedByCall(changed, first, offset, frame, this.enter.bind(this))) return undefined;
-    return changed ?? this.#findClass(type, frame);
+    if (changed === undefined || this.#isCheckingCalls) return changed ?? this.#findClass(type, frame);
+    this.#isCheckingCalls = true;
+    const isChanged = mayBeChangedByCall(changed, first, offset, frame, this.enter.bind(this));
+    this.#isCheckingCalls = false;
+    return isChanged ? undefined : changed;
   }
 
   #readAssigned(assignments: readonly Declaration[], variable: Declaration, frame: Frame): ExactValue {
@@ -371,11 +376,8 @@ export class ExactEvaluator {
     );
     const frame = target?.frame ?? caller;
     const functions = target === undefined ? local : findFunctions(target, name);
-    return {
-      functions,
-      receiver,
-      frame: { ...frame, calls: [{ name, call, caller }, ...(frame.calls ?? [])] },
-    };
+    const calls = [{ name, call, caller }, ...(frame.calls ?? [])];
+    return { functions, receiver, frame: { ...frame, calls } };
   }
 
   #evaluateCall(call: Call, caller: Frame): ExactValue {

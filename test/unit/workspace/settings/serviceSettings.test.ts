@@ -115,6 +115,11 @@ const cases: readonly (readonly [title: string, files: Files, expected: string |
     'known x',
   ],
   ['an unknown Quarkus profile', { [properties]: 'quarkus.profile=#{P}\n%qa.a.b=x\na.b=y' }, 'unknown'],
+  [
+    'an unknown Quarkus profile with its own file',
+    { [properties]: 'quarkus.profile=#{P}\na.b=y', [properties.replace('.', '-qa.')]: 'a.b=x' },
+    'unknown',
+  ],
   ['appsettings', { 'app/appsettings.json': '{ "A": { "B": "x" } }' }, 'known x'],
   ['.env over a config file', { 'app/config/config.yaml': 'a.b: y', '.env': 'A_B=x' }, 'known x'],
   [

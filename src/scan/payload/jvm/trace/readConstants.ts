@@ -109,7 +109,8 @@ function findArgument(
 ): SyntaxNode | undefined {
   const properties = fields.filter(({ modifiers }) => !modifiers.includes('static'));
   const isProperty = ({ name }: { readonly name: string }): boolean => name === toPropertyName(accessor);
-  const position = constructors[0]?.parameters.findIndex(isProperty) ?? -1;
+  const called = constructors.find(({ parameters }) => parameters.length === constant.arguments.length);
+  const position = (called ?? constructors[0])?.parameters.findIndex(isProperty) ?? -1;
   // Lombok generates a constructor in the order of the fields.
   return constant.arguments[position >= 0 ? position : properties.findIndex(isProperty)];
 }

@@ -101,6 +101,16 @@ spring.kafka.consumer.properties.spring.json.trusted.packages=shop`,
       assert.deepEqual(await scanShapes(files), ['Order {type!: p, at: string}']);
     });
 
+  it('uses the constructor that an enum constant calls', async () => {
+    const files = createFiles(
+      'if (!Type.PAID.getCode().equals(order.type())) return; save();',
+      `enum Type { PAID("is paid", "p"); final String label; final String code;
+        Type(String code) { this("", code); }
+        Type(String label, String code) { this.label = label; this.code = code; } }`,
+    );
+    assert.deepEqual(await scanShapes(files), ['Order {type!: p, at: string}']);
+  });
+
   it('spells the constant of a case as the mapper does', async () => {
     const files = java(
       listener('Order order', 'switch (order.type()) { case PAID -> save(); }'),
