@@ -178,13 +178,15 @@ export const pragmaTerms: readonly LanguageTerm[] = [
     name: 'cluster',
     locations: anywhere,
     example: '-- @cluster: staging',
-    description: 'The only cluster that the block runs on. At the top of the file, it applies to all blocks.',
+    description:
+      'The only cluster that the block runs on. At the top of the file, it applies to blocks without their own.',
   },
   {
     name: 'var',
     locations: anywhere,
     example: '-- @var region = eu',
-    description: 'Defines a variable for a block. At the top of the file, it applies to all blocks.',
+    description:
+      'Defines a variable for a block. At the top of the file, it applies to blocks without their own.',
   },
   {
     name: 'partition',
