@@ -40,14 +40,7 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
   const text = existingText ?? (await pickConvention(occurrences, readConvention(folder.uri), contextOf));
   if (text === undefined) return;
   const parsed = readTeamConfig(text, readConvention(folder.uri));
-  if ('problems' in parsed) {
-    await vscode.window.showTextDocument(file);
-    void showNotice(
-      'warning',
-      vscode.l10n.t('Cannot read {0}. Fix the errors shown in the Problems panel first.', teamConfigPath),
-    );
-    return;
-  }
+  if ('problems' in parsed) return await showInvalidConfig(file);
   const { baseline, convention } = parsed.config;
   const update = updateBaseline(text, baseline, {
     names: occurrences.map(({ name, verdict }) => {
@@ -64,6 +57,14 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
   await conventions.refresh(file);
   await vscode.window.showTextDocument(file);
   void showNotice('info', baseline.size === 0 ? describeAdoption(update) : describeUpdate(update));
+}
+
+async function showInvalidConfig(file: vscode.Uri): Promise<void> {
+  await vscode.window.showTextDocument(file);
+  void showNotice(
+    'warning',
+    vscode.l10n.t('Cannot read {0}. Fix the errors shown in the Problems panel first.', teamConfigPath),
+  );
 }
 
 function describeAdoption({ added }: BaselineUpdate): string {
@@ -101,10 +102,10 @@ export async function ignoreName(
   const uri = resource instanceof vscode.Uri ? resource : undefined;
   const folder =
     uri === undefined ? vscode.workspace.workspaceFolders?.[0] : vscode.workspace.getWorkspaceFolder(uri);
-  if (folder !== undefined && conventions.teamConfig(folder.uri) !== undefined) {
-    const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
-    const text = await readWorkspaceText(file);
-    if (text === undefined) return;
+  const file = folder && vscode.Uri.joinPath(folder.uri, teamConfigPath);
+  const text = file && (await readWorkspaceText(file));
+  if (file !== undefined && text !== undefined) {
+    if ('problems' in readTeamConfig(text, readConvention(folder?.uri))) return await showInvalidConfig(file);
     await writeWorkspaceText(file, addToIgnoreList(text, name));
     await conventions.refresh(file);
     return;

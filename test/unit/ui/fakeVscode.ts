@@ -135,6 +135,7 @@ export const debug = withStubs({
 export const extensions = withStubs({ getExtension: () => undefined });
 
 export const Uri = withStubs({
+  [Symbol.hasInstance]: (value: unknown) => Object(value).fsPath !== undefined,
   joinPath: (base: { readonly fsPath: string }, ...names: readonly string[]) =>
     withStubs({ fsPath: [base.fsPath, ...names].join('/') }),
 });
