@@ -210,6 +210,7 @@ export interface Declaration {
   readonly value?: Expression | undefined;
   /** The right side of `+=`. `value` is then `updatedValue`. */
   readonly appended?: Expression | undefined;
+  readonly appendFlow?: AppendFlow | undefined;
   /** Set for a parameter. Its values are the arguments at the call sites in this file. */
   readonly parameter?: Parameter | undefined;
   /** The environment variable that overrides the value. */
@@ -226,6 +227,16 @@ export interface Declaration {
    * after the assignment.
    */
   readonly blockEnd?: number | undefined;
+}
+
+/** The offsets around a `+=` statement, or around the `if` that ends with it. */
+export interface AppendFlow {
+  readonly blockStart: number;
+  /** All code between this offset and `start` runs before the statement. */
+  readonly unchangedFrom: number;
+  readonly start: number;
+  /** The end of the `if`. Later code reads the variable with or without the suffix. */
+  readonly optionalFrom: number | undefined;
 }
 
 export interface Parameter {

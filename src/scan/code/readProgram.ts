@@ -4,6 +4,7 @@ import { addTo } from '../../base/multimap.ts';
 import type { SyntaxTree } from '../syntaxTree.ts';
 import { expandFunctionReference } from './callbackArguments.ts';
 import { addCall, putCall, selfReference } from './callPatterns.ts';
+import { findAppendFlow } from './findAppendFlow.ts';
 import { findAncestor } from './nodes.ts';
 import {
   type Call,
@@ -130,6 +131,7 @@ function completeDeclaration(declared: Declaration, node: SyntaxNode): Declarati
     type: declared.type,
     value: declared.value,
     appended: declared.appended,
+    appendFlow: declared.appendFlow,
     parameter: declared.parameter,
     overriddenBy: declared.overriddenBy,
     isFunction: declared.isFunction,
@@ -171,7 +173,8 @@ function declareUpdate(node: SyntaxNode, collector: DeclarationCollector, read: 
   const appended = node.children.some(({ type }) => type === '+=')
     ? read(unwrapOperand(node.named.at(-1)))
     : undefined;
-  const update = { from: node.startIndex, to: node.endIndex, value: updatedValue, appended };
+  const appendFlow = appended === undefined || appended.kind === 'unknown' ? undefined : findAppendFlow(node);
+  const update = { from: node.startIndex, to: node.endIndex, value: updatedValue, appended, appendFlow };
   if (target.kind === 'member' && !selfReference.test(simpleName(target.object) ?? ''))
     collector.assignMember(target, unknownValue);
   else if (target.kind === 'member' || target.kind === 'reference')

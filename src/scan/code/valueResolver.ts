@@ -32,6 +32,7 @@ import {
   unknownValue,
 } from './program.ts';
 import { deduplicateAndLimit, isConcrete, isSupplied, type ResolvedValues } from './resolvedValues.ts';
+import { resolveExtendedName } from './resolveExtendedName.ts';
 import { bindToSettings, sectionFromName, sectionToSetting, toKnownText } from './sections.ts';
 import { createSettingValue, getSettingKey } from './settingLookups.ts';
 import { concatenateAll } from './stringLiterals.ts';
@@ -180,7 +181,8 @@ export class ValueResolver {
 
   #resolveReference(reference: Reference): ResolvedValues {
     const declarations = this.scopes.resolveReference(reference);
-    const local = this.#resolveDeclarations(this.scopes.getImplementations(declarations));
+    const extended = resolveExtendedName(reference, declarations, this);
+    const local = extended ?? this.#resolveDeclarations(this.scopes.getImplementations(declarations));
     if (local.some(isConcrete)) return local;
     const external = this.#resolveExternal(reference);
     const isType =

@@ -78,6 +78,64 @@ describe('the topics of publishers and listeners', () => {
       assert.deepEqual(await listArrows({ [path]: text }), ['writes ?']);
     });
 
+  const javaSender = (body: string) => publisher(`void a() { String name = "ant"; ${body} }`);
+  const python = 'from kafka import KafkaProducer\n';
+  for (const [language, files] of Object.entries<Files>({
+    Java: { 'A.java': javaSender('if (x) name += "-x"; kafka.send(name, "");') },
+    Kotlin: { 'A.kt': kotlinSender('var name = "ant"\nif (x) { name += "-x" }\nkafka.send(name, "")') },
+    Python: {
+      'names.py': 'NAME = "ant"\nif x:\n  NAME += "-x"',
+      'a.py': `${python}from names import NAME\nKafkaProducer().send(NAME)`,
+    },
+    Go: {
+      'a.go':
+        'package a\nimport "github.com/segmentio/kafka-go"\nfunc a() { name := "ant"; if x { name += "-x" }; w := kafka.Writer{Topic: name} }',
+    },
+    'C#': {
+      'A.cs':
+        'using Confluent.Kafka;\nclass A { void B(IProducer<string, string> p) { var name = "ant"; if (x) { name += "-x"; } p.Produce(name, m); } }',
+    },
+    TypeScript: {
+      'a.ts':
+        "import { Kafka } from 'kafkajs';\nlet topic = 'ant'; if (x) topic += '-x'; new Kafka({}).producer().send({ topic, messages: [] });",
+    },
+  }))
+    it(`finds a name with and without its optional suffix in ${language}`, async () => {
+      assert.deepEqual(await listArrows(files), ['writes ant', 'writes ant-x']);
+    });
+
+  it('finds a name that += extends after its use', async () => {
+    const text = javaSender('kafka.send(name, "");\nname += "-x";\nkafka.send(name, "");');
+    assert.deepEqual(await listArrows({ 'A.java': text }), ['writes ?', 'writes ant']);
+  });
+
+  for (const [reason, body] of Object.entries({
+    'each branch adds a suffix': 'if (x) name += "-x"; else name += "-y"; kafka.send(name, "");',
+    'the other branch returns': 'if (x) name += "-x"; else return; kafka.send(name, "");',
+    'the suffix is unknown': 'if (x) name += load(); kafka.send(name, "");',
+    'the use has the same condition': 'if (x) { name += "-x"; kafka.send(name, ""); }',
+    'a loop repeats the use': 'while (x) { kafka.send(name, ""); name += "-x"; }',
+    'a loop repeats the condition': 'while (x) if (y) name += "-x"; kafka.send(name, "");',
+  }))
+    it(`reports an extended name as unknown if ${reason}`, async () => {
+      assert.deepEqual(await listArrows({ 'A.java': javaSender(body) }), ['writes ?']);
+    });
+
+  it('reports an extended name as unknown in an earlier function or another file', async () => {
+    const arrows = await listArrows({
+      'a.py': `${python}NAME = "ant"\ndef a():\n  KafkaProducer().send(NAME)\nNAME += "-x"`,
+      'names.py': 'NAME = "bee"\nNAME += "-x"',
+      'b.py': `${python}from names import NAME\nKafkaProducer().send(NAME)`,
+    });
+    assert.deepEqual(arrows, ['writes ?', 'writes ?']);
+  });
+
+  it('adds no suffix to the items of a split text', async () => {
+    const body =
+      'var names = "ant,bee".split(",")\nif (x) names += "cat"\nfor (n in names) kafka.send(n, "")';
+    assert.doesNotMatch((await listArrows({ 'A.kt': kotlinSender(body) })).join(), /antcat/);
+  });
+
   it('finds the topics of a list that += extends', async () => {
     const send = 'for (name in names) kafka.send(name, "")';
     const arrows = await listArrows({
