@@ -94,30 +94,32 @@ export class DeliveryLog {
 
   /** Counts another delivery for the offsets of the range that were received before. */
   addRepeat(range: OffsetSpan, cause: RepeatReason, at: number): void {
-    for (const received of listGaps(listGaps(this.received, range), range)) {
-      const first = listGaps(this.repeats, received).map((gap) => ({
-        ...gap,
-        count: 1,
-        attempts: 1,
-        hasSeek: false,
-      }));
-      for (const previous of [...clipSpans(this.repeats, received), ...first]) {
-        const { start, end, count } = previous;
-        const attempts = cause === 'offsetReset' ? 1 : previous.attempts + 1;
-        const reason = cause === 'backoff' && attempts > maxBackoffAttempts ? 'seek' : cause;
-        const hasSeek = reason === 'seek' || (previous.hasSeek && attempts > 1);
-        this.#put(this.repeats, {
-          start,
-          end,
-          count: count + 1,
-          attempts,
-          at,
-          reason,
-          hasSeek,
-          isShared: false,
-        });
-      }
+    for (const previous of this.#listDelivered(range)) {
+      const { start, end, count } = previous;
+      const attempts = cause === 'offsetReset' ? 1 : previous.attempts + 1;
+      const reason = cause === 'backoff' && attempts > maxBackoffAttempts ? 'seek' : cause;
+      const hasSeek = reason === 'seek' || (previous.hasSeek && attempts > 1);
+      this.#put(this.repeats, {
+        start,
+        end,
+        count: count + 1,
+        attempts,
+        at,
+        reason,
+        hasSeek,
+        isShared: false,
+      });
     }
+  }
+
+  #listDelivered(range: OffsetSpan): readonly Omit<Repeat, 'at' | 'reason' | 'isShared'>[] {
+    // A consumer that retries a message repeats the same range with every fetch.
+    const repeat = findSpan(this.repeats, range.start);
+    if (repeat?.start === range.start && repeat.end === range.end) return [repeat];
+    return listGaps(listGaps(this.received, range), range).flatMap((received) => [
+      ...clipSpans(this.repeats, received),
+      ...listGaps(this.repeats, received).map((gap) => ({ count: 1, attempts: 1, hasSeek: false, ...gap })),
+    ]);
   }
 
   /** Corrects the repeats of one message, after later fetches have explained them. */

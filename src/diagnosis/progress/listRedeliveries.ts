@@ -19,6 +19,7 @@ export function listRedeliveries(
   rewoundAt: number,
   next: number | undefined,
 ): readonly Redelivery[] {
+  if (readers.length === 0) return [];
   const offsets = new Set(listSeeks(readers).map(({ offset }) => offset));
   if (next !== undefined) offsets.add(next);
   return [...offsets]

@@ -65,7 +65,7 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
     deliveries.isAmbiguous ? undefined : next,
   ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
   advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
-  return { ...deliveries, range, from, waiting, redeliveries };
+  return { range, from, waiting, redeliveries, ...deliveries };
 }
 
 /** A consumer that keeps retrying is running, so the debugger has paused another process. */

@@ -3,6 +3,7 @@
  * For another cluster, Eddy's client runs it on polled offsets, and it then knows no positions or deliveries.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
+import { addTo } from '../../base/multimap.ts';
 import {
   formatPartition,
   type GroupState,
@@ -186,7 +187,7 @@ export class ProgressModel {
       if (isUnsubscribed(verdict)) {
         view.history.consumer = undefined;
         if (view.history.committed === undefined) return [];
-      } else if (view.history.wait !== undefined) waitingPartitions.push({ ...view, measurement });
+      } else if (view.history.wait !== undefined) waitingPartitions.push({ measurement, ...view });
       return toPartitionProgress(view, measurement, verdict);
     });
     const progress = { groupId, ...summarizeProgress(partitions), partitions };
@@ -298,12 +299,14 @@ function listUnreadViews(
   group: GroupState,
   views: readonly PartitionView[],
 ): readonly PartitionView[] {
-  const listed = new Set(views.map(({ history }) => formatPartition(history)));
+  const listedByTopic = new Map<string, number[]>();
+  for (const { history } of views) addTo(listedByTopic, history.topic, history.partition);
   const unread: PartitionView[] = [];
   for (const topic of listExpectedTopics(group, views)) {
+    const listed = new Set(listedByTopic.get(topic));
     const count = source.countPartitions(topic);
     for (let partition = 0; partition < count; partition++) {
-      if (listed.has(formatPartition({ topic, partition }))) continue;
+      if (listed.has(partition)) continue;
       const range = source.getRange({ topic, partition });
       if (range !== undefined && range.end <= range.start) continue;
       const history = new PartitionHistory(group.groupId, { topic, partition }, undefined);
