@@ -84,12 +84,14 @@ export class JsonBinder {
     const { declared } = bound;
     const bind = (type: JvmType | undefined) => type && bindType(type, declared, bound.arguments);
     const usesToString = this.#mapper.readsEnumsByToString ?? this.#mapper.isJackson3;
-    if (declared.kind === 'enum')
-      return {
-        kind: 'enum',
-        values: readEnumValues(declared, this.#index, usesToString),
-        defaultSpellings: readEnumValues(declared, this.#index).map(String),
-      };
+    if (declared.kind === 'enum') {
+      const values = readEnumValues(declared, this.#index, usesToString).filter(
+        (value) => value !== undefined,
+      );
+      if (values.length < declared.constants.length)
+        return { kind: 'union', options: [{ kind: 'unknownText' }, { kind: 'number' }] };
+      return { kind: 'enum', values, defaultSpellings: readEnumValues(declared, this.#index).map(String) };
+    }
     const parentName = declared.superclass === undefined ? '' : getSimpleName(declared.superclass);
     if (declared.kind === 'alias' || listPattern.test(parentName) || mapPattern.test(parentName))
       return this.convert(bind(declared.superclass));

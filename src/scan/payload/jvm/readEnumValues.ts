@@ -3,14 +3,18 @@ import { findAnnotation, getWord, hasAnnotation, listValues } from './annotation
 import type { ClassIndex } from './classIndex.ts';
 import { evaluateText } from './evaluateText.ts';
 import { getCode, listCalls } from './expressions.ts';
+import { findEnumArgument } from './findEnumArgument.ts';
 import { type JvmClass, type JvmMethod, type JvmVariable, listMethods } from './jvmClass.ts';
+
+/** Undefined if the value is unknown. */
+type EnumValue = string | number | undefined;
 
 /** Returns the JSON values. `@JsonValue` overrides a constant's annotation, which overrides `toString()`. */
 export function readEnumValues(
   declared: JvmClass,
   index: ClassIndex,
   usesToString = false,
-): readonly (string | number)[] {
+): readonly EnumValue[] {
   const { constants, methods, fields } = declared;
   if (getWord(findAnnotation(declared, 'JsonFormat'), 'shape')?.startsWith('NUMBER'))
     return constants.map((_, ordinal) => ordinal);
@@ -25,12 +29,12 @@ export function readEnumValues(
   const printed = readConstants(declared, index, printer, findUsedField(declared, printer));
   return constants.map((constant, ordinal) => {
     const named = findAnnotation(constant, 'JsonProperty', 'SerializedName', 'SerialName');
-    return evaluateText(listValues(named, 'value')[0], declared, index) ?? String(printed[ordinal]);
+    return evaluateText(listValues(named, 'value')[0], declared, index) ?? printed[ordinal]?.toString();
   });
 }
 
 /** Returns the result of `toString()` for each constant. */
-export function readEnumTexts(declared: JvmClass, index: ClassIndex): readonly (string | number)[] {
+export function readEnumTexts(declared: JvmClass, index: ClassIndex): readonly EnumValue[] {
   const printer = declared.methods.find(({ name }) => name === 'toString');
   return readConstants(declared, index, printer, findUsedField(declared, printer));
 }
@@ -42,27 +46,32 @@ export function readEnumInputs(declared: JvmClass, methodName: string, index: Cl
   const called = [methodName, ...listCalls(factory?.body).map(({ name }) => name)];
   if (called.some((name) => /^(?:valueOf|enumValueOf|name)$/.test(name))) return names;
   const field = findUsedField(declared, factory);
-  if (field !== undefined) return readConstants(declared, index, undefined, field).map(String);
+  if (field !== undefined)
+    return readConstants(declared, index, undefined, field).flatMap((value) => value?.toString() ?? []);
   return listIdentifiers(factory).includes('name') ? names : [];
 }
 
-/** Returns each constant's argument for a field, or else its name. */
+/** Returns each constant's argument for a field, or its name if there is no field. */
 function readConstants(
   declared: JvmClass,
   index: ClassIndex,
   getter: JvmMethod | undefined,
   field: JvmVariable | undefined,
-): readonly (string | number)[] {
-  // Lombok generates a constructor in the order of the fields.
-  const parameters = declared.constructors[0]?.parameters ?? listInstanceFields(declared);
-  const position = parameters.findIndex(({ name }) => name === field?.name);
+): readonly EnumValue[] {
+  if (computesText(getter)) return declared.constants.map(() => undefined);
   const isLowerCase = /lowercase\(/i.test(getCode(getter?.body));
   return declared.constants.map((constant) => {
-    const argument = constant.arguments[position];
+    const argument = field && findEnumArgument(declared, constant, field.name);
     if (argument !== undefined && /^-?\d+$/.test(argument.text)) return Number(argument.text);
-    const value = evaluateText(argument, declared, index) ?? constant.name;
-    return isLowerCase ? value.toLowerCase() : value;
+    const value = field === undefined ? constant.name : evaluateText(argument, declared, index);
+    return isLowerCase ? value?.toLowerCase() : value;
   });
+}
+
+/** Returns true for a getter such as `"order." + code` or `name().replace('_', '-')`. */
+export function computesText(getter: JvmMethod | undefined): boolean {
+  const parts = getter?.body?.descendants(['binary_expression', 'string_literal', 'character_literal']) ?? [];
+  return parts.length > 0;
 }
 
 function findUsedField(declared: JvmClass, method: JvmMethod | undefined): JvmVariable | undefined {

@@ -3,9 +3,10 @@ import { childAt, textAt } from '../../../code/nodes.ts';
 import type { SyntaxNode } from '../../../code/syntaxNode.ts';
 import { evaluateText } from '../evaluateText.ts';
 import { findVariable, readCall, readClassLiteral } from '../expressions.ts';
+import { findEnumArgument } from '../findEnumArgument.ts';
 import type { EnumConstant, JvmClass, JvmMethod } from '../jvmClass.ts';
 import { getSimpleName } from '../jvmType.ts';
-import { readEnumTexts, readEnumValues } from '../readEnumValues.ts';
+import { computesText, readEnumTexts, readEnumValues } from '../readEnumValues.ts';
 import type { ServiceConfig } from '../serviceConfig.ts';
 import type { ClassOption, MessagePart, TraceValue } from './traceValue.ts';
 
@@ -55,7 +56,7 @@ function readConstant(
   if (owner === undefined) return undefined;
   if (name === 'name') return owner.constant.name;
   if (name === 'toString')
-    return String(readEnumTexts(owner.declared, index)[owner.declared.constants.indexOf(owner.constant)]);
+    return readEnumTexts(owner.declared, index)[owner.declared.constants.indexOf(owner.constant)]?.toString();
   return evaluateText(findArgument(owner.declared, owner.constant, name), owner.declared, index);
 }
 
@@ -73,7 +74,8 @@ export function listEnumClasses(
   return (onTopic.length > 0 ? onTopic : declared.constants).flatMap((constant) => {
     const type = readClassLiteral(findArgument(declared, constant, member), declared);
     if (type === undefined) return [];
-    return { type, tests: [{ subject, values: [getWireValue(declared, constant, subject, config)] }] };
+    const value = getWireValue(declared, constant, subject, config);
+    return { type, tests: value === undefined ? [] : [{ subject, values: [value] }] };
   });
 }
 
@@ -96,21 +98,17 @@ function getWireValue(
   constant: EnumConstant,
   subject: TraceValue,
   { index }: ServiceConfig,
-): string {
-  if (subject.kind === 'field' && subject.enumKey !== undefined)
-    return evaluateText(findArgument(declared, constant, subject.enumKey), declared, index) ?? constant.name;
-  return String(readEnumValues(declared, index)[declared.constants.indexOf(constant)]);
+): string | undefined {
+  if (subject.kind === 'field' && subject.enumKey !== undefined) {
+    const text = evaluateText(findArgument(declared, constant, subject.enumKey), declared, index);
+    return subject.enumKey === 'name' ? (text ?? constant.name) : text;
+  }
+  return readEnumValues(declared, index)[declared.constants.indexOf(constant)]?.toString();
 }
 
-function findArgument(
-  { fields, constructors }: JvmClass,
-  constant: EnumConstant,
-  accessor: string,
-): SyntaxNode | undefined {
-  const properties = fields.filter(({ modifiers }) => !modifiers.includes('static'));
-  const isProperty = ({ name }: { readonly name: string }): boolean => name === toPropertyName(accessor);
-  const called = constructors.find(({ parameters }) => parameters.length === constant.arguments.length);
-  const position = (called ?? constructors[0])?.parameters.findIndex(isProperty) ?? -1;
-  // Lombok generates a constructor in the order of the fields.
-  return constant.arguments[position >= 0 ? position : properties.findIndex(isProperty)];
+function findArgument(declared: JvmClass, constant: EnumConstant, accessor: string): SyntaxNode | undefined {
+  const getter = declared.methods.find(
+    ({ name, parameters }) => name === accessor && parameters.length === 0,
+  );
+  return computesText(getter) ? undefined : findEnumArgument(declared, constant, toPropertyName(accessor));
 }

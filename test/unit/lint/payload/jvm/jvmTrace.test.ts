@@ -101,6 +101,34 @@ spring.kafka.consumer.properties.spring.json.trusted.packages=shop`,
       assert.deepEqual(await scanShapes(files), ['Order {type!: p, at: string}']);
     });
 
+  for (const accessor of ['getCode', 'toString']) {
+    const guard = `if (!Type.PAID.${accessor}().equals(order.type())) return; save();`;
+    const createEnum = (assigned: string, returned: string): string =>
+      `enum Type { PAID(1, "p"); final String code; Type(int rank, String c) { this.code = ${assigned}; }
+        public String ${accessor}() { return ${returned}; } }`;
+
+    it(`follows ${accessor}() of an enum to a parameter with another name`, async () => {
+      const files = createFiles(guard, createEnum('c', 'code'));
+      assert.deepEqual(await scanShapes(files), ['Order {type!: p, at: string}']);
+    });
+
+    it(`reports a gap if ${accessor}() of an enum returns a computed text`, async () => {
+      for (const type of [createEnum('c', '"order." + code'), createEnum('"order." + c', 'code')])
+        assert.deepEqual(await scanGaps(guard, type), ['untyped type']);
+    });
+  }
+
+  it('reports a gap if the JSON value of an enum is computed', async () => {
+    const type = 'enum Type { PAID; @JsonValue String code() { return "order." + name(); } }';
+    const [payload] = await scanPayloads(
+      java(listener('Order order', ''), 'record Order(Type type) {}', type),
+    );
+    assert.deepEqual(
+      payload?.gaps.map(({ field }) => field),
+      ['type'],
+    );
+  });
+
   it('uses the constructor that an enum constant calls', async () => {
     const files = createFiles(
       'if (!Type.PAID.getCode().equals(order.type())) return; save();',
