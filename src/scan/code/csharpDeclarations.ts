@@ -13,7 +13,7 @@ import {
 import { createOptionalChoice, getArgumentCountRange, keysAndValues } from './declarationReaders.ts';
 import { createChoice, createMember, type DeclarationReader, type NodeTable } from './expressionReaders.ts';
 import { field, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
-import { simpleTypeName } from './program.ts';
+import { simpleTypeName, unknownValue } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 import { fileScope, toScopeRange } from './scopeFinder.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
@@ -106,6 +106,9 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
       createMember(read(field(left, 'expression')), readName(field(left, 'name')), left.startIndex),
       value,
     );
+  } else if (left.type === 'element_access_expression') {
+    const target = read(left);
+    if (target.kind === 'member') collector.assignMember(target, unknownValue);
   } else if (left.type === 'identifier') {
     const scope = isMember(node, left.text)
       ? scopeFinder.enclosingClass(node)

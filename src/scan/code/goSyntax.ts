@@ -16,7 +16,7 @@ import {
   switchCase,
   toEntry,
 } from './expressionReaders.ts';
-import { childAt, field, fields, findAncestor, namedChildren, textAt } from './nodes.ts';
+import { childAt, field, fields, findAncestor, memoisePerFile, namedChildren, textAt } from './nodes.ts';
 import { createMethodCall, type Expression, type MappingEntry } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 import { fileScope, ScopeFinder, toScopeRange } from './scopeFinder.ts';
@@ -87,15 +87,21 @@ function readCompositeLiteral(
   const names = isKeyed || type === undefined ? [] : findFieldNames(type);
   if (!isEmptyStruct && !isKeyed && names.length === 0)
     return { kind: 'sequence', items: elements.map(readValue) };
+  const isMap = type !== undefined && findUnderlyingType(type)?.type === 'map_type';
   const entries = elements.flatMap((child, index): readonly MappingEntry[] => {
     if (!isKeyed) return [{ key: names[index] ?? '', value: readValue(child) }];
     const key = field(child, 'key');
-    return key === undefined
-      ? []
-      : [toEntry(key, readValue(field(child, 'value')), read, type?.type !== 'map_type')];
+    return key === undefined ? [] : [toEntry(key, readValue(field(child, 'value')), read, !isMap)];
   });
   const isStruct = type !== undefined && findElementType(type) === undefined;
-  return { kind: 'mapping', type: isStruct ? type.text : undefined, entries, offset: body.startIndex };
+  const hasFieldNames = entries.some(({ keyLiteral, computedKey }) => !keyLiteral && !computedKey);
+  return {
+    kind: 'mapping',
+    type: isStruct ? type.text : undefined,
+    entries,
+    hasFieldNames,
+    offset: body.startIndex,
+  };
 }
 
 /** Returns the element type of a list or map type. */
@@ -105,19 +111,20 @@ function findElementType(type: SyntaxNode | undefined): SyntaxNode | undefined {
 
 /** Returns the field names of a struct in order, if this file declares the struct. */
 function findFieldNames(type: SyntaxNode): readonly string[] {
-  const struct = type.type === 'struct_type' ? type : findDeclaredStruct(type);
-  const fieldNodes = struct?.descendants(['field_declaration']) ?? [];
+  const struct = findUnderlyingType(type);
+  const fieldNodes = struct?.type === 'struct_type' ? struct.descendants(['field_declaration']) : [];
   return fieldNodes.flatMap((fieldNode) => fields(fieldNode, 'name').map(({ text }) => text));
 }
 
-function findDeclaredStruct(type: SyntaxNode): SyntaxNode | undefined {
-  if (type.type !== 'type_identifier') return undefined;
-  const declared = namedChildren(findAncestor(type, new Set(['source_file'])))
+const getDeclaredTypes = memoisePerFile((file) => {
+  const specs = namedChildren(file)
     .filter((child) => child.type === 'type_declaration')
-    .flatMap(namedChildren)
-    .find((child) => textAt(child, 'name') === type.text);
-  const struct = childAt(declared, 'type');
-  return struct?.type === 'struct_type' ? struct : undefined;
+    .flatMap(namedChildren);
+  return new Map(specs.map((spec) => [textAt(spec, 'name'), field(spec, 'type')]));
+});
+
+function findUnderlyingType(type: SyntaxNode): SyntaxNode | undefined {
+  return type.type === 'type_identifier' ? getDeclaredTypes(type).get(type.text) : type;
 }
 
 /** Reads `{Topic: "orders"}` in a list as a struct of the list's element type. */

@@ -100,6 +100,8 @@ export interface Mapping {
   /** The type of a struct literal, or of the variable that it is assigned to: `kafka.Message`. */
   readonly type?: string | undefined;
   readonly entries: readonly MappingEntry[];
+  /** True if the keys of a Go literal were read as fields. Its type may be a map of another file. */
+  readonly hasFieldNames?: boolean;
   readonly offset: number;
 }
 

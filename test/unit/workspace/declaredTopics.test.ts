@@ -467,6 +467,40 @@ c = {"segment.ms": "7"}; c.pop("segment.ms"); NewTopic("cat", 1, 1, topic_config
     'bee 1 1 ?',
     'cat 1 1 ?',
   ],
+  'a map as unknown if the method of a new or returned object changes it': [
+    java(`void tune(Map target) { target.put("segment.ms", "8"); } Setup create() { return new Setup(); }
+      void a() { var map = new HashMap<>(); map.put("segment.ms", "7"); new Setup().tune(map); add(new NewTopic("ant", 1, 1).configs(map)); }
+      void b() { var map = new HashMap<>(); map.put("segment.ms", "7"); create().tune(map); add(new NewTopic("bee", 1, 1).configs(map)); }`),
+    'ant 1 1 ?',
+    'bee 1 1 ?',
+  ],
+  'a C# dictionary as unknown after an assignment to its indexer': [
+    {
+      'A.cs': `using Confluent.Kafka.Admin; class A {
+      void B() { var c = new Dictionary<string, string> { ["segment.ms"] = "7" }; if (big) c["retention.ms"] = "5";
+        Add(new TopicSpecification { Name = "ant", Configs = c }); }
+      void C() { var c = new Dictionary<string, string> { ["segment.ms"] = "7" }; c[key] = "5";
+        Add(new TopicSpecification { Name = "bee", Configs = c }); }
+      void D() { var c = new Dictionary<string, int> { ["cat"] = 2 }; c[key] = 5;
+        Add(new TopicSpecification { Name = "cat", NumPartitions = c["cat"] }); } }`,
+    },
+    'cat ? -',
+    'ant - - ?',
+    'bee - - ?',
+  ],
+  'the constant keys of a named Go map, but never their identifiers': [
+    {
+      'types.go': 'package main\ntype Counts map[string]int',
+      'a.go': `package main
+      import "github.com/segmentio/kafka-go"
+      type Sizes map[string]int
+      const Dog = "dog"
+      func a() { sizes := Sizes{Dog: 3}; for name := range sizes { add(kafka.TopicConfig{Topic: name, NumPartitions: 2}) } }
+      func b() { counts := Counts{Dog: 3}; for name := range counts { add(kafka.TopicConfig{Topic: name, NumPartitions: 4}) } }`,
+    },
+    'dog 2 -',
+    ' 4 -',
+  ],
   'a member as unknown after any change': [
     {
       'a.js': `const { Kafka } = require('kafkajs');

@@ -1,5 +1,12 @@
 /** Applies the insertions and assignments of a file to the initial value of a list or map. */
-import { type Call, type Declaration, type Expression, simpleName } from '../program.ts';
+import {
+  anyElement,
+  type Call,
+  type Declaration,
+  type Expression,
+  simpleName,
+  spreadKey,
+} from '../program.ts';
 import type { SymbolTable } from '../symbolTable.ts';
 import { createText, type ExactEntry, type ExactValue } from './exactValue.ts';
 
@@ -35,6 +42,7 @@ export function applyChanges(
   // An assigned member is unknown, because the assignment may depend on a condition.
   const assigned = methods
     .filter((name) => name.endsWith('='))
-    .map((name): ExactEntry => [() => createText(name.slice(0, -1)), () => undefined]);
-  return { kind: 'map', entries: [...value.entries, ...inserted, ...assigned] };
+    .map((name) => (name === `${anyElement}=` ? spreadKey : name.slice(0, -1)))
+    .map((key): ExactEntry => [() => createText(key), () => undefined]);
+  return { ...value, entries: [...value.entries, ...inserted, ...assigned] };
 }

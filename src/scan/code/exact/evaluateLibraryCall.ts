@@ -96,6 +96,8 @@ export function readCollectionView(map: ExactValue, name: string): ExactValue {
 }
 
 function listEntries(map: ExactValue): readonly ExactEntry[] | undefined {
+  // Go cannot iterate over a struct, so these keys are the identifiers of constants.
+  if (map?.kind === 'map' && map.hasFieldNames) return undefined;
   if (map?.kind === 'map')
     return map.entries.map(([key, value]) => [
       () => (toText(key()) === spreadKey ? undefined : key()),

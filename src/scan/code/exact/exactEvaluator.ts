@@ -118,6 +118,7 @@ export class ExactEvaluator {
         if (struct !== undefined) return struct;
         return {
           kind: 'map',
+          hasFieldNames: expression.hasFieldNames,
           entries: entries.map(({ key, computedKey, value }) => [
             () => (computedKey ? evaluate(computedKey) : createText(key)),
             () => evaluate(value),

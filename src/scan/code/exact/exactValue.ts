@@ -12,7 +12,11 @@ export type ExactValue =
       readonly flattenedBy?: Call | undefined;
       readonly hasOptionalItems?: boolean;
     }
-  | { readonly kind: 'map'; readonly entries: readonly ExactEntry[] }
+  | {
+      readonly kind: 'map';
+      readonly entries: readonly ExactEntry[];
+      readonly hasFieldNames?: boolean | undefined;
+    }
   | { readonly kind: 'pair'; readonly entry: ExactEntry }
   | ExactSetting
   | ExactObject

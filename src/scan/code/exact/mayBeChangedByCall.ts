@@ -28,8 +28,7 @@ export function mayBeChangedByCall(
       const { callee, arguments: args } = call;
       if (isEmpty) return true;
       if (args[0]?.value === argument && changesFirstArgument.test(expressionText(callee))) return true;
-      // The earlier links of a chain may read the same variable.
-      if (callee.kind === 'member' && callee.object.kind === 'call') continue;
+      if (isBuilderCall(call)) continue;
       const { functions, frame } = enter(call, caller);
       if (functions.length === 0 && isOutputArgument(call, argument)) return true;
       for (const parameter of frame.file.scopes.getParameters(functions[0]?.name ?? ''))
@@ -37,6 +36,12 @@ export function mayBeChangedByCall(
     }
   }
   return false;
+}
+
+/** Many builders can share one map, and evaluating all their chains would exhaust the work budget. */
+function isBuilderCall({ callee }: Call): boolean {
+  if (callee.kind !== 'member' || callee.object.kind !== 'call') return false;
+  return callee.name === 'configs' || callee.object.callee.kind === 'member';
 }
 
 function isOutputArgument({ callee, arguments: args }: Call, argument: Expression): boolean {
