@@ -1,6 +1,7 @@
 /** Lists the properties of a JSON Schema at a JSON path, across all of its branches. */
 import type { SchemaField } from '../schema.ts';
 import type { Subschema } from './subschema.ts';
+import { stringFormats } from './values.ts';
 
 export function jsonSchemaFieldsAt(root: Subschema, path: readonly string[]): readonly SchemaField[] {
   const childSchemas = (schemas: readonly Subschema[], name: string) =>
@@ -43,5 +44,11 @@ function withBranches(
 function listTypes(schema: Subschema): readonly string[] {
   const hasType = ({ values }: Subschema): boolean => values.has('type');
   const typed = withBranches([schema], hasType).filter(hasType);
-  return [...new Set(typed.flatMap(({ types }) => types))];
+  const formats = typed
+    .filter(({ types }) => types.includes('string'))
+    .map((branch) => branch.strings('format')[0] ?? '');
+  // Unlike a plain string, a date or a UUID cannot be empty.
+  const hasFormat = formats.every((format) => stringFormats.has(format));
+  const names = [...new Set(typed.flatMap(({ types }) => types))];
+  return names.map((name) => (name === 'string' && hasFormat ? `string (${formats.join(', ')})` : name));
 }

@@ -9,6 +9,9 @@ describe('the fields of a JSON Schema', () => {
     ['a reference in anyOf', { anyOf: [none, { $ref: '#/definitions/text' }] }, 'null | string'],
     ['an optional array', { anyOf: [{ type: 'array', items: text }, none] }, 'array | null'],
     ['a type that restricts its branches', { ...text, anyOf: [none, text] }, 'string'],
+    ['an optional date', { type: ['string', 'null'], format: 'date' }, 'string (date) | null'],
+    ['a format that may be empty', { ...text, format: 'password' }, 'string'],
+    ['a date or any text', { anyOf: [{ ...text, format: 'date' }, text] }, 'string'],
   ] as const)
     it(`have all types of ${title}`, () => {
       const source = JSON.stringify({ properties: { field }, definitions: { text } });
