@@ -3,6 +3,7 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ClusterInfo, PartitionInfo, TopicInfo } from '../client/model.ts';
 import { describeFault } from '../clusters/embedded/faultChoices.ts';
+import { isIsolatedFromQuorum } from '../clusters/embedded/majority.ts';
 import { listBrokerIds } from '../clusters/live/listBrokerIds.ts';
 import type { NodeState, NodeStatus } from '../server/control.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
@@ -70,7 +71,7 @@ function brokerNode(
   const networkFault = embeddedNode?.networkFault;
   const faults = embeddedNode?.faults ?? [];
   // An isolated broker may still report itself as the controller, although it no longer is.
-  const isController = cluster.controllerId === id && networkFault?.kind !== 'isolated';
+  const isController = cluster.controllerId === id && !isIsolatedFromQuorum(networkFault, nodes.length);
   const row = {
     id,
     address,

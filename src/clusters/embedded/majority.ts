@@ -19,9 +19,14 @@ export function hasMajority(cluster: ClusterInfo, nodes: readonly NodeStatus[] |
  */
 export function hasRunningMajority(nodes: readonly NodeStatus[]): boolean {
   const connectedNodes = nodes.filter(
-    ({ state, networkFault }) => state === 'running' && networkFault?.kind !== 'isolated',
+    ({ state, networkFault }) => state === 'running' && !isIsolatedFromQuorum(networkFault, nodes.length),
   );
   return connectedNodes.length > nodes.length / 2;
+}
+
+/** Isolation only cuts the links between nodes, so a single node remains its own majority. */
+export function isIsolatedFromQuorum(fault: NodeStatus['networkFault'] | null, nodeCount: number): boolean {
+  return fault?.kind === 'isolated' && nodeCount > 1;
 }
 
 /** Removes the brokers that are down from the broker list, the leaders and the ISRs. */

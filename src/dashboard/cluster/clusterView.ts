@@ -4,6 +4,7 @@
  */
 import type { PartitionReassignmentInfo, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../client/model.ts';
+import { isIsolatedFromQuorum } from '../../clusters/embedded/majority.ts';
 import { listBrokerIds } from '../../clusters/live/listBrokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
@@ -57,7 +58,7 @@ export function buildClusterView(
     isControllable: embedded !== undefined,
     ...(embedded?.isRegistryUnavailable && { isRegistryUnavailable: true }),
     hasQuorum: cluster.hasQuorum !== false,
-    leader: brokers.some((card) => card.id === leader && !isConnected(card)) ? -1 : leader,
+    leader: brokers.some((card) => card.id === leader && !isConnected(card, brokers)) ? -1 : leader,
     isLeaderForbidden: quorum === undefined && cluster.isControllerAccessDenied === true,
     epoch: quorum?.epoch ?? -1,
     ...describeVoters(quorum, brokers, nodes),
@@ -85,14 +86,14 @@ function describeVoters(
       unresponsiveVoters: findUnresponsiveVoters(quorum, brokers),
     };
   }
-  const unresponsive = brokers.filter((card) => !isConnected(card)).map(({ id }) => id);
+  const unresponsive = brokers.filter((card) => !isConnected(card, brokers)).map(({ id }) => id);
   return nodes === undefined
     ? { voters: [], unresponsiveVoters: [] }
     : { voters: nodes.map(({ nodeId }) => nodeId), unresponsiveVoters: unresponsive };
 }
 
-function isConnected({ state, networkFault }: BrokerCard): boolean {
-  return state === 'running' && networkFault?.kind !== 'isolated';
+function isConnected({ state, networkFault }: BrokerCard, brokers: readonly BrokerCard[]): boolean {
+  return state === 'running' && !isIsolatedFromQuorum(networkFault, brokers.length);
 }
 
 /**
@@ -106,7 +107,7 @@ function findUnresponsiveVoters(
   const now = voters.find(({ id }) => id === leader)?.lastFetchTimestamp;
   const isUnresponsive = ({ id, lastFetchTimestamp }: QuorumReplica): boolean => {
     const broker = brokers.find((card) => card.id === id);
-    if (broker !== undefined) return !isConnected(broker);
+    if (broker !== undefined) return !isConnected(broker, brokers);
     return now !== undefined && lastFetchTimestamp !== undefined && now - lastFetchTimestamp > voterTimeoutMs;
   };
   return voters.filter(isUnresponsive).map(({ id }) => id);
@@ -141,7 +142,7 @@ function buildBrokerCard(
     controller:
       state === 'running' &&
       (quorum?.leader ?? cluster.controllerId) === id &&
-      node?.networkFault?.kind !== 'isolated',
+      !isIsolatedFromQuorum(node?.networkFault, embedded?.nodes.length ?? 0),
     networkFault: node?.networkFault ?? null,
     faults: node?.faults?.map((fault) => embedded?.formatFault(fault) ?? fault.api) ?? [],
     requestsPerSecond: embedded?.requestsPerSecond(index) ?? null,

@@ -200,6 +200,12 @@ describe('cluster tree', () => {
     assert.equal(view.description, 'isolated · leader of 1');
   });
 
+  it('labels the only broker as the controller, even if it is isolated', () => {
+    const nodes = withFaults({ 1: { kind: 'isolated' } }).nodes.slice(0, 1);
+    const { view } = node('broker 1', buildTree({ status: { ...running, nodes } }));
+    assert.equal(view.description, 'controller · isolated · leader of 1');
+  });
+
   it('marks the controller with text and a distinct icon', () => {
     assert.equal(node('broker 1').view.description, 'controller · leader of 1');
     assert.notEqual(node('broker 1').view.icon, node('broker 2').view.icon);

@@ -61,6 +61,13 @@ describe('status bar', () => {
     );
   });
 
+  it('reports no lost majority if the only broker is isolated', () => {
+    const status = running('running');
+    assert.ok(status.kind === 'running');
+    const nodes = status.nodes.map((node) => ({ ...node, networkFault: { kind: 'isolated' as const } }));
+    assert.doesNotMatch(statusBarView({ ...status, nodes }, l10n).tooltip, /No majority/);
+  });
+
   it('shows memory usage and reports when old messages were deleted', () => {
     const quiet = statusBarView(withMemory({}), l10n);
     assert.match(quiet.tooltip, /\nMemory: 812 of 1024 MiB$/);

@@ -167,6 +167,15 @@ describe('quorum', () => {
     );
   });
 
+  it('keeps the only broker as the leader if it is isolated', () => {
+    const isolated = nodes
+      .slice(0, 1)
+      .map((node) => ({ ...node, networkFault: { kind: 'isolated' as const } }));
+    const single = { ...cluster, brokers: cluster.brokers.slice(0, 1), topics: [] };
+    const view = buildClusterView(single, undefined, { ...embedded, nodes: isolated });
+    assert.deepEqual([view.leader, view.unresponsiveVoters, view.brokers[0]?.controller], [1, [], true]);
+  });
+
   it('reports missing permission to describe the leader', () => {
     const forbidden = { ...cluster, controllerId: -1, isControllerAccessDenied: true };
     const view = buildClusterView(forbidden, undefined, undefined);
