@@ -1,6 +1,7 @@
 /** Formats the timeline of a trace as text or as JSON lines. */
 
 import { escapeUnprintable } from '../base/textWidth.ts';
+import { measureElapsedMs } from '../client/trace/measureElapsedMs.ts';
 import type { TraceStep } from '../client/trace/traceValue.ts';
 import { toJsonString } from '../messages/jsonLine.ts';
 import { writeJsonWithHistory } from './historyText.ts';
@@ -25,12 +26,6 @@ export function formatTraceJson(steps: readonly TraceStep[]): string {
     return `{"topic":${toJsonString(record.topic)},${step},${writeJsonWithHistory(record).slice(1)}\n`;
   });
   return lines.join('');
-}
-
-/** Returns the time since the previous step, or undefined if there is none or it has no timestamp. */
-function measureElapsedMs(steps: readonly TraceStep[], index: number): number | undefined {
-  const previous = steps[index - 1]?.record.timestamp ?? -1;
-  return previous < 0 ? undefined : (steps[index]?.record.timestamp ?? previous) - previous;
 }
 
 function formatElapsed(elapsedMs: number | undefined): string {

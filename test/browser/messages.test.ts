@@ -52,8 +52,7 @@ describe('the Messages view', function () {
     await page.getByText('messages searched: 120').waitFor();
     await page.locator('#step-0').click();
     await page.getByRole('button', { name: 'Trace key in all topics' }).click();
-    await page.locator('#step-2', { hasText: /\+38 ms\s*stock-orders\s*stock-service\s*key/ }).waitFor();
-    assert.equal(await page.locator('.timeline .step.branch').count(), 2);
+    await page.locator('#step-2', { hasText: /\+7 ms\s*stock-orders\s*stock-service\s*key/ }).waitFor();
     await capture(page, 'trace');
     await page.locator('#step-0').click();
     await page.keyboard.press('ArrowDown');

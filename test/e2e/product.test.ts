@@ -357,7 +357,7 @@ describe('packaged extension', function () {
     await dashboard.locator('.detail .code').waitFor();
     await page.keyboard.press('t');
     await page.locator('.quick-input-list').getByText('headers.traceparent').click();
-    await dashboard.locator('#step-2', { hasText: /\+38 ms\s*stock-orders\s*stock-service/ }).waitFor();
+    await dashboard.locator('#step-2', { hasText: /\+7 ms\s*stock-orders\s*stock-service/ }).waitFor();
   });
 
   async function reloadAndStart(): Promise<void> {

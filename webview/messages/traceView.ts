@@ -98,25 +98,24 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     <div class="tr head" role="row">
       ${header(l10n.t('Time'), 'time')}${header(l10n.t('Delay'), 'num')}${header(l10n.t('Topic'), 'step')}${columns.showsPublisher ? header(l10n.t('Published by'), 'source') : nothing}${header(l10n.t('Found in'), 'source match')}${header(l10n.t('Deliveries'))}${header(l10n.t('Value'), 'step-value')}
     </div>
-    ${steps.map((step, index) => renderStep(step, index, steps[index + 1], columns, input))}
+    ${steps.map((step, index) => renderStep(step, index, steps[index - 1], columns, input))}
   </div>`;
 }
 
 function renderStep(
   step: TraceStepRow,
   index: number,
-  next: TraceStepRow | undefined,
+  previous: TraceStepRow | undefined,
   { showsDate, showsPublisher }: TraceColumns,
   { numbers }: TraceInput,
 ): TemplateResult {
-  const { record, after, isParallel, matchedIn, publisher } = step;
+  const { record, elapsedMs, matchedIn, publisher } = step;
   const isSelected = index === selectedStep.value;
-  const delay = after && formatDelay(after.elapsedMs, numbers);
-  const isBranch = isParallel || next?.isParallel === true;
+  const delay = elapsedMs === null ? null : formatDelay(elapsedMs, numbers);
   return html`<div class="tr ${isSelected ? 'sel' : ''}" id="step-${index}" role="row" aria-selected=${isSelected ? 'true' : 'false'} @click=${() => selectStep(index)}>
     <span role="gridcell" class="mono time">${renderRowTime(record.timestamp, showsDate)}</span>
-    <span role="gridcell" class="num" title=${after && delay ? l10n.t('{0} after the message in {1}', delay, after.topic) : nothing}>${delay && `+${delay}`}</span>
-    <span role="gridcell" class="mono step ${isBranch ? 'branch' : ''}" title=${isParallel ? `${record.topic}\n${l10n.t('At about the same time as the previous step')}` : record.topic}>${record.topic}</span>
+    <span role="gridcell" class="num" title=${previous && delay ? l10n.t('{0} after the message in {1}', delay, previous.record.topic) : nothing}>${delay && `+${delay}`}</span>
+    <span role="gridcell" class="mono step" title=${record.topic}><span class="cut"><bdi>${record.topic}</bdi></span></span>
     ${showsPublisher ? html`<span role="gridcell" class="mono source" title=${publisher ?? nothing}>${publisher}</span>` : nothing}
     <span role="gridcell" class="mono muted source match" title=${matchedIn}>${matchedIn}</span>
     <span role="gridcell">${renderStepDeliveries(record)}</span>

@@ -1,5 +1,6 @@
 /** Runs the trace of the Messages view, and posts its progress and its steps to the webview. */
 import { errorMessage } from '../../../base/errors.ts';
+import { measureElapsedMs } from '../../../client/trace/measureElapsedMs.ts';
 import {
   type TraceControls,
   type TraceGap,
@@ -12,9 +13,8 @@ import type { StoredRecord } from '../../../messages/message.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { InspectedSides, TopicSchemas } from '../messagesDecoder.ts';
 import { toRecordRow } from '../recordViews.ts';
-import { timeSteps } from './timeSteps.ts';
 import { listTraceFields, type TraceField } from './traceFields.ts';
-import type { StepTiming, TraceState } from './traceProtocol.ts';
+import type { TraceState } from './traceProtocol.ts';
 
 export interface TraceDialogs {
   /** Returns undefined if the user cancels. */
@@ -169,7 +169,6 @@ export class MessageTrace {
   #toState({ field, isRunning, progress, result, publishers, error }: TraceRun): TraceState {
     const { scanned, total, readBytes, steps } = progress;
     const gaps = result?.gaps ?? [];
-    const timings = timeSteps(steps.map(({ record }) => record));
     return {
       field: field.label,
       value: field.value,
@@ -180,7 +179,7 @@ export class MessageTrace {
       topicCount: result?.topics.length ?? 0,
       canContinue: !isRunning && result?.resume !== undefined,
       steps: steps.map(({ record, matchedIn }, index) => ({
-        ...(timings[index] as StepTiming),
+        elapsedMs: measureElapsedMs(steps, index) ?? null,
         record: toRecordRow(record),
         matchedIn,
         publisher: publishers[index] ?? null,

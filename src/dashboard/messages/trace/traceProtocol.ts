@@ -29,17 +29,12 @@ export interface TraceState {
   readonly error: string | null;
 }
 
-export interface TraceStepRow extends StepTiming {
+export interface TraceStepRow {
+  /** The time since the previous step. null for the first, or without timestamps. */
+  readonly elapsedMs: number | null;
   readonly record: RecordRow;
   /** For example `key`, `header traceparent` or `value.id`. */
   readonly matchedIn: string;
   /** The client ID of the producer. Only an Eddy cluster records it. */
   readonly publisher: string | null;
-}
-
-export interface StepTiming {
-  /** True if the step happened at about the same time as the one before it, in another topic. */
-  readonly isParallel: boolean;
-  /** The last step before this one that is not parallel to it. null for the first, or without timestamps. */
-  readonly after: { readonly topic: string; readonly elapsedMs: number } | null;
 }

@@ -1,6 +1,6 @@
 /** Tests the trace of the Messages view. */
 import assert from 'node:assert/strict';
-import { timeSteps } from '../../../../src/dashboard/messages/trace/timeSteps.ts';
+import { measureElapsedMs } from '../../../../src/client/trace/measureElapsedMs.ts';
 import { listTraceFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { MessagesPage } from './messagesPage.ts';
@@ -33,12 +33,12 @@ describe('MessageTrace', () => {
     page.control = { findPublishers: async (positions) => positions.map(({ topic }) => `${topic}-app`) };
     await page.send({ type: 'startTrace', position, names: ['key'] });
     assert.deepEqual(
-      trace()?.steps.map((step) => [step.publisher, step.after?.elapsedMs, step.isParallel, step.matchedIn]),
+      trace()?.steps.map((step) => [step.publisher, step.elapsedMs, step.matchedIn]),
       [
-        ['orders-app', undefined, false, 'key'],
-        ['payment-orders-app', 20, false, 'key'],
-        ['stock-orders-app', 24, true, 'value.orderId'],
-        ['orders-app', 0, false, 'key'],
+        ['orders-app', null, 'key'],
+        ['payment-orders-app', 20, 'key'],
+        ['stock-orders-app', 4, 'value.orderId'],
+        ['orders-app', 0, 'key'],
       ],
     );
     assert.deepEqual([trace()?.isRunning, trace()?.scanned, trace()?.isIncomplete], [false, 5, false]);
@@ -95,21 +95,18 @@ describe('MessageTrace', () => {
   });
 });
 
-describe('timeSteps', () => {
-  const findParallel = (...steps: readonly (readonly [string, number])[]): readonly boolean[] =>
-    timeSteps(steps.map(([topic, timestamp]) => ({ topic, timestamp }))).map(({ isParallel }) => isParallel);
+describe('measureElapsedMs', () => {
+  const measure = (...timestamps: readonly number[]): readonly (number | undefined)[] => {
+    const steps = timestamps.map((timestamp) => ({ record: record(0, { timestamp }), matchedIn: 'key' }));
+    return steps.map((_, index) => measureElapsedMs(steps, index));
+  };
 
-  it('does not group evenly spaced steps, or steps in the same topic', () => {
-    assert.deepEqual(findParallel(['a', 0], ['b', 10], ['c', 20]), [false, false, false]);
-    assert.deepEqual(findParallel(['a', 0], ['b', 10], ['b', 11]), [false, false, false]);
+  it('measures a fast step from the slow one before it', () => {
+    assert.deepEqual(measure(0, 234, 344), [undefined, 234, 110]);
   });
 
   it('has no delay after a step without a timestamp', () => {
-    const [, second] = timeSteps([
-      { topic: 'a', timestamp: -1 },
-      { topic: 'b', timestamp: 5 },
-    ]);
-    assert.equal(second?.after, null);
+    assert.deepEqual(measure(-1, 5), [undefined, undefined]);
   });
 });
 
