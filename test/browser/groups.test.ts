@@ -97,6 +97,8 @@ describe('the Groups view', function () {
     await produce(1);
     await openGroup('invoices');
     await page.locator('.findings').getByText('Group invoices is stuck at').waitFor();
+    await page.locator('.prow.sum').getByText('retrying').waitFor();
+    await capture(page, 'groups-stuck');
     await button(page, 'Skip message…').first().click();
     await button(dialog(page), 'Skip This Message').click();
     await consumer.disconnect();

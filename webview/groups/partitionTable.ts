@@ -52,7 +52,7 @@ function renderPartitionRow(row: PartitionRow, { group, numbers }: PartitionTabl
   const owner = row.consumer ?? l10n.t('no consumer');
   const committed = row.committed ?? row.startOffset;
   const trend = row.progress?.isWarning
-    ? html`${icon('warning', 'warn')}<span class="cut">${row.progress.label}</span>`
+    ? renderWarning(row.progress.label)
     : html`${renderSparkline(values, group.snapshot.at, getPartitionClass(row.partition))}${renderTrend(row.trend, numbers)}`;
   return html`<div class="prow" role="row" title=${formatRowTooltip(row, group.snapshot.kind, numbers)}>
     <span class="pname" role="rowheader">${renderPartitionMarker(row.partition)}<b>${row.partition}</b>
@@ -87,6 +87,13 @@ function renderTotalRow({ group, numbers }: PartitionTableInput): TemplateResult
   const values = points.map((point) => ({ at: point.at, value: point.total }));
   const partitionCount = snapshot.partitions.length;
   const availableCount = snapshot.partitions.filter(({ end }) => end !== null).length;
+  // The group's own progress may describe another topic.
+  const warning = snapshot.partitions.find(({ progress }) => progress?.isWarning)?.progress;
+  const hasRate = snapshot.trend.kind === 'rising' || snapshot.trend.kind === 'falling';
+  const trend =
+    warning && !hasRate
+      ? renderWarning(warning.label)
+      : html`${renderSparkline(values, snapshot.at, 'tot')}${renderTrend(snapshot.trend, numbers)}`;
   return html`<div class="prow sum" role="row">
     <span class="muted" role="rowheader">${availableCount === partitionCount ? l10n.t('all {0}', partitionCount) : l10n.t('{0} of {1}', availableCount, partitionCount)}</span>
     <span role="cell" class="offset"></span>
@@ -94,9 +101,13 @@ function renderTotalRow({ group, numbers }: PartitionTableInput): TemplateResult
     <span role="cell" class="offset"></span>
     <span class="num lag ${availableCount === partitionCount ? '' : 'muted'}" role="cell" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${formatLagCount(snapshot, numbers)}</span>
     <span class="num" role="cell">${formatTimeLag(snapshot, numbers)}</span>
-    <span class="trend" role="cell">${renderSparkline(values, snapshot.at, 'tot')}${renderTrend(snapshot.trend, numbers)}</span>
+    <span class="trend" role="cell">${trend}</span>
     <span role="cell" class="only-narrow"></span>
   </div>`;
+}
+
+function renderWarning(label: string): TemplateResult {
+  return html`${icon('warning', 'warn')}<span class="cut">${label}</span>`;
 }
 
 function renderSparkline(
