@@ -1,7 +1,7 @@
 /** Combines the warnings from the types in the code with those from the topic's recent messages. */
 import type { MessageToSend } from '../message.ts';
 import { checkPayload } from './checkPayload.ts';
-import { unknownFieldTemplate } from './checkValue.ts';
+import { isFormatWarning, unknownFieldTemplate } from './checkValue.ts';
 import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import { compareShape, type ShapeWarning } from './compareShape.ts';
 import type { DeclaredPayload } from './declaredPayload.ts';
@@ -27,13 +27,17 @@ export function checkMessage(
   const sent =
     shape.types?.find(({ discriminator }) => readTypeValue(message, discriminator) === discriminator.value)
       ?.shape ?? shape;
-  const sentPaths = new Set([
-    ...sent.fieldTypes.keys(),
-    ...listValueFields({ value: Buffer.from(sent.example.value) }).map(({ path }) => path),
-  ]);
-  const declared = fromCode.filter(
-    ({ template, values: [path = ''] }) => template !== unknownFieldTemplate || !sentPaths.has(path),
-  );
+  const example = { ...message, value: Buffer.from(sent.example.value) };
+  const sentPaths = new Set([...sent.fieldTypes.keys(), ...listValueFields(example).map(({ path }) => path)]);
+  // If the application sends another notation too, the listener may have a custom deserializer.
+  const isSentNotation = (warning: ShapeWarning): boolean =>
+    isFormatWarning(warning) &&
+    checkPayload(example, payloads).some(
+      (other) => isFormatWarning(other) && other.values[0] === warning.values[0],
+    );
+  const declared = fromCode
+    .filter((warning) => !isSentNotation(warning))
+    .filter(({ template, values: [path = ''] }) => template !== unknownFieldTemplate || !sentPaths.has(path));
   const isRepeated = ({ field, values }: ShapeWarning): boolean =>
     declared.some((other) => {
       const [subject = ''] = other.values;

@@ -3,7 +3,7 @@ import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { HeaderText } from '../../kafkaFile/producerText.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
 import type { MessageToSend } from '../message.ts';
-import { checkValue, unknownFieldTemplate } from './checkValue.ts';
+import { checkValue, isFormatWarning, unknownFieldTemplate } from './checkValue.ts';
 import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import type { ShapeFix, ShapeWarning } from './compareShape.ts';
 import type { DeclaredPart, DeclaredPayload } from './declaredPayload.ts';
@@ -34,8 +34,11 @@ export function checkPayload(
 ): readonly ShapeWarning[] {
   const { value } = message;
   if (value === null) return [];
-  const checkOwnValue = (payload: DeclaredPayload): readonly ShapeWarning[] =>
-    isReadableText(value) ? checkValue(value, payload) : [];
+  const checkOwnValue = (payload: DeclaredPayload): readonly ShapeWarning[] => {
+    const warnings = isReadableText(value) ? checkValue(value, payload) : [];
+    // A publisher that sends UUIDs does not prove that a listener needs them.
+    return warnings.filter((warning) => payload.role === 'reads' || !isFormatWarning(warning));
+  };
   const type = findMessageType(message, listCodeTypes(payloads));
   const own = type?.payloads ?? payloads;
   const results = selectReceivers(payloads, own).map((types) =>

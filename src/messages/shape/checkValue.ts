@@ -7,10 +7,12 @@ import { type JsonNode, type JsonObject, printJson } from '../../schema/exactJso
 import { jsonSchemaType } from '../../schema/jsonSchema/values.ts';
 import { createTypeFix, type ShapeFix, type ShapeWarning } from './compareShape.ts';
 import type { DeclaredPayload, PayloadSchema } from './declaredPayload.ts';
+import { findExpectedText, violatesFormat } from './findExpectedText.ts';
 import { isTime } from './sampleTime.ts';
 import { isJsonText, type JsonField, type JsonType, parseJsonBytes } from './topicShape.ts';
 
 export const unknownFieldTemplate = '{1} has no field {0}.';
+const wrongFormatTemplate = 'The field {0} is {1}, but {2} needs a value such as {3}.';
 
 const maxItems = 100;
 const maxListedSymbols = 10;
@@ -25,6 +27,10 @@ export function checkValue(bytes: Uint8Array, payload: DeclaredPayload): readonl
   if (node?.type === 'object' || node?.type === 'array')
     return [describeWrongType({ path: '', name: '', node, owner: 'JsonDeserializer<String>' }, 'string')];
   return checkContent(bytes, payload);
+}
+
+export function isFormatWarning({ template }: ShapeWarning): boolean {
+  return template === wrongFormatTemplate;
 }
 
 function checkContent(
@@ -56,10 +62,12 @@ function checkField(field: OwnedField, schema: PayloadSchema): readonly ShapeWar
   if (schema.anyOf !== undefined) {
     const options = schema.anyOf.filter(({ type }) => type !== 'null');
     const results = options.map((option) => checkField(field, option));
-    return results.sort((a, b) => a.length - b.length)[0] ?? [];
+    results.sort((a, b) => a.length - b.length);
+    return results.find((warnings) => warnings.every(isFormatWarning)) ?? results[0] ?? [];
   }
   if (schema.enum !== undefined) return checkSymbol(field, schema.enum);
   if (!hasType(node, schema)) return [describeWrongType(field, schema.type ?? '')];
+  if (node.type === 'string') return checkFormat(node.value, field, schema);
   if (node.type === 'object') return checkObject(node, field, schema);
   if (node.type !== 'array') return [];
   return node.items
@@ -87,6 +95,17 @@ function describeWrongType(field: OwnedField, type: string): ShapeWarning {
     values: [path, node.type, owner, type],
     fix: createTypeFix(field, type === 'integer' ? 'number' : (type as JsonType)),
   };
+}
+
+function checkFormat(
+  text: string,
+  { path, node, owner }: OwnedField,
+  schema: PayloadSchema,
+): readonly ShapeWarning[] {
+  const example = findExpectedText(text, schema);
+  if (example === undefined || !violatesFormat(text, schema)) return [];
+  const values = [path, printJson(node).slice(0, 40), owner, example];
+  return [{ field: 'value', template: wrongFormatTemplate, values }];
 }
 
 function checkSymbol(

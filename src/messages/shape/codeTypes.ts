@@ -1,7 +1,7 @@
 /** Groups a topic's declared payloads by message type, and recognises the type of a message. */
 import { printJson } from '../../schema/exactJson.ts';
 import type { MessageToSend, ReceivedRecord } from '../message.ts';
-import { checkValue } from './checkValue.ts';
+import { checkValue, isFormatWarning } from './checkValue.ts';
 import type { DeclaredPayload, Discriminator } from './declaredPayload.ts';
 import { isSameType, listGeneralListeners, rankSources, typeIdHeader } from './listeners.ts';
 import { listValueFields, parseJsonBytes } from './topicShape.ts';
@@ -78,7 +78,7 @@ function findFittingType({ value }: MessageContent, types: readonly CodeType[]):
   return types
     .filter(lacksDiscriminator)
     .find(({ payloads }) =>
-      payloads.some((payload) => payload.value && checkValue(value, payload).length === 0),
+      payloads.some((payload) => payload.value && checkValue(value, payload).every(isFormatWarning)),
     );
 }
 

@@ -5,6 +5,7 @@ import type { ShapeText } from './compareShape.ts';
 import type { DeclaredPayload, PayloadGap, PayloadSchema, TopicPayloads } from './declaredPayload.ts';
 import { findEmptyParts } from './findEmptyParts.ts';
 import { acceptsTypeId, getDistinctFileName, getFileName, listRejecters } from './listeners.ts';
+import { isTime } from './sampleTime.ts';
 
 const maxNotesPerKind = 5;
 
@@ -170,8 +171,12 @@ function removeNull(schema: PayloadSchema): PayloadSchema {
   return others.length === 0 ? only : schema;
 }
 
-function acceptsType({ type, enum: symbols }: PayloadSchema, given: PayloadSchema): boolean {
+function acceptsType(wanted: PayloadSchema, given: PayloadSchema): boolean {
+  const { type, format, enum: symbols } = wanted;
   if (symbols !== undefined) return given.enum?.every((symbol) => symbols.includes(symbol)) === true;
+  const isText = given.type === 'string' || given.enum !== undefined;
+  if (isText && format === 'uuid') return given.format === format;
+  if (isText && isTime(wanted)) return isTime(given);
   if (type === undefined || given.type === undefined) return true;
   return type === given.type || (type === 'number' && given.type === 'integer');
 }

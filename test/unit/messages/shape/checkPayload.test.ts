@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { fillPlaceholders } from '../../../../src/base/localizer.ts';
 import { emptyText } from '../../../../src/kafkaFile/producerText.ts';
 import { checkPayload } from '../../../../src/messages/shape/checkPayload.ts';
+import { findMessageType, listCodeTypes } from '../../../../src/messages/shape/codeTypes.ts';
 import type { DeclaredPayload } from '../../../../src/messages/shape/declaredPayload.ts';
-import { integer, listener, object, text } from './payloadFixtures.ts';
+import { assertSamplesHaveNoWarnings, integer, listener, object, text } from './payloadFixtures.ts';
 
 const fields = {
   id: { ...text, 'x-aliases': ['order_id'] },
@@ -35,6 +36,55 @@ describe('checkPayload', () => {
   it('accepts an alias, a null in an optional field, a time as a number, and a tombstone', () => {
     assert.deepEqual(check('{"order_id":"a","status":null,"at":1790000000}', billing), []);
     assert.deepEqual(checkPayload({ value: null }, [billing]), []);
+  });
+
+  describe('with formats', () => {
+    const uuid = '5f0c1c0e-8a4b-4c1d-9e2f-3a6b7c8d9e0f';
+    const withFormat = (format: string) =>
+      listener('Stock.java', object('Item', { code: { ...text, format } }));
+
+    it('reports a text that is no UUID or no time', () => {
+      assert.deepEqual(check('{"code":"abc"}', withFormat('uuid')), [
+        'The field code is "abc", but Item needs a value such as 00000000-0000-4000-8000-000000000000.',
+      ]);
+      assert.equal(check(`{"code":"${uuid}0"}`, withFormat('uuid')).length, 1);
+      assert.match(check('{"code":"soon"}', withFormat('date')).join(), /2025-01-31/);
+    });
+
+    it('accepts the other notations of deserializers', () => {
+      const notations = {
+        uuid: [
+          '',
+          uuid.toUpperCase(),
+          uuid.replaceAll('-', ''),
+          `{${uuid}}`,
+          `urn:uuid:${uuid}`,
+          '1-1-1-1-1',
+          'XwwcDopLTB2eLzprfI2eDw==',
+        ],
+        'date-time': ['', '1790000000', '2025-01-31 12:00', 'Jan 31, 2025', '2025-01-31T12:00Z[UTC]'],
+        uri: ['../items'],
+      };
+      for (const [format, codes] of Object.entries(notations))
+        for (const code of codes) assert.deepEqual(check(JSON.stringify({ code }), withFormat(format)), []);
+    });
+
+    it("does not require a publisher's format", () => {
+      assert.deepEqual(check('{"code":"abc"}', { ...withFormat('uuid'), role: 'writes' }), []);
+    });
+
+    it('still recognizes the type of the message', () => {
+      const message = { value: Buffer.from('{"code":"abc"}') };
+      assert.equal(findMessageType(message, listCodeTypes([withFormat('uuid')]))?.name, 'Item');
+    });
+
+    it('accepts the sample if the listeners declare different formats', () => {
+      for (const title of ['Item', 'Entry'])
+        for (const code of [text, { ...text, format: 'date' }]) {
+          const payloads = [listener('Audit.java', object(title, { code, actor: text })), withFormat('uuid')];
+          assertSamplesHaveNoWarnings('stock', { payloads, useCount: 2, unreadCount: 0 });
+        }
+    });
   });
 
   it('reports a missing key and missing headers, and its fixes add them', () => {
