@@ -1,5 +1,6 @@
 /** Tests the Publish view: a new topic, schedules, the groups' progress, and suggestions from the code. */
 import assert from 'node:assert/strict';
+import kafkajs from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
 import type { ClusterClient } from '../../src/client/clusterClient.ts';
 import { cleanUp, eventually } from '../conformance/support.ts';
@@ -34,6 +35,8 @@ describe('the Publish view', function () {
       `${parcelTopic}:1`,
       '--topic',
       'returns:1',
+      '--topic',
+      'loans:1',
     ));
   });
 
@@ -101,19 +104,38 @@ describe('the Publish view', function () {
     await consumer.disconnect();
   });
 
+  it('reports new IDs only until they are published', async () => {
+    const producer = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING }).producer();
+    await producer.connect();
+    clean.defer(() => producer.disconnect());
+    await producer.send({ topic: 'loans', messages: [{ key: '7', value: '{"id":7,"days":1}' }] });
+    await openView(page, 'Publish');
+    await button(page, 'Clear form').click();
+    await selectTopic(page, 'loans');
+    const note = page.getByText('These IDs have new values: key, id.');
+    await note.waitFor();
+    await field('Value').fill('{"id":8,"days":2}');
+    await button(page, 'Publish').click();
+    await note.waitFor({ state: 'hidden' });
+    await button(page, 'Reset to suggestion').click();
+    await note.waitFor();
+  });
+
   it('warns about a message that does not fit the class, and publishes it anyway', async () => {
     await selectTopic(page, parcelTopic);
     await page.getByText(parcelLabel).waitFor();
     await field('Key').fill('');
-    await field('Value').fill('{"weight": "heavy", "size": "HUGE", "colour": "red"}');
+    await field('Value').fill('{"parcelId": "abc", "weight": "heavy", "size": "HUGE", "colour": "red"}');
     const form = page.getByRole('form');
     for (const warning of [
       /no key, but ParcelListener/,
+      /parcelId is "abc", but Parcel/,
       /weight.*Parcel/,
       /HUGE.*SMALL/,
       /Parcel has no field colour/,
     ])
       await form.getByText(warning).waitFor();
+    await capture(page, 'publish-warnings');
     await button(page, 'Publish').click();
     await page.getByRole('listitem').getByText('Parcel has no field colour').waitFor();
   });

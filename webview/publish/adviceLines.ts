@@ -12,6 +12,7 @@ import {
   differsFromSuggestion,
   getSelectedType,
   getSuggestion,
+  getSuggestionNotes,
   getWarnings,
   hasEarlierEdits,
   isAwaitingSuggestion,
@@ -58,7 +59,7 @@ export function renderSuggestionSource(): TemplateResult | typeof nothing {
 }
 
 export function renderSuggestionNotes(): TemplateResult | typeof nothing {
-  const notes = getSuggestion()?.notes ?? [];
+  const notes = getSuggestionNotes();
   if (notes.length === 0) return nothing;
   return html`<div class="hint notes">${notes.map((note) => html`<span>${note}</span>`)}</div>`;
 }

@@ -74,6 +74,13 @@ export function getSuggestion(): DraftSuggestion | null {
   return response.value?.topic === state.draft.value.topic ? response.value.suggestion : null;
 }
 
+export function getSuggestionNotes(): readonly string[] {
+  const suggestion = getSuggestion();
+  const { notes = [], copyNotes = [] } = suggestion ?? {};
+  const isInForm = suggestion === state.appliedSuggestion.value || !differsFromSuggestion();
+  return isInForm ? [...copyNotes, ...notes] : notes;
+}
+
 export function differsFromSuggestion(): boolean {
   return findDifferences(state.draft.value, getSuggestedFields()).length > 0;
 }
@@ -165,7 +172,14 @@ function getSuggestedFields(): MessageFields {
 function applySuggestion(): void {
   const draft = state.draft.value;
   state.suggestedTopic.value = draft.topic;
-  hadEdits.value = state.editedFields.value.size > 0;
-  state.draft.value = mergeSuggestion(draft, getSuggestedFields(), state.editedFields.value);
+  const edited = state.editedFields.value;
+  hadEdits.value = edited.size > 0;
+  state.appliedSuggestion.value = edited.size === 0 ? getSuggestion() : null;
   state.problems.value = [];
+  // An edited value, or a text with a selected format, retains IDs that the sample's other fields repeat.
+  const retainsIds = edited.has('value') || edited.has('valueFormat') || edited.has('keyFormat');
+  if (retainsIds && state.sampleTopic.value === draft.topic) return;
+  const suggested = getSuggestedFields();
+  state.sampleTopic.value = suggested.value === state.initialDraft.value ? '' : draft.topic;
+  state.draft.value = mergeSuggestion(draft, suggested, edited);
 }

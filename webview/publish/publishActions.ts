@@ -53,6 +53,7 @@ export const publishModel: ViewModel = {
       onlyThisTopic: state.onlyThisTopic.value,
       editedFields: [...state.editedFields.value],
       suggestedTopic: state.suggestedTopic.value,
+      sampleTopic: state.sampleTopic.value,
       existingTopic: state.existingTopic.value,
       lastListener: state.lastListener.value,
       types: saveTypeEdits(),
@@ -71,6 +72,7 @@ export const publishModel: ViewModel = {
       : findDifferences(state.draft.value, state.initialDraft);
     state.editedFields.value = new Set(trackedFields.filter((name) => edited.includes(name)));
     state.suggestedTopic.value = stringOr(suggestedTopic, '');
+    state.sampleTopic.value = stringOr(asFields(saved).sampleTopic, '');
     state.existingTopic.value = stringOr(existingTopic, state.draft.value.topic);
     state.keptNames.value = new Set(Array.isArray(keptNames) ? keptNames : []);
     state.onlyThisTopic.value = onlyThisTopic === true;
@@ -199,6 +201,8 @@ export function clearForm(): void {
 
 function fillForm(draft: Draft, edited: readonly TrackedField[] = trackedFields): void {
   state.editedFields.value = new Set(edited);
+  state.sampleTopic.value = '';
+  state.appliedSuggestion.value = null;
   smallValue = '';
   state.draft.value = draft;
   state.result.value = null;

@@ -5,6 +5,7 @@ import type {
   Draft,
   DraftInfo,
   DraftProblem,
+  DraftSuggestion,
   ListenerLocation,
   PublishResult,
   ScheduleStatus,
@@ -33,6 +34,10 @@ export const draft = signal<Draft>(initialDraft);
 export const editedFields = signal<ReadonlySet<TrackedField>>(new Set());
 /** The topic whose suggestion was last applied to the form. */
 export const suggestedTopic = signal('');
+/** The topic of the sample on which the form's content is based. Empty if there is no such sample. */
+export const sampleTopic = signal('');
+/** The suggestion that has filled all fields. null if the form kept or received other content. */
+export const appliedSuggestion = signal<DraftSuggestion | null>(null);
 /** The listener whose lens opened the form last. */
 export const lastListener = signal<{ readonly topic: string; readonly location: ListenerLocation } | null>(
   null,

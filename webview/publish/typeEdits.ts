@@ -16,6 +16,7 @@ interface TopicType {
 interface TypeEdits extends TopicType {
   readonly draft: Draft;
   readonly edited: readonly TrackedField[];
+  readonly sampleTopic: string;
 }
 
 /** Limits the size of the saved state. Older input stays in memory until the page closes. */
@@ -70,8 +71,9 @@ export function restoreTypeEdits(saved: unknown): void {
   formType.value = form ? parseType(form) : null;
   pickedType.value = picked ? parseType(picked) : null;
   if (!Array.isArray(edits)) return;
-  storedEdits.value = edits.map(asFields).map(({ draft, edited, ...type }) => ({
+  storedEdits.value = edits.map(asFields).map(({ draft, edited, sampleTopic, ...type }) => ({
     ...parseType(type),
+    sampleTopic: stringOr(sampleTopic, ''),
     draft: parseDraft(draft, state.initialDraft),
     edited: trackedFields.filter((field) => Array.isArray(edited) && edited.includes(field)),
   }));
@@ -80,7 +82,10 @@ export function restoreTypeEdits(saved: unknown): void {
 function storeEdits(type: TopicType): void {
   const edited = [...state.editedFields.value];
   if (edited.length === 0) return;
-  storedEdits.value = [...storedEdits.value, { ...type, draft: state.draft.value, edited }];
+  storedEdits.value = [
+    ...storedEdits.value,
+    { ...type, draft: state.draft.value, edited, sampleTopic: state.sampleTopic.value },
+  ];
   state.editedFields.value = new Set();
 }
 
@@ -92,6 +97,7 @@ function loadEdits(matches: (type: TopicType) => boolean): void {
   const fields = { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers };
   state.draft.value = { ...state.draft.value, ...fields };
   state.editedFields.value = new Set(found.edited);
+  state.sampleTopic.value = found.sampleTopic;
 }
 
 function isSameType(left: TopicType | null, right: TopicType | null): boolean {

@@ -249,8 +249,8 @@ export class DraftAdvisor {
         // A schema replaces the sample's value and its notes.
         noted: value === undefined ? selected.noted : [],
       };
-    const notes = selected.notes.map(({ template, values }) => l10n.t(template, ...values));
-    return { ...suggestFromMessages(selected.shape, { key, value }, l10n), notes, ...choices };
+    const copyNotes = selected.notes.map(({ template, values }) => l10n.t(template, ...values));
+    return { ...suggestFromMessages(selected.shape, { key, value }, l10n), copyNotes, ...choices };
   }
 
   async #plan(draft: Draft): Promise<PlannedDraft | undefined> {

@@ -57,6 +57,8 @@ export interface DraftSuggestion {
   readonly canOpen: boolean;
   /** The localized reasons why a consumer may still reject the message. */
   readonly notes: readonly string[];
+  /** The localized notes on a copy of a recent message. They do not apply to other content of the form. */
+  readonly copyNotes?: readonly string[];
   /** Omitted fields get the form's initial content. */
   readonly fields: Partial<MessageFields>;
   /** The topic's message types, with localized labels. */

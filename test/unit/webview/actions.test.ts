@@ -201,6 +201,7 @@ describe('dashboard actions', () => {
       onlyThisTopic: false,
       editedFields: ['value'],
       suggestedTopic: '',
+      sampleTopic: '',
       existingTopic: topicName,
       lastListener: null,
       types: { form: null, picked: null, edits: [] },
@@ -447,6 +448,34 @@ describe('dashboard actions', () => {
       assert.equal(suggestType('Placed'), 'typed');
       assert.equal(suggestType('Renamed'), 'typed');
     });
+
+    for (const [name, topic, typeName, names] of [
+      ['the same lens', 'stock', 'Added', []],
+      ["another topic's lens", 'shelves', 'Added', []],
+      ["another type's lens", 'stock', 'Sold', ['Added', 'Sold']],
+    ] as const) {
+      it(`keeps the key and the headers of an edited value after ${name}`, () => {
+        const types = names.map((type) => ({ name: type, label: type }));
+        const selectLens = (id: string, lensTopic = 'stock', lensType = 'Added'): void => {
+          const listener = { path: 'Stock.java', line: 1 };
+          page.receive({ type: 'show', view: 'publish', topic: lensTopic, listener });
+          const fields = { key: id, value: id, headers: [{ key: 'id', value: id }] };
+          const suggestion = { ...label, types, typeName: lensType, fields };
+          page.receive({ type: 'suggestion', topic: lensTopic, suggestion });
+        };
+        const ids = () => [draft.value.key, draft.value.headers[0]?.value, draft.value.value];
+        selectLens('1');
+        publishing.changeDraft({ value: '1 edited' });
+        selectLens('2', topic, typeName);
+        publishing.publishModel.restore(page.savedState.publish);
+        selectLens('3');
+        assert.deepEqual(ids(), ['1', '1', '1 edited']);
+        publishing.clearForm();
+        publishing.changeDraft({ value: 'typed' });
+        selectLens('4');
+        assert.deepEqual(ids(), ['4', '4', 'typed']);
+      });
+    }
 
     it('keeps a selected format', () => {
       publishing.changeDraft({ keyFormat: 'integer' });

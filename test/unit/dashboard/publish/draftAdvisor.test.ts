@@ -70,7 +70,7 @@ describe('DraftAdvisor', () => {
     const suggestion = await suggest('payments');
     const draft = { ...initialDraft, topic: 'payments', ...suggestion?.fields };
     assert.equal(suggestion?.source, 'Suggested from the last 3 messages');
-    assert.match(suggestion?.notes.join() ?? '', /key, id/);
+    assert.match(suggestion?.copyNotes?.join() ?? '', /key, id/);
     assert.deepEqual([draft.key, draft.keyFormat, draft.headers], ['4', 'long', [typeHeader]]);
     assert.deepEqual(JSON.parse(draft.value), { id: 4, price: 200 });
     assert.deepEqual(await check(draft), []);
@@ -175,6 +175,14 @@ describe('DraftAdvisor', () => {
         'Parcel has no field colour.',
       ],
     );
+  });
+
+  it('accepts a notation that the application sends', async () => {
+    const payloads = [listener('Stock.java', object('Item', { id: { type: 'string', format: 'uuid' } }))];
+    const { cluster, suggest, check } = setup(undefined, { ...noPayloads, payloads });
+    cluster.add([record(0, { topic: 'logs', value: { id: 'item-1' } })]);
+    const suggestion = await suggest('logs');
+    assert.deepEqual(await check({ ...initialDraft, topic: 'logs', ...suggestion?.fields }), []);
   });
 
   it('responds only to the latest request', async () => {
