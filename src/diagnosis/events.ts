@@ -70,6 +70,8 @@ export interface CommitSent extends ClientEvent, TopicPartition {
   readonly type: 'commitSent';
   readonly groupId: string;
   readonly offset: number;
+  /** True without a member ID and a transaction, as from an admin tool or with a manual assignment. */
+  readonly isStandalone?: boolean;
 }
 
 /** A Kafka Streams application has joined a classic group. */

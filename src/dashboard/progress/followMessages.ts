@@ -129,7 +129,7 @@ function describePassed(
   deliveries: readonly SampledDelivery[],
   l10n: FormattingLocalizer,
 ): Pick<MessageProgress, 'state' | 'note'> {
-  for (const state of ['forwarded', 'retried', 'repeated', 'missed'] as const) {
+  for (const state of ['forwarded', 'skipped', 'retried', 'repeated', 'missed'] as const) {
     const sample = deliveries.findLast((item) => classify(item) === state);
     if (sample === undefined) continue;
     const { offset, partition, delivery } = sample;
@@ -145,9 +145,9 @@ function describePassed(
 }
 
 function classify({ delivery, history }: SampledDelivery): MessageProgress['state'] {
-  const { group, state, isExceptional, repeat } = delivery;
+  const { group, state, count, isExceptional, repeat } = delivery;
   if (history.deadLetters?.some((link) => link.group === group)) return 'forwarded';
-  if (state === 'skipped') return 'missed';
+  if (state === 'skipped') return count === 0 ? 'missed' : 'skipped';
   if (!isExceptional || repeat === undefined) return 'committed';
   return repeat.reason === 'seek' ? 'retried' : 'repeated';
 }

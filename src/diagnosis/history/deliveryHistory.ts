@@ -4,7 +4,14 @@
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { TopicPartition } from '../clusterState.ts';
-import type { ClientActivity, DeliveredRange, Fetched, ObservedClient, OffsetRead } from '../events.ts';
+import type {
+  ClientActivity,
+  CommitSent,
+  DeliveredRange,
+  Fetched,
+  ObservedClient,
+  OffsetRead,
+} from '../events.ts';
 import { DeliveryLog, type Usage } from './deliveryLog.ts';
 import { DeliveryRecorder, type MessageFinder } from './deliveryRecorder.ts';
 import { Handovers } from './handovers.ts';
@@ -60,8 +67,7 @@ export class DeliveryHistory {
     else if (activity.type === 'memberRemoved') this.handovers.addRemoval(activity);
     else if (activity.type === 'leaveSent')
       this.handovers.addRemoval({ ...activity, type: 'memberRemoved', cause: 'left' });
-    else if (activity.type === 'commitSent')
-      this.find(activity)?.recorders.get(activity.groupId)?.addCommitter(activity.client.clientId);
+    else if (activity.type === 'commitSent') this.#addCommitRequest(activity);
     else if (activity.type === 'topicDeleted') this.#topics.delete(activity.topic);
   }
 
@@ -110,6 +116,14 @@ export class DeliveryHistory {
 
   removeGroup(groupId: string): void {
     for (const partition of this.#listPartitions()) removeRecorder(partition, groupId);
+  }
+
+  #addCommitRequest(commit: CommitSent): void {
+    const recorders = this.find(commit)?.recorders;
+    const recorder = recorders?.get(commit.groupId);
+    if (recorders === undefined || recorder === undefined) return;
+    recorder.addCommitter(commit.client.clientId);
+    recorder.requestedReset = isOffsetReset(commit, recorder, recorders) ? commit.offset : undefined;
   }
 
   #attach(reader: Reader, partition: TopicPartition, at: number): DeliveryRecorder | undefined {
@@ -215,6 +229,21 @@ export class DeliveryHistory {
     partitions?.delete(partition);
     if (partitions?.size === 0) this.#topics.delete(topic);
   }
+}
+
+/**
+ * A consumer with a manual assignment sends the same request as an admin tool, and can send it through
+ * another client. Other tools are therefore recognized only if a member has received the messages.
+ */
+function isOffsetReset(
+  { isStandalone, client }: CommitSent,
+  recorder: DeliveryRecorder,
+  recorders: RecordedPartition['recorders'],
+): boolean {
+  if (!isStandalone) return false;
+  if (client.family === 'eddy') return true;
+  if (!recorder.isReadByMember) return false;
+  return ![...recorders.values()].some(({ reader }) => reader?.client.clientId === client.clientId);
 }
 
 function removeRecorder({ recorders }: RecordedPartition, owner: DeliveryRecorder['owner']): void {

@@ -44,6 +44,8 @@ export class DeliveryLog {
   received: TimedSpan[] = [];
   commits: TimedSpan[] = [];
   repeats: Repeat[] = [];
+  /** The offsets that a forward offset reset has passed. After a backward one, they can exceed the commit. */
+  skips: OffsetSpan[] = [];
   committed: number | undefined;
   /** The lowest offset that the group has fetched or committed. */
   origin = Number.POSITIVE_INFINITY;
@@ -59,7 +61,7 @@ export class DeliveryLog {
   }
 
   get spanCount(): number {
-    return this.received.length + this.commits.length + this.repeats.length;
+    return this.received.length + this.commits.length + this.repeats.length + this.skips.length;
   }
 
   /** The offset after the highest delivered one. */
@@ -90,6 +92,17 @@ export class DeliveryLog {
     if (next >= previous) return;
     replaceSpan(this.commits, { start: next, end: Number.POSITIVE_INFINITY });
     this.awaitedFrom = next;
+  }
+
+  addSkip(start: number, end: number): void {
+    if (start < end) this.#put(this.skips, { start, end });
+  }
+
+  removeSkips(start: number, end: number): void {
+    const { length } = this.skips;
+    if (length === 0 || end <= start) return;
+    replaceSpan(this.skips, { start, end });
+    this.#usage.spanCount += this.skips.length - length;
   }
 
   /** Counts another delivery for the offsets of the range that were received before. */
@@ -158,7 +171,7 @@ export class DeliveryLog {
     this.received = joinOldSpans(this.received, maxSpans);
     this.commits = joinOldSpans(this.commits, maxSpans).slice(-maxSpans);
     const start = Math.max(
-      ...[this.received, this.repeats].map((spans) => spans.at(-maxSpans - 1)?.end ?? 0),
+      ...[this.received, this.repeats, this.skips].map((spans) => spans.at(-maxSpans - 1)?.end ?? 0),
     );
     if (start === 0) return;
     this.knownFrom = Math.max(this.knownFrom, start);
@@ -169,6 +182,7 @@ export class DeliveryLog {
     this.received = clipSpans(this.received, range);
     this.commits = clipSpans(this.commits, range);
     this.repeats = clipSpans(this.repeats, range);
+    this.skips = clipSpans(this.skips, range);
   }
 
   #append(spans: TimedSpan[], start: number, end: number, at: number): void {

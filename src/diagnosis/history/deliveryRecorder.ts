@@ -27,6 +27,8 @@ export class DeliveryRecorder {
   activeAt = 0;
   /** True after its removal from the history. */
   isRemoved = false;
+  /** The offset of the latest commit request, if that is an offset reset. The coordinator can reject it. */
+  requestedReset: number | undefined;
   readonly #partition: TopicPartition;
   readonly #findMessage: MessageFinder;
   /** The reader of the latest delivery, and its claim. */
@@ -59,6 +61,11 @@ export class DeliveryRecorder {
     return (this.#nextClaim ?? this.#claim)?.member?.removal !== undefined;
   }
 
+  /** True if the latest delivery went to a member of the group. */
+  get isReadByMember(): boolean {
+    return this.#claim?.member !== undefined;
+  }
+
   /** The repeats of the message to which the consumer has last moved back. */
   get currentRepeat(): Repeat | undefined {
     return this.#seek && findSpan(this.log.repeats, this.#seek.offset);
@@ -83,7 +90,12 @@ export class DeliveryRecorder {
 
   addCommit(offset: number | undefined, at: number): void {
     const next = offset ?? 0;
-    this.#wasRewound ||= next < (this.log.committed ?? 0);
+    const previous = this.log.committed ?? 0;
+    // A reset that only undoes a backward reset skips nothing.
+    if (next === this.requestedReset) this.log.addSkip(Math.max(previous, this.#passedUntil), next);
+    else this.log.removeSkips(previous, next);
+    this.requestedReset = undefined;
+    this.#wasRewound ||= next < previous;
     this.#passedUntil = Math.max(this.#passedUntil, next);
     if (this.#seek !== undefined && next > this.#seek.offset) this.#seek.finish();
     this.log.addCommit(offset, at);

@@ -35,7 +35,7 @@ function describeState(delivery: GroupDelivery, l10n: ProgressLocalizer): string
     case 'committed':
       return isRepeated ? l10n.t('committed after {0} deliveries', l10n.count(count)) : l10n.t('committed');
     case 'skipped':
-      return l10n.t('skipped without being received');
+      return count > 0 ? l10n.t('skipped by an offset reset') : l10n.t('skipped without being received');
     case 'unknown':
       return l10n.t('unknown');
   }

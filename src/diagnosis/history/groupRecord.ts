@@ -127,6 +127,11 @@ export class GroupRecord {
     if (this.#own === undefined) return { spans, completeFrom };
     const received = mergeSpans([...this.#possible, ...recorders.flatMap(({ log }) => log.received)]);
     const passed = { start: Math.max(this.#own.log.origin, this.#completeFrom), end: this.#passedUntil };
+    const skips = clipSpans(this.#own.log.skips, { start: this.#knownFrom, end: this.#committed ?? 0 });
+    for (const span of skips.flatMap((skip) => clipSpans(received, skip))) {
+      if (this.#findLog(span.start) !== 'ambiguous') spans.push(span);
+      else completeFrom = Math.max(completeFrom, span.end);
+    }
     return { spans: [...spans, ...listGaps(received, passed)], completeFrom };
   }
 
@@ -160,15 +165,17 @@ export class GroupRecord {
   #toDelivery(offset: number, log: DeliveryLog): GroupDelivery {
     const repeat = findSpan(log.repeats, offset);
     const isCommitted = offset < (this.#committed ?? 0);
+    const isSkipped = isCommitted && findSpan(this.#own?.log.skips ?? [], offset) !== undefined;
+    const committedState = isSkipped ? 'skipped' : 'committed';
     const uncommittedState = log.isAwaited(offset) ? 'waiting' : 'received';
     return {
       group: this.#group.groupId,
-      state: isCommitted ? 'committed' : uncommittedState,
+      state: isCommitted ? committedState : uncommittedState,
       count: repeat?.count ?? 1,
       receivedAt: findTime(log.received, offset),
       committedAt: isCommitted ? findTime(this.#own?.log.commits, offset) : undefined,
       repeat: repeat && { reason: repeat.reason, at: repeat.at, isShared: repeat.isShared || undefined },
-      isExceptional: repeat !== undefined && isExceptionalRepeat(repeat),
+      isExceptional: isSkipped || (repeat !== undefined && isExceptionalRepeat(repeat)),
     };
   }
 

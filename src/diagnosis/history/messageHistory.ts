@@ -10,7 +10,8 @@ export interface MessageHistory extends DeadLetterLinks {
 
 /**
  * `committed` only means that the group's offset is past the message. The handler may have failed.
- * `skipped` means that the group is past the message, and has provably never received it.
+ * `skipped` means that the group is past the message, and has provably never received it. With a `count`
+ * above 0, the group has received it, but an offset reset has passed it instead of the consumer's commit.
  */
 export type DeliveryState = 'waiting' | 'received' | 'committed' | 'skipped' | 'unknown';
 
@@ -58,7 +59,7 @@ export interface GroupDelivery {
   readonly committedAt?: number | undefined;
   /** The latest repeated delivery. */
   readonly repeat?: RepeatedDelivery | undefined;
-  /** True if the views mark the message. A single seek, a backoff and an offset reset are normal. */
+  /** True if the views mark the message. A single seek, a backoff and a backward reset are normal. */
   readonly isExceptional: boolean;
   readonly gap?: HistoryGap | undefined;
 }

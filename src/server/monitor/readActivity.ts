@@ -88,11 +88,12 @@ export function readRequest(request: ClientRequest, client: ObservedClient, sink
         sink.emit({ type: 'fetched', at, client, topic, partition, offset, readsCommitted });
     }
   } else if (api === offsetCommitApi || api === txnOffsetCommitApi) {
-    const { groupId, topics } = body as Decoded<typeof offsetCommitApi.request>;
+    const { groupId, memberId, topics } = body as Decoded<typeof offsetCommitApi.request>;
+    const isStandalone = api === offsetCommitApi && memberId === '';
     for (const { name, topicId, partitions } of topics) {
       const topic = sink.getTopicName(name, topicId);
       for (const { partitionIndex: partition, committedOffset: offset } of partitions)
-        sink.emit({ type: 'commitSent', at, client, groupId, topic, partition, offset });
+        sink.emit({ type: 'commitSent', at, client, groupId, topic, partition, offset, isStandalone });
     }
   } else if (api === joinGroupApi) {
     const { groupId, protocols } = body as Decoded<typeof joinGroupApi.request>;

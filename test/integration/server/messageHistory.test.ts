@@ -1,6 +1,7 @@
 /** Tests the history of messages where it depends on assignments, dead letters and findings. */
 import assert from 'node:assert/strict';
 import kafkajs from 'kafkajs';
+import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { startPracticeConsumer } from '../../../src/client/consume/practiceConsumer.ts';
 import { listExceptions, readHistory } from '../../../src/server/monitor/readHistory.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
@@ -53,11 +54,32 @@ describe('the history of messages', () => {
           read().every((item) => item?.state === 'committed' || item?.state === 'skipped') || undefined,
       );
       assert.deepEqual(
-        read().map((item) => item?.count),
-        Array(6).fill(1),
+        read().map((item) => [item?.state, item?.count]),
+        Array(6).fill(['committed', 1]),
       );
     });
   }
+
+  it('marks a received message that an offset reset has passed', async () => {
+    const { kafka, profile, read } = await start();
+    const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 50 });
+    clean.defer(() => consumer.disconnect());
+    await consumer.subscribe({ topic: 'orders', fromBeginning: true });
+    await consumer.run({ autoCommit: false, eachMessage: async () => {} });
+    await eventually('the deliveries', async () => read().every((item) => item?.count === 1) || undefined);
+    await consumer.commitOffsets([{ topic: 'orders', partition: 0, offset: '1' }]);
+    await consumer.disconnect();
+    const client = new ClusterClient({ profile });
+    clean.defer(() => client.close());
+    await client.admin.alterGroupOffsets('billing', [
+      { topic: 'orders', partition: 0, offset: 2 },
+      { topic: 'orders', partition: 1, offset: 1 },
+    ]);
+    assert.deepEqual(
+      read().map((item) => item?.state),
+      ['committed', 'skipped', 'skipped', 'received', 'received', 'received'],
+    );
+  });
 
   it('retains fewer dead letters if their headers are long, and reports the gap', async () => {
     const { server, producer } = await start();

@@ -13,6 +13,8 @@ export interface RecordedMessage {
   readonly partition: number;
   readonly isAborted: boolean;
   offset: number;
+  /** True if an offset reset has passed it. */
+  isSkipped?: boolean;
   /** The number of times that the handler has yet to fail. */
   failures: number;
   /** For each call of the handler, the latest event that could have caused a repeat. */

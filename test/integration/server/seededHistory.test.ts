@@ -72,6 +72,10 @@ const steps: Readonly<Record<string, (run: Run) => Promise<void>>> = {
     await group.stopMember();
     const { partition, offset } = await publish(run, run.producer);
     await admin.alterGroupOffsets(topic, [{ topic, partition, offset: offset + 1 }]);
+    for (const message of group.messages) {
+      const isPassed = message.partition === partition && message.offset <= offset;
+      if (isPassed && !group.isCommitted(message)) message.isSkipped = true;
+    }
     group.committed[partition] = offset + 1;
     await group.addMember();
   },
@@ -199,6 +203,7 @@ async function compare({ group, reader, log }: Run): Promise<void> {
 }
 
 function getExpectedState(group: RecordingGroup, message: RecordedMessage): DeliveryState {
+  if (message.isSkipped) return 'skipped';
   if (message.calls.length === 0) return group.isCommitted(message) ? 'skipped' : 'waiting';
   return group.isCommitted(message) ? 'committed' : 'received';
 }

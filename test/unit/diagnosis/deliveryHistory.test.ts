@@ -171,6 +171,68 @@ describe('DeliveryHistory', () => {
     });
   }
 
+  describe('after a forward offset reset', () => {
+    const orders = { topic: 'orders', partition: 0 };
+    const admin = fakeClient('admin', 'java', 1);
+    const stop = () => scenario.start().fetch(0, 3).commit(1).remove('left').disconnect();
+
+    it('marks a received message as skipped, also after later commits', () => {
+      const consumer = stop().commitAsNonMember(2);
+      expectStates('committed 1, skipped 1 !, received 1');
+      consumer.reconnect().join().fetch(2, 3).commit(3);
+      expectStates('committed 1, skipped 1 !, committed 2 restart !');
+      const delivery = scenario.findRecord().read(1, false) ?? assert.fail();
+      assert.equal(describeDeliveryState(delivery, englishFormatter), 'skipped by an offset reset');
+    });
+
+    it('recognizes another admin tool', () => {
+      stop().commitAsNonMember(4, admin);
+      expectStates('committed 1, skipped 1 !, skipped 1 !, skipped 0 !');
+    });
+
+    it('removes the mark when the consumer commits the message itself', () => {
+      const consumer = stop().commitAsNonMember(2).commitAsNonMember(1);
+      expectStates('committed 1, waiting 1');
+      consumer.reconnect().join().fetch(1, 3).commit(2);
+      expectStates('committed 1, committed 2 offsetReset');
+    });
+
+    it('restores the states if it only undoes a backward reset', () => {
+      stop().commitAsNonMember(2).commitAsNonMember(0).commitAsNonMember(2);
+      expectStates('committed 1, skipped 1 !');
+    });
+
+    it('ignores a reset that was rejected', () => {
+      const consumer = scenario.start().fetch(0, 1);
+      const commit = { type: 'commitSent', groupId: 'billing', ...orders, offset: 1 } as const;
+      scenario.cluster.observe({ ...commit, client: admin, isStandalone: true });
+      scenario.cluster.observe({ ...commit, client: fakeClient('app', 'java', 2) });
+      consumer.commit(1);
+      expectStates('committed 1');
+    });
+
+    it('does not mark the commits of a consumer with a manual assignment', () => {
+      const consumer = stop().reconnect().readOffsets().fetch(1, 4);
+      consumer.commitAsNonMember(2, fakeClient('app', 'java', 2)).commitAsNonMember(3, admin);
+      consumer.commitAsNonMember(4);
+      expectStates('committed 1, committed 2 restart !, committed 2 restart !, skipped 1 !');
+    });
+
+    it('does not mark the commit of a client that has fetched without reading an offset', () => {
+      const former = stop();
+      scenario.cluster.observe({ type: 'fetched', client: admin, ...orders, offset: 1 });
+      former.commitAsNonMember(2, admin);
+      expectStates('committed 1, committed 1');
+    });
+
+    it('reports a gap for the resets that exceed the limit', () => {
+      scenario = new HistoryScenario({ maxSpans: 50 });
+      const consumer = scenario.start().fetch(0, 200).remove('left');
+      repeat(200, (index) => consumer.commitAsNonMember(index + 1));
+      assert.match(scenario.summarize(200), /^(?:committed beyondHistory, )+(?:skipped 1 !,? ?){1,50}$/);
+    });
+  });
+
   it('does not take the successive connections of one consumer for those of two groups', () => {
     const [first, second] = [scenario.start(), scenario.start('audit')];
     first.fetch(0, 1).commit(1).disconnect().reconnect().fetch(0, 1);

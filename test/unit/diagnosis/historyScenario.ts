@@ -129,6 +129,11 @@ class PlayedConsumer {
     return this;
   }
 
+  commitAsNonMember(offset: number, client = fakeClient('eddy', 'eddy', nextId++)): this {
+    const position = { groupId: this.#groupId, topic: this.#scenario.topic, partition: 0, offset };
+    return this.#send({ type: 'commitSent', client, ...position, isStandalone: true }).commit(offset);
+  }
+
   remove(cause: MemberRemoved['cause'], clientReason?: string): this {
     this.#setGroup([]);
     return this.#send({

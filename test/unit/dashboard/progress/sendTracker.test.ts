@@ -96,6 +96,11 @@ describe('SendTracker', () => {
     assert.equal((await progressAt(61_000))[0], 'skipped');
   });
 
+  it('reports a received message that an offset reset has passed as skipped', async () => {
+    recordDelivery({ ...retried, state: 'skipped' });
+    assert.equal((await progressAt(1))[0], 'skipped');
+  });
+
   it('shows how a stopped group ended', async () => {
     service.clientId = undefined;
     const fact = { type: 'departed', cause: 'left-uncommitted', offset: 2, at: 0 } as const;
