@@ -175,6 +175,8 @@ export type NodeState = 'running' | 'stopped' | 'killed';
 export interface NodeStatus {
   readonly nodeId: number;
   readonly port: number;
+  /** The advertised addresses of the additional listeners, including those for containers. */
+  readonly additionalAddresses?: readonly string[];
   readonly state: NodeState;
   /** The node's active network fault. It persists across restarts of the node. */
   readonly networkFault?: NetworkFault;

@@ -204,7 +204,7 @@ export class KafkaServer {
   }
 
   get nodes(): readonly NodeStatus[] {
-    return getNodeStatuses(this.#cluster, this.#network, this.listening);
+    return getNodeStatuses(this.#cluster, this.#network, this.#listeners.values());
   }
 
   get isReady(): boolean {

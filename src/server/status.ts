@@ -1,22 +1,25 @@
 /** Collects the status of a cluster's nodes and its memory usage. */
 import type { Cluster } from '../broker/cluster.ts';
 import type { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
-import type { BrokerAddress, MemoryStatus, NodeState, NodeStatus, RegistryStatus } from './control.ts';
+import type { MemoryStatus, NodeState, NodeStatus, RegistryStatus } from './control.ts';
+import type { NodeListener } from './listener.ts';
 
 export const noRegistryReason = 'The cluster has no schema registry. Start the cluster with a registry.';
 
 export function getNodeStatuses(
   cluster: Cluster,
   network: FaultInjectingNetwork,
-  listening: readonly BrokerAddress[],
+  listeners: Iterable<NodeListener>,
 ): readonly NodeStatus[] {
-  return listening.map(({ nodeId, port }) => {
+  return Array.from(listeners, ({ nodeId, port, routes }) => {
+    const additionalAddresses = routes.map(({ address }) => `${address.host}:${address.port}`);
     const networkFault = network.getFault(nodeId);
     const faults = cluster.faults(nodeId).list;
     return {
       nodeId,
       port,
       state: getNodeState(cluster, nodeId),
+      ...(routes.length === 0 ? {} : { additionalAddresses }),
       ...(networkFault === undefined ? {} : { networkFault }),
       ...(faults.length === 0 ? {} : { faults }),
     };

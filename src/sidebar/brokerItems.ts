@@ -74,7 +74,7 @@ function brokerNode(
   const isController = cluster.controllerId === id && !isIsolatedFromQuorum(networkFault, nodes.length);
   const row = {
     id,
-    address,
+    address: [address, ...(embeddedNode?.additionalAddresses ?? [])].join(', '),
     isController,
     faultView: combinedFaultView(networkFault, faults, l10n),
     hasNetworkFault: networkFault !== undefined,

@@ -81,6 +81,11 @@ describe('the addresses of a cluster', () => {
       await assert.rejects(query(open), { code: 'ECONNREFUSED' });
     });
 
+    it("reports the advertised address in the broker's status", async () => {
+      const server = await start({ listeners: [listener()] });
+      assert.deepEqual(server.nodes[0]?.additionalAddresses, ['proxy:7000']);
+    });
+
     it('reports a port that another process or the cluster itself uses', async () => {
       const port = await occupy({ host: '127.0.0.1', port: 0 });
       const listeners = [listener(port)];

@@ -212,6 +212,12 @@ describe('cluster tree', () => {
     assert.match(node('broker 1').view.accessibilityLabel, /controller/);
   });
 
+  it("shows the addresses of a broker's additional listeners", () => {
+    const nodes = running.nodes.map((item) => ({ ...item, additionalAddresses: ['localhost:9096'] }));
+    const { tooltip = '' } = node('broker 3', buildTree({ status: { ...running, nodes } })).view;
+    assert.match(tooltip, /^Broker 3: \S+, localhost:9096\n/);
+  });
+
   it('keeps the row of a killed broker, although the cluster no longer lists it', () => {
     const nodes = running.nodes.map((item) =>
       item.nodeId === 3 ? { ...item, state: 'killed' as const } : item,
