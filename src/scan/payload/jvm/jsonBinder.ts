@@ -84,14 +84,7 @@ export class JsonBinder {
     const { declared } = bound;
     const bind = (type: JvmType | undefined) => type && bindType(type, declared, bound.arguments);
     const usesToString = this.#mapper.readsEnumsByToString ?? this.#mapper.isJackson3;
-    if (declared.kind === 'enum') {
-      const values = readEnumValues(declared, this.#index, usesToString).filter(
-        (value) => value !== undefined,
-      );
-      if (values.length < declared.constants.length)
-        return { kind: 'union', options: [{ kind: 'unknownText' }, { kind: 'number' }] };
-      return { kind: 'enum', values, defaultSpellings: readEnumValues(declared, this.#index).map(String) };
-    }
+    if (declared.kind === 'enum') return toEnumType(declared, this.#index, usesToString);
     const parentName = declared.superclass === undefined ? '' : getSimpleName(declared.superclass);
     if (declared.kind === 'alias' || listPattern.test(parentName) || mapPattern.test(parentName))
       return this.convert(bind(declared.superclass));
@@ -184,4 +177,15 @@ function findWrappedType({ modifiers, fields, methods }: JvmClass): JvmType | un
   if (modifiers.includes('value')) return fields[0]?.type;
   const isValue = (member: Annotated): boolean => hasAnnotation(member, 'JsonValue');
   return fields.find(isValue)?.type ?? methods.find(isValue)?.returnType;
+}
+
+/** If a constant's value is unknown, the type allows any text or number. A sample uses a known value. */
+function toEnumType(declared: JvmClass, index: ClassIndex, usesToString: boolean | undefined): PayloadType {
+  const all = readEnumValues(declared, index, usesToString);
+  const values = all.filter((value) => value !== undefined);
+  const spellings = readEnumValues(declared, index).filter((_, ordinal) => all[ordinal] !== undefined);
+  const known: PayloadType = { kind: 'enum', values, defaultSpellings: spellings.map(String) };
+  if (values.length === all.length) return known;
+  if (values.length === 0) return { kind: 'union', options: [{ kind: 'unknownText' }, { kind: 'number' }] };
+  return { kind: 'union', options: [known, { kind: 'string' }, { kind: 'number' }] };
 }

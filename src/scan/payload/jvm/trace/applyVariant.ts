@@ -90,6 +90,10 @@ function applyUse(current: PayloadType, use: PartUse, config: ServiceConfig): Pa
 
 function excludeValues(field: Field, excluded: readonly string[]): Field {
   const type = resolveType(field.type);
+  if (type.kind === 'union' && type.options[0]?.kind === 'enum') {
+    const known = excludeValues({ ...field, type: type.options[0] }, excluded).type;
+    return { ...field, type: { ...type, options: type.options.with(0, known) } };
+  }
   if (type.kind !== 'enum') return field;
   const constants = excluded.map((text) => toConstant(text, type));
   const values = type.values.filter((value) => !constants.includes(value));
@@ -126,6 +130,7 @@ function toConstant(text: string, type: PayloadType): Discriminator['value'] {
     const respelled = type.values[type.defaultSpellings?.indexOf(text) ?? -1];
     return respelled ?? type.values.find((value) => String(value) === text) ?? text;
   }
+  if (type.kind === 'union' && type.options[0]?.kind === 'enum') return toConstant(text, type.options[0]);
   if (type.kind === 'boolean') return text === 'true';
   const isNumber = (type.kind === 'integer' || type.kind === 'number') && Number.isFinite(Number(text));
   return isNumber ? Number(text) : text;

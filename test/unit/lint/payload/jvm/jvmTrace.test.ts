@@ -129,6 +129,26 @@ spring.kafka.consumer.properties.spring.json.trusted.packages=shop`,
     );
   });
 
+  it('retains the known JSON values of an enum, and allows others, if one value is unknown', async () => {
+    const type = 'enum Type { NONE(null), PAID("p"); @JsonValue final String code; }';
+    const [payload] = await scanPayloads(
+      java(listener('Order order', ''), 'record Order(Type type) {}', type),
+    );
+    assert.deepEqual(payload?.value?.properties?.type, {
+      anyOf: [{ enum: ['p'] }, { type: 'string' }, { type: 'number' }],
+    });
+    assert.deepEqual(payload?.gaps, []);
+  });
+
+  for (const condition of ['== Type.NEW', '!= Type.PAID'])
+    it(`applies the guard "${condition}" to an enum with an unknown value`, async () => {
+      const type = 'enum Type { NEW(1), PAID(2), NONE(null); @JsonValue final Integer code; }';
+      const guarded = listener('Order order', `if (order.type() ${condition}) return; save();`);
+      const [payload] = await scanPayloads(java(guarded, 'record Order(Type type) {}', type));
+      const schema = payload?.value?.properties?.type;
+      assert.deepEqual((schema?.anyOf?.[0] ?? schema)?.enum, [2]);
+    });
+
   it('uses the constructor that an enum constant calls', async () => {
     const files = createFiles(
       'if (!Type.PAID.getCode().equals(order.type())) return; save();',
