@@ -377,6 +377,7 @@ export type ControlEvent =
       readonly type: 'listening';
       readonly id: number;
       readonly brokers: readonly BrokerAddress[];
+      readonly nodes: readonly NodeStatus[];
       readonly schemaRegistry?: RegistryStatus | undefined;
       /** True if the cluster was restored from the memory file. */
       readonly isRestored: boolean;

@@ -56,8 +56,9 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
       startOptions = message.options;
       isDebuggerPaused = false;
       setImmediate(onStarted);
-      const { listening: brokers, schemaRegistry } = server;
-      return { type: 'listening', id, brokers, schemaRegistry, isRestored: memoryStore?.disks !== undefined };
+      const { listening: brokers, nodes, schemaRegistry } = server;
+      const isRestored = memoryStore?.disks !== undefined;
+      return { type: 'listening', id, brokers, nodes, schemaRegistry, isRestored };
     }
     case 'stop': {
       const closedCluster = await server?.close();

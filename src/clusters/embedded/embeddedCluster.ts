@@ -122,11 +122,10 @@ export class EmbeddedCluster {
     });
     this.#channel = channel;
     try {
-      const { brokers, schemaRegistry, isRestored } = await channel.request(
+      const { nodes, schemaRegistry, isRestored } = await channel.request(
         { type: 'start', options },
         'listening',
       );
-      const nodes = brokers.map(({ nodeId, port }): NodeStatus => ({ nodeId, port, state: 'running' }));
       this.#setState({
         kind: 'running',
         nodes,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { createClusterWorker } from '../../../src/host/controlChannel.ts';
+import type { ServerOptions } from '../../../src/server/control.ts';
 import { RawClient } from '../../storedData/rawClient.ts';
 import { temporaryDirectory } from '../../unit/server/temporaryDirectory.ts';
 
@@ -17,7 +18,7 @@ describe('the worker of an in-memory cluster', () => {
     () => {},
   );
 
-  async function start(): Promise<boolean | undefined> {
+  async function start(options: Partial<ServerOptions> = {}): Promise<boolean | undefined> {
     const result = await cluster.start({
       ports: [0],
       autoCreateTopics: true,
@@ -26,12 +27,23 @@ describe('the worker of an in-memory cluster', () => {
       memoryLimitMebibytes: 64,
       topics: [],
       memoryFile: join(directory(), 'memory', 'saved'),
+      ...options,
     });
     assert.ok(result.kind === 'running');
     return result.isRestored;
   }
 
   const createClient = (): RawClient => new RawClient(Number(cluster.bootstrapServers[0]?.split(':')[1]));
+
+  it('reports the additional addresses of a broker as soon as it runs', async () => {
+    await start({
+      listeners: [{ brokers: [{ host: 'proxy', port: 7000, loopbackPort: 0 }], skipsSasl: false }],
+    });
+    const { state } = cluster;
+    await cluster.stop();
+    assert.ok(state.kind === 'running');
+    assert.deepEqual(state.nodes[0]?.additionalAddresses, ['proxy:7000']);
+  });
 
   it('saves the cluster for the next worker only on request', async () => {
     assert.equal(await start(), false);

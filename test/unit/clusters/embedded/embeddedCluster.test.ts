@@ -75,6 +75,7 @@ const replyNormally: Reply = (message) => {
         type: 'listening',
         id,
         brokers: message.options.ports.map((port, index) => ({ nodeId: index + 1, host: '127.0.0.1', port })),
+        nodes: message.options.ports.map((port, index) => ({ nodeId: index + 1, port, state: 'running' })),
         isRestored: false,
       };
     case 'status':
