@@ -20,9 +20,12 @@ interface BundleExports {
 
 interface LoadedBundle<Exports> {
   readonly exports: Exports;
-  /** Stores the code that V8 has compiled so far, unless the bundle was loaded from the cache. */
+  /** Stores the code that V8 has compiled so far, unless the cache already has this bundle. */
   readonly saveCache: () => void;
 }
+
+/** An event of `process`, because a launcher shares no modules with its bundle. */
+export const flagsWillChange = 'eddy.flagsWillChange';
 
 const maxFiles = 20;
 /** A file starts with the CRC-32 of the rest, because V8 can crash on damaged data. */
@@ -54,10 +57,13 @@ export function loadWithCodeCache<Exports>(path: string, name: string): LoadedBu
   const module = { exports: {} as Exports };
   script.runInThisContext()(module, createRequire(path), path, dirname(path));
   // V8 rejects code that was compiled with other flags.
-  const isCached = cachedData !== undefined && script.cachedDataRejected !== true;
+  let isCached = cachedData !== undefined && script.cachedDataRejected !== true;
   const saveCache = (): void => {
     if (cacheFile !== undefined && !isCached) writeCache(cacheFile, script);
+    isCached = true;
   };
+  // The next start has the initial flags again.
+  if (!isCached) process.once(flagsWillChange, saveCache);
   return { exports: module.exports, saveCache };
 }
 

@@ -1,5 +1,5 @@
 /** V8's defaults favour speed, but `eddy ui` is idle most of the time and can stay open all day. */
-import { setFlagsFromString } from 'node:v8';
+import { setV8Flags } from '../../base/setV8Flags.ts';
 
 const flags = [
   // The garbage of the polls would otherwise grow the young generation to its maximum.
@@ -12,5 +12,5 @@ const flags = [
 
 /** The flags apply to the whole process, so it must not run a cluster. */
 export function limitMemory(): void {
-  setFlagsFromString(flags.join(' '));
+  setV8Flags(flags.join(' '));
 }

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { brotliDecompressSync } from 'node:zlib';
 import type TreeSitter from '@vscode/tree-sitter-wasm';
+import { setV8Flags } from '../../base/setV8Flags.ts';
 import type { GrammarName } from '../../scan/recogniser.ts';
 import { type NodeKind, nodeColumn, nodeRowLength, type SyntaxTree } from '../../scan/syntaxTree.ts';
 
@@ -111,8 +111,7 @@ export function createBundledGrammars(ownsProcess: boolean): Grammars {
   return new Grammars((file) => {
     // Turn off WebAssembly optimisation for the Kotlin grammar. V8 needs half a gigabyte of memory to
     // optimise its one huge function, and the optimised code is not faster.
-    if (ownsProcess && file.includes('kotlin'))
-      setFlagsFromString('--no-wasm-dynamic-tiering --no-wasm-tier-up');
+    if (ownsProcess && file.includes('kotlin')) setV8Flags('--no-wasm-dynamic-tiering --no-wasm-tier-up');
     return join(__dirname, 'grammars', file === 'tree-sitter.wasm' ? file : `${file}.br`);
   });
 }

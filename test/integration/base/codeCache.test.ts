@@ -14,9 +14,13 @@ describe('runWithCodeCache', function () {
   const cacheFiles = (): string[] => readdirSync(cacheFolder()).map((name) => join(cacheFolder(), name));
 
   /** Runs a bundle that prints `text`, and returns its output. */
-  function run(text: string, env: NodeJS.ProcessEnv = {}): string {
+  function run(text: string, env: NodeJS.ProcessEnv = {}, statement = ''): string {
     const bundle = join(directory(), 'bundle.cjs');
-    writeFileSync(bundle, `process.stdout.write('${text}'); module.exports.warmedUp = Promise.resolve();`);
+    writeFileSync(
+      bundle,
+      `process.stdout.write('${text}');
+      module.exports.warmedUp = Promise.resolve().then(() => { ${statement} });`,
+    );
     const program = `import('${moduleUrl}').then((m) => m.runWithCodeCache(process.argv[1], 'test'))`;
     return execFileSync(process.execPath, ['-e', program, bundle], {
       encoding: 'utf8',
@@ -31,6 +35,16 @@ describe('runWithCodeCache', function () {
     assert.equal(run('old'), 'old');
     assert.equal(statSync(file).mtimeMs, mtimeMs);
     assert.equal(run('new'), 'new');
+  });
+
+  it("reuses the code of a run that changes V8's flags", () => {
+    const path = JSON.stringify(join(import.meta.dirname, '../../../src/base/setV8Flags.ts'));
+    const statement = `require(${path}).setV8Flags('--semi-space-growth-factor=1')`;
+    run('text', {}, statement);
+    const [file = ''] = cacheFiles();
+    const { mtimeMs } = statSync(file);
+    run('text', {}, statement);
+    assert.equal(statSync(file).mtimeMs, mtimeMs);
   });
 
   it('replaces a damaged file', () => {
