@@ -51,5 +51,6 @@ export function trimPartialCharacter(bytes: Uint8Array): Uint8Array {
 }
 
 export function asBuffer(bytes: Uint8Array): Buffer {
+  if (Buffer.isBuffer(bytes)) return bytes;
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -58,7 +58,10 @@ export class FieldFormat {
   }
 
   addToSample(traits: readonly PayloadTraits[]): void {
+    const removed = this.#sample.slice(0, Math.max(0, this.#sample.length + traits.length - sampleSize));
     this.#sample = [...this.#sample, ...traits].slice(-sampleSize);
+    // A search decodes many small batches, and their traits rarely change.
+    if (JSON.stringify(removed) === JSON.stringify(traits)) return;
     const guess = guessFormat(this.#sample);
     this.#current = toNamedFormat(guess?.format, true);
     this.#appliesToText = guess?.appliesToText ?? true;

@@ -90,12 +90,12 @@ export class BytePrefilter {
 
   #accepts(bytes: Uint8Array | null, acceptsAnyBinary: boolean): boolean {
     if (bytes === null) return false;
-    const buffer = Buffer.isBuffer(bytes) ? bytes : asBuffer(bytes);
+    const buffer = asBuffer(bytes);
     // Five zero bytes start a small long, because no schema has the ID 0.
     if (buffer.length === 8 && buffer.readUIntBE(0, 5) === 0)
       return String(buffer.readUInt32BE(4)) === this.#value;
-    if (this.#hasEscape(buffer)) return true;
     const text = buffer.toString('latin1');
+    if (text.includes('\\') && this.#hasEscape(buffer)) return true;
     if (textField.test(text)) return this.#inText.test(text);
     return acceptsAnyBinary || this.#findMatchEnd(text, 0) <= text.length;
   }
