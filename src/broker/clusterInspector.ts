@@ -78,11 +78,12 @@ export class ClusterInspector {
     return undefined;
   }
 
-  /** Returns a number that changes when a partition's leader or its readable messages change. */
-  hashLogPositions(): number {
+  /** Returns a number that changes when these topics' leaders or readable messages change. */
+  hashLogPositions(topics: readonly string[]): number {
     let hash = 0;
-    for (const { replicas } of this.#listBrokers()) {
-      for (const replica of replicas.all()) {
+    for (const { image, replicas } of this.#listBrokers()) {
+      const topicIds = topics.map((topic) => image.topicsByName.get(topic)?.id ?? '');
+      for (const replica of replicas.ofTopics(topicIds)) {
         if (replica.role !== 'leader') continue;
         const { log, highWatermark, lastStableOffset } = replica;
         hash = (hash * 31 + log.logStartOffset + highWatermark + lastStableOffset + 1) | 0;

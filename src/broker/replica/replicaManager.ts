@@ -101,6 +101,10 @@ export class ReplicaManager {
     for (const partitions of this.#byTopic.values()) yield* partitions.values();
   }
 
+  *ofTopics(topicIds: readonly string[]): IterableIterator<Partition> {
+    for (const topicId of topicIds) yield* this.#byTopic.get(topicId)?.values() ?? [];
+  }
+
   /** Applies a new or changed partition registration. Call `restartFetchers` after a series of changes. */
   partitionChanged(topic: TopicImage, index: number): void {
     const registration = topic.partitions[index];

@@ -1,5 +1,6 @@
 /** Decides when the lag of groups is recorded. While no log changes, it measures no group. */
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
+import { offsetsTopicName } from '../../broker/group/coordinatorPartition.ts';
 import { type LagMeasurement, LagRecorder } from '../../diagnosis/lag/lagRecorder.ts';
 
 /** Views also cause measurements, and can do so several times per second. */
@@ -8,6 +9,8 @@ const minIntervalMs = 750;
 export class LagMonitor {
   readonly recorder = new LagRecorder();
   readonly #inspector: Pick<ClusterInspector, 'hashLogPositions'>;
+  /** The topics that can change a lag. A cluster can have thousands that no group reads. */
+  #topics: readonly string[] = [];
   #recordedAt = 0;
   #recordedHash: number | undefined;
 
@@ -18,7 +21,10 @@ export class LagMonitor {
   onMeasured(measurement: Omit<LagMeasurement, 'at'>): void {
     if (!this.#isDue()) return;
     this.#recordedAt = Date.now();
-    this.#recordedHash = this.#inspector.hashLogPositions();
+    const topics = new Set([offsetsTopicName]);
+    for (const { partitions } of measurement.progress) for (const { topic } of partitions) topics.add(topic);
+    this.#topics = [...topics];
+    this.#recordedHash = this.#inspector.hashLogPositions(this.#topics);
     this.recorder.record({ ...measurement, at: this.#recordedAt });
   }
 
@@ -28,7 +34,8 @@ export class LagMonitor {
    */
   tick(measure: () => void): void {
     if (!this.#isDue()) return;
-    if (this.#inspector.hashLogPositions() === this.#recordedHash) this.recorder.confirm(Date.now());
+    if (this.#inspector.hashLogPositions(this.#topics) === this.#recordedHash)
+      this.recorder.confirm(Date.now());
     else measure();
   }
 
