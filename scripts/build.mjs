@@ -8,6 +8,9 @@ import { brotliCompressSync, constants } from 'node:zlib';
 import { builds, copiedFiles, editorBuilds } from './build/bundles.mjs';
 import { createNotices } from './build/notices.mjs';
 
+// npm 10 runs `prepare` even for `npm pack --ignore-scripts`. The tests pack the bundles while they use them.
+if (process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true') process.exit(0);
+
 const { context } = await import('esbuild').catch(() => {
   console.error(
     'Eddy is built by its development tools, and they are not installed. Run "npm ci" without --omit=dev.',
