@@ -314,6 +314,7 @@ export class LiveCluster {
     this.#metadata = undefined;
     this.#details = undefined;
     this.#scheduler = undefined;
+    this.#topicRefresh = undefined;
     this.#topicDetails = new TopicDetailsCache();
     this.#demand = mergeDemands([]);
     this.#failure = undefined;

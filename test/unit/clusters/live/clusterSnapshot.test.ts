@@ -1,11 +1,21 @@
 /** Tests reading groups whose coordinator is unavailable, and reading partition reassignments. */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
+import { ProgressReader } from '../../../../src/client/diagnosis/progressReader.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
-import { type PolledGroup, readClusterDetails } from '../../../../src/clusters/live/clusterSnapshot.ts';
+import {
+  addProgress,
+  asLastKnown,
+  isStale,
+  type PolledGroup,
+  readClusterDetails,
+  withLastWarning,
+} from '../../../../src/clusters/live/clusterSnapshot.ts';
+import { listBrokerIds } from '../../../../src/clusters/live/listBrokerIds.ts';
 import { createGroup } from '../../flow/flowSamples.ts';
-import { createSnapshot, orders, partition, topic } from '../../sidebar/support.ts';
+import { createProgress, createSnapshot, orders, partition, retrying, topic } from '../../sidebar/support.ts';
+import { SharedClusterFake } from './scheduler/sharedClusterFake.ts';
 
 const group = (groupId: string, state = 'Stable'): GroupDetail => ({
   groupId,
@@ -104,6 +114,30 @@ describe('groups that are no longer listed', () => {
     assert.deepEqual(await read(service, [group('billing')]), ['billing Empty']);
   });
 
+  it('sorts a last known group among the others', async () => {
+    const service = clusterWith([group('c'), group('a')], () => Promise.reject(notCoordinatorError));
+    assert.deepEqual(await read(service, [group('b')]), ['a Stable', 'b Stable last known', 'c Stable']);
+  });
+
+  it('shows the last warning in place of the progress', () => {
+    const stuck = { ...group('billing'), progress: createProgress(retrying) };
+    const shown = [asLastKnown(stuck), withLastWarning(asLastKnown(stuck)), withLastWarning(stuck)];
+    assert.deepEqual(
+      shown.map(({ progress }) => progress?.status),
+      [undefined, 'retrying', 'retrying'],
+    );
+  });
+
+  it('measures no progress from the old commits of a last known group', async () => {
+    const { service } = new SharedClusterFake(2, 2);
+    const groups = [asLastKnown(await service.describeGroup('g0')), await service.describeGroup('g1')];
+    const details = await addProgress(new ProgressReader(service), { groups, offsets: [] });
+    assert.deepEqual(
+      details.groups.map(({ progress }) => progress?.groupId),
+      [undefined, 'g1'],
+    );
+  });
+
   it('describes no extra groups on the first refresh', async () => {
     assert.deepEqual(await read(clusterWith([group('a')], assert.fail), []), ['a Stable']);
   });
@@ -116,7 +150,10 @@ describe('partition reassignments', () => {
     admin: { listReassignments: async () => moves },
   };
   const read = async (isr: readonly number[], changes: Partial<ClusterInfo> = {}) => {
-    const topics = [topic(orders, [partition(0, { replicas: [1, 9], isr })])];
+    const topics = [
+      topic(orders, [partition(0, { replicas: [1, 9], isr }), partition(1)]),
+      topic('healthy', [partition(0)]),
+    ];
     const cluster = { ...createSnapshot().cluster, topics, ...changes };
     return (await readClusterDetails(service as unknown as ClusterService, cluster, [], [])).reassignments;
   };
@@ -138,5 +175,24 @@ describe('partition reassignments', () => {
     assert.deepEqual(await read([1], { controllerId: 2, brokers }), []);
     assert.deepEqual(await read([1], { controllerId: 1, brokers }), moves);
     assert.deepEqual(await read([1], { controllerId: -1, isControllerAccessDenied: true }), moves);
+  });
+});
+
+describe('isStale', () => {
+  it('is true only for data that is known to be over 30 s old', () => {
+    assert.deepEqual(
+      [undefined, 70_000, 69_999].map((at) => isStale({ at: 100_000 }, at)),
+      [false, false, true],
+    );
+  });
+});
+
+describe('listBrokerIds', () => {
+  it('includes the brokers that are down, in numeric order', () => {
+    const cluster = {
+      ...createSnapshot().cluster,
+      topics: [topic(orders, [partition(0, { replicas: [10, 1] })])],
+    };
+    assert.deepEqual(listBrokerIds(cluster, [{ nodeId: 4, port: 1, state: 'killed' }]), [1, 2, 3, 4, 10]);
   });
 });

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { listFindingActions } from '../../../../src/clusters/live/displayedFinding.ts';
 import { type FindingSource, LiveFindings, noFindings } from '../../../../src/clusters/live/liveFindings.ts';
+import { useFakeClock } from '../../fakeClock.ts';
+import { advanceSeconds, holdNextResponse } from './liveHarness.ts';
 
 const subject = { role: 'consumer', groupId: 'billing', topic: 'orders', partition: 0, offset: 0 } as const;
 const identity = {
@@ -15,13 +17,14 @@ const stuck = { ...identity, subject, label: 'stuck', message: 'Stuck for 20 s.'
 const permissions = { canWrite: true, hasProject: true };
 
 describe('LiveFindings', () => {
+  useFakeClock();
   let now: number;
   let live: LiveFindings;
   let report: Awaited<ReturnType<FindingSource['read']>>;
   let readCount: number;
 
   beforeEach(() => {
-    now = 0;
+    now = Date.now();
     readCount = 0;
     live = new LiveFindings(() => now);
     report = { findings: [stuck], unavailableRules: [], isPaused: false };
@@ -75,6 +78,78 @@ describe('LiveFindings', () => {
     assert.deepEqual(states, [true, true, false, false]);
   });
 
+  async function countReads(seconds: number): Promise<number> {
+    readCount = 0;
+    await advanceSeconds(seconds);
+    return readCount;
+  }
+
+  it('polls a local cluster every 2 s until it is disposed', async () => {
+    live.connect({ ...permissions, isRemote: false, read });
+    assert.equal(await countReads(10), 5);
+    live.dispose();
+    await live.refresh();
+    assert.deepEqual([readCount, await countReads(10)], [5, 0]);
+  });
+
+  it('polls a remote cluster every 5 s until its last view closes', async () => {
+    live.connect({ ...permissions, isRemote: true, read });
+    const [first, second] = [live.watch(), live.watch()];
+    assert.equal(await countReads(10), 2);
+    first.dispose();
+    assert.deepEqual([live.state.findings.length, await countReads(10)], [1, 2]);
+    second.dispose();
+    assert.equal(await countReads(10), 0);
+  });
+
+  it('polls less often while the polls fail', async () => {
+    live.connect({
+      ...permissions,
+      isRemote: false,
+      read: () => read().then(() => Promise.reject(new Error('down'))),
+    });
+    assert.equal(await countReads(12), 2);
+  });
+
+  it('notifies the views of a report, and clears it when the connection changes', async () => {
+    const states: unknown[] = [];
+    live.onDidChange(() => states.push(live.state));
+    report = { findings: [], unavailableRules: ['poll-timeout'], isPaused: true, omittedTopicCount: 7 };
+    live.connect({ ...permissions, isRemote: false, read });
+    await poll();
+    live.connect(undefined);
+    assert.deepEqual(states, [
+      { ...report, hasSuspendedFindings: false },
+      { findings: [], unavailableRules: [], isPaused: false, hasSuspendedFindings: false },
+    ]);
+  });
+
+  it('retains the message of each finding separately, and only while its words are the same', async () => {
+    const audit = { ...stuck, key: 'audit' };
+    live.connect({ ...permissions, isRemote: false, read });
+    await poll({ findings: [stuck, audit] });
+    const findings = [
+      { ...stuck, message: 'Stuck for 1 min.' },
+      { ...audit, message: 'Stuck for 22 s.' },
+    ];
+    assert.deepEqual(await poll({ findings }), ['Stuck for 1 min.', stuck.message]);
+  });
+
+  it('discards a response that arrives after the last view has closed', async () => {
+    live.connect({ ...permissions, isRemote: true, read });
+    live.watch().dispose();
+    assert.deepEqual([await poll(), readCount], [[], 1]);
+  });
+
+  it('does not show the findings of one cluster while the next one is loading', async () => {
+    const next = { ...permissions, isRemote: false, read };
+    holdNextResponse(next, 'read');
+    live.connect({ ...permissions, isRemote: false, read });
+    live.connect(next);
+    await advanceSeconds(1);
+    assert.deepEqual(live.state, noFindings);
+  });
+
   it('reports a failed poll', async () => {
     live.connect({ ...permissions, isRemote: false, read: () => Promise.reject(new Error('Timed out.')) });
     await poll();
@@ -97,5 +172,13 @@ describe('listFindingActions', () => {
     assert.equal(list(missing, permissions), 'createTopics goToCode disableRule');
     assert.equal(list({ ...subject, role: 'producer' }, permissions), 'openMessage goToCode disableRule');
     assert.equal(list(subject, { canWrite: false, hasProject: false }), 'openMessage');
+    assert.equal(list(missing, { canWrite: false, hasProject: false }), '');
+    assert.equal(list({ ...subject, topic: undefined }, permissions), 'goToCode disableRule');
+    assert.equal(list({ ...subject, groupId: undefined }, permissions), 'openMessage goToCode disableRule');
+    assert.equal(
+      list({ ...subject, partition: undefined }, permissions),
+      'resetOffsets goToCode disableRule',
+    );
+    assert.equal(list({ role: 'producer' }, permissions), 'disableRule');
   });
 });

@@ -1,5 +1,6 @@
 /** Tests how often open transactions are polled, and the result when the cluster does not list them. */
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import type { OpenTransaction } from '../../../../src/client/adminService.ts';
 import { brokerError, localError } from '../../../../src/client/errors.ts';
 import { readTransactions } from '../../../../src/clusters/live/openTransactions.ts';
@@ -9,7 +10,7 @@ const billing = { transactionalId: 'billing-1', state: 'open', startedAt: 0, top
 
 /**
  * Returns a fake cluster in which each partition of `t` ends at offset 9. `stableEnds` holds the last stable
- * offsets. Without it, an offsets request fails the test.
+ * offsets. Without it, an offsets request fails.
  */
 function clusterWith(
   describeOpenTransactions: () => Promise<readonly OpenTransaction[]>,
@@ -34,13 +35,11 @@ describe('open transactions', () => {
   useFakeClock();
 
   it('polls on every refresh while a transaction is open, and otherwise every few seconds', async () => {
-    const unusedCluster = clusterWith(async () => assert.fail('unexpected request'));
     const recent = { at: Date.now(), open: [], blockedPartitions: [] };
-    assert.equal(await readTransactions(unusedCluster, recent), recent);
     const cluster = clusterWith(async () => [billing]);
-    assert.deepEqual((await readTransactions(cluster, { at: 0, open: [], blockedPartitions: [] })).open, [
-      billing,
-    ]);
+    assert.equal(await readTransactions(cluster, recent), recent);
+    mock.timers.tick(4_000);
+    assert.deepEqual((await readTransactions(cluster, recent)).open, [billing]);
     const ended = clusterWith(async () => []);
     assert.deepEqual(
       (await readTransactions(ended, { at: Date.now(), open: [billing], blockedPartitions: [] })).open,
@@ -52,8 +51,10 @@ describe('open transactions', () => {
     const topics = [{ topic: 't', partitions: [0, 1] }];
     const open = (transactionalId: string, seconds: number) =>
       ({ transactionalId, state: 'open', startedAt: Date.now() - seconds * 1_000, topics }) as const;
-    const withRecentTransaction = clusterWith(async () => [open('new', 5)]);
+    const withRecentTransaction = clusterWith(async () => [open('new', 5)], [4, 4]);
+    const offsets = mock.method(withRecentTransaction, 'offsets');
     assert.deepEqual((await readTransactions(withRecentTransaction, undefined)).blockedPartitions, []);
+    assert.equal(offsets.mock.callCount(), 0);
     // Partition 1 has no messages behind the transaction, and no transaction has written to partition 2.
     const cluster = clusterWith(async () => [open('billing-1', 40), open('billing-2', 30)], [4, 9, 4]);
     const { blockedPartitions } = await readTransactions(cluster, undefined);
@@ -79,5 +80,48 @@ describe('open transactions', () => {
     assert.equal(await reasonFor(localError('UNSUPPORTED', 'too old')), 'unsupported');
     assert.equal(await reasonFor(brokerError(31)), 'forbidden');
     assert.equal(await reasonFor(localError('NETWORK', 'nobody answers')), undefined);
+  });
+
+  it('discards the transactions when the permission is revoked', async () => {
+    const forbidden = clusterWith(() => Promise.reject(brokerError(31)));
+    const { open, unavailableReason } = await readTransactions(forbidden, {
+      at: 0,
+      open: [billing],
+      blockedPartitions: [],
+    });
+    assert.deepEqual([open, unavailableReason], [[], 'forbidden']);
+  });
+
+  it('lists a transaction whose offsets cannot be read', async () => {
+    const open = [{ ...billing, topics: [{ topic: 't', partitions: [0] }] }];
+    assert.deepEqual(
+      await readTransactions(
+        clusterWith(async () => open),
+        undefined,
+      ),
+      { at: Date.now(), open, blockedPartitions: [] },
+    );
+  });
+
+  it('attributes each blocked partition to the transaction that has written to it', async () => {
+    const partitions = [
+      { topic: 'a', partition: 0 },
+      { topic: 'a', partition: 1 },
+      { topic: 'b', partition: 0 },
+    ];
+    const cluster = clusterWith(async () =>
+      partitions.map(({ topic, partition }) => ({
+        ...billing,
+        transactionalId: `${topic}-${partition}`,
+        topics: [{ topic, partitions: [partition] }],
+      })),
+    );
+    cluster.offsets = async (_, options) =>
+      partitions.map((partition) => ({ ...partition, low: 0, high: options?.isolation ? 4 : 9 }));
+    const { blockedPartitions } = await readTransactions(cluster, undefined);
+    assert.deepEqual(
+      blockedPartitions.map(({ transactionalId }) => transactionalId),
+      ['a-0', 'a-1', 'b-0'],
+    );
   });
 });

@@ -58,4 +58,21 @@ describe('RecreatedTopicDetector', () => {
     assert.deepEqual(check([after], undefined, ['orders']), []);
     assert.deepEqual(check([after], undefined), [], 'the topic is no longer tracked');
   });
+
+  it('ignores other topics and their events', () => {
+    const other = topic('payments', []);
+    detector.recordDeleted(['orders'], [other, before]);
+    assert.deepEqual(check([other, before], undefined), []);
+    const events = [
+      deleted,
+      { ...created, client: 'shop-1' },
+      { ...created, topic: 'payments', client: 'bank' },
+    ];
+    assert.deepEqual(check([other, after], events), [{ topic: 'orders', client: 'shop-1' }]);
+  });
+
+  it('does not report a topic with the same name on another cluster', () => {
+    detector.clear();
+    assert.deepEqual(check([after], undefined), []);
+  });
 });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { Activities } from '../../../../src/clusters/live/activities.ts';
 import { StoppedActivities } from '../../../../src/clusters/live/stoppedActivities.ts';
 
@@ -30,5 +31,29 @@ describe('StoppedActivities', () => {
     activities.remove('schedule');
     first.dispose();
     assert.deepEqual(new StoppedActivities(new Activities(), workspaceState).stopped, []);
+  });
+
+  it('writes only if the list has changed', () => {
+    const activities = new Activities();
+    const update = mock.fn(workspaceState.update);
+    const stopped = new StoppedActivities(activities, { ...workspaceState, update });
+    activities.add('schedule', schedule, () => {});
+    activities.add('schedule', schedule, () => {});
+    stopped.dispose();
+    assert.equal(update.mock.callCount(), 1);
+  });
+});
+
+describe('Activities', () => {
+  it('reports each change, keeps the start order, and stops only the given activity', () => {
+    const activities = new Activities();
+    const lists: string[] = [];
+    activities.onDidChange(() => lists.push(activities.running.map(({ id }) => id).join()));
+    for (const topic of ['a', 'b', 'a'])
+      activities.add(topic, { kind: 'consumer', topic }, () => activities.remove(topic));
+    activities.stop('a');
+    activities.stop('unknown');
+    activities.remove('unknown');
+    assert.deepEqual(lists, ['a', 'a,b', 'a,b', 'b']);
   });
 });

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { getNetworkUsage } from '../../../../../src/client/connection/networkUsage.ts';
 import type { Demand } from '../../../../../src/clusters/live/demand.ts';
-import { LiveCluster } from '../../../../../src/clusters/live/liveCluster.ts';
+import type { LiveCluster } from '../../../../../src/clusters/live/liveCluster.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
+import { advanceSeconds, LiveHarness } from '../liveHarness.ts';
 import { SharedClusterFake } from './sharedClusterFake.ts';
 
 describe('the scheduler of a shared cluster', () => {
@@ -18,24 +18,10 @@ describe('the scheduler of a shared cluster', () => {
   async function start(initial: Demand = {}, topicCount = 1_500, groupCount = 300): Promise<void> {
     fake = new SharedClusterFake(topicCount, groupCount);
     demand = initial;
-    const never = () => ({ dispose: () => undefined });
-    live = new LiveCluster({
-      current: fake,
-      remote: {},
-      control: undefined,
-      onDidChange: never,
-      onDidChangeStatus: never,
-    });
+    ({ live } = new LiveHarness(fake));
     live.watch(() => demand);
     await live.updateDemand();
     fake.calls = [];
-  }
-
-  async function advanceSeconds(seconds: number): Promise<void> {
-    for (let second = 0; second < seconds; second++) {
-      mock.timers.tick(1_000);
-      await nextTurn();
-    }
   }
 
   /** Returns after the first round in which `g0` has a member and a backlog. */

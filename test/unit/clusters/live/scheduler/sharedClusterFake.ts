@@ -1,21 +1,34 @@
 /** A remote cluster with three brokers that records its calls. Group `gN` has committed on topic `tN`. */
 import { localError } from '../../../../../src/client/errors.ts';
-import type { GroupState, ListedGroup } from '../../../../../src/client/groups/groups.ts';
-import type { BrokerInfo, ClusterInfo } from '../../../../../src/client/model.ts';
+import { type GroupState, type ListedGroup, withLag } from '../../../../../src/client/groups/groups.ts';
+import type {
+  BrokerInfo,
+  ClusterInfo,
+  GroupDetail,
+  PartitionOffsets,
+} from '../../../../../src/client/model.ts';
 import type { ScheduledCluster } from '../../../../../src/clusters/live/scheduler/scheduler.ts';
 
 const toBroker = (id: number): BrokerInfo => ({ id, host: 'localhost', port: id, rack: undefined });
 const partitions = [0, 1, 2];
+const denial = { name: 'GROUP_AUTHORIZATION_FAILED', message: 'denied', retriable: false };
 
 export class SharedClusterFake {
   calls: string[] = [];
   readonly states = new Map<string, string>();
   readonly topics: string[];
+  readonly deniedGroups = new Set<string>();
+  clusterId = 'company';
+  brokers = [1, 2, 3].map(toBroker);
+  /** The replicas of each partition that are out of sync. */
+  laggingReplicas: readonly number[] = [];
+  subscribedTopics: readonly string[] = [];
   committed = 4;
   leader = 1;
   coordinator = 1;
   isDown = false;
   hasMembers = false;
+  start = 0;
   end = 10;
   /** The start of an open transaction. */
   lastStable: number | undefined;
@@ -32,8 +45,9 @@ export class SharedClusterFake {
         partitions.map((partition) => ({ topic, partition, low: 0, high: this.lastStable ?? this.end })),
       ),
     read: () => this.#reject('read'),
-    describeGroup: () => this.#reject('describeGroup'),
-    describeGroups: () => this.#reject('describeGroups'),
+    describeGroup: async (groupId) => this.#record(`look-up of ${groupId}`, this.#lookUp(groupId)),
+    describeGroups: async () =>
+      this.#record('every group', [...this.states.keys()]).map((groupId) => this.#lookUp(groupId)),
     admin: {
       listDeniedTopics: async () => [],
       listReassignments: async () => [],
@@ -55,12 +69,12 @@ export class SharedClusterFake {
           })),
       describeGroups: async (groups) =>
         groups.map((group) => this.#record(group.groupId, this.#describe(group))),
-      listOffsets: async (topics) => {
+      listOffsets: async (topics, getStart) => {
         this.calls.push(...topics);
         if (this.#cachedLeader !== this.leader) return [];
-        return topics.flatMap((topic) =>
-          partitions.map((partition) => ({ topic, partition, low: 0, high: this.end })),
-        );
+        return topics
+          .flatMap((topic) => this.#listOffsets(topic))
+          .map((offsets) => ({ ...offsets, low: getStart?.(offsets) ?? offsets.low }));
       },
     },
   };
@@ -80,7 +94,7 @@ export class SharedClusterFake {
     const state = {
       leader,
       leaderEpoch: 0,
-      replicas: [leader],
+      replicas: [leader, ...this.laggingReplicas],
       isr: [leader],
       offlineReplicas: [],
       error: undefined,
@@ -92,23 +106,44 @@ export class SharedClusterFake {
       internal: false,
       partitions: infos,
     }));
-    return { clusterId: 'company', controllerId: 1, brokers: [1, 2, 3].map(toBroker), topics };
+    return { clusterId: this.clusterId, controllerId: 1, brokers: this.brokers, topics };
   }
 
-  #describe({ groupId, coordinator, description }: ListedGroup): GroupState {
+  #listOffsets(topic: string): readonly PartitionOffsets[] {
+    return partitions.map((partition) => ({ topic, partition, low: this.start, high: this.end }));
+  }
+
+  #lookUp(groupId: string): GroupDetail {
+    const state = this.#describe({ groupId, coordinator: toBroker(this.coordinator) });
+    return withLag(state, this.#listOffsets(groupId.replace('g', 't')));
+  }
+
+  #describe({
+    groupId,
+    coordinator,
+    description,
+  }: Pick<ListedGroup, 'groupId' | 'coordinator' | 'description'>): GroupState {
     const state = description?.state ?? this.states.get(groupId) ?? 'Dead';
     const topic = groupId.replace('g', 't');
     const committed = partitions.map((partition) => ({ topic, partition, offset: this.committed }));
-    const member = { memberId: 'a', clientId: 'app', host: '', assignment: [{ topic, partitions }] };
+    const member = {
+      memberId: 'a',
+      clientId: 'app',
+      host: '',
+      assignment: [{ topic, partitions }],
+      subscribedTopics: this.subscribedTopics,
+    };
+    const members = this.hasMembers && state === 'Stable' ? [member] : [];
     const group = {
       groupId,
       state,
       protocolType: 'consumer',
       protocol: '',
       coordinator: coordinator.id,
-      members: this.hasMembers && state === 'Stable' ? [member] : [],
+      members: description?.members ?? members,
       committed,
     };
+    if (this.deniedGroups.has(groupId)) return { ...group, committed: [], failure: denial };
     if (coordinator.id === this.coordinator) return group;
     return {
       ...group,
