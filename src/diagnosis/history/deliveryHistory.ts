@@ -151,7 +151,7 @@ export class DeliveryHistory {
   ): void {
     const key = `${owner} ${clientId}`;
     let round = this.#rounds.get(key);
-    if (round === undefined || at - round.at > maxRoundMs || round.seeks.includes(seek)) {
+    if (round === undefined || at - round.at > maxRoundMs || !seek.canJoin(round)) {
       round = { at, connectionId, isOneResponse: true, seeks: [], recent: round?.recent ?? [] };
       this.#rounds.set(key, round);
     }

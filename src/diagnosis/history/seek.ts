@@ -63,6 +63,11 @@ export class Seek {
     this.#hasFetchedBeyond = false;
   }
 
+  /** A poll starts at one message per partition, so a second seek in a partition belongs to the next poll. */
+  canJoin({ seeks }: SeekRound): boolean {
+    return seeks.every((seek) => seek.#log !== this.#log);
+  }
+
   join(round: SeekRound, connectionId: number): void {
     this.#connectionId = connectionId;
     const wasBehind = this.#previousRound?.isOneResponse === true && this.#discountIfBehind();

@@ -5,23 +5,17 @@ import { describeDeliveryState } from '../../../src/diagnosis/history/describeDe
 import { describeNote, describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
 import { fakeClient } from './fakeCluster.ts';
-import { HistoryScenario } from './historyScenario.ts';
-
-function repeat(count: number, action: (index: number) => unknown): void {
-  for (let index = 0; index < count; index++) action(index);
-}
+import { HistoryScenario, repeat } from './historyScenario.ts';
 
 describe('DeliveryHistory', () => {
   let scenario: HistoryScenario;
   beforeEach(() => {
     scenario = new HistoryScenario();
   });
-  const expectStates = (expected: string, partition = 0, groupId = 'billing'): void =>
-    assert.equal(scenario.summarize(expected.split(', ').length, partition, groupId), expected);
 
   it('distinguishes the states, and marks only a skip after the start', () => {
     scenario.start().fetch(1, 2).commit(2).fetch(3, 5).commit(4);
-    expectStates('skipped 0, committed 1, skipped 0 !, committed 1, received 1, waiting 0');
+    scenario.expectStates('skipped 0, committed 1, skipped 0 !, committed 1, received 1, waiting 0');
   });
 
   it('counts consecutive dropped messages, but not those behind them', () => {
@@ -30,23 +24,23 @@ describe('DeliveryHistory', () => {
     consumer.commit(2);
     repeat(10, () => consumer.fetch(2, 5));
     consumer.commit(3).fetch(3, 5).commit(5);
-    expectStates('committed 1, committed 10 seek !, committed 10 seek !, committed 1, committed 1');
+    scenario.expectStates('committed 1, committed 10 seek !, committed 10 seek !, committed 1, committed 1');
   });
 
   it('counts the first attempt at a later message of a repeated batch', () => {
     scenario.start().fetch(0, 3).fetch(0, 3).fetch(2, 3).fetch(2, 3);
-    expectStates('received 2 seek, received 1, received 3 seek !');
+    scenario.expectStates('received 2 seek, received 1, received 3 seek !');
   });
 
   it('attributes a seek to a transaction marker to the next message', () => {
     scenario.markers = [0, 2];
     scenario.start().fetch(0, 4).fetch(0, 4).fetch(0, 4).fetch(3, 4);
-    expectStates('skipped 0, received 3 seek !, skipped 0, received 1');
+    scenario.expectStates('skipped 0, received 3 seek !, skipped 0, received 1');
   });
 
   it('counts all committed messages of a replay', () => {
     scenario.start().fetch(0, 3).commit(2).fetch(0, 1).fetch(1, 3);
-    expectStates('committed 2 seek, committed 2 seek, received 1');
+    scenario.expectStates('committed 2 seek, committed 2 seek, received 1');
   });
 
   for (const [ownAttempts, expected] of [
@@ -56,12 +50,12 @@ describe('DeliveryHistory', () => {
     it(`finds ${ownAttempts} attempts at a message that waited behind another partition`, () => {
       const consumer = scenario.start();
       repeat(10, () => consumer.fetch(0, 1, [0, 1]));
-      expectStates('received 10 seek shared !', 1);
+      scenario.expectStates('received 10 seek shared !', 1);
       consumer.commit(1);
       repeat(ownAttempts, () => consumer.fetch(0, 1, [1]));
       consumer.commit(1, 1);
-      expectStates('committed 10 seek !');
-      expectStates(expected, 1);
+      scenario.expectStates('committed 10 seek !');
+      scenario.expectStates(expected, 1);
     });
   }
 
@@ -78,8 +72,8 @@ describe('DeliveryHistory', () => {
       });
       if (count === 10) consumer.fetch(0, 1, [1]);
       consumer.commit(1, 1).commit(1);
-      expectStates('committed 10 seek !');
-      expectStates(expected, 1);
+      scenario.expectStates('committed 10 seek !');
+      scenario.expectStates(expected, 1);
     });
   }
 
@@ -87,10 +81,10 @@ describe('DeliveryHistory', () => {
     it(`does not choose between similar retries on two brokers, ${gapMs} ms apart`, () => {
       const consumer = scenario.start();
       repeat(3, () => consumer.fetchFromBrokers([0, 1], gapMs));
-      for (const partition of [0, 1]) expectStates('received 3 seek shared !', partition);
+      for (const partition of [0, 1]) scenario.expectStates('received 3 seek shared !', partition);
       consumer.commit(1, 1).fetchFromBrokers([0], gapMs).commit(1);
-      expectStates('committed 4 seek shared !');
-      expectStates('committed 3 seek shared !', 1);
+      scenario.expectStates('committed 4 seek shared !');
+      scenario.expectStates('committed 3 seek shared !', 1);
     });
 
     it(`names the message whose retries another broker cannot explain, ${gapMs} ms apart`, () => {
@@ -99,26 +93,26 @@ describe('DeliveryHistory', () => {
       consumer.commit(1, 1);
       repeat(7, () => consumer.fetchFromBrokers([0], gapMs));
       consumer.commit(1);
-      expectStates('committed 10 seek !');
-      expectStates('committed 3 seek shared', 1);
+      scenario.expectStates('committed 10 seek !');
+      scenario.expectStates('committed 3 seek shared', 1);
     });
   }
 
   it('does not count the messages behind one that makes the consumer restart', () => {
     repeat(2, () => scenario.start().fetch(0, 2).fetch(0, 2).fetch(0, 2).remove('left').disconnect());
-    expectStates('received 6 seek !, received 1');
+    scenario.expectStates('received 6 seek !, received 1');
   });
 
   it('counts the later messages again if the consumer had moved on before its restart', () => {
     scenario.start().fetch(0, 2).fetch(0, 2).fetch(0, 2).fetch(2, 3).disconnect();
     scenario.start().fetch(0, 3);
-    expectStates('received 4 restart !, received 2 restart !, received 2 restart !');
+    scenario.expectStates('received 4 restart !, received 2 restart !, received 2 restart !');
   });
 
   it('reports a restart, although the killed member has also timed out', () => {
     scenario.start().fetch(0, 3).commit(1).disconnect().remove('sessionTimeout');
     scenario.start().fetch(1, 2).fetch(2, 4);
-    expectStates('committed 1, received 2 restart !, received 2 restart !, received 1');
+    scenario.expectStates('committed 1, received 2 restart !, received 2 restart !, received 1');
   });
 
   for (const [cause, reason] of [
@@ -129,29 +123,29 @@ describe('DeliveryHistory', () => {
       const other = scenario.start();
       scenario.start().fetch(0, 1).disconnect().remove(cause);
       other.readOffsets().fetch(0, 1);
-      expectStates(`received 2 ${reason} !`);
+      scenario.expectStates(`received 2 ${reason} !`);
     });
   }
 
   it('does not take an offset request alone for a rebalance', () => {
     scenario.start().fetch(0, 2).readOffsets().fetch(0, 2);
-    expectStates('received 2 seek, received 1');
+    scenario.expectStates('received 2 seek, received 1');
   });
 
   it('lets messages wait again after an offset reset, and does not mark them', () => {
     scenario.start().fetch(0, 2).commit(2).remove('left').disconnect().commit(0);
     scenario.start().fetch(0, 1);
-    expectStates('received 2 offsetReset, waiting 1');
+    scenario.expectStates('received 2 offsetReset, waiting 1');
   });
 
   it('continues on the connection to a new leader', () => {
     scenario.start().fetch(0, 1).disconnect().reconnect().fetch(1, 2);
-    expectStates('received 1, received 1');
+    scenario.expectStates('received 1, received 1');
   });
 
   it('does not attribute a later reader with the same client ID to a stopped group', () => {
     scenario.start().fetch(0, 1).commit(1).remove('left').disconnect().reconnect().fetch(1, 2);
-    expectStates('committed 1, waiting 0');
+    scenario.expectStates('committed 1, waiting 0');
   });
 
   for (const [committerId, expected] of [
@@ -167,7 +161,7 @@ describe('DeliveryHistory', () => {
       cluster.observe({ type: 'fetchCompleted', client, delivered: [{ ...orders, until: 2 }] });
       cluster.observe({ type: 'commitSent', client: committer, groupId: 'billing', ...orders, offset: 2 });
       former.commit(2);
-      expectStates(`committed 1, ${expected}`);
+      scenario.expectStates(`committed 1, ${expected}`);
     });
   }
 
@@ -178,28 +172,28 @@ describe('DeliveryHistory', () => {
 
     it('marks a received message as skipped, also after later commits', () => {
       const consumer = stop().commitAsNonMember(2);
-      expectStates('committed 1, skipped 1 !, received 1');
+      scenario.expectStates('committed 1, skipped 1 !, received 1');
       consumer.reconnect().join().fetch(2, 3).commit(3);
-      expectStates('committed 1, skipped 1 !, committed 2 restart !');
+      scenario.expectStates('committed 1, skipped 1 !, committed 2 restart !');
       const delivery = scenario.findRecord().read(1, false) ?? assert.fail();
       assert.equal(describeDeliveryState(delivery, englishFormatter), 'skipped by an offset reset');
     });
 
     it('recognizes another admin tool', () => {
       stop().commitAsNonMember(4, admin);
-      expectStates('committed 1, skipped 1 !, skipped 1 !, skipped 0 !');
+      scenario.expectStates('committed 1, skipped 1 !, skipped 1 !, skipped 0 !');
     });
 
     it('removes the mark when the consumer commits the message itself', () => {
       const consumer = stop().commitAsNonMember(2).commitAsNonMember(1);
-      expectStates('committed 1, waiting 1');
+      scenario.expectStates('committed 1, waiting 1');
       consumer.reconnect().join().fetch(1, 3).commit(2);
-      expectStates('committed 1, committed 2 offsetReset');
+      scenario.expectStates('committed 1, committed 2 offsetReset');
     });
 
     it('restores the states if it only undoes a backward reset', () => {
       stop().commitAsNonMember(2).commitAsNonMember(0).commitAsNonMember(2);
-      expectStates('committed 1, skipped 1 !');
+      scenario.expectStates('committed 1, skipped 1 !');
     });
 
     it('ignores a reset that was rejected', () => {
@@ -208,21 +202,21 @@ describe('DeliveryHistory', () => {
       scenario.cluster.observe({ ...commit, client: admin, isStandalone: true });
       scenario.cluster.observe({ ...commit, client: fakeClient('app', 'java', 2) });
       consumer.commit(1);
-      expectStates('committed 1');
+      scenario.expectStates('committed 1');
     });
 
     it('does not mark the commits of a consumer with a manual assignment', () => {
       const consumer = stop().reconnect().readOffsets().fetch(1, 4);
       consumer.commitAsNonMember(2, fakeClient('app', 'java', 2)).commitAsNonMember(3, admin);
       consumer.commitAsNonMember(4);
-      expectStates('committed 1, committed 2 restart !, committed 2 restart !, skipped 1 !');
+      scenario.expectStates('committed 1, committed 2 restart !, committed 2 restart !, skipped 1 !');
     });
 
     it('does not mark the commit of a client that has fetched without reading an offset', () => {
       const former = stop();
       scenario.cluster.observe({ type: 'fetched', client: admin, ...orders, offset: 1 });
       former.commitAsNonMember(2, admin);
-      expectStates('committed 1, committed 1');
+      scenario.expectStates('committed 1, committed 1');
     });
 
     it('reports a gap for the resets that exceed the limit', () => {
@@ -237,36 +231,40 @@ describe('DeliveryHistory', () => {
     const [first, second] = [scenario.start(), scenario.start('audit')];
     first.fetch(0, 1).commit(1).disconnect().reconnect().fetch(0, 1);
     second.commit(0);
-    expectStates('waiting ambiguousClient', 0, 'audit');
+    scenario.expectStates('waiting ambiguousClient', 0, 'audit');
   });
 
   it('reports for groups with one client ID only what holds for all of them', () => {
     const [first, second] = [scenario.start(), scenario.start('audit')];
     first.fetch(0, 3).fetch(1, 3).fetch(1, 3);
     second.fetch(0, 2).commit(2);
-    expectStates('committed 1, committed ambiguousClient, waiting ambiguousClient, waiting 0', 0, 'audit');
+    scenario.expectStates(
+      'committed 1, committed ambiguousClient, waiting ambiguousClient, waiting 0',
+      0,
+      'audit',
+    );
   });
 
   it('forgets offsets that a new leader overwrites, and those of a deleted topic', () => {
     scenario.start().fetch(0, 2);
     scenario.history.addAppend({ topic: 'orders', partition: 0, leaderEpoch: 1, firstOffset: 1 });
-    expectStates('received 1, waiting 0');
+    scenario.expectStates('received 1, waiting 0');
     scenario.cluster.observe({ type: 'topicDeleted', topic: 'orders' });
     scenario.history.addAppend({ topic: 'orders', partition: 0, leaderEpoch: 0, firstOffset: 0 });
-    expectStates('waiting 0');
+    scenario.expectStates('waiting 0');
   });
 
   it('does not call a message from before the start of the cluster skipped', () => {
     scenario = new HistoryScenario({ firstOffset: 1 });
     scenario.start().commit(2);
-    expectStates('committed beyondHistory, skipped 0');
+    scenario.expectStates('committed beyondHistory, skipped 0');
   });
 
   it('drops the times of ordinary messages at its limit, and keeps the exceptions', () => {
     scenario = new HistoryScenario({ maxSpans: 60 });
     const consumer = scenario.start().fetch(0, 1).fetch(0, 1);
     repeat(500, (offset) => consumer.fetch(offset, offset + 1).commit(offset + 1));
-    expectStates('committed 3 seek !, committed 1');
+    scenario.expectStates('committed 3 seek !, committed 1');
     assert.equal(scenario.findRecord().read(1, false)?.receivedAt, undefined);
     assert.ok(scenario.findRecord().read(499, false)?.receivedAt);
   });
@@ -276,7 +274,7 @@ describe('DeliveryHistory', () => {
     const consumer = scenario.start();
     repeat(100, (offset) => repeat(3, () => consumer.fetch(offset, offset + 1)));
     consumer.commit(100);
-    expectStates('committed beyondHistory');
+    scenario.expectStates('committed beyondHistory');
     const { spans, completeFrom } = scenario.findRecord().listExceptions();
     assert.deepEqual([spans[0]?.start, spans.at(-1)?.end], [completeFrom, 100]);
   });
@@ -285,8 +283,8 @@ describe('DeliveryHistory', () => {
     scenario = new HistoryScenario({ maxSpans: 60 });
     scenario.start().fetch(0, 1).commit(1);
     repeat(10, (index) => scenario.start(`group-${index}`).fetch(0, 1));
-    expectStates('committed beyondHistory');
-    expectStates('received 1', 0, 'group-9');
+    scenario.expectStates('committed beyondHistory');
+    scenario.expectStates('received 1', 0, 'group-9');
   });
 });
 

@@ -59,6 +59,11 @@ export class HistoryScenario {
       return words.filter(Boolean).join(' ');
     }).join(', ');
   }
+
+  /** Compares the summary of as many messages as `expected` lists. */
+  expectStates(expected: string, partition = 0, groupId = 'billing'): void {
+    assert.equal(this.summarize(expected.split(', ').length, partition, groupId), expected);
+  }
 }
 
 class PlayedConsumer {
@@ -174,4 +179,8 @@ class PlayedConsumer {
 
 function connect(): ObservedClient {
   return fakeClient('app', 'java', nextId++);
+}
+
+export function repeat(count: number, action: (index: number) => unknown): void {
+  for (let index = 0; index < count; index++) action(index);
 }
