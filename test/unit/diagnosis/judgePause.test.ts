@@ -97,6 +97,34 @@ describe('A consumer at a breakpoint', () => {
     assert.equal(readGroups(scenario.cluster)[0]?.fact?.type, 'skippedAhead');
   });
 
+  it('shows a later retry, silence or stall instead of its rejoin', () => {
+    const rejoin = (): ConsumerScenario => {
+      const scenario = receive('librdkafka', 'debugger').remove('sessionTimeout');
+      return hold(scenario, 'off').join().fetch(10);
+    };
+    assert.match(showAfter(rejoin().fetch(10, 10).commit(13), 1), /^! committed after retries/);
+    assert.match(showAfter(rejoin().commit(13), 11, 'silent'), /^! no heartbeats/);
+    assert.match(showAfter(rejoin(), 21, 'blocked'), /^! not committing/);
+    const scenario = rejoin();
+    scenario.run(6);
+    assert.doesNotMatch(showAfter(scenario.remove('left', pollTimeoutReason), 1), /pause/);
+  });
+
+  for (const [family, kind, ending] of [
+    ['kafkajs', 'classic', /while you debug\.$/],
+    ['java', 'classic', /raise max.poll.interval.ms\.$/],
+    ['librdkafka', 'consumer', /raise max.poll.interval.ms\.$/],
+  ] as const) {
+    it(`names only the timeouts that ${family} enforces with the ${kind} protocol`, () => {
+      assert.match(showAfter(Object.assign(receive(family, 'debugger'), { kind }), 8, 'silent'), ending);
+    });
+  }
+
+  it('is shown as paused instead of retrying when its requests stop', () => {
+    const scenario = receive('java', 'debugger').fetch(10, 10);
+    assert.match(showAfter(scenario, 8, 'silent'), /^paused in debugger: reading 3/);
+  });
+
   it('explains the rebalance that waits for it', () => {
     const scenario = receive('go', 'debugger');
     scenario.run(30, 'silent');
@@ -128,6 +156,13 @@ describe('A consumer at a breakpoint', () => {
 describe('Other consumers during a pause', () => {
   it('keep their check mark', () => {
     assert.equal(showAfter(receive('java', 'debugger').commit(13), 60), 'caught up: caught-up ✓ 0');
+  });
+
+  it('are not shown as paused before their commit is due, or while they fetch without heartbeats', () => {
+    const scenario = receive('java', 'debugger');
+    assert.match(showAfter(scenario, 2), /^reading: /);
+    scenario.run(15, 'silent');
+    assert.match(show(scenario.fetch(13)), /^reading: /);
   });
 
   it('keep a stall that started before it', () => {
