@@ -1,8 +1,10 @@
 /**
  * The rows of `groups` and `group describe`. Scripts get Kafka's offsets, and a terminal shows the progress.
  */
+import { errorMessage } from '../base/errors.ts';
 import { englishFormatter } from '../base/formattingLocalizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
+import type { ClusterService } from '../client/clusterService.ts';
 import type { GroupDetail, GroupPartition } from '../client/model.ts';
 import { formatPartition } from '../diagnosis/clusterState.ts';
 import { describeNote, describeStatus } from '../diagnosis/progress/describeProgress.ts';
@@ -13,47 +15,83 @@ import {
   type PartitionProgress,
   summarizeProgress,
 } from '../diagnosis/progress/groupProgress.ts';
-import type { TerminalInfo } from './output.ts';
+import { printError, type TerminalInfo } from './output.ts';
 import { type Cell, formatCount, formatTable, formatTimeSpan } from './table.ts';
+
+interface GroupWithEnds extends GroupDetail {
+  /** The end offsets of the partitions that only the progress has, by `formatPartition`. */
+  readonly otherEnds?: ReadonlyMap<string, number>;
+}
 
 export interface GroupRow {
   readonly group: GroupDetail;
   readonly topic: string | undefined;
   readonly partition: number | undefined;
   readonly offsets: GroupPartition | undefined;
+  readonly end?: number | undefined;
   /** The progress of the whole group in a row without a partition. */
   readonly progress: PartitionProgress | GroupProgress | undefined;
+}
+
+/** Reads the end offsets of the partitions that have neither an owner nor a commit. */
+export async function addOtherEnds(
+  service: Pick<ClusterService, 'offsets'>,
+  groups: readonly GroupDetail[],
+): Promise<readonly GroupWithEnds[]> {
+  const rows = groups.flatMap(listGroupRows).filter(({ offsets }) => offsets === undefined);
+  const topics = new Set(rows.flatMap(({ topic }) => topic ?? []));
+  if (topics.size === 0) return groups;
+  // If the leaders are down, the rows are still useful. They show the end as unknown.
+  const ranges = await service.offsets([...topics]).catch((error: unknown) => {
+    printError(`some end offsets are unknown: ${errorMessage(error)}`);
+    return [];
+  });
+  const otherEnds = new Map(ranges.map((range) => [formatPartition(range), range.high]));
+  return groups.map((group) => ({ ...group, otherEnds }));
 }
 
 /**
  * Returns one row per partition, or one row for a group without partitions. Only the progress has the
  * partitions that a consumer has left without a commit.
  */
-export function listGroupRows(group: GroupDetail): readonly GroupRow[] {
+export function listGroupRows(group: GroupWithEnds): readonly GroupRow[] {
   const remaining = new Map(group.progress?.partitions.map((item) => [formatPartition(item), item]));
   const rows: GroupRow[] = [];
   for (const offsets of group.partitions) {
-    const { topic, partition } = offsets;
-    rows.push({ group, topic, partition, offsets, progress: remaining.get(formatPartition(offsets)) });
+    const { topic, partition, end } = offsets;
+    rows.push({ group, topic, partition, offsets, end, progress: remaining.get(formatPartition(offsets)) });
     remaining.delete(formatPartition(offsets));
   }
-  for (const progress of remaining.values())
-    rows.push({ group, topic: progress.topic, partition: progress.partition, offsets: undefined, progress });
+  for (const [name, progress] of remaining) {
+    const { topic, partition } = progress;
+    rows.push({ group, topic, partition, offsets: undefined, end: group.otherEnds?.get(name), progress });
+  }
   if (rows.length > 0) return rows;
   return [{ group, topic: undefined, partition: undefined, offsets: undefined, progress: group.progress }];
 }
 
 /** Returns the partitions in which messages can wait, but which have neither an owner nor a commit. */
-export function listOmittedPartitions({ partitions, progress }: GroupDetail): readonly GroupPartition[] {
+export function listOmittedPartitions({
+  partitions,
+  progress,
+  otherEnds,
+}: GroupWithEnds): readonly GroupPartition[] {
   const listed = new Set(partitions.map(formatPartition));
-  const unknown = { start: undefined, end: undefined, committed: undefined, memberId: undefined };
+  const unknown = { start: undefined, committed: undefined, memberId: undefined };
   return (progress?.partitions ?? [])
     .filter((item) => item.waiting !== 0 && !listed.has(formatPartition(item)))
-    .map(({ topic, partition, waiting }) => ({ topic, partition, ...unknown, lag: waiting, removed: 0 }));
+    .map(({ topic, partition, waiting }) => ({
+      topic,
+      partition,
+      ...unknown,
+      end: otherEnds?.get(formatPartition({ topic, partition })),
+      lag: waiting,
+      removed: 0,
+    }));
 }
 
 /** Piped text has no progress fields, so the lag of an omitted partition counts its waiting messages. */
-export function toPipedGroup(group: GroupDetail): GroupDetail {
+export function toPipedGroup(group: GroupWithEnds): GroupDetail {
   return {
     ...group,
     partitions: [...group.partitions, ...listOmittedPartitions(group)],
@@ -74,7 +112,7 @@ export function toProgressFields(progress: GroupRow['progress']) {
 }
 
 /** Formats a table for a terminal. The notes follow it, because a table truncates its rows. */
-export function formatProgressTable(groups: readonly GroupDetail[], terminal: TerminalInfo): string {
+export function formatProgressTable(groups: readonly GroupWithEnds[], terminal: TerminalInfo): string {
   const rows = groups.flatMap(listGroupRows);
   const columns: [string, (row: GroupRow) => Cell][] = [
     ['group', ({ group }) => group.groupId],
@@ -84,7 +122,7 @@ export function formatProgressTable(groups: readonly GroupDetail[], terminal: Te
     ['lag', ({ progress }) => progress && formatCount(progress.waiting, progress.isApproximate)],
     ['oldest', ({ progress }) => formatAge(progress?.oldestAgeMs)],
     ['committed', ({ offsets }) => offsets?.committed ?? offsets?.startOffset],
-    ['end', ({ offsets }) => offsets?.end],
+    ['end', ({ end }) => end],
   ];
   if (rows.some(({ offsets }) => offsets?.removed))
     columns.push(['removed', ({ offsets }) => offsets?.removed]);

@@ -9,6 +9,7 @@ import { printTables } from './admin/subcommands.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
 import {
+  addOtherEnds,
   formatProgressTable,
   type GroupRow,
   listGroupRows,
@@ -33,7 +34,8 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
     const terminal = getTerminal();
     const isPipedText = format === 'text' && terminal === undefined;
     const readsMessages = format === 'json' || (name !== undefined && !isPipedText);
-    const groups = await new ProgressReader(service).addProgress(sorted, { readsMessages });
+    const measured = await new ProgressReader(service).addProgress(sorted, { readsMessages });
+    const groups = await addOtherEnds(service, measured);
     if (isPipedText) {
       await writeStyled(formatPipedTable(groups.map(toPipedGroup).flatMap(listGroupRows)));
       for (const warning of groups.flatMap(beyondEndWarnings)) printError(warning);
@@ -75,14 +77,14 @@ function unknownLagWarnings(group: GroupDetail): readonly string[] {
 }
 
 /** A field is null if its value is unknown or does not exist. `lag` is Kafka's difference of offsets. */
-function toOffsetFields({ group, topic, partition, offsets }: GroupRow) {
+function toOffsetFields({ group, topic, partition, offsets, end }: GroupRow) {
   return {
     group: group.groupId,
     state: group.state,
     topic: topic ?? null,
     partition: partition ?? null,
     committed: offsets?.committed ?? null,
-    end: offsets?.end ?? null,
+    end: end ?? null,
     lag: offsets?.lag ?? null,
     removed: offsets?.removed ?? 0,
     member: offsets?.memberId ?? null,

@@ -3,6 +3,7 @@
  * - A missing field evaluates to null.
  * - `key` is parsed as JSON where the expression uses it as JSON, as in `key.id`.
  * - Numeric strings in decoded data, and decoded keys and headers, are converted to numbers.
+ * - A date or time of Kafka Connect is its stored number where the expression uses it as a number.
  *
  * Two more rules limit the run time:
  * - Regular expressions use RE2.
@@ -11,6 +12,7 @@
  */
 
 import { WrongTypeError } from './evaluationFailure.ts';
+import type { StoredTimes } from './formats/findStoredTimes.ts';
 import { isInexact, unquoteNumbers } from './json.ts';
 import { everyHeader, headersAsNumbers, keyAsJson, keyAsNumber } from './recordFields.ts';
 
@@ -84,8 +86,40 @@ export function rewriteAst(
   }
   rewriteAll(args, expression, variables);
   if (expectsNumbers(node)) {
-    for (const operand of childNodes(args)) coerceToNumber(operand, expression, variables);
+    for (const operand of childNodes(args)) coerceToNumber(operand, node, expression, variables);
+  } else if (isNumberConversion(node)) {
+    for (const operand of childNodes(args)) useStoredTime(operand, expression);
   }
+}
+
+function isNumberConversion({ op, args }: CelNode): boolean {
+  return op === 'call' && Array.isArray(args) && ['int', 'uint', 'double'].includes(args[0]);
+}
+
+function useStoredTime(node: CelNode, expression: string): void {
+  if (node.op !== '.' && node.op !== '[]') return;
+  const read = requireExact(nullSafeAccess(expression));
+  const evaluate: Evaluate = (evaluator, self, context) =>
+    toStoredTime(read(evaluator, self, context), context);
+  node.setMeta('evaluate', evaluate);
+}
+
+/** Converts the text of a Connect date or time to its number, also within lists. */
+function toStoredTime(value: unknown, context: Context): unknown {
+  if (Array.isArray(value)) return value.map((item) => toStoredTime(item, context));
+  if (typeof value !== 'string') return value;
+  return (context.getValue('storedTimes') as StoredTimes).get(value) ?? value;
+}
+
+/** Returns false if the operation also applies to the text of a time, as in `value.day < value.limit`. */
+function requiresNumbers({ op, args }: CelNode): boolean {
+  const operands = childNodes(args).flatMap((node) => (node.op === 'list' ? childNodes(node.args) : node));
+  if (operands.some(isTextLiteral)) return false;
+  return numberOperators.includes(op) || operands.some((node) => isNumber(node) || isNumberConversion(node));
+}
+
+function isTextLiteral({ op, args }: CelNode): boolean {
+  return op === 'value' && typeof args === 'string';
 }
 
 /**
@@ -95,7 +129,7 @@ export function rewriteAst(
 function expectsNumbers({ op, args }: CelNode): boolean {
   const operands = childNodes(args);
   if (['==', '!=', 'in', '+'].includes(op)) return operands.some(isNumber);
-  const hasText = operands.some((operand) => operand.op === 'value' && typeof operand.args === 'string');
+  const hasText = operands.some(isTextLiteral);
   return !hasText && (comparisons.includes(op) || numberOperators.includes(op));
 }
 
@@ -109,7 +143,12 @@ export function isNumber({ op, args }: CelNode): boolean {
   return op === 'list' || op === '+' ? childNodes(args).some(isNumber) : numberOperators.includes(op);
 }
 
-function coerceToNumber(node: CelNode, expression: string, variables: readonly string[]): void {
+function coerceToNumber(
+  node: CelNode,
+  operation: CelNode,
+  expression: string,
+  variables: readonly string[],
+): void {
   const root = rootVariable(node) ?? '';
   if (!['id', '.', '[]'].includes(node.op)) return;
   if (!['value', keyAsJson, ...variables].includes(root)) {
@@ -118,10 +157,13 @@ function coerceToNumber(node: CelNode, expression: string, variables: readonly s
     return;
   }
   const condition = root === keyAsJson ? 'keyQuotesNumbers' : 'quotesNumbers';
+  const convertsTimes = requiresNumbers(operation);
   const read = requireExact(node.op === 'id' ? readVariable : nullSafeAccess(expression));
   const evaluate: Evaluate = (evaluator, self, context) => {
     const result = read(evaluator, self, context);
-    return context.getValue(condition) === true ? unquoteNumbers(result) : result;
+    if (context.getValue(condition) !== true) return result;
+    const unquoted = unquoteNumbers(result);
+    return convertsTimes ? toStoredTime(unquoted, context) : unquoted;
   };
   node.setMeta('evaluate', evaluate);
 }

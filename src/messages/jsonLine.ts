@@ -105,6 +105,8 @@ const metadataNames = Object.keys(metadataPatterns);
 function listForeignFields(fields: Fields): readonly string[] {
   const mismatched = metadataNames.filter((name) => {
     const value = fields[name] ?? null;
+    // The topic is not sent, so a message with a key can have any text there, such as a placeholder.
+    if (name === 'topic' && typeof value === 'string' && 'key' in fields) return false;
     return (
       value !== null &&
       !metadataPatterns[name]?.test(typeof value === 'object' ? '{}' : JSON.stringify(value))

@@ -4,6 +4,7 @@
  */
 import { decodeUtf8 } from './bytes.ts';
 import { type DecodedPayload, headerText, schemaFields } from './decoded.ts';
+import { findStoredTimes, type StoredTimes } from './formats/findStoredTimes.ts';
 import { parseExactJson, unquoteNumbers } from './json.ts';
 import type { StoredRecord } from './message.ts';
 
@@ -41,6 +42,7 @@ export class RecordFields {
   readonly isExact: boolean;
   readonly #record: StoredRecord;
   #value: unknown;
+  #storedTimes: StoredTimes | undefined;
 
   constructor(record: StoredRecord, isExact = false) {
     this.#record = record;
@@ -86,6 +88,11 @@ export class RecordFields {
   get keyQuotesNumbers(): boolean {
     const { key, value } = this.#record.decoded ?? {};
     return mayQuoteNumbers(key, value);
+  }
+
+  get storedTimes(): StoredTimes {
+    this.#storedTimes ??= findStoredTimes(this.#record);
+    return this.#storedTimes;
   }
 
   get headers(): Readonly<Record<string, string | null>> {

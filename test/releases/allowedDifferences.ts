@@ -139,6 +139,37 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     reason: 'Corrected: binary data looked like a text that starts with base64:.',
   },
 
+  // 0.4.0 broke these scripts. Today's result is that of 0.3.0.
+  {
+    use: 'publish a template with a placeholder for the topic',
+    command: 'bytes loans',
+    releases: ['0.4.0'],
+    reason: 'Corrected: the message lost its key, and the whole object became the value.',
+  },
+  ...['==', '>', '!='].map(
+    (operator): AllowedDifference => ({
+      use: 'filter a Connect date by its number on a terminal',
+      command: `${operator} 19000' | grep -o 'loan-[0-9]'`,
+      releases: ['0.4.0'],
+      reason: 'Corrected: the number was compared with the text of the date.',
+    }),
+  ),
+  {
+    use: 'list a group with a commit in one of two partitions',
+    command: "!= null)'",
+    releases: ['0.4.0'],
+    reason: 'Corrected: a partition without a commit had no end.',
+  },
+
+  // Today's result is that of 0.4.0.
+  {
+    use: 'publish an object with the fields of kaf',
+    command: 'bytes loans',
+    releases: ['0.2.0', '0.3.0'],
+    reason: 'Conflict: the object is read as an export of kaf.',
+    advice: /--format values/,
+  },
+
   // Today's result is new.
   {
     use: "MCP resets while the user's stored cluster runs",
@@ -159,8 +190,15 @@ export const allowedDifferences: readonly AllowedDifference[] = [
   {
     use: 'list a group that stopped without a commit',
     command: 'eddy groups',
-    releases: ['0.3.0'],
-    reason: 'Corrected: the partition with uncommitted messages was missing.',
-    today: 'desk\tEmpty\tloans\t0\t-\t-\t3\t0\t-\n',
+    releases: ['0.3.0', '0.4.0'],
+    reason: 'Corrected: 0.3.0 omitted the partition with uncommitted messages, and 0.4.0 its end.',
+    today: 'desk\tEmpty\tloans\t0\t-\t3\t3\t0\t-\n',
+  },
+  {
+    use: 'list a group with a commit in one of two partitions',
+    command: "lag}'",
+    releases: ['0.3.0', '0.4.0'],
+    reason: 'Corrected: 0.3.0 omitted the partition without a commit, and 0.4.0 its end.',
+    today: '{"partition":0,"end":0,"lag":0}\n{"partition":1,"end":1,"lag":null}\n',
   },
 ];

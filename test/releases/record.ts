@@ -1,9 +1,12 @@
-/** `npm run record -- FOLDER` records the release that is built in FOLDER, under the version that it prints. */
+/**
+ * `npm run record -- FOLDER` records the release that is built in FOLDER, under the version that it prints.
+ * With `EDDY_USES`, the other uses keep their recorded results.
+ */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { type RecordedStep, writeRecording } from './recording.ts';
+import { type RecordedStep, readRecordings, writeRecording } from './recording.ts';
 import { runUses } from './runUses.ts';
-import { isInRelease, readUses } from './uses.ts';
+import { isInRelease, isSelectedUse, readUses } from './uses.ts';
 
 const [build] = process.argv.slice(2);
 if (build === undefined) {
@@ -15,15 +18,18 @@ if (build === undefined) {
 
 const release = String(execFileSync(process.execPath, [join(build, 'dist/cli.cjs'), '--version'])).trim();
 const uses = readUses().filter((use) => isInRelease(use, release));
-const results = await runUses(uses, build);
+const previous = readRecordings().get(release);
+const selected = uses.filter((use) => isSelectedUse(use) || !previous?.has(use.title));
+const results = await runUses(selected, build);
 const recording = new Map<string, readonly RecordedStep[]>();
 for (const { title, commands } of uses) {
   const result = results.get(title);
-  if (result?.steps.length !== commands.length)
+  const steps = result?.steps ?? previous?.get(title);
+  if (steps?.length !== commands.length)
     throw new Error(
-      `Nothing was recorded, because "${title}" ended early or timed out:\n${result?.logs.join('')}`,
+      `Nothing was recorded, because "${title}" is incomplete:\n${result?.logs.join('') ?? 'Add it to EDDY_USES.'}`,
     );
-  recording.set(title, result.steps);
+  recording.set(title, steps);
 }
 writeRecording(release, recording);
-process.stdout.write(`Recorded ${uses.length} uses of ${release}.\n`);
+process.stdout.write(`Recorded ${selected.length} uses of ${release}.\n`);

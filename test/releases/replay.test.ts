@@ -6,7 +6,7 @@ import { allowedDifferences } from './allowedDifferences.ts';
 import { findBreaks } from './findBreaks.ts';
 import { type RecordedStep, readRecordings } from './recording.ts';
 import { runUses, type UseResult } from './runUses.ts';
-import { isInRelease, readUses } from './uses.ts';
+import { isInRelease, isSelectedUse, readUses } from './uses.ts';
 
 const build = process.env.EDDY_BUILD ?? join(import.meta.dirname, '../..');
 const uses = readUses();
@@ -36,7 +36,7 @@ describe('the recordings', () => {
 describe('a script of an earlier release:', () => {
   const released = uses.filter((use) => isInRelease(use, manifest.version));
   // The uses run in parallel before their tests, so `--grep` cannot select them.
-  const selected = released.filter(({ title }) => new RegExp(process.env.EDDY_USES ?? '').test(title));
+  const selected = released.filter(isSelectedUse);
   let results: ReadonlyMap<string, UseResult>;
 
   before(async function () {

@@ -57,11 +57,11 @@ function checkRequirements(): void {
     ...unshareOptions,
     'bash',
     '-c',
-    'hash jq kcat perl && ip link set lo up',
+    'hash jq kcat perl script && ip link set lo up',
   ]);
   if (status === 0) return;
   throw new Error(
-    `The uses need Linux with user namespaces, iproute2, jq, kcat and Perl: ${error?.message ?? stderr}`,
+    `The uses need Linux with user namespaces, iproute2, jq, kcat, script and Perl: ${error?.message ?? stderr}`,
   );
 }
 

@@ -36,6 +36,9 @@ bytes() {
 }
 export -f bytes
 
+# Runs a command whose output is a terminal.
+on_terminal() { SHELL=$BASH script -qec "stty cols 200; ${*@Q}" /dev/null < /dev/null; }
+
 # Runs a consumer of the group "desk" in the background.
 consume() { kcat -q -b 127.0.0.1:9092 -X auto.offset.reset=earliest -X auto.commit.interval.ms=100 -G desk "$@" > /dev/null & }
 

@@ -27,3 +27,8 @@ export function readUses(): readonly ScriptUse[] {
 export function isInRelease({ since }: ScriptUse, release: string): boolean {
   return since.localeCompare(release, 'en', { numeric: true }) <= 0;
 }
+
+/** Returns false if `EDDY_USES` has a pattern that the title does not match. */
+export function isSelectedUse({ title }: ScriptUse): boolean {
+  return new RegExp(process.env.EDDY_USES ?? '').test(title);
+}

@@ -17,7 +17,13 @@ import { isSamePartition } from '../../diagnosis/clusterState.ts';
 import { parseClusterArguments, withCluster } from '../clusterCommand.ts';
 import { confirm } from '../confirm.ts';
 import { parseFormat } from '../formats.ts';
-import { formatProgressTable, listOmittedPartitions, toPipedGroup, toProgressFields } from '../groupRows.ts';
+import {
+  addOtherEnds,
+  formatProgressTable,
+  listOmittedPartitions,
+  toPipedGroup,
+  toProgressFields,
+} from '../groupRows.ts';
 import { getTerminal, type TerminalInfo } from '../output.ts';
 import { joinNegativeValues, parsePartitions } from '../readArguments.ts';
 import { formatTable } from '../table.ts';
@@ -76,7 +82,8 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
   const described = await requireGroup(service, group);
   const isPipedText = format === 'text' && terminal === undefined;
   const reader = new ProgressReader(service);
-  const [detail = described] = await reader.addProgress([described], { readsMessages: !isPipedText });
+  const measured = await reader.addProgress([described], { readsMessages: !isPipedText });
+  const [detail = described] = await addOtherEnds(service, measured);
   const { state, type = 'classic', coordinator } = detail;
   const assignor = detail.protocol || undefined;
   const members = detail.members.map(({ memberId, clientId, host, groupInstanceId, assignment }) => ({

@@ -134,7 +134,7 @@ describe('the command line', () => {
     assert.deepEqual(JSON.parse(line), { topic, partitions: 2, replicas: 3, messages: 3, exact: false });
     const group = { group: `${topic}-readers`, state: 'Empty', topic, partition: 1 };
     const progress = { committed: 1, end: 2, lag: 1, removed: 0, member: null };
-    const unread = { partition: 0, committed: null, end: null, lag: null, waiting: null };
+    const unread = { partition: 0, committed: null, end: 1, lag: null, waiting: null };
     const model = {
       waiting: 1,
       approximate: false,

@@ -97,9 +97,9 @@ describe('the progress of a group on the command line', () => {
     assert.equal((await run(['wait', groupId])).code, 0);
     await consumer.disconnect();
 
-    assert.equal((await run(['groups', groupId])).stdout, `${groupId}\tEmpty\t${topic}\t0\t-\t-\t1\t0\t-\n`);
+    assert.equal((await run(['groups', groupId])).stdout, `${groupId}\tEmpty\t${topic}\t0\t-\t1\t1\t0\t-\n`);
     const { stdout } = await run(['group', 'describe', groupId]);
-    assert.ok(stdout.endsWith(`${topic}\t0\t-\t-\t1\t-\n`), stdout);
+    assert.ok(stdout.endsWith(`${topic}\t0\t-\t1\t1\t-\n`), stdout);
     const { offsets } = JSON.parse((await run(['group', 'describe', groupId, '--format', 'json'])).stdout);
     assert.partialDeepStrictEqual(offsets, [{ topic, lag: null, waiting: 1, status: 'stopped' }]);
   }).timeout(120_000);

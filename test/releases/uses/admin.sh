@@ -78,3 +78,9 @@ bytes loans
 start_empty
 mkfifo link; eddy ui --no-open --port 8080 > link &
 grep -m 1 -o 'http://[^/]*' link
+
+## list a group with a commit in one of two partitions (since 0.3.0)
+start_empty --topic two:2 && echo x | kcat -P -b 127.0.0.1:9092 -m 60 -t two -p 1
+eddy group reset desk --topic two --partition 0 --to latest --yes > /dev/null
+eddy groups desk --format json | jq -s 'all(.["end"] != null)'
+eddy groups desk --format json | jq -c '{partition, "end": .["end"], lag}'

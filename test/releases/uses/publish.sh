@@ -73,3 +73,12 @@ eddy publish copy export.json --timestamp now
 bytes copy
 eddy publish whole loans.jsonl --format values
 bytes whole
+
+## publish a template with a placeholder for the topic
+start_empty
+echo '{"topic":"${TOPIC}","key":"k","value":"v"}' | eddy publish loans && bytes loans
+
+## publish an object with the fields of kaf
+start_empty
+object='{"topic":"orders","partition":0,"offset":5,"timestamp":"2020-09-13T12:26:40Z","key":"k","payload":{"a":1}}'
+echo "$object" | eddy publish loans && bytes loans

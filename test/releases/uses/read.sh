@@ -57,3 +57,14 @@ eddy read loans --key m-1
 eddy read loans --format json --value-format json
 eddy read loans --max 1 --deliveries --format json
 eddy trace m-2 --key --deliveries --format json
+
+## filter a Connect date by its number on a terminal
+start_empty && eddy publish loans connect.jsonl
+on_terminal eddy read loans --where 'value.payload.day == 19000' | grep -o 'loan-[0-9]'
+on_terminal eddy read loans --where 'value.payload.day > 19000' | grep -o 'loan-[0-9]'
+on_terminal eddy read loans --where 'value.payload.day != 19000' | grep -o 'loan-[0-9]'
+
+## filter a Connect date by its text on a terminal (since 0.4.0)
+start_empty && eddy publish loans connect.jsonl
+on_terminal eddy read loans --where 'value.payload.day == "2022-01-08"' | grep -o 'loan-[0-9]'
+on_terminal eddy read loans --where 'value.payload.day != "2022-01-08"' | grep -o 'loan-[0-9]'

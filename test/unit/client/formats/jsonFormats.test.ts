@@ -121,6 +121,30 @@ describe('the format connect-json', () => {
     assert.equal(await search(envelope(connect('Timestamp'), '0'), 'text', '1970-01-01T00:00'), true);
     assert.equal(await search(price, 'text', 'Bergen'), 'skipped');
   });
+
+  const day = envelope(connect('Date'), '19000');
+  const days = envelope({ type: 'array', items: connect('Date') }, '[1,19000]');
+  const nanos = envelope(debezium('time.NanoTimestamp'), '1700000000123456789');
+  const timeFilters: readonly (readonly [value: string, expression: string, isMatch: boolean])[] = [
+    [day, 'value.payload.x == 19000', true],
+    [day, 'value.payload.x != 19000', false],
+    [day, 'value.payload.x in [1, 19000]', true],
+    [day, 'value.payload.x - value.payload.x == 0', true],
+    [day, 'int(value.payload.x) == 19000', true],
+    [day, 'value.payload.x > 18999 && value.payload.x == "2022-01-08"', true],
+    [day, 'value.payload.x != "2022-01-08"', false],
+    [day, 'value.payload.x in [0, "2022-01-08"]', true],
+    [day, 'value.payload.x < value.payload.city', true],
+    [day, 'value.payload.x > int("5")', true],
+    [days, '19000 in value.payload.x', true],
+    [days, 'value.payload.x.exists(day, day == 19000)', true],
+    [nanos, 'value.payload.x == 1700000000123456789', true],
+    [nanos, 'value.payload.x == 1700000000123456788', false],
+  ];
+  for (const [value, expression, isMatch] of timeFilters)
+    it(`reads a time as its number or its text: ${expression} is ${isMatch}`, async () => {
+      assert.equal(await search(value, 'expression', expression), isMatch);
+    });
 });
 
 describe('a search in JSON with escapes', () => {

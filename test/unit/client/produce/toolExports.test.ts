@@ -167,6 +167,23 @@ describe('exports of other tools', () => {
       assert.equal(warnings.length, 1);
     }
   });
+
+  it('accepts null as the headers of an export, and reports headers that are not a list', async () => {
+    for (const format of ['rpk', 'kaf', 'redpanda-console'] as const) {
+      const absent = await read(toLines({ ...samples[format], headers: null }), { format });
+      assert.deepEqual([absent.values, absent.error], [[value], '']);
+      const invalid = await read(toLines({ ...samples[format], headers: 7 }), { format });
+      assert.match(invalid.error, /^1 .*headers/);
+    }
+  });
+
+  it('reads a header of Redpanda Console whose value is plain text or missing', async () => {
+    const item = { ...samples['redpanda-console'], headers: [...headers, { key: 'trace' }] };
+    assert.deepEqual((await read(toLines(item))).messages[0]?.headers, [
+      { key: 'via', value: Buffer.from('app') },
+      { key: 'trace', value: null },
+    ]);
+  });
 });
 
 describe('JSON that resembles an export', () => {
@@ -196,6 +213,12 @@ describe('JSON that resembles an export', () => {
       for (const fileName of [undefined, 'a.jsonl'])
         assert.deepEqual((await read(text, { fileName })).values, [text]);
     }
+  });
+
+  it('is a message if it has a key, and any text as its topic', async () => {
+    const { values, notes } = await read(toLines({ topic: '<your topic>', key, value: 'v' }));
+    assert.deepEqual(values, ['v']);
+    assert.match(notes, /line 1: topic\.$/);
   });
 
   it('is sent whole with a note if it has no key, and its own partition, timestamp or headers', async () => {
