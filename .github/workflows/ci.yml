@@ -27,7 +27,7 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v5
-      # This Node.js runs npm. The scripts use the version in package.json.
+      # This Node.js includes npm 10, and runs it. The scripts use the version in package.json.
       - uses: actions/setup-node@v5
         with:
           node-version: 22
@@ -61,6 +61,12 @@ jobs:
       - name: Test the command line and the npm package on macOS
         if: runner.os == 'macOS'
         run: npm test -- package
+
+      - name: Test the npm package with npm 11
+        if: runner.os == 'Linux'
+        run: |
+          npm install --global npm@11.19.1
+          npm test -- package
 
       - name: Build both packages
         run: |

@@ -24,6 +24,8 @@ const install = [
   '--ignore-scripts',
   '--no-audit',
   '--no-fund',
+  // Warnings about an old Node do not apply, because the tools run on the project's own Node.
+  '--loglevel=error',
 ];
 
 if (isNpm && !isGitDependency) {
