@@ -5,6 +5,7 @@ import { MessageSelection } from '../../../src/client/search/messageSelection.ts
 import { codecs } from '../../../src/compression/codecs.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
+import { record as createRecord, offsetsOf } from '../dashboard/messages/recordFixtures.ts';
 
 function select(...args: readonly string[]): MessageSelection {
   return new MessageSelection(parseReadArguments(['orders', ...args], 0));
@@ -112,5 +113,60 @@ describe('MessageSelection', () => {
     const selection = select('--where', 'value.at > 1');
     assert.deepEqual(timestamps(selection.select(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);
     assert.deepEqual(selection.filterWarnings(), ['2 messages could not be evaluated: value is a string']);
+  });
+
+  it('counts five reasons separately, and the others together', () => {
+    const tests = [({ offset }: StoredRecord) => ({ reason: `reason ${offset % 7}` }) as never];
+    const selection = new MessageSelection({ ...parseReadArguments(['orders'], 0), tests });
+    selection.select(records('CreateTime', 1, 2, 3, 4, 5, 6, 7, 8));
+    assert.deepEqual(selection.filterWarnings(), [
+      '2 messages could not be evaluated: reason 0',
+      ...[1, 2, 3, 4].map((id) => `1 message could not be evaluated: reason ${id}`),
+      '2 messages could not be evaluated: for other reasons',
+    ]);
+  });
+
+  it('includes the start time, and excludes the end time', () => {
+    const all = records('CreateTime', before, inside, after);
+    assert.deepEqual(timestamps(select('--from', String(inside)).select(all)), [inside, after]);
+    assert.deepEqual(timestamps(select('--to', String(inside)).select(all)), [before]);
+  });
+
+  it('reads past the end time if other topics or the other partitions of a key follow', () => {
+    for (const selection of [select('payments', ...range), select('--key', 'a', ...range)]) {
+      selection.select(records('LogAppendTime', after));
+      assert.equal(selection.isFull, false);
+    }
+  });
+
+  it('reports no match only until a key or a filter has selected a message', () => {
+    assert.equal(select().hasNoMatch, false);
+    for (const option of ['--key', '--search']) {
+      const selection = select(option, 'order-2');
+      const steps = [1, 2, 3].map((offset) => [
+        offsetsOf(selection.select([createRecord(offset)])),
+        selection.hasNoMatch,
+      ]);
+      assert.deepEqual(steps, [
+        [[], true],
+        [[2], false],
+        [[], false],
+      ]);
+    }
+  });
+
+  it('prefilters --search in any case, unless a rejected message could end the read', () => {
+    const bytes = encodeBatch({
+      records: ['SEOUL', 'Busan'].map((city) => ({ key: null, value: Buffer.from(city) })),
+    });
+    const listCandidates = (type: 'CreateTime' | 'LogAppendTime', ...args: readonly string[]): string => {
+      const [{ batch }] = records(type, inside) as [StoredRecord];
+      const prefilter = select(...args).createPrefilter(() => undefined)?.('orders', batch);
+      return Array.from(decodeRecords(bytes, codecs, undefined, prefilter), ({ value }) => value).join();
+    };
+    assert.equal(listCandidates('CreateTime'), 'SEOUL,Busan');
+    assert.equal(listCandidates('CreateTime', '--search', 'seoul', ...range), 'SEOUL');
+    assert.equal(listCandidates('LogAppendTime', '--search', 'seoul'), 'SEOUL');
+    assert.equal(listCandidates('LogAppendTime', '--search', 'seoul', ...range), 'SEOUL,Busan');
   });
 });

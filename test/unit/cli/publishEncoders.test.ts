@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
+import { UsageError } from '../../../src/base/errors.ts';
 import { loadPublishEncoders } from '../../../src/client/produce/publishEncoders.ts';
+import { RegistryError, type RegistryService } from '../../../src/client/schemas/registryService.ts';
 import { readInput } from '../client/produce/readInput.ts';
-import { listedRegistry } from '../client/schemas/listedRegistry.ts';
+import { listedRegistry, orderSchema } from '../client/schemas/listedRegistry.ts';
+import { useTemporaryProjects } from '../project/compose/temporaryProject.ts';
 
 const valueOptions = { 'no-schema-id': false, 'value-schema': 'orders-value' };
 const keyAndValueOptions = { ...valueOptions, 'key-schema': 'orders-key' };
@@ -121,6 +124,20 @@ describe('eddy publish with a format', () => {
     assert.deepEqual(await readHex(formats(undefined, 'short'), line(1)), ['0001 0001']);
   });
 
+  it('reads a string as JSON only if it contains an object or an array', async () => {
+    const lines = ['{"value":"1"}', '{"value":"[1]"}', '{"value":"["}'];
+    assert.deepEqual(await readHex(formats(undefined, 'msgpack'), ...lines), [
+      'undefined a131',
+      'undefined 9101',
+      'undefined a15b',
+    ]);
+  });
+
+  it('encodes the text of an export, and names the option that requires keys', async () => {
+    assert.deepEqual(await readHex(formats('short'), '{"offset":0,"key":"7","value":null}'), ['0007 null']);
+    assert.match((await read(formats('short'), 'text')).error, /^1 --key-format requires/);
+  });
+
   it('rejects text that is not entirely a number', async () => {
     for (const [format, text] of [
       ['long', '1.5'],
@@ -135,5 +152,87 @@ describe('eddy publish with a format', () => {
     await assert.rejects(read(formats('auto')), /--key-format: Unknown format "auto"/);
     await assert.rejects(read({ ...valueOptions, 'value-format': 'long' }), /requires --value-format avro/);
     await assert.rejects(read({ ...valueOptions, 'value-format': 'protobuf' }), /The schema is avro/);
+  });
+});
+
+describe('eddy publish in a project', () => {
+  const createProject = useTemporaryProjects();
+  const files = {
+    'order.avsc': orderSchema,
+    'changed.avsc': orderSchema.replace('Order', 'Changed'),
+    '.eddy/schemas.json': '{"topics":[{"topic":"counts","key":{"format":"short"}}]}',
+  };
+
+  /** Returns the bytes of one value. */
+  async function encode(
+    topic: string,
+    options: Partial<Parameters<typeof loadPublishEncoders>[0]>,
+    registry?: RegistryService,
+  ) {
+    const encoders = await loadPublishEncoders(
+      { 'no-schema-id': false, ...options },
+      topic,
+      registry,
+      createProject(files),
+    );
+    return hex((await readInput('{"id":1}', { encoders })).messages[0]?.value);
+  }
+
+  it("uses the topic's format by default", async () => {
+    const encoders = await loadPublishEncoders(
+      { 'no-schema-id': false },
+      'counts',
+      undefined,
+      createProject(files),
+    );
+    assert.deepEqual([...encoders], [['key', { format: { name: 'short' }, isExplicit: false }]]);
+  });
+
+  it('writes the ID of a schema file, unless there is no registry or --no-schema-id is set', async () => {
+    const options = { 'value-schema': 'order.avsc' };
+    assert.equal(await encode('orders', options, listedRegistry), '000000000702');
+    assert.equal(await encode('orders', options), '02');
+    assert.equal(await encode('orders', { ...options, 'no-schema-id': true }, listedRegistry), '02');
+    await assert.rejects(encode('other', options, listedRegistry), /Register it first\.$/);
+  });
+
+  it('omits the ID for an implicit registry only if the subject is missing, and reports the choice', async () => {
+    const notes: string[] = [];
+    const encodeWith = (topic: string, schema: string) =>
+      encode(
+        topic,
+        { 'value-schema': schema, onImplicitRegistry: (note) => notes.push(note) },
+        listedRegistry,
+      );
+    assert.equal(await encodeWith('orders', 'orders-value'), '000000000702');
+    assert.equal(await encodeWith('orders', 'order.avsc'), '000000000702');
+    assert.equal(await encodeWith('other', 'order.avsc'), '02');
+    await assert.rejects(encodeWith('orders', 'changed.avsc'), /not registered.* add --no-schema-id$/);
+    await assert.rejects(encodeWith('other', 'missing.avsc'), {
+      message: /^(?!.*--no-schema-id).*missing\.avsc/,
+    });
+    assert.match(
+      notes.join('\n'),
+      /^each value starts with the schema ID 7 .*\n.* no subject other-value.*$/,
+    );
+  });
+
+  it('selects a Protobuf message, and rejects options that lack their schema', async () => {
+    const options = { 'value-message': 'Refund' };
+    assert.equal(
+      await encode('orders', { ...options, 'value-schema': 'shop' }, listedRegistry),
+      '000000000902021001',
+    );
+    await assert.rejects(encode('orders', options), /--value-message requires --value-schema/);
+    await assert.rejects(
+      encode('orders', { 'value-format': 'avro', 'no-schema-id': true }),
+      /requires a schema file/,
+    );
+  });
+
+  it('does not report a failure of the registry as a usage error', async () => {
+    const version = () => Promise.reject(new RegistryError('rejected', 'No access.'));
+    await assert.rejects(encode('orders', valueOptions, { ...listedRegistry, version }), RegistryError);
+    await assert.rejects(encode('orders', { 'value-schema': 'missing' }, listedRegistry), UsageError);
   });
 });

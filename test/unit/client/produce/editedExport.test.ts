@@ -167,4 +167,23 @@ describe('an edited export', () => {
     assert.deepEqual(messages.map(toHex), [' 0001']);
     assert.match(warnings.join(), /^Line 1 has no checksum/);
   });
+
+  it('warns about a missing checksum only if the old bytes are sent', async () => {
+    const line = '{"key":"a","value":2,"exactValue":{"base64":"AAE="}}';
+    const encoders = new Map([['value', { format: { name: 'short' }, isExplicit: true }]] as const);
+    assert.deepEqual((await readInput(line, { encoders })).warnings, []);
+    assert.match((await readInput(line, { overrides: { key: 'b' } })).warnings.join(), /no checksum/);
+  });
+
+  it('takes a new key from the decoded value, and then ignores an edit of the old key', async () => {
+    const text = (await exportText(order, 'jsonl')).replace('740993', '740994');
+    const overrides = { keyField: 'id' };
+    assert.deepEqual((await readInput(text, { overrides })).messages.map(toHex), ['3432 000000000654']);
+    const edited = text.replace(':42}', ':43}');
+    assert.match((await readInput(edited, { overrides })).error, /"value" was edited/);
+    const encoded = await readInput(edited, { overrides, encoders: await loadEncoders() });
+    assert.deepEqual(encoded.messages.map(toHex), ['000000000000002b 000000000756']);
+    const preview = await readInput(edited, { overrides, encoders: undefined });
+    assert.equal(String(preview.messages[0]?.value), '{"id":43}');
+  });
 });

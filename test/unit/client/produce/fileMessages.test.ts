@@ -5,12 +5,14 @@
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { localError } from '../../../../src/client/errors.ts';
 import {
   formatPreviewRows,
   readMessages,
   sendMessages,
 } from '../../../../src/client/produce/fileMessages.ts';
 import type { PayloadEncoders } from '../../../../src/client/produce/payloadEncoders.ts';
+import { SendError } from '../../../../src/client/produce/sendError.ts';
 import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
 
 const message = (value: string | null, parts: Partial<MessageToSend> = {}): MessageToSend => ({
@@ -44,10 +46,14 @@ async function send(
   return { outcome, batches };
 }
 
-function readFile(text: string, encoders: PayloadEncoders = new Map()) {
+function readFile(
+  text: string,
+  encoders: PayloadEncoders = new Map(),
+  signal = new AbortController().signal,
+) {
   const options = { fileName: 'a.txt', encoders, l10n: englishLocalizer };
   const limits = { maxMessageBytes: 1000, requiresKey: false, partitionCount: 1, mustBeCreated: false };
-  return readMessages(Buffer.from(text), options, limits, new AbortController().signal);
+  return readMessages(Buffer.from(text), options, limits, signal);
 }
 
 describe('publishing messages from a file', () => {
@@ -100,5 +106,58 @@ describe('publishing messages from a file', () => {
       l10n,
     );
     assert.deepEqual(rows.split('\n'), ['k → a b', '(tombstone)', '0', '1', '2', '…']);
+  });
+
+  it('previews headers, empty and binary values, and the start of a long value', () => {
+    const headers = [
+      { key: 'via', value: Buffer.from('web') },
+      { key: 'id', value: null },
+    ];
+    const longest = '가'.repeat(90);
+    const messages = [
+      message('a', { headers }),
+      ...['', '\0\x01', longest, `${longest}a`].map((text) => message(text)),
+    ];
+    const rows = formatPreviewRows(messages, createFormattingLocalizer(englishLocalizer, 'en'));
+    assert.deepEqual(rows.split('\n'), ['a [via=web, id=null]', '""', '00 01', longest, `${longest}…`]);
+  });
+
+  it('returns the format and each warning once, and does not read a large file again for the preview', async () => {
+    const encoders = new Map([['value', { format: { name: 'short' }, isExplicit: false }]] as const);
+    const file = await readFile(`value,partition,note\n${`7,5,${'x'.repeat(40)}\n`.repeat(2_001)}`, encoders);
+    assert.deepEqual(
+      [file?.format, file?.warnings, file?.messages.length],
+      ['csv', ['These columns are ignored: note.'], 2_001],
+    );
+    assert.ok(file !== undefined && file.preview.length < file.messages.length);
+  });
+
+  it('can be cancelled while it reads', async () => {
+    const stop = new AbortController();
+    setImmediate(() => stop.abort());
+    assert.equal(await readFile('{"value":1}', undefined, stop.signal), undefined);
+  });
+
+  it('reports retries, and the acknowledged messages of a failed batch', async () => {
+    const error = localError('NETWORK', 'The connection was lost.');
+    const result = { topic: 'orders', partition: 0, offset: 9, inSync: 1, replicas: 1 };
+    const events: string[] = [];
+    const { sent, failure } = await sendMessages({
+      service: {
+        produce: async (_records, options) => {
+          options?.onRetry?.(error);
+          throw new SendError(error, undefined, [undefined, result], new Set([0, 2]));
+        },
+      },
+      topic: 'orders',
+      messages: many.slice(0, 3),
+      keepsPartitions: false,
+      signal: new AbortController().signal,
+      onProgress() {},
+      onRetry: ({ name }) => events.push(name),
+      onAcknowledged: (index, { offset }) => events.push(`message ${index} at ${offset}`),
+    });
+    assert.deepEqual(events, ['NETWORK', 'message 1 at 9']);
+    assert.deepEqual([sent, failure?.acknowledged, failure?.unsure], [1, 1, 2]);
   });
 });

@@ -1,5 +1,6 @@
 /** Tests reading messages from files and streams, in every layout and encoding. */
 import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import iconv from 'iconv-lite';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
@@ -9,6 +10,7 @@ import {
 } from '../../../../src/client/produce/messageReader.ts';
 import { csvHeader } from '../../../../src/messages/csvRow.ts';
 import { splitJsonLines } from '../../../../src/messages/jsonDocument.ts';
+import { FileSyntaxError } from '../../../../src/messages/lineError.ts';
 import { type Input, readInput } from './readInput.ts';
 
 /** Formats each message as `line key=value`, followed by the error if there is one. */
@@ -274,4 +276,86 @@ describe('message streams', () => {
       assert.equal(chunkCount, fileName === undefined ? 1 : 2);
     });
   }
+});
+
+describe('the reports about an input', () => {
+  it('name the format once', async () => {
+    const cases: readonly (readonly [Input, Partial<MessageReaderOptions>, string])[] = [
+      ['a', {}, 'text'],
+      ['a:b', { overrides: { keySeparator: ':' } }, 'text'],
+      [['\n', '{"value":1}\n'], {}, 'json'],
+      ['{"id":1}', { fileName: 'a' }, 'values'],
+      ['[]', { fileName: 'a.json' }, 'values'],
+      [' \n', { fileName: 'a.csv' }, 'csv'],
+    ];
+    for (const [input, options, expected] of cases) {
+      const formats: string[] = [];
+      const { error } = await readInput(input, { ...options, onFormat: (format) => formats.push(format) });
+      assert.deepEqual([formats, error], [[expected], '']);
+    }
+  });
+
+  it('list five ignored fields in a warning, and end after twenty', async () => {
+    const lines = ['', 'abcde', 'afghijk', 'lmnopqrst', 'u'].map((names) =>
+      JSON.stringify({ value: 1, ...Object.fromEntries([...names].map((name) => [name, 1])) }),
+    );
+    assert.deepEqual((await readInput(lines.join('\n'))).warnings, [
+      'These fields are ignored, first in line 2: a, b, c, d, e.',
+      'These fields are ignored, first in line 3: f, g, h, i, j, ….',
+      'These fields are ignored, first in line 4: l, m, n, o, p, ….',
+    ]);
+  });
+
+  it('count the blank lines before the first message', async () => {
+    assert.match(
+      (await read('a.txt', '\n\ntitle\n{"key":"a","value":1}')).join(),
+      /^3 This line is not a message/,
+    );
+  });
+
+  it('suggest a format for later messages, unless the first line has its own warning', async () => {
+    const later = '\n{"key":"a","value":1}\n';
+    assert.match(await readWarnings(undefined, `title${later}`), /--format json\.$/);
+    assert.match(
+      await readWarnings(undefined, `{"key":"a","value":1,"note":1}${later}`),
+      /^Each whole .*note\.$/,
+    );
+    assert.equal(await readWarnings(undefined, 'value\na\n'), '');
+  });
+
+  it('distinguish invalid syntax from an invalid message', async () => {
+    const options = {
+      fileName: 'a.jsonl',
+      allowsText: true,
+      encoders: undefined,
+      l10n: englishLocalizer,
+      onWarning() {},
+    };
+    for (const [line, isSyntaxError] of [
+      ['{', true],
+      ['{"value":1,"partition":-5}', false],
+    ] as const) {
+      const batches = readMessageBatches(Readable.from([Buffer.from(`{"value":1}\n${line}`)]), options);
+      await assert.rejects(
+        Readable.from(batches).toArray(),
+        (error) => error instanceof FileSyntaxError === isSyntaxError,
+      );
+    }
+  });
+
+  it('follow the formatted messages before an invalid one, even if it resembles a status of kcat', async () => {
+    assert.match(
+      (await read('a.json', '{\n"value":"a"\n}\n% text\n')).join(),
+      /^1 none=a,4 This is not valid JSON/,
+    );
+  });
+
+  it('mention a column without a name only if there is one', async () => {
+    assert.match(await readWarnings('a.csv', 'id,,city\n1,2,Seoul'), /Columns without a name/);
+    assert.doesNotMatch(await readWarnings('a.csv', 'id,city\n1,Seoul'), /Columns without a name/);
+  });
+
+  it('are not repeated for an input that was validated', async () => {
+    assert.deepEqual((await readInput('{"id":1}\nb', { fileName: 'a.log', isValidated: true })).warnings, []);
+  });
 });

@@ -37,4 +37,10 @@ describe('PackedMessages', () => {
     });
     fc.assert(property);
   });
+
+  it('counts the data and 40 bytes per message as its memory', () => {
+    const packed = new PackedMessages();
+    for (const size of [10, 20]) packed.add({ value: Buffer.alloc(size) }, undefined);
+    assert.equal(packed.sizeBytes, packed.sizeAt(0) + packed.sizeAt(1) + 80);
+  });
 });

@@ -49,4 +49,11 @@ describe('partitioner', () => {
     sticky.endBatch();
     assert.equal(sticky.next(10, 1), 0);
   });
+
+  it('chooses the first and the next partition at random, and leaves one that no longer exists', () => {
+    const sticky = new StickyPartition(() => 0.5);
+    assert.deepEqual([sticky.next(16_384, 9), sticky.next(1, 9)], [4, 0]);
+    sticky.endBatch();
+    assert.deepEqual([sticky.next(1, 9), sticky.next(1, 5)], [5, 3]);
+  });
 });

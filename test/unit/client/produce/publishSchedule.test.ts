@@ -155,4 +155,14 @@ describe('PublishSchedule', () => {
     await settle();
     assert.deepEqual([run.sendCount, run.ended, run.isTimerOn], [3, 1, false]);
   });
+
+  it('is idle only after the pending send, and ends once if it is stopped twice', async () => {
+    const run = new ScheduleHarness();
+    run.next = () => settle().then(() => sent);
+    run.schedule.start();
+    await run.schedule.idle();
+    run.schedule.stop();
+    run.schedule.stop();
+    assert.deepEqual([run.results.length, run.ended], [1, 1]);
+  });
 });

@@ -65,4 +65,18 @@ describe('Publisher', () => {
     assert.equal(publisher.sent, 2);
     assert.equal(publisher.failure?.error.name, 'CANCELLED');
   });
+
+  it('counts keys, headers and overhead toward the size, and never sends an empty batch', async () => {
+    const data = new Uint8Array(10);
+    const record = { topic: 'orders', key: data, value: null, headers: [{ key: 'ten bytes.', value: data }] };
+    for (const [maxBatchBytes, expected] of [
+      [200, [2, 2]],
+      [199, [1, 1, 1, 1]],
+      [1, [1, 1, 1, 1]],
+    ] as const) {
+      const service = fakeService();
+      await new Publisher(service, { maxBatchBytes, maxBatchRecords: 2 }).send(new Array(4).fill(record));
+      assert.deepEqual(service.batchSizes, expected);
+    }
+  });
 });

@@ -1,4 +1,4 @@
-/** Tests the warning for a topic that has a subject, but too few messages to compare with. */
+/** Tests the warnings about messages that differ from a topic's recent messages or from its subject. */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { createShapeWarner } from '../../../../src/client/produce/shapeWarner.ts';
@@ -56,5 +56,40 @@ describe('publishing to a topic with too few messages to compare with', () => {
       await listWarnings('orders', [plain], { registry: { ...listedRegistry, versions } }),
       [],
     );
+  });
+});
+
+describe('publishing to a topic with recent messages', () => {
+  const json = Buffer.from('{"id":1}');
+  const withRecent = (parts: Parameters<typeof record>[1]) => ({
+    records: [0, 1].map((offset) => record(offset, { key: null, value: json, ...parts })),
+  });
+
+  it('warns once about each difference, with the fix for the command line', async () => {
+    const long = Buffer.from('0000000000000007', 'hex');
+    const cases: readonly (readonly [Parameters<typeof record>[1], RegExp])[] = [
+      [{}, /^$/],
+      [{ value: { id: 'a' } }, /^1 The field .* in the other messages\.$/],
+      [{ headers: { via: 'web' } }, /^1 The header .* Add "headers":\{"via":"web"\}\.$/],
+      [{ headers: { via: '\0\x01\x02' } }, /^1 The header .* have it\.$/],
+      [{ key: 'a' }, /^1 .* Send lines such as \{"key":…,"value":…\}\.$/],
+      [{ key: long }, /^1 .*\}, with --key-format long\.$/],
+      [{ value: long }, /^1 .* Add --value-format long\.$/],
+    ];
+    for (const [parts, expected] of cases)
+      assert.match((await listWarnings('orders', [json, json], withRecent(parts))).join('\n'), expected);
+  });
+
+  it('reports at most ten differences', async () => {
+    const headers = Object.fromEntries([...'abcdefghijkl'].map((name) => [name, 'x']));
+    assert.equal((await listWarnings('orders', [json], withRecent({ headers }))).length, 10);
+  });
+
+  it('checks only the first 1,000 messages, as it does for a subject', async () => {
+    for (const options of [withRecent({}), {}]) {
+      const values = [...new Array(999).fill(null), Buffer.from('text')];
+      assert.match((await listWarnings('orders', values, options)).join(), /^1000 /);
+      assert.deepEqual(await listWarnings('orders', [null, ...values], options), []);
+    }
   });
 });

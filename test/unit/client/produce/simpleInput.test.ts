@@ -70,6 +70,26 @@ describe('the key, header and partition options', () => {
     assert.deepEqual(await read('{"key":"k","value":null}', { keyField: 'a' }), ['k=∅']);
   });
 
+  it("drop the header with the old key's schema ID, and keep the others", async () => {
+    const line =
+      '{"key":"old","value":"v","headers":[["__key_schema_id",{"base64":"AAAAAAE="}],["a","1"],["b","1"]]}';
+    const headers = ['b', 'c'].map((key) => ({ key, value: Buffer.from('2') }));
+    assert.deepEqual(await read(line, { key: 'new', headers }), ['new=v a:1 b:2 c:2']);
+  });
+
+  it('keep an empty line, and reject a tombstone that has no key', async () => {
+    assert.deepEqual(await read('a\n\n', { key: 'k', partition: undefined }), ['k=a', 'k=']);
+    assert.match((await read('{"value":null}', { keyField: 'id' })).join(), /^1 /);
+  });
+
+  it('allow a key format only if the input can have keys', async () => {
+    const encoders: PayloadEncoders = new Map([['key', { format: { name: 'short' }, isExplicit: true }]]);
+    const readError = async (overrides: MessageOverrides) =>
+      (await readInput('-:v', { encoders, overrides })).error;
+    assert.equal(await readError({ keySeparator: ':', nullMarker: '-' }), '');
+    assert.match(await readError({ partition: 0 }), /requires lines with a key/);
+  });
+
   it('encode the new key, also in an export', async () => {
     for (const isExplicit of [true, false]) {
       const encoders: PayloadEncoders = new Map([['key', { format: { name: 'short' }, isExplicit }]]);

@@ -1,7 +1,7 @@
 /** Tests the warnings about timestamps, with the retention from a topic's or a broker's configs. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { createTimestampWarner } from '../../../../src/client/produce/timestampWarner.ts';
+import { createTimestampWarner, withoutTimestamps } from '../../../../src/client/produce/timestampWarner.ts';
 import { fetchTopicLimits } from '../../../../src/client/produce/topicLimits.ts';
 
 const nowMs = Date.UTC(2026, 5, 10);
@@ -50,5 +50,18 @@ describe('timestamp warnings', () => {
 
   it('reports an old message if the retention cannot be read', async () => {
     assert.match(await warn({}, nowMs - 60_000, lastWeek, 0), /^2: .*could not read .*2026-06-03.*$/);
+  });
+
+  it('reports the timestamp 0, and a short retention in milliseconds', async () => {
+    assert.match(
+      await warn({ 'retention.ms': '1500' }, nowMs - 1_500, 0),
+      /^2: .*1970-01-01T00:00:00Z .* of 1500 ms/,
+    );
+  });
+
+  it('can be avoided by removing the timestamps', () => {
+    assert.deepEqual(withoutTimestamps([{ value: null, timestamp: 1 }]), [
+      { value: null, timestamp: undefined },
+    ]);
   });
 });

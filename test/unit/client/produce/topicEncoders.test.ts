@@ -50,6 +50,12 @@ describe('the default encoders of a topic', () => {
     assert.deepEqual(messages.map(toHex), ['37 0001', '61 62']);
   });
 
+  it('takes the types of CSV columns from the schema', async () => {
+    const encoders = await loadEncoders('orders', listedRegistry);
+    const { warnings } = await readInput('id\n1', { fileName: 'a.csv', encoders });
+    assert.match(warnings.join(), /the types of shop\.Order\.$/);
+  });
+
   it('encodes a selection and its key', async () => {
     const encoders = await loadEncoders('orders', listedRegistry, { format: 'short' });
     assert.deepEqual(encodeTexts('3', ['{"id":1}'], encoders).map(toHex), ['0003 000000000702']);

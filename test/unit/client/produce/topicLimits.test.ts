@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict';
+import {
+  checkLimits,
+  fetchTopicLimits,
+  type TopicLimits,
+} from '../../../../src/client/produce/topicLimits.ts';
+import { encodeBatch } from '../../../../src/protocol/records.ts';
+
+const noLimits: TopicLimits = {
+  maxMessageBytes: Infinity,
+  requiresKey: false,
+  partitionCount: 2,
+  mustBeCreated: false,
+  retentionMs: undefined,
+};
+
+/** @param configs by topic or broker. Describing any other resource is denied. */
+function fetchLimits(topic: string, configs: Record<string, Record<string, string>>): Promise<TopicLimits> {
+  const describeConfigs = async (resources: readonly unknown[]) => {
+    const found = configs[resources.join()];
+    if (found === undefined) throw new Error('No access.');
+    return {
+      values: new Map([[resources[0], Object.entries(found).map(([name, value]) => ({ name, value }))]]),
+    };
+  };
+  const service = {
+    metadata: async () => ({
+      topics: [{ name: 'orders', partitions: [{}, {}] }],
+      brokers: [{ id: 1 }, { id: 2 }],
+    }),
+    admin: { describeTopicConfigs: describeConfigs, describeBrokerConfigs: describeConfigs },
+  };
+  return fetchTopicLimits(service as never, topic);
+}
+
+describe('the limits of a topic', () => {
+  it('come from its configs', async () => {
+    const orders = { 'max.message.bytes': '900', 'cleanup.policy': 'compact,delete', 'retention.ms': '0' };
+    assert.deepEqual(await fetchLimits('orders', { orders }), {
+      ...noLimits,
+      maxMessageBytes: 900,
+      requiresKey: true,
+      retentionMs: 0,
+    });
+  });
+
+  it('come from one broker if the topic does not exist', async () => {
+    const broker = {
+      'message.max.bytes': '700',
+      'log.cleanup.policy': 'delete',
+      'log.retention.minutes': '2',
+      'log.retention.hours': '1',
+      'auto.create.topics.enable': 'false',
+    };
+    assert.deepEqual(await fetchLimits('new', { 1: broker }), {
+      maxMessageBytes: 700,
+      requiresKey: false,
+      partitionCount: undefined,
+      mustBeCreated: true,
+      retentionMs: 120_000,
+    });
+  });
+
+  it('do not apply if the configs cannot be read', async () => {
+    assert.deepEqual(await fetchLimits('orders', {}), noLimits);
+    assert.deepEqual(await fetchLimits('new', {}), { ...noLimits, partitionCount: undefined });
+  });
+
+  it('accept a message up to the exact size of its batch', () => {
+    for (const size of [0, 63, 64, 8_192]) {
+      const data = Buffer.alloc(size);
+      const message = {
+        line: 7,
+        key: data,
+        value: data,
+        headers: [
+          { key: '도시', value: data },
+          { key: '', value: null },
+        ],
+      };
+      const { length } = encodeBatch({ records: [message] });
+      checkLimits(message, { ...noLimits, maxMessageBytes: length }, false);
+      assert.throws(() => checkLimits(message, { ...noLimits, maxMessageBytes: length - 1 }, false), {
+        line: 7,
+      });
+    }
+  });
+
+  it('require a key for compaction', () => {
+    const limits = { ...noLimits, requiresKey: true };
+    checkLimits({ line: 1, key: Buffer.of(), value: null }, limits, false);
+    assert.throws(() => checkLimits({ line: 1, value: null }, limits, false), /has no key/);
+  });
+
+  it('reject a missing partition only if it is used and the topic exists', () => {
+    const message = { line: 1, partition: 2, value: null };
+    checkLimits(message, noLimits, false);
+    checkLimits({ ...message, partition: 1 }, noLimits, true);
+    checkLimits(message, { ...noLimits, partitionCount: undefined }, true);
+    assert.throws(() => checkLimits(message, noLimits, true), /no partition 2/);
+  });
+});
