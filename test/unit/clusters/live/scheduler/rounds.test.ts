@@ -85,7 +85,7 @@ describe('the rounds on a shared cluster', () => {
   });
 
   it('reads a demand that depends on the results in the same poll', async () => {
-    live.watch((_, groups) => ({ topics: groups.filter(({ isPending }) => !isPending).map(() => 't5') }));
+    live.watch((_, groups) => ({ topics: groups.filter(({ failure }) => !failure).map(() => 't5') }));
     await advanceSeconds(0);
     assert.equal(getRange('t5'), '0..10');
   });
