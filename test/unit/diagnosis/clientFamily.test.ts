@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
-import { getClientFamily, getClientLibrary } from '../../../src/diagnosis/clientFamily.ts';
+import {
+  getClientFamily,
+  getClientLibrary,
+  isDefaultClientId,
+  removeNestJsPostfix,
+} from '../../../src/diagnosis/clientFamily.ts';
 
 describe('the recognition of client libraries', () => {
   const cases = [
@@ -16,6 +21,10 @@ describe('the recognition of client libraries', () => {
     ['shop', 'kgo', 'billing', 'go', 'go'],
     ['sarama', '', 'billing', 'go', 'sarama'],
     ['shop@laptop (github.com/segmentio/kafka-go)', '', 'billing', 'go', 'kafka-go'],
+    ['shop', 'kafkajs', 'billing-server', 'kafkajs', 'kafkajs'],
+    ['sarama', 'librdkafka', 'billing', 'librdkafka', 'librdkafka'],
+    ['eddy-cli', '', undefined, 'eddy', 'eddy'],
+    ['practice-2', '', 'billing', 'eddy', 'eddy'],
     ['shop', '', 'billing', 'unknown', 'unknown'],
   ] as const;
   for (const [clientId, softwareName, groupId, ...expected] of cases) {
@@ -24,4 +33,16 @@ describe('the recognition of client libraries', () => {
       assert.deepEqual([family, getClientLibrary({ family, clientId, groupId })], expected);
     });
   }
+
+  it('recognises the IDs that unrelated applications can share', () => {
+    assert.deepEqual(['', 'producer-1', 'shop'].map(isDefaultClientId), [true, true, false]);
+  });
+
+  it('removes only the postfix of NestJS from an ID', () => {
+    assert.deepEqual(['shop-server', 'shop-client', 'shop'].map(removeNestJsPostfix), [
+      'shop',
+      'shop',
+      'shop',
+    ]);
+  });
 });

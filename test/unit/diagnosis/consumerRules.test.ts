@@ -1,159 +1,10 @@
 /** Tests the rules about consumers together, because one mistake must give exactly one finding. */
 import assert from 'node:assert/strict';
-import type { ClientFamily } from '../../../src/diagnosis/clientFamily.ts';
-import { ConsumerScenario } from './consumerScenario.ts';
+import { ConsumerScenario, orders } from './consumerScenario.ts';
+import { caughtUp, findOnly, repeat } from './consumerSteps.ts';
+import { fakeGroup, fakeMember } from './fakeCluster.ts';
 
 const javaPollTimeout = 'consumer poll timeout has expired.';
-
-/** Returns a consumer that has processed and committed 24 messages. */
-function caughtUp(family: ClientFamily, options: Partial<ConsumerScenario> = {}): ConsumerScenario {
-  const scenario = Object.assign(new ConsumerScenario(family), options);
-  scenario.publish(24).start().fetch(0, 24).commit(24).run(2);
-  return scenario;
-}
-
-function repeat(count: number, action: (index: number) => unknown): void {
-  for (let index = 0; index < count; index++) action(index);
-}
-
-/** Asserts that `rule` is the only rule that has ever reported, and returns its only finding. */
-function findOnly(scenario: ConsumerScenario, rule: string) {
-  const [finding, ...others] = scenario.run(0);
-  assert.deepEqual([[...scenario.reported], others], [[rule], []]);
-  assert.ok(finding);
-  return finding;
-}
-
-describe('stuck-consumer', () => {
-  it('compares the message with its neighbours, and disappears when the message is skipped', () => {
-    const scenario = caughtUp('java').poison().fetch(24);
-    scenario.run(20, 'blocked');
-    const { message, fix, subject } = findOnly(scenario, 'stuck-consumer');
-    assert.match(
-      message,
-      /^Group payment is stuck at orders, partition 0, offset 24, for 20 s\. That message has a 2-byte text key, while 24 other messages have 8-byte keys\. It was published from the dashboard/,
-    );
-    assert.match(fix, /ErrorHandlingDeserializer/);
-    assert.equal(subject.offset, 24);
-    assert.deepEqual(scenario.commit(25).run(1), []);
-  });
-
-  it('does not call a consumer stuck that may have skipped the last messages without a commit', () => {
-    const running = caughtUp('librdkafka').poison().fetch(24, 25);
-    const stopped = caughtUp('librdkafka').poison().fetch(24, 25);
-    stopped.run(20);
-    const twice = caughtUp('librdkafka').poison().poison().fetch(24, 26);
-    for (const scenario of [running, stopped.stop(), twice, caughtUp('java', { isRemote: true }).poison()]) {
-      scenario.run(20);
-      const { message, fix } = findOnly(scenario, 'stuck-consumer');
-      assert.match(
-        message,
-        /^Group payment has not committed orders, .*text key.*skipped it without a commit/,
-      );
-      assert.match(fix, /^Check the consumer's log/);
-    }
-    running.publish(1).fetch(25, 26).run(20);
-    assert.match(findOnly(running, 'stuck-consumer').message, /is stuck at/);
-  });
-
-  it('runs without client activity', () => {
-    const scenario = caughtUp('java', { isRemote: true }).poison().publish(3);
-    scenario.run(20);
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /27 other messages have 8-byte keys/);
-  });
-
-  it('reports a message that was published twice', () => {
-    const scenario = caughtUp('java').poison().poison().fetch(24);
-    scenario.run(20, 'blocked');
-    assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 24);
-  });
-
-  it('does not blame a missing type header, which the consumer may not need', () => {
-    const scenario = new ConsumerScenario('java').publish(5, {
-      headers: [{ key: '__TypeId__', value: null }],
-    });
-    scenario.publish(1).start().commit(5).fetch(5).run(20, 'blocked');
-    assert.deepEqual([...scenario.reported], []);
-  });
-
-  it('reports retries of an ordinary message', () => {
-    const scenario = caughtUp('kafkajs').publish(1);
-    repeat(5, () => scenario.fetch(24).run(4));
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /received the message 5 times\.$/);
-    assert.doesNotMatch(findOnly(scenario, 'stuck-consumer').fix, /skip/i);
-  });
-
-  for (const [place, count] of [
-    ['the last message', 1],
-    ['an earlier message', 3],
-  ] as const) {
-    it(`shows a bounded retry of ${place} only as a fact`, () => {
-      const scenario = caughtUp('java').publish(count).fetch(24).commit(24);
-      repeat(10, () => scenario.fetch(24).run(5));
-      const { cluster } = scenario;
-      const [progress] = cluster.progress.update(cluster, cluster.groups).groups;
-      assert.deepEqual([progress?.status, progress?.fact?.type], ['retrying', 'redelivered']);
-      scenario.commit(24 + count).run(5);
-      assert.deepEqual([...scenario.reported], []);
-    });
-  }
-
-  it('reports more retries, or a longer time of retries, than a bounded back-off has', () => {
-    for (const [count, seconds] of [
-      [12, 2],
-      [9, 15],
-    ] as const) {
-      const scenario = caughtUp('java').publish(3);
-      repeat(count, () => scenario.fetch(24).run(seconds));
-      assert.match(findOnly(scenario, 'stuck-consumer').message, new RegExp(`the message ${count} times`));
-    }
-  });
-
-  it('reports retries that outlast the session of the member', () => {
-    const scenario = caughtUp('kafkajs').publish(1);
-    scenario.fetch(24).run(10, 'silent');
-    scenario.remove('sessionTimeout');
-    repeat(4, () => scenario.fetch(24).run(4));
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /received the message 5 times\.$/);
-  });
-
-  it('finds the message in a crash loop of a group that has never committed', () => {
-    const scenario = new ConsumerScenario('librdkafka').publish(7).poison().publish(2);
-    repeat(5, () => scenario.start().fetch(0, 10).stop().run(4));
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /offset 7.*restarted \d times/);
-  });
-
-  it('names both causes for a crash loop at the last message', () => {
-    const scenario = caughtUp('librdkafka', { isRemote: true }).publish(1);
-    repeat(5, () => scenario.stop().start().run(4));
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /or it commits the processed offset/);
-  });
-
-  it('reports a consumer that stopped after it received the message', () => {
-    const scenario = caughtUp('java').publish(2).fetch(24).poison().fetch(26).stop();
-    scenario.run(20);
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /offset 26.*disconnected/);
-  });
-
-  it('reports a consumer that commits up to the message and stops before the first evaluation', () => {
-    const scenario = new ConsumerScenario('kafkajs').publish(4).poison().publish(1);
-    scenario.start().fetch(0).commit(4).stop().run(20);
-    assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 4);
-  });
-
-  it('reports Kafka Streams if it stops on a message long after its last commit', () => {
-    const scenario = caughtUp('java', { clientId: 'orders-StreamThread-1-consumer' }).publish(90);
-    scenario.fetch(24, 114).run(12);
-    scenario.publish(2).poison().fetch(114, 117).kill().run(15, 'silent');
-    assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 116);
-  });
-
-  it('is the only finding if the last message also fits commit-off-by-one', () => {
-    const scenario = caughtUp('librdkafka').poison().fetch(24, 25).commit(24);
-    scenario.run(25);
-    assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 24);
-  });
-});
 
 describe('commit-off-by-one', () => {
   it('reports an idle consumer that is one message behind, until it commits the next offset', () => {
@@ -161,6 +12,46 @@ describe('commit-off-by-one', () => {
     scenario.run(20);
     assert.match(findOnly(scenario, 'commit-off-by-one').message, /26, instead of 27\..*also be stuck/);
     assert.deepEqual(scenario.commit(27).run(1), []);
+  });
+
+  it('reports a consumer that commits regularly while it works through a long batch', () => {
+    const scenario = caughtUp('java').publish(4).fetch(24, 28);
+    repeat(4, (index) => scenario.commit(24 + index).run(5));
+    scenario.run(15);
+    assert.equal(findOnly(scenario, 'commit-off-by-one').subject.groupId, 'payment');
+  });
+
+  it('ignores a consumer that is further behind, has stopped, or does not fetch past the message', () => {
+    const receive = () => caughtUp('java').publish(3).fetch(24);
+    assert.deepEqual(receive().fetch(27).commit(25).run(20), []);
+    assert.deepEqual(receive().fetch(27).commit(26).stop().run(20), []);
+    assert.deepEqual(receive().fetch(27).commit(26).run(20, 'blocked'), []);
+    assert.deepEqual(receive().fetch(26).commit(26).run(20), []);
+  });
+
+  it('ignores the commit of a transaction marker before the last message', () => {
+    assert.deepEqual(caughtUp('java').publish(1, { offset: 25 }).fetch(24, 26).commit(24).run(20), []);
+  });
+
+  it('ignores a consumer that retries the last message, but not one that retried an earlier message', () => {
+    for (const [count, expected] of [
+      [1, []],
+      [2, ['commit-off-by-one']],
+    ] as const) {
+      const scenario = caughtUp('java').publish(count);
+      repeat(4, () => scenario.fetch(24).run(1));
+      scenario
+        .fetch(24 + count)
+        .commit(23 + count)
+        .run(17);
+      assert.deepEqual([...scenario.reported], expected);
+    }
+  });
+
+  it('ignores the closed connection of an earlier process', () => {
+    const scenario = caughtUp('java').stop().start().publish(3).fetch(24, 27).commit(26);
+    scenario.run(20);
+    assert.match(findOnly(scenario, 'commit-off-by-one').message, /26, instead of 27/);
   });
 });
 
@@ -190,6 +81,32 @@ describe('poll-timeout', () => {
       scenario.remove('sessionTimeout').join().run(1);
     });
     assert.match(findOnly(scenario, 'poll-timeout').message, /2 times/);
+  });
+
+  it('lasts while the member is outside its group or any partition is behind, and ends with the group', () => {
+    const scenario = caughtUp('java').publish(5);
+    repeat(2, () => {
+      scenario.join().fetch(24).run(6, 'blocked');
+      scenario.remove('left', javaPollTimeout);
+    });
+    assert.equal(scenario.run(1).length, 1);
+    const { cluster } = scenario;
+    cluster.createTopic('refunds', 2);
+    const assignment = [orders, { topic: 'refunds', partition: 0 }, { topic: 'refunds', partition: 1 }];
+    cluster.append({ topic: 'refunds', partition: 1 }, {});
+    const countFindings = (...committed: number[]) => {
+      const offsets = assignment.map((item, index) => ({ ...item, offset: committed[index] ?? 0 })).reverse();
+      cluster.groups = [
+        fakeGroup('audit', []),
+        fakeGroup('payment', [fakeMember('app', ...assignment)], offsets),
+      ];
+      return cluster.run().length;
+    };
+    assert.deepEqual([countFindings(29, 0, 0), countFindings(29, 0, 1)], [1, 0]);
+    cluster.append({ topic: 'refunds', partition: 0 }, {});
+    assert.equal(countFindings(29, 0, 1), 1);
+    cluster.groups = [];
+    assert.deepEqual(cluster.run(), []);
   });
 });
 
@@ -221,6 +138,46 @@ describe('never-commits', () => {
     scenario.stop().start().fetch(0, 5).run(15);
     assert.match(findOnly(scenario, 'never-commits').message, /again from offset 0/);
     assert.deepEqual(scenario.commit(5).run(1), []);
+  });
+
+  function restart(scenario = new ConsumerScenario('java').publish(5)): ConsumerScenario {
+    scenario.start().fetch(0, 5).run(20);
+    return scenario.stop().start();
+  }
+
+  it('waits until the new process has read everything, and has kept fetching for 12 s', () => {
+    const scenario = restart().fetch(0, 5);
+    assert.deepEqual(scenario.run(11), []);
+    assert.equal(scenario.run(9)[0]?.rule, 'never-commits');
+    assert.deepEqual(scenario.remove().run(1), []);
+    assert.deepEqual(restart().fetch(0).run(20), []);
+    assert.deepEqual(restart().fetch(0, 5).run(20, 'blocked'), []);
+  });
+
+  it('ignores a rebalance, and a repetition that an unusual message can explain', () => {
+    const rebalanced = new ConsumerScenario('kafkajs').publish(5).start().fetch(0, 5);
+    rebalanced.run(5);
+    assert.deepEqual(rebalanced.remove().join().run(20), []);
+    assert.deepEqual(restart(new ConsumerScenario('java').publish(4).poison()).fetch(0, 5).run(20), []);
+  });
+
+  it('ignores a predecessor that received nothing', () => {
+    const scenario = new ConsumerScenario('java').start().fetch(0);
+    scenario.run(3);
+    assert.deepEqual(scenario.stop().publish(5).start().fetch(0, 5).run(20), []);
+  });
+
+  it('replaces the finding of a crash loop if the last process keeps running', () => {
+    const scenario = new ConsumerScenario('java').publish(5);
+    repeat(4, () => scenario.start().fetch(0, 5).stop().run(4));
+    assert.deepEqual(
+      scenario
+        .start()
+        .fetch(0, 5)
+        .run(20)
+        .map(({ rule }) => rule),
+      ['never-commits'],
+    );
   });
 });
 

@@ -84,6 +84,55 @@ describe('skipped-messages', () => {
     reset.groups = [fakeGroup('billing', [fakeMember('kafkajs', orders)], [{ ...orders, offset: 0 }])];
     assert.deepEqual([receiving.run(), reset.run()], [[], []]);
   });
+
+  it('counts the retained messages of each topic, and names the member that reads it', () => {
+    const cluster = startGroup('billing', 3);
+    const client = fakeClient('cashier');
+    cluster.ranges.set('payments-0', { start: 1, end: 3, lastStable: 3 });
+    cluster.groups = [fakeGroup('billing', [fakeMember('kafkajs', orders), fakeMember('cashier', payments)])];
+    assert.equal(cluster.run(10).length, 1);
+    cluster.observe({ type: 'offsetRead', client, groupId: 'billing', ...payments, offset: undefined });
+    cluster.observe({ type: 'fetched', client, ...payments, offset: 3 });
+    assert.deepEqual(
+      cluster.run(10).map(({ subject, evidence }) => `${subject.clientId} ${evidence.skippedCount}`),
+      ['kafkajs 3', 'cashier 2'],
+    );
+  });
+
+  it('tracks the last ten groups of one client ID', () => {
+    const cluster = createCluster(skippedMessages);
+    const client = fakeClient('kafkajs');
+    for (const groupId of 'abcdefghijk') {
+      cluster.groups.push(fakeGroup(groupId, [fakeMember('kafkajs', orders)]));
+      cluster.observe({ type: 'offsetRead', client, groupId, ...orders, offset: undefined });
+    }
+    cluster.observe({ type: 'fetched', client, ...orders, offset: 3 });
+    assert.equal(
+      cluster
+        .run(10)
+        .map(({ subject }) => subject.groupId)
+        .join(''),
+      'bcdefghijk',
+    );
+  });
+
+  it('judges a restarted consumer by its latest start', () => {
+    const cluster = startGroup('billing', 0);
+    const client = fakeClient('kafkajs', 'kafkajs', 2);
+    cluster.observe({ type: 'disconnected', client: fakeClient('kafkajs') });
+    cluster.observe({ type: 'offsetRead', client, groupId: 'billing', ...orders, offset: undefined });
+    cluster.observe({ type: 'fetched', client, ...orders, offset: 3 });
+    assert.equal(cluster.run(10).length, 1);
+  });
+
+  it('ignores skipped offsets without a message, and a partition without a leader', () => {
+    for (const change of [
+      { readMessages: () => [] },
+      { readMessages: () => undefined },
+      { getRange: () => undefined },
+    ])
+      assert.deepEqual(Object.assign(startGroup('billing', 3), change).run(10), []);
+  });
 });
 
 describe('mixed-subscriptions', () => {
@@ -111,6 +160,52 @@ describe('mixed-subscriptions', () => {
       cluster.groups = [fakeGroup('shop', [fakeMember(`shipping-${step}`, orders), idle])];
       assert.deepEqual(cluster.run(15), []);
     }
+  });
+
+  it('does not count a partition as read if its owner does not subscribe to it', () => {
+    const cluster = createCluster(mixedSubscriptions);
+    const owner = { ...fakeMember('shipping', orders, payments), subscription: ['orders'] };
+    cluster.groups = [fakeGroup('shop', [owner, idle])];
+    cluster.run(10);
+    cluster.groups = [fakeGroup('shop', [idle, owner])];
+    cluster.run(5);
+    cluster.groups = [fakeGroup('shop', [owner, idle])];
+    assert.partialDeepStrictEqual(cluster.run(5)[0]?.subject, { topic: 'payments', clientId: 'billing' });
+  });
+
+  const mixed = fakeGroup('shop', [fakeMember('shipping', orders), idle]);
+  const subscribe = (...subscription: string[]) => ({ ...fakeMember(subscription.join()), subscription });
+  for (const [title, change] of [
+    ['a rebalance', { state: 'PreparingRebalance' }],
+    ['a group whose partitions the broker assigns', { kind: 'consumer' }],
+    ['equal subscriptions', { members: [subscribe('orders', 'payments'), subscribe('payments', 'orders')] }],
+    ['an unread topic that is empty', { members: [fakeMember('shipping', orders), subscribe('refunds')] }],
+  ] as const) {
+    it(`ignores ${title}, and waits again afterwards`, () => {
+      const cluster = createCluster(mixedSubscriptions);
+      cluster.createTopic('refunds');
+      for (const [group, seconds] of [
+        [mixed, 19],
+        [{ ...mixed, ...change }, 20],
+        [mixed, 19],
+      ] as const) {
+        cluster.groups = [group];
+        assert.deepEqual(cluster.run(seconds), []);
+      }
+    });
+  }
+
+  it('lists at most five subscriptions, topics and partitions', () => {
+    const cluster = createCluster(mixedSubscriptions);
+    const topics = [...'abcdef'];
+    for (const topic of topics) {
+      cluster.createTopic(topic);
+      cluster.append({ topic, partition: 0 }, {});
+    }
+    cluster.groups = [
+      fakeGroup('shop', [{ ...idle, subscription: topics }, ...topics.map((topic) => subscribe(topic))]),
+    ];
+    assert.match(cluster.run(20)[0]?.message ?? '', /: a, b, c, d, e \(billing\); .* d \(d\)\. .* e-0, …\.$/);
   });
 });
 
@@ -157,6 +252,39 @@ describe('open-transaction', () => {
 
   it('ignores a transaction whose readers have not reached it, or read uncommitted messages', () => {
     assert.deepEqual([block(0).run(30), block(3).run(30)], [[], []]);
+  });
+
+  it('reports a group that stops before a transaction marker, whatever the order of the transactions', () => {
+    const cluster = block(1);
+    cluster.openTransactions.reverse();
+    assert.deepEqual(
+      cluster.run(21).map(({ key }) => key),
+      ['checkout'],
+    );
+  });
+
+  it('reports a transaction once, although it blocks several partitions', () => {
+    const cluster = block(2);
+    cluster.ranges.set('payments-0', { start: 2, end: 3, lastStable: 2 });
+    cluster.groups = [
+      fakeGroup('audit', [fakeMember('idle'), fakeMember('audit', orders, payments)]),
+      ...cluster.groups,
+    ];
+    cluster.openTransactions = [
+      { transactionalId: 'checkout', startedAt: cluster.now, partitions: [payments, orders] },
+    ];
+    assert.deepEqual(
+      cluster.run(20).map(({ subject }) => subject),
+      [{ role: 'producer', groupId: 'audit', ...payments }],
+    );
+  });
+
+  it('ignores a partition without a reader, without a leader, or without a message of the transaction', () => {
+    const [stopped, offline, unwritten] = [block(2), block(2), block(2)];
+    stopped.groups = [fakeGroup('billing', [], [{ ...orders, offset: 2 }])];
+    offline.getRange = () => undefined;
+    unwritten.ranges.clear();
+    assert.deepEqual([stopped.run(21), offline.run(21), unwritten.run(21)], [[], [], []]);
   });
 });
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { buildLagPoints } from '../../../src/dashboard/groups/rates.ts';
 import { toLagSamples } from '../../../src/dashboard/groups/toLagSamples.ts';
 import { type LagMeasurement, LagRecorder } from '../../../src/diagnosis/lag/lagRecorder.ts';
-import { historySpanMs } from '../../../src/diagnosis/lag/lagSeries.ts';
+import { historySpanMs, LagSeries } from '../../../src/diagnosis/lag/lagSeries.ts';
 import type { PartitionProgress } from '../../../src/diagnosis/progress/groupProgress.ts';
 
 const topic = 'orders';
@@ -94,5 +94,91 @@ describe('LagRecorder', () => {
       ['old', 'billing', 'new'].map((id) => readTotals(recorder, 2, id)),
       [[], [5, 5], [5]],
     );
+  });
+
+  it('drops the newest group if all are present', () => {
+    const recorder = new LagRecorder(1_600);
+    recorder.record(measure(1, [5], [...'abcd']));
+    assert.deepEqual(
+      [...'abcd'].map((id) => readTotals(recorder, 1, id)),
+      [[5], [5], [], []],
+    );
+  });
+
+  it('lowers the resolution of the largest series first', () => {
+    const recorder = new LagRecorder(6_000);
+    for (let second = 1; second <= 100; second++)
+      recorder.record(measure(second, [second], second <= 8 ? ['small', 'billing'] : ['billing']));
+    assert.deepEqual(readTotals(recorder, 100, 'small').slice(0, 8), [1, 2, 3, 4, 5, 6, 7, 8]);
+  });
+
+  it('limits one series, although memory is available', () => {
+    const recorder = new LagRecorder();
+    for (let second = 1; second <= 25; second++)
+      recorder.record(measure(second, new Array(1_000).fill(second)));
+    const { length } = recorder.read('billing', topic, historySpanMs, 25_000);
+    assert.ok(length > 10 && length <= 21, `${length} periods`);
+  });
+
+  it('forgets a group that has been missing for 15 minutes, but not an idle one', () => {
+    const recorder = new LagRecorder();
+    for (const item of [measure(1, [5], ['old', 'billing']), measure(2, [5]), measure(903, [5])])
+      recorder.record(item);
+    recorder.deleteTopic('order');
+    const listStarts = (groupId: string, now: number) =>
+      recorder.read(groupId, topic, 2 * historySpanMs, now).map(({ startAgoMs }) => startAgoMs);
+    assert.deepEqual([listStarts('old', 903_000), listStarts('billing', 903_000)], [[], [historySpanMs]]);
+    assert.deepEqual(listStarts('billing', 2_000_000), []);
+  });
+
+  it('returns the requested span in system time, in which a new partition was empty before', () => {
+    const recorder = new LagRecorder();
+    for (const item of [measure(1, [4]), measure(2, [5]), measure(4, [5]), measure(5, [6, 1])])
+      recorder.record({ ...item, aheadMs: 60_000, source: { ...item.source, now: item.at + 60_000 } });
+    assert.deepEqual(recorder.read('billing', topic, 3_000, 6_000), [
+      {
+        startAgoMs: 3_000,
+        endAgoMs: 2_000,
+        ends: [5, 0],
+        committed: [0, null],
+        lags: [5, null],
+        oldestAgoMs: [6_000, null],
+      },
+      {
+        startAgoMs: 1_000,
+        endAgoMs: 1_000,
+        ends: [6, 1],
+        committed: [0, 0],
+        lags: [6, 1],
+        oldestAgoMs: [6_000, 6_000],
+      },
+    ]);
+  });
+
+  it('ignores a partition that does not exist, and has no end offset without a leader', () => {
+    const recorder = new LagRecorder();
+    const source = { now: 1_000, countPartitions: () => 1, getRange: () => undefined };
+    recorder.record({ ...measure(1, [5, 7]), source });
+    const [period] = recorder.read('billing', topic, historySpanMs, 1_000);
+    assert.deepEqual([period?.lags, period?.ends], [[5], [null]]);
+  });
+
+  it('retains the history after two measurements in one millisecond', () => {
+    const recorder = new LagRecorder();
+    for (const second of [1, 2, 2]) recorder.record(measure(second, [second]));
+    assert.deepEqual(readTotals(recorder, 2), [1, 2]);
+  });
+});
+
+describe('LagSeries', () => {
+  it('releases the periods that are older than 15 minutes', () => {
+    const series = new LagSeries('billing');
+    for (let minute = 0; minute <= 17; minute++)
+      series.add([minute, 0, 0, 0], minute * 60_000, (minute - 1) * 60_000);
+    assert.deepEqual(series.read(0, 17 * 60_000, 17 * 60_000)[0]?.ends, [2]);
+  });
+
+  it('counts its name in its size, because a group ID can be long', () => {
+    assert.equal(new LagSeries('x'.repeat(1_000)).sizeBytes - new LagSeries('').sizeBytes, 2_000);
   });
 });

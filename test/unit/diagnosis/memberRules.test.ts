@@ -69,6 +69,42 @@ describe('empty-assignment', () => {
     cluster.append(orders, {});
     assert.equal(cluster.runAlive(30), '');
   });
+
+  for (const [title, change, count] of [
+    ['a topic that was being created', {}, 1],
+    ['the error of another API', { api: 'Produce' }, 0],
+    ['a denied topic', { error: 'TOPIC_AUTHORIZATION_FAILED' }, 0],
+    ['the error of another client', { client: fakeClient('other') }, 0],
+  ] as const) {
+    it(`${count === 0 ? 'ignores' : 'reports'} ${title}`, () => {
+      const cluster = join(false);
+      cluster.topics = [];
+      const error = 'LEADER_NOT_AVAILABLE';
+      cluster.observe({ type: 'rejected', client, api: 'Metadata', error, topic: 'orders', ...change });
+      cluster.createTopic('refunds');
+      assert.deepEqual(cluster.run(10), []);
+      cluster.createTopic('orders', 2);
+      cluster.append({ ...orders, partition: 1 }, {});
+      assert.equal(cluster.run(10).length, count);
+      cluster.getRange = () => undefined;
+      assert.deepEqual(cluster.run(), []);
+    });
+  }
+
+  it('ignores a rebalance, the consumer protocol, mixed subscriptions and an empty group', () => {
+    const members = [{ ...fakeMember('app'), subscription: ['orders'] }, fakeMember('other')];
+    for (const change of [
+      { state: 'PreparingRebalance' },
+      { kind: 'consumer' },
+      { members },
+      { members: [] },
+    ] as const) {
+      const cluster = join(true);
+      cluster.append(orders, {});
+      cluster.groups = cluster.groups.map((group) => ({ ...group, ...change }));
+      assert.deepEqual(cluster.run(10), []);
+    }
+  });
 });
 
 describe('missing-source-topic', () => {
@@ -103,6 +139,35 @@ describe('missing-source-topic', () => {
     assert.equal(cluster.runAlive(4), '');
     assert.match(cluster.runAlive(1), /cannot run.*refunds/);
   });
+
+  it('starts after the assignment, lasts through a new join, and ends when the group is deleted', () => {
+    const cluster = new Scenario(missingSourceTopic);
+    const { groups } = cluster;
+    const joined = { type: 'streamsJoined', client, groupId, topics: ['refunds'] } as const;
+    cluster.observe(joined);
+    assert.deepEqual(cluster.run(10), []);
+    cluster.heartbeat();
+    cluster.observe(joined);
+    cluster.observe({ type: 'topicDeleted', topic: 'orders' });
+    assert.equal(cluster.run()[0]?.subject.topic, 'refunds');
+    cluster.groups = [fakeGroup('other', [])];
+    assert.deepEqual(cluster.run(), []);
+    cluster.groups = groups;
+    assert.deepEqual(cluster.run(), []);
+  });
+
+  it("reports the repartition topic of another application, but not Kafka's own topics", () => {
+    const [problem] = join('__consumer_offsets', 'stats-repartition', 'stats-repartition').run();
+    assert.deepEqual(problem?.evidence, { missingTopics: ['stats-repartition'], hasStopped: false });
+  });
+
+  it('lists at most 20 topics', () => {
+    assert.equal(join(...'abcdefghijklmnopqrstuvwxyz').run()[0]?.evidence.missingTopics.length, 20);
+  });
+
+  it('ignores an ordinary consumer that waits for its topic', () => {
+    assert.equal(new Scenario(missingSourceTopic, { subscription: ['refunds'] }).runAlive(10), '');
+  });
 });
 
 describe('blocked-rebalance', () => {
@@ -130,6 +195,24 @@ describe('blocked-rebalance', () => {
     cluster.heartbeat();
     assert.deepEqual(cluster.run(40), []);
     assert.equal(block({ subscription: [], assignment: [] }).runAlive(40), '');
+  });
+
+  it('ignores a member that has joined, and measures each rebalance separately', () => {
+    const cluster = block();
+    const { groups } = cluster;
+    cluster.runAlive(15);
+    cluster.groups = block({ isAwaited: false }).groups;
+    assert.equal(cluster.runAlive(25), '');
+    cluster.groups = groups;
+    assert.equal(cluster.runAlive(15), '');
+  });
+
+  it('names the client of a member that subscribes to a pattern with the consumer protocol', () => {
+    const member = { isAwaited: true, memberId: 'x7Qa', subscription: [] };
+    assert.match(
+      new Scenario(blockedRebalance, member, { kind: 'consumer' }).runAlive(20),
+      /member app \(x7Qa\),/,
+    );
   });
 });
 
@@ -162,6 +245,69 @@ describe('duplicate-instance-id', () => {
   it('reports an unreleased ID only if its member is still running', () => {
     assert.match(reject('UNRELEASED_INSTANCE_ID', 1, true).runAlive(10), /UNRELEASED_INSTANCE_ID/);
     assert.deepEqual(reject('UNRELEASED_INSTANCE_ID', 1, false).run(20), []);
+  });
+
+  const fenced = {
+    type: 'rejected',
+    api: 'Heartbeat',
+    error: 'FENCED_INSTANCE_ID',
+    groupId,
+    instanceId: 'worker',
+  } as const;
+
+  it('waits 10 s for a replaced process, and lasts while the rejected one is connected', () => {
+    for (const error of ['FENCED_INSTANCE_ID', 'UNRELEASED_INSTANCE_ID'] as const) {
+      const cluster = reject(error, 1, false);
+      for (let retry = 0; retry < 3; retry++) {
+        cluster.observe({ ...fenced, error, client: fakeClient('app', 'java', 2) });
+        assert.equal(cluster.runAlive(3), '');
+      }
+      cluster.observe({ type: 'disconnected', client: fakeClient('app', 'java', 9) });
+      assert.match(cluster.runAlive(1), /instance ID worker/);
+      assert.match(cluster.runAlive(70), /instance ID worker/);
+    }
+  });
+
+  it('waits again after a second restart, and names the latest rejected client', () => {
+    const cluster = reject('FENCED_INSTANCE_ID', 1, true);
+    cluster.runAlive(30);
+    cluster.observe({ ...fenced, client: fakeClient('second', 'java', 3) });
+    assert.equal(cluster.runAlive(9), '');
+    assert.equal(cluster.run(1)[0]?.subject.clientId, 'second');
+  });
+
+  it('ends for an unreleased ID when a new member gets it, but not for members that fence each other', () => {
+    for (const [error, count] of [
+      ['UNRELEASED_INSTANCE_ID', 0],
+      ['FENCED_INSTANCE_ID', 1],
+    ] as const) {
+      const cluster = reject(error, 1, false);
+      cluster.runAlive(10);
+      const members = [fakeMember('other'), { ...fakeMember('next'), instanceId: 'worker' }];
+      cluster.groups = [fakeGroup('audit', []), fakeGroup(groupId, members)];
+      cluster.sendHeartbeats();
+      assert.equal(cluster.run().length, count);
+    }
+  });
+
+  it('forgets a conflict when no member has the ID', () => {
+    for (const others of [[], [fakeGroup(groupId, [fakeMember('app')])]]) {
+      const cluster = reject('FENCED_INSTANCE_ID', 3, false);
+      const { groups } = cluster;
+      cluster.groups = others;
+      assert.equal(cluster.runAlive(1), '');
+      cluster.groups = groups;
+      assert.equal(cluster.runAlive(1), '');
+    }
+  });
+
+  it('ignores other errors, and a request without an instance ID', () => {
+    for (const change of [{ error: 'REBALANCE_IN_PROGRESS' }, { instanceId: undefined }] as const) {
+      const rejection = { ...fenced, client, ...change };
+      const cluster = new Scenario(duplicateInstanceId, { instanceId: rejection.instanceId });
+      cluster.observe(rejection);
+      assert.equal(cluster.runAlive(10), '');
+    }
   });
 });
 
@@ -197,6 +343,17 @@ describe('ignored-commits', () => {
 
   it('ignores a consumer that continues from offsets that it stores elsewhere', () => {
     assert.equal(restart('platformatic', 3).runAlive(20), '');
+  });
+
+  it("waits 5 s for another group with the same client ID, and names the partition's owner", () => {
+    const cluster = restart('platformatic', 1);
+    assert.equal(cluster.runAlive(4), '');
+    cluster.groups = cluster.groups.flatMap((group) => [
+      fakeGroup('audit', []),
+      { ...group, members: [fakeMember('idle'), ...group.members] },
+    ]);
+    cluster.sendHeartbeats();
+    assert.equal(cluster.run(1)[0]?.subject.clientId, 'app');
   });
 });
 

@@ -26,12 +26,18 @@ describe('payload kinds', () => {
       const payload = classifyPayload(withKey(key), 'key');
       assert.equal(describePayload(payload, englishLocalizer), one);
       assert.equal(describePayloads(payload, englishLocalizer), several);
+      const value = classifyPayload({ key: null, value: key, headers: [] }, 'value');
+      const expected = value.kind === 'text' ? 'a text value' : one.replace('key', 'value');
+      assert.equal(describePayload(value, englishLocalizer), expected);
+      assert.equal(describePayloads(value, englishLocalizer), several.replace('key', 'value'));
+      assert.ok(fitsKind(withKey(key), 'key', payload.kind));
     });
   }
 
   it('finds a schema ID in a header', () => {
     const headers = [{ key: '__value_schema_id', value: hex('0000000001') }];
     assert.equal(classifyPayload({ key: null, value: Buffer.from('{}'), headers }, 'value').kind, 'framed');
+    assert.equal(classifyPayload({ key: null, value: null, headers }, 'value').kind, 'null');
   });
 
   it('accepts both kinds for a frame of 8 bytes', () => {

@@ -1,163 +1,9 @@
 import assert from 'node:assert/strict';
-import type { Rejected } from '../../../src/diagnosis/events.ts';
 import { producerPerMessage } from '../../../src/diagnosis/rules/producerPerMessage.ts';
 import { rejectedRequests } from '../../../src/diagnosis/rules/rejectedRequests.ts';
-import { unknownTopic } from '../../../src/diagnosis/rules/unknownTopic.ts';
 import { unsupportedRequest } from '../../../src/diagnosis/rules/unsupportedRequest.ts';
-import { FakeCluster, fakeClient, fakeGroup, fakeMember } from './fakeCluster.ts';
-
-const batch = {
-  type: 'batchSent',
-  topic: 'orders',
-  partition: 0,
-  messageCount: 1,
-  sizeBytes: 80,
-  acks: -1,
-  producerId: -1,
-} as const;
-const shop = fakeClient('shop', 'kafkajs');
-
-function reject<Evidence>(cluster: FakeCluster<Evidence>, times: number, fields: Partial<Rejected>): void {
-  for (let count = 0; count < times; count++) {
-    cluster.observe({
-      type: 'rejected',
-      client: shop,
-      api: 'Metadata',
-      error: 'UNKNOWN_TOPIC_OR_PARTITION',
-      ...fields,
-    });
-    cluster.run(2);
-  }
-}
-
-describe('unknown-topic', () => {
-  /** Creates both topics automatically, one for a producer and then one for a consumer. */
-  function connect(written: string, read: string) {
-    const cluster = new FakeCluster(unknownTopic);
-    for (const topic of new Set([written, read])) {
-      cluster.createTopic(topic);
-      cluster.observe({ type: 'topicAutoCreated', topic, clientId: 'shop' });
-    }
-    cluster.observe({ ...batch, topic: written, client: shop });
-    cluster.groups = [fakeGroup('billing', [fakeMember('rdkafka', { topic: read, partition: 0 })])];
-    return cluster;
-  }
-
-  it('reports a client that created a misspelt topic and exited, until it uses the correct one', () => {
-    const cluster = new FakeCluster(unknownTopic);
-    const client = fakeClient('notify');
-    for (const topic of ['refunds', 'refnuds']) cluster.createTopic(topic);
-    cluster.observe({ type: 'topicAutoCreated', topic: 'refnuds', clientId: 'notify' });
-    assert.deepEqual(cluster.run(15), []);
-    cluster.observe({ type: 'disconnected', client });
-    assert.match(
-      cluster.run()[0]?.message ?? '',
-      /refnuds .* notify .* disconnected .* Topic refunds has a similar name/,
-    );
-    cluster.observe({ type: 'fetched', client, topic: 'refunds', partition: 0, offset: 0 });
-    assert.deepEqual(cluster.run(), []);
-  });
-
-  function failFirstRequest(fields: Partial<Rejected> = {}) {
-    const cluster = new FakeCluster(unknownTopic);
-    cluster.observe({ type: 'topicAutoCreated', topic: 'orders', clientId: 'shop' });
-    reject(cluster, 1, { topic: 'orders', allowsTopicCreation: true, ...fields });
-    cluster.createTopic('orders');
-    return cluster;
-  }
-
-  it('reports a KafkaJS client that created a topic, until it requests the topic again', () => {
-    const cluster = failFirstRequest();
-    const request = { type: 'requestSent', api: 'Metadata', topics: ['orders'] } as const;
-    assert.deepEqual(cluster.run(5), []);
-    cluster.observe({ ...request, client: fakeClient('other') });
-    cluster.observe({ ...request, client: shop, topics: ['refunds'] });
-    assert.match(cluster.run(120)[0]?.fix ?? '', /eddy\.zookeeper\.topic\.creation/);
-    cluster.observe({ ...request, client: shop });
-    assert.deepEqual(cluster.run(), []);
-  });
-
-  it('ignores a failed first request that is old, or that the library retries', () => {
-    assert.deepEqual(failFirstRequest().run(300), []);
-    assert.deepEqual(failFirstRequest({ client: fakeClient('shop', 'java') }).run(15), []);
-    assert.deepEqual(failFirstRequest({ error: 'LEADER_NOT_AVAILABLE' }).run(15), []);
-  });
-
-  for (const name of ['ordres', 'order', 'Orders']) {
-    it(`reports ${name} and orders once, until the consumer is fixed`, () => {
-      const cluster = connect('orders', name);
-      assert.deepEqual(cluster.run(5), []);
-      const [problem, ...others] = cluster.run(10);
-      assert.deepEqual([problem?.subject.topic, problem?.subject.groupId, others], [name, 'billing', []]);
-      assert.match(
-        `${problem?.message} ${problem?.fix}`,
-        /no producer\. Topic orders has a similar.*subscribe\(\)/,
-      );
-      cluster.groups = [fakeGroup('billing', [fakeMember('rdkafka', { topic: 'orders', partition: 0 })])];
-      assert.deepEqual(cluster.run(1), []);
-    });
-  }
-
-  for (const [written, read] of [
-    ['orders', 'orders'],
-    ['orders.v1', 'orders.v2'],
-    ['orders', 'orders-retry-0'],
-    ['order-created', 'order-updated'],
-  ] as const) {
-    it(`accepts a producer of ${written} and a consumer of ${read}`, () => {
-      assert.deepEqual(connect(written, read).run(30), []);
-    });
-  }
-
-  it('reports a producer that keeps requesting a missing topic, until the topic exists', () => {
-    const cluster = new FakeCluster(unknownTopic);
-    reject(cluster, 6, { topic: 'orders', allowsTopicCreation: true });
-    assert.match(cluster.run()[0]?.message ?? '', /shop requested topic orders 6 times/);
-    cluster.createTopic('orders');
-    assert.deepEqual(cluster.run(), []);
-  });
-
-  it('reports a waiting consumer only if a similar topic exists', () => {
-    const cluster = new FakeCluster(unknownTopic);
-    cluster.groups = [fakeGroup('billing', [fakeMember('shop', { topic: 'payments', partition: 0 })])];
-    reject(cluster, 10, { topic: 'payments', allowsTopicCreation: true });
-    reject(cluster, 10, { topic: 'ordres', allowsTopicCreation: false });
-    assert.deepEqual(cluster.run(), []);
-    cluster.createTopic('orders');
-    assert.deepEqual(
-      cluster.run(10).map(({ key }) => key),
-      ['ordres'],
-    );
-    assert.deepEqual(cluster.run(60), []);
-  });
-
-  it('ignores a topic that was deleted', () => {
-    const cluster = new FakeCluster(unknownTopic);
-    cluster.observe({ ...batch, client: shop });
-    reject(cluster, 10, { topic: 'orders', allowsTopicCreation: true });
-    assert.deepEqual(cluster.run(), []);
-  });
-
-  it('tracks a bounded number of names', () => {
-    const cluster = new FakeCluster(unknownTopic);
-    for (let index = 0; index < 150; index++) {
-      for (let retry = 0; retry < 5; retry++) {
-        const topic = `topic-${index}`;
-        cluster.now += retry === 4 ? 6_000 : 0;
-        cluster.observe({
-          type: 'rejected',
-          client: shop,
-          api: 'Metadata',
-          error: 'UNKNOWN_TOPIC_OR_PARTITION',
-          topic,
-          allowsTopicCreation: true,
-        });
-      }
-      cluster.now -= 6_000;
-    }
-    assert.equal(cluster.run(10).length, 100);
-  });
-});
+import { FakeCluster, fakeClient } from './fakeCluster.ts';
+import { batch, reject, shop } from './producerSteps.ts';
 
 describe('unsupported-request', () => {
   const api = { name: 'OffsetCommit', minVersion: 2, maxVersion: 10 };
@@ -184,6 +30,24 @@ describe('unsupported-request', () => {
       assert.deepEqual(cluster.run(1), []);
     });
   }
+
+  it('ends when the client sends a supported version', () => {
+    const cluster = new FakeCluster(unsupportedRequest);
+    cluster.observe({ type: 'requestUnsupported', client: shop, apiKey: 8, version: 0, api });
+    assert.deepEqual(cluster.run()[0]?.evidence, { apiKey: 8, version: 0, api });
+    cluster.observe({ type: 'requestSent', client: shop, api: api.name, topics: [] });
+    assert.deepEqual(cluster.run(), []);
+  });
+
+  it('reports each unknown API, unless its key is negative', () => {
+    const cluster = new FakeCluster(unsupportedRequest);
+    for (const apiKey of [-1, 0, 200])
+      cluster.observe({ type: 'requestUnsupported', client: shop, apiKey, version: 1, api: undefined });
+    assert.deepEqual(
+      cluster.run().map(({ evidence }) => evidence.apiKey),
+      [0, 200],
+    );
+  });
 });
 
 describe('rejected-requests', () => {
@@ -234,6 +98,51 @@ describe('rejected-requests', () => {
     reject(cluster, 5, { ...tooLarge, client });
     assert.deepEqual(cluster.run(), []);
   });
+
+  it('reports a single message of Java that is too large, and the other errors of any batch', () => {
+    for (const [messageCount, error] of [
+      [1, 'MESSAGE_TOO_LARGE'],
+      [20, 'INVALID_RECORD'],
+    ] as const) {
+      const cluster = new FakeCluster(rejectedRequests);
+      const client = fakeClient('producer-1');
+      cluster.observe({ ...batch, client, messageCount });
+      reject(cluster, 3, { ...tooLarge, client, error });
+      assert.equal(cluster.run().length, 1);
+    }
+  });
+
+  it('counts a response once, and needs 20 responses in a short burst', () => {
+    const cluster = new FakeCluster(rejectedRequests);
+    for (let response = 0; response < 20; response++) {
+      assert.deepEqual(cluster.run(), []);
+      cluster.now += 10;
+      for (let partition = 0; partition < 3; partition++)
+        cluster.observe({ type: 'rejected', client: shop, ...tooLarge });
+    }
+    assert.equal(cluster.run()[0]?.evidence.count, 20);
+  });
+
+  it('counts again after 30 s without an error', () => {
+    const cluster = new FakeCluster(rejectedRequests);
+    reject(cluster, 3, tooLarge);
+    cluster.run(28);
+    reject(cluster, 2, tooLarge);
+    assert.deepEqual(cluster.run(), []);
+  });
+
+  it('reports each denied resource once, with the role of the code that uses it', () => {
+    const cluster = new FakeCluster(rejectedRequests);
+    reject(cluster, 3, { api: 'Produce', error: 'TOPIC_AUTHORIZATION_FAILED', topic: 'orders' });
+    reject(cluster, 3, { api: 'Fetch', error: 'TOPIC_AUTHORIZATION_FAILED', topic: 'refunds' });
+    reject(cluster, 2, { api: 'OffsetCommit', error: 'GROUP_AUTHORIZATION_FAILED', topic: 'refunds' });
+    reject(cluster, 2, { api: 'JoinGroup', error: 'GROUP_AUTHORIZATION_FAILED' });
+    reject(cluster, 3, { api: 'FindCoordinator', error: 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED' });
+    assert.deepEqual(
+      cluster.run().map(({ subject, evidence }) => `${subject.role} ${evidence.api} ${evidence.count}`),
+      ['producer Produce 3', 'consumer Fetch 3', 'consumer JoinGroup 4', 'producer FindCoordinator 3'],
+    );
+  });
 });
 
 describe('producer-per-message', () => {
@@ -278,6 +187,9 @@ describe('producer-per-message', () => {
 
   for (const [title, cluster] of [
     ['a shell loop', () => publish(20, 1_000)],
+    ['one producer every 3 s', () => publish(60, 3_000)],
+    ['the start of many producers', () => publish(200, 10, { isOpen: true })],
+    ['a producer with ID 0 that reconnects', () => publish(60, 500, { producerId: 0 })],
     ['a short burst', () => publish(100, 30)],
     ['a test suite with consumers', () => publish(60, 500, { hasConsumer: true })],
     ['producers that publish several messages', () => publish(60, 500, { messageCount: 5 })],
@@ -286,4 +198,32 @@ describe('producer-per-message', () => {
   ] as const) {
     it(`accepts ${title}`, () => assert.deepEqual(cluster().run(), []));
   }
+
+  it('is not hidden by a few consumers, earlier consumers, or consumers of other topics', () => {
+    const cluster = publish(30, 500);
+    const { now } = cluster;
+    let connectionId = 100;
+    for (const [topic, count, agoMs] of [
+      ['orders', 20, 20_000],
+      ['orders', 7, 0],
+      ['refunds', 20, 0],
+    ] as const) {
+      cluster.now = now - agoMs;
+      for (let index = 0; index < count; index++) {
+        const client = fakeClient('reader', 'java', connectionId++);
+        cluster.observe({ type: 'fetched', client, topic, partition: 0, offset: 0 });
+        cluster.observe({ type: 'disconnected', client });
+      }
+    }
+    assert.equal(cluster.run().length, 1);
+  });
+
+  it('accepts an application if more than a tenth of its producers publish again', () => {
+    const cluster = publish(300, 100, { isOpen: true });
+    for (let index = 0; index <= 30; index++) {
+      assert.equal(cluster.run().length, 1);
+      cluster.observe({ ...batch, client: fakeClient(`producer-${index}`, 'java', index) });
+    }
+    assert.deepEqual(cluster.run(), []);
+  });
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ruleIds } from '../../../src/diagnosis/ruleIds.ts';
-import { explainedRules } from '../../../src/diagnosis/ruleTable.ts';
+import { explainedRules, rules } from '../../../src/diagnosis/ruleTable.ts';
 
 const read = (path: string): string => readFileSync(join(import.meta.dirname, '../../..', path), 'utf8');
 const ids = explainedRules.map(({ id }) => id).sort();
@@ -16,5 +16,12 @@ describe('the table of diagnosis rules', () => {
 
   it('matches the IDs that disabledRules accepts', () => {
     assert.deepEqual(ruleIds.toSorted(), ids);
+  });
+
+  it('has five rules that also run on a remote cluster', () => {
+    assert.deepEqual(
+      rules.filter(({ needsActivity }) => !needsActivity).map(({ id }) => id),
+      ['mixed-subscriptions', 'stuck-consumer', 'mixed-partitioners', 'mixed-formats', 'open-transaction'],
+    );
   });
 });

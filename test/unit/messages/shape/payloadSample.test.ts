@@ -76,6 +76,15 @@ describe('the value of a sample', () => {
     assert.deepEqual(created.value, { status: 'NEW' });
     assert.match(created.notes.map(toText).join(), /field total .* Money is declared outside/);
   });
+
+  it('names each incomplete field once, with its most specific reason', () => {
+    const value = object('A', { total: { 'x-unknown': true }, details: {} }, ['total']);
+    const gaps = [{ field: 'total', typeName: 'Money', reason: 'external' as const }];
+    assert.deepEqual(sample([listener('A.java', value, { gaps })]).notes.map(toText), [
+      'The field total is incomplete, because Money is declared outside the workspace.',
+      'The field details is a placeholder, because its content was not found in the code.',
+    ]);
+  });
 });
 
 describe('the key and the headers of a sample', () => {

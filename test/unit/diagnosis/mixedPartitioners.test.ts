@@ -3,55 +3,12 @@ import { compatibilityPartitioner, defaultPartitioner } from '@platformatic/kafk
 import kafkajs from 'kafkajs';
 import type { SampledMessage } from '../../../src/diagnosis/clusterState.ts';
 import { type HashName, hashKey } from '../../../src/diagnosis/keyHashes.ts';
-import { MessageSampler } from '../../../src/diagnosis/messageSampler.ts';
-import { mixedFormats } from '../../../src/diagnosis/rules/mixedFormats.ts';
 import { mixedPartitioners } from '../../../src/diagnosis/rules/mixedPartitioners.ts';
 import { FakeCluster, fakeGroup, fakeMember } from './fakeCluster.ts';
 
 const java = { clientId: 'shop', family: 'java' } as const;
 const python = { clientId: 'import', family: 'librdkafka' } as const;
 const orders = { topic: 'orders', partition: 0 };
-
-describe('the message sampler', () => {
-  it('limits its reads, reaches every partition, and returns each message once', () => {
-    const cluster = new FakeCluster(mixedFormats);
-    const sampler = new MessageSampler();
-    cluster.createTopic('orders', 20);
-    for (let partition = 0; partition < 20; partition++)
-      cluster.append({ ...orders, partition }, ...Array.from({ length: 300 }, () => ({})));
-    assert.deepEqual(
-      [1, 2, 3, 4, 5].map(() => sampler.read(cluster, cluster.topics).length),
-      [500, 500, 500, 500, 0],
-    );
-  });
-
-  it('repeats the same read until a remote cluster has the result', () => {
-    const cluster = new FakeCluster(mixedFormats);
-    const sampler = new MessageSampler();
-    const offsets: number[] = [];
-    cluster.createTopic('orders');
-    const readMessages = (_: unknown, offset: number) => void offsets.push(offset);
-    for (const end of [500, 900]) {
-      const getRange = () => ({ start: 0, end, lastStable: end });
-      sampler.read({ ...cluster, getRange, readMessages }, cluster.topics);
-    }
-    assert.deepEqual(offsets, [400, 400]);
-  });
-
-  it('repeats pending reads first, but not forever', () => {
-    const cluster = new FakeCluster(mixedFormats);
-    const sampler = new MessageSampler();
-    const partitions: number[] = [];
-    cluster.createTopic('orders', 32);
-    const getRange = () => ({ start: 0, end: 1, lastStable: 1 });
-    const readMessages = ({ partition }: typeof orders) => void partitions.push(partition);
-    for (let turn = 0; turn < 4; turn++) sampler.read({ ...cluster, getRange, readMessages }, cluster.topics);
-    assert.deepEqual(
-      partitions.filter((_, index) => index % 16 === 0),
-      [0, 0, 0, 16],
-    );
-  });
-});
 
 describe('mixed-partitioners', () => {
   type Partitioner = (key: Buffer, index: number) => number;
@@ -181,6 +138,24 @@ describe('mixed-partitioners', () => {
       }
     });
 
+    it('does not report a join whose input is mixed itself, has another partition count, or has no keys', () => {
+      const { cluster } = mix();
+      const inputs = { clicks: 3, views: 6, likes: 3, shares: 3 };
+      for (const [name, count] of Object.entries({ ...inputs, [joinStore]: 3 }))
+        cluster.createTopic(name, count);
+      for (let index = 0; index < 40; index++) {
+        const key = Buffer.from(`customer-${index}`);
+        cluster.append({ topic: 'clicks', partition: hashKey(key).CRC32 % 3 }, { key });
+        cluster.append({ topic: 'views', partition: hashKey(key).murmur2 % 3 }, { key });
+      }
+      const assignment = ['orders', ...Object.keys(inputs)].map((topic) => ({ topic, partition: 0 }));
+      cluster.groups = [fakeGroup('stats', [fakeMember('stats-StreamThread-1-consumer', ...assignment)])];
+      assert.deepEqual(
+        cluster.run().map(({ key }) => key),
+        ['orders'],
+      );
+    });
+
     it('reports two producers that have the same client ID', () => {
       assert.equal(run('CRC32', [joinStore], undefined, python).length, 1);
     });
@@ -199,105 +174,56 @@ describe('mixed-partitioners', () => {
     assert.deepEqual(publish(byHash('CRC32', 3), python, 0), []);
     assert.equal(publish(byHash('CRC32', 3), python, 1_960).length, 1);
   });
-});
 
-describe('mixed-formats', () => {
-  const hex = (digits: string) => Buffer.from(digits, 'hex');
-  const longKey = { key: hex('000000000000000d') };
-  const textKey = { key: Buffer.from('13') };
-  const framed = { value: hex('00000000071a0461') };
-  const typed = { headers: [{ key: '__TypeId__', value: Buffer.from('Order') }] };
-
-  function publish(steps: readonly Partial<SampledMessage>[], topic = 'orders') {
-    const cluster = new FakeCluster(mixedFormats);
-    cluster.createTopic(topic);
-    for (const message of steps) {
-      cluster.append({ topic, partition: 0 }, message, message, message);
-      cluster.run(1);
-    }
-    return cluster;
+  function mix(partitionCount = 3) {
+    const scenario = setUp(partitionCount);
+    scenario.publish(byHash('murmur2', partitionCount), java);
+    scenario.publish(byHash('CRC32', partitionCount), python);
+    return scenario;
   }
-  const fromTwo = (first: object, second: object) => [
-    { ...first, publisher: java },
-    { ...second, publisher: python },
-  ];
 
-  it('reports 8-byte and text keys, until the client changes its serializer', () => {
-    const cluster = publish(fromTwo(longKey, textKey));
-    assert.equal(
-      cluster.run()[0]?.message,
-      'Topic orders has 8-byte keys from client shop, and also text keys. See partition 0, offset 3, from client import.',
-    );
-    cluster.append(orders, { ...longKey, publisher: python });
-    assert.deepEqual(cluster.run(), []);
+  it('ends when the topic is deleted or gets more partitions', () => {
+    for (const topics of [[], [{ name: 'orders', id: 'orders-id', partitionCount: 4 }]]) {
+      const { cluster } = mix(2);
+      assert.equal(cluster.run().length, 1);
+      cluster.topics = topics;
+      assert.deepEqual(cluster.run(), []);
+    }
   });
 
-  it('reports one problem if key and value differ, and forgets old messages', () => {
-    const cluster = publish(fromTwo({ ...longKey, ...framed }, textKey));
+  it('ends when the first client changes its hash, but not for new keys of another client', () => {
+    const { publish } = mix();
+    assert.equal(publish(byHash('CRC32', 3), { ...java, clientId: 'other' }, 40).length, 1);
+    assert.equal(publish(byHash('CRC32', 3), { ...java, family: 'go' }, 80).length, 1);
+    assert.deepEqual(publish(byHash('CRC32', 3), java, 120), []);
+  });
+
+  it('skips missing, empty and long keys', () => {
+    const { cluster } = mix();
+    for (const partition of [0, 1, 2])
+      cluster.append({ ...orders, partition }, {}, { key: Buffer.of() }, { key: Buffer.alloc(257) });
+    assert.equal(cluster.run().length, 1);
+  });
+
+  it('does not read a topic with one partition', () => {
+    const { cluster, publish } = setUp(1);
+    cluster.readMessages = () => assert.fail('The rule must not read.');
     assert.deepEqual(
-      cluster.run().map(({ message }) => /values with a schema ID.*JSON values/.test(message)),
-      [true],
+      publish(() => 0),
+      [],
     );
-    assert.deepEqual(cluster.run(300), []);
   });
 
-  it('reports formats without publishers only if they alternate', () => {
-    assert.deepEqual(publish([framed, {}]).run(), []);
-    assert.equal(publish([framed, {}, framed]).run().length, 1);
-  });
-
-  it('separates the topics of a cluster that has no topic IDs', () => {
-    const cluster = new FakeCluster(mixedFormats);
-    cluster.topics = ['orders', 'logs'].map((name) => ({ name, id: '', partitionCount: 1 }));
-    for (let second = 0; second < 5; second++) {
-      cluster.append(orders, framed);
-      cluster.append({ topic: 'logs', partition: 0 }, {});
-      assert.deepEqual(cluster.run(1), []);
+  it('needs more keys than chance explains, and counts those that are in two partitions', () => {
+    const { cluster, publish } = setUp(3);
+    publish(byHash('murmur2', 3), java);
+    const keys = Array.from({ length: 40 }, (_, index) => Buffer.from(`customer-${index}`));
+    const moved = keys.filter((key) => hashKey(key).CRC32 % 3 !== hashKey(key).murmur2 % 3);
+    for (const key of moved.slice(0, 7)) {
+      assert.deepEqual(cluster.run(), []);
+      cluster.append({ ...orders, partition: hashKey(key).CRC32 % 3 }, { key, publisher: python });
     }
+    assert.equal(cluster.run()[0]?.evidence.keyCount, 7);
+    assert.equal(publish(byHash('CRC32', 3), python, 40)[0]?.evidence.keyCount, 7);
   });
-
-  it('reports a missing type header unless consumers do not need it', () => {
-    const cluster = publish(fromTwo(typed, {}));
-    assert.equal(cluster.run(10)[0]?.label, 'missing type header');
-    cluster.groups = [fakeGroup('python', [fakeMember('rdkafka', orders)])];
-    assert.deepEqual(cluster.run(), []);
-    cluster.groups = [
-      fakeGroup('spring', [fakeMember('consumer-spring-1', orders)], [{ ...orders, offset: 6 }]),
-    ];
-    assert.deepEqual(cluster.run(), []);
-  });
-
-  it('reports a schema ID only while the registry lacks it', () => {
-    const cluster = publish([{ ...framed, publisher: java }]);
-    assert.deepEqual(cluster.run(), []);
-    assert.match(Object.assign(cluster, { hasSchema: () => false }).run()[0]?.message ?? '', /schema ID 7/);
-    assert.deepEqual(Object.assign(cluster, { hasSchema: () => true }).run(), []);
-  });
-
-  for (const topic of ['orders.DLT', 'orders-retry-0', 'app-store-changelog', '_schemas']) {
-    it(`ignores the topic ${topic}`, () => assert.deepEqual(publish(fromTwo(framed, {}), topic).run(), []));
-  }
-
-  for (const [title, steps] of [
-    ['tombstones', fromTwo({ ...framed, ...typed }, { value: null })],
-    ['messages without a key', fromTwo(longKey, {})],
-    ['JSON and text', fromTwo({}, { value: Buffer.from('ping') })],
-    [
-      'schema keys that have 8 bytes',
-      fromTwo({ key: hex('0000000001046162') }, { key: hex('00000000010261') }),
-    ],
-    [
-      'one client that mixes formats',
-      [framed, {}, framed].map((message) => ({ ...message, publisher: java })),
-    ],
-    [
-      'messages from Eddy',
-      [
-        { ...longKey, publisher: java },
-        { ...textKey, publisher: { clientId: 'eddy', family: 'eddy' } },
-      ],
-    ],
-  ] as const) {
-    it(`accepts ${title}`, () => assert.deepEqual(publish(steps).run(20), []));
-  }
 });
