@@ -3,11 +3,11 @@
  * installation.
  */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { copyFileSync, readFileSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
+import { createCertificate } from '../../src/connection/certificate.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import { eventually } from '../conformance/support.ts';
 import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
@@ -176,12 +176,8 @@ describe('startCluster', () => {
   });
 
   it('serves TLS with the given certificate', async () => {
-    const [keyFile, certFile] = [join(directory(), 'broker.key'), join(directory(), 'broker.pem')];
-    const files = ['-keyout', keyFile, '-out', certFile, '-subj', '/CN=localhost'];
-    const names = ['-addext', 'subjectAltName=IP:127.0.0.1'];
-    const opensslArgs = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '1', ...files, ...names];
-    execFileSync('openssl', opensslArgs, { stdio: 'ignore' });
-    const [key, cert] = [readFileSync(keyFile, 'utf8'), readFileSync(certFile, 'utf8')];
+    const validity = { from: Date.now() - 60_000, to: Date.now() + 3_600_000 };
+    const { key, cert } = createCertificate({ name: 'localhost', hosts: ['127.0.0.1'], ...validity });
     await using cluster = await open({ brokers: 1, tls: { key, cert } });
     const admin = new Kafka({
       brokers: cluster.brokers,
