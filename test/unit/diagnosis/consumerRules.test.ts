@@ -53,6 +53,13 @@ describe('commit-off-by-one', () => {
     scenario.run(20);
     assert.match(findOnly(scenario, 'commit-off-by-one').message, /26, instead of 27/);
   });
+
+  it('ignores a consumer that has skipped the last message, or has left its group but still fetches', () => {
+    assert.deepEqual(new ConsumerScenario('java').publish(3).start().fetch(3).commit(2).run(20), []);
+    const scenario = caughtUp('java').publish(3).fetch(24, 27).commit(26);
+    assert.equal(scenario.run(20).length, 1);
+    assert.deepEqual(scenario.remove().run(1), []);
+  });
 });
 
 describe('poll-timeout', () => {
@@ -107,6 +114,17 @@ describe('poll-timeout', () => {
     assert.equal(countFindings(29, 0, 1), 1);
     cluster.groups = [];
     assert.deepEqual(cluster.run(), []);
+  });
+
+  it('reports a group whose commits have all failed, until its messages have expired', () => {
+    const scenario = new ConsumerScenario('java').publish(5).start();
+    repeat(2, () => {
+      scenario.fetch(0).run(6, 'blocked');
+      scenario.remove('left', javaPollTimeout).join().run(1);
+    });
+    assert.equal(findOnly(scenario, 'poll-timeout').subject.topic, 'orders');
+    scenario.cluster.ranges.set('orders-0', { start: 5, end: 5, lastStable: 5 });
+    assert.deepEqual(scenario.run(1), []);
   });
 });
 

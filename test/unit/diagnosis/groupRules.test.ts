@@ -130,8 +130,25 @@ describe('skipped-messages', () => {
       { readMessages: () => [] },
       { readMessages: () => undefined },
       { getRange: () => undefined },
-    ])
-      assert.deepEqual(Object.assign(startGroup('billing', 3), change).run(10), []);
+    ]) {
+      const cluster = startGroup('billing', 3);
+      Object.assign(cluster, change);
+      assert.deepEqual(cluster.run(10), []);
+    }
+  });
+
+  it('lasts after a commit of the start offset, and while the client reads another topic', () => {
+    const cluster = startGroup('billing', 3);
+    const offsets = [
+      { ...payments, offset: 0 },
+      { ...orders, offset: 3 },
+    ];
+    cluster.groups = [fakeGroup('billing', [fakeMember('kafkajs', payments, orders)], offsets)];
+    cluster.observe({ type: 'fetched', client: fakeClient('kafkajs'), ...payments, offset: 0 });
+    assert.deepEqual(
+      cluster.run(10).map(({ subject }) => `${subject.clientId} ${subject.topic}`),
+      ['kafkajs orders'],
+    );
   });
 });
 
@@ -206,6 +223,13 @@ describe('mixed-subscriptions', () => {
       fakeGroup('shop', [{ ...idle, subscription: topics }, ...topics.map((topic) => subscribe(topic))]),
     ];
     assert.match(cluster.run(20)[0]?.message ?? '', /: a, b, c, d, e \(billing\); .* d \(d\)\. .* e-0, …\.$/);
+  });
+
+  it('ignores an unread partition without a leader', () => {
+    const cluster = createCluster(mixedSubscriptions);
+    cluster.groups = [mixed];
+    cluster.getRange = () => undefined;
+    assert.deepEqual(cluster.run(20), []);
   });
 });
 

@@ -168,6 +168,12 @@ describe('LagRecorder', () => {
     for (const second of [1, 2, 2]) recorder.record(measure(second, [second]));
     assert.deepEqual(readTotals(recorder, 2), [1, 2]);
   });
+
+  it('records nothing for committed offsets that have no measured lag', () => {
+    const recorder = new LagRecorder();
+    recorder.record({ ...measure(1, [5]), progress: [] });
+    assert.deepEqual(readTotals(recorder, 1), []);
+  });
 });
 
 describe('LagSeries', () => {

@@ -122,6 +122,29 @@ describe('Diagnoser.stalls', () => {
     pending.restore();
     assert.equal(run(1).stalls[0]?.evidence?.outlier?.offset, 3);
   });
+
+  it('has no finding for the last message if the group committed before the cluster started', () => {
+    const { cluster, run, deliver } = setUp();
+    cluster.append(orders(), typed);
+    deliver(0);
+    cluster.observe({ type: 'fetched', client, ...orders(), offset: 4 });
+    const { stalls, findings } = run(20);
+    assert.deepEqual([stalls.length, findings], [1, []]);
+  });
+
+  it('omits a partition that has lost its leader, or whose first message is unknown', () => {
+    for (const change of [
+      { getRange: () => undefined },
+      { countMessages: () => ({ count: 1, isApproximate: true }) },
+    ]) {
+      const { cluster, run } = setUp();
+      cluster.append(orders(), {});
+      assert.equal(run(15).stalls.length, 1);
+      cluster.append(orders(), {});
+      Object.assign(cluster, change);
+      assert.deepEqual(run(1).stalls, []);
+    }
+  });
 });
 
 describe('a group with several stalled partitions', () => {

@@ -221,4 +221,25 @@ describe('the limits of stuck-consumer', () => {
     repeat(5, () => scenario.fetch(25).run(4));
     assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 25);
   });
+
+  it('reports retries of the first message of a group that has never committed', () => {
+    const scenario = new ConsumerScenario('kafkajs').publish(1).start();
+    repeat(5, () => scenario.fetch(0).run(4));
+    assert.match(findOnly(scenario, 'stuck-consumer').message, /offset 0.*received the message 5 times/);
+  });
+
+  it('ignores a killed consumer that received nothing, even if another group receives the message', () => {
+    const scenario = new ConsumerScenario('java').publish(5).start().fetch(5).commit(5);
+    scenario.run(2);
+    scenario.kill().poison().run(20, 'silent');
+    scenario.switchToOtherGroup().fetch(5).kill().run(20, 'silent');
+    assert.deepEqual([...scenario.reported], []);
+  });
+
+  it('remembers a message far beyond the commit while the crashed consumer starts again', () => {
+    const scenario = caughtUp('java').stop().publish(90).poison();
+    repeat(4, () => scenario.start().fetch(24, 114).stop().run(5));
+    scenario.start().fetch(24).run(1);
+    assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 114);
+  });
 });
