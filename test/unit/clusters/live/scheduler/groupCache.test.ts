@@ -68,6 +68,16 @@ describe('GroupCache', () => {
     assert.deepEqual([await runRound(), await runRound(), await runRound()], [['g99'], ['g99'], []]);
   });
 
+  it('reads a new group with members, also if the budget has no reserve', async () => {
+    fake.states.set('g500', 'Stable');
+    await cache.list(now);
+    const states = await cache.read(mergeDemands([]), { kind: 'offsets', now, hasReserve: false });
+    assert.deepEqual(
+      states.map(({ groupId }) => groupId),
+      ['g500'],
+    );
+  });
+
   it('stops following a group after its last member has left', async () => {
     await startConsumer();
     fake.states.set('g99', 'Empty');
