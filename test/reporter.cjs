@@ -3,6 +3,7 @@
  * EDDY_TEST_REPORT. It rewrites the file after each top-level suite, so that the runner can show progress.
  */
 const { writeFileSync } = require('node:fs');
+const { flushCompileCache } = require('node:module');
 const { relative } = require('node:path');
 const Mocha = require('mocha');
 
@@ -11,6 +12,8 @@ module.exports = class CountingReporter extends Mocha.reporters.Dot {
     super(runner, options);
     const report = process.env.EDDY_TEST_REPORT;
     if (report === undefined) return;
+    // The test files are loaded now. Node would share their compiled code with other jobs only at the exit.
+    flushCompileCache();
     const fileDurationsMs = {};
     let startMs = 0;
     const write = (isComplete) => {

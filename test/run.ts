@@ -8,7 +8,15 @@ import { join } from 'node:path';
 import { type Job, type Suite, selectJobs, suiteNames } from './runner/suites.ts';
 import { TestRun } from './runner/testRun.ts';
 
-const suitesWithBundles: readonly Suite[] = ['browser', 'clients', 'package', 'protocol', 'releases', 'soak'];
+const suitesWithBundles: readonly Suite[] = [
+  'browser',
+  'clients',
+  'full',
+  'package',
+  'protocol',
+  'releases',
+  'soak',
+];
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : ['quick'];
 const unknown = names.filter((name) => !suiteNames.includes(name));

@@ -11,7 +11,7 @@ import type { ClusterFile } from '../../src/project/clusterFile.ts';
 import { announceEditorCluster } from '../../src/project/editorCluster.ts';
 import { mergeServerOptions } from '../../src/project/mergeServerOptions.ts';
 import { startCluster as startServer } from '../../src/server/startCluster.ts';
-import { waitForResult } from '../conformance/eddy/terminal.ts';
+import { waitForResult } from '../conformance/eddy/waitForResult.ts';
 import { FakeBroker } from '../unit/client/fakeBroker.ts';
 import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
 import { cliPath } from './mcpClient.ts';

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { waitForResult } from '../conformance/eddy/terminal.ts';
+import { waitForResult } from '../conformance/eddy/waitForResult.ts';
 import { cliPath } from './mcpClient.ts';
 
 describe('a command without connection options', () => {

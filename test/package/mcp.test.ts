@@ -14,6 +14,7 @@ import { serversVariable } from '../../src/project/clusterVariables.ts';
 import { announceEditorCluster } from '../../src/project/editorCluster.ts';
 import { mergeServerOptions } from '../../src/project/mergeServerOptions.ts';
 import { startCluster as startServer } from '../../src/server/startCluster.ts';
+import { selectCases } from '../shortRun.ts';
 import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
 
 const require = createRequire(import.meta.url);
@@ -126,7 +127,8 @@ describe('eddy mcp', () => {
   after(() => rm(parent, { recursive: true }));
 
   it('starts a cluster, publishes, waits for a reply and diagnoses a consumer in each protocol version', async () => {
-    await Promise.all(['2026-07-28', '2025-11-25', '2025-06-18', '2025-03-26'].map(runWorkflow));
+    const versions = selectCases(['2026-07-28', '2025-11-25', '2025-06-18', '2025-03-26']);
+    await Promise.all(versions.map(runWorkflow));
   });
 
   it('lists ten annotated tools in less than 13 KB, and explains invalid arguments', async () => {

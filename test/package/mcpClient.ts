@@ -7,6 +7,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 interface McpOptions {
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  /** If this is set, the client negotiates the version with its standard transport. */
   readonly protocolVersion?: string;
 }
 
@@ -14,6 +15,12 @@ export type McpSession = Awaited<ReturnType<typeof connectMcp>>;
 type Json = ReturnType<typeof JSON.parse>;
 
 export const cliPath = join(import.meta.dirname, '../../dist/cli.cjs');
+
+/**
+ * With its own transport class, the client starts a second server only to negotiate the protocol version.
+ * With a subclass, it negotiates on the session's connection.
+ */
+class SingleProcessTransport extends StdioClientTransport {}
 
 /** The server's state is in the workspace, so that it never joins the cluster of a real editor. */
 export async function connectMcp(folder: string, options: McpOptions = {}) {
@@ -24,12 +31,14 @@ export async function connectMcp(folder: string, options: McpOptions = {}) {
       ? { supportedProtocolVersions: [protocolVersion] }
       : { versionNegotiation: { mode: { pin: protocolVersion } } },
   );
+  const { NODE_COMPILE_CACHE = '' } = process.env;
+  const Transport = options.protocolVersion === undefined ? SingleProcessTransport : StdioClientTransport;
   await client.connect(
-    new StdioClientTransport({
+    new Transport({
       command: process.execPath,
       args: [cliPath, 'mcp', ...args],
       cwd: folder,
-      env: { EDDY_STATE_DIR: join(folder, '.state'), ...env },
+      env: { EDDY_STATE_DIR: join(folder, '.state'), NODE_COMPILE_CACHE, ...env },
       stderr: 'ignore',
     }),
   );

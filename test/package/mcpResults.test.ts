@@ -1,13 +1,14 @@
 /** Tests what `eddy mcp` masks and notes in its results, and how it marks the text from a cluster. */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
+import { zeroUuid } from '../../src/protocol/bytes.ts';
+import { encodeRequestFrame } from '../../src/protocol/frames.ts';
 import { fetchApi } from '../../src/protocol/messages/fetch.ts';
-import { RawConnection } from '../conformance/raw/connection.ts';
-import { fetchBody } from '../unit/broker/testCluster.ts';
 import { connectMcp, type McpSession } from './mcpClient.ts';
 
 const topic = 'postgres.public.orders';
@@ -74,7 +75,21 @@ describe('the results of the MCP server', () => {
     await mcp.call('publish', { topic: 'early', messages: [{ value: 'before', partition: 0 }] });
     const socket = connect(Number(bootstrapServers[0].split(':')[1]), '127.0.0.1');
     try {
-      await new RawConnection(socket).send(fetchApi, 12, fetchBody('early', 1))();
+      const partitions = [
+        {
+          partition: 0,
+          fetchOffset: 1,
+          partitionMaxBytes: 1_000,
+          currentLeaderEpoch: -1,
+          logStartOffset: -1,
+        },
+      ];
+      const topics = [{ topic: 'early', topicId: zeroUuid, partitions }];
+      const body = { maxWaitMs: 300, minBytes: 1, replicaState: {}, topics, forgottenTopicsData: [] };
+      socket.write(
+        Buffer.concat(encodeRequestFrame(fetchApi, 12, { correlationId: 1, clientId: 'test' }, body)),
+      );
+      await once(socket, 'data');
       const { groups } = await mcp.call('diagnose');
       assert.match(groups.join(), /no group\. Started at offset 1 of early-0, and has received nothing/);
     } finally {

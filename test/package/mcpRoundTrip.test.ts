@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import type { MessageToSend } from '../../src/messages/message.ts';
+import { scaleRuns } from '../shortRun.ts';
 import { anyMessage, toComparable } from '../unit/messages/randomMessages.ts';
 import { connectMcp, type McpSession } from './mcpClient.ts';
 
@@ -134,7 +135,7 @@ function testRoundTrip(): void {
         await mcp.call('publish', { topic: 'users', messages });
         assert.deepEqual((await readStored('users', sent.length)).map(toComparable), sent.map(toComparable));
       });
-      await fc.assert(property, { numRuns: 25, seed, endOnFailure: true });
+      await fc.assert(property, { numRuns: scaleRuns(25), seed, endOnFailure: true });
     });
   }
 

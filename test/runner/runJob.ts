@@ -58,6 +58,10 @@ async function runProcess(job: Job, reportFile: string): Promise<{ status: unkno
   // An editor's terminal can set these variables, and the tests must not use its cluster.
   for (const name of [serversVariable, registryVariable]) delete env[name];
   if (job.suite === 'soak') env.EDDY_SOAK = '1';
+  const runsAllCases = job.suite === 'full' || env.EDDY_SEED !== undefined;
+  env.EDDY_SHORT = runsAllCases ? '0' : '1';
+  // TypeScript's compiler is a Go program. It collects garbage less often, and then uses about 1.5 GB.
+  if (job.suite === 'types') env.GOGC ??= '400';
   const stdio: ['ignore', 'pipe', 'pipe'] = ['ignore', 'pipe', 'pipe'];
   const child = spawn(...shellCommand(...toCommand(job), { cwd: root, stdio, env }));
   let output = '';
@@ -69,10 +73,13 @@ async function runProcess(job: Job, reportFile: string): Promise<{ status: unkno
   return { status: code ?? signal, output };
 }
 
-function toCommand({ script, files, kind }: Job): [string, readonly string[]] {
+function toCommand({ script, files, kind, suite }: Job): [string, readonly string[]] {
   if (script !== undefined) return ['npm', ['run', '--silent', ...script.split(' ')]];
   const args = ['node_modules/mocha/bin/mocha.js', '--reporter', join(root, 'test/reporter.cjs'), ...files];
   // The tests of an end-to-end file depend on each other, so the file stops at its first failure.
   if (kind === 'workbench') args.push('--bail', '--timeout', String(workbenchTimeoutMs));
+  // V8 needs longer to optimise the WebAssembly of the grammars than the unit tests need to run it.
+  // The scenarios need the same flags to share the compile cache.
+  if (suite === 'unit' || suite === 'scenarios') args.unshift('--liftoff-only');
   return [process.execPath, args];
 }

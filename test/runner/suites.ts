@@ -1,5 +1,5 @@
 /** The suites of `test/run.ts`, and the processes that run each of them. */
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** One process: an npm script, which counts as one test, or mocha with some test files. */
@@ -29,7 +29,7 @@ const quickSuites = [
   'clients',
   'package',
 ] as const;
-const slowSuites = ['integration', 'histories', 'protocol', 'releases', 'e2e', 'browser'] as const;
+const slowSuites = ['full', 'integration', 'histories', 'protocol', 'releases', 'e2e', 'browser'] as const;
 
 /** The names that select several suites. */
 const suiteGroups: ReadonlyMap<string, readonly Suite[]> = new Map<string, readonly Suite[]>([
@@ -52,14 +52,15 @@ const root = join(import.meta.dirname, '..', '..');
 const slowestWorkbenchFiles = ['product', 'learn', 'windows', 'remote', 'schemas', 'activities'];
 
 /**
- * Returns the jobs of the named suites, the longest of each kind first. No file is in two of them. A soak job
- * runs all tests of its files and more, so it takes these files from the other jobs. Only `oldest` repeats
- * files, in the oldest workbench.
+ * Returns the jobs of the named suites, the longest of each kind first. No file is in two of them. A job of
+ * `soak` or `full` runs more cases of its files, so it takes these files from the other jobs. Only `oldest`
+ * repeats files, in the oldest workbench.
  */
 export function selectJobs(names: readonly string[]): readonly Job[] {
   const suites = new Set(names.flatMap((name) => suiteGroups.get(name) ?? name));
   const soakJobs = suites.has('soak') ? listSoakJobs() : [];
-  const jobs = removeRepeatedFiles([...soakJobs, ...removeRepeatedFiles(listJobs())]);
+  const fullJobs = suites.has('full') ? listFullJobs() : [];
+  const jobs = removeRepeatedFiles([...soakJobs, ...fullJobs, ...removeRepeatedFiles(listJobs())]);
   const oldestJobs = ['firstMinute', 'mcp'].map((name) => mochaJob('oldest', 'workbench', `e2e/${name}`));
   return [...jobs, ...oldestJobs].filter(({ suite }) => suites.has(suite));
 }
@@ -77,8 +78,9 @@ function listJobs(): readonly Job[] {
     mochaJob('unit', 'computing', 'unit/{lint,scan,naming,workspace}/**/*'),
     mochaJob('unit', 'waiting', 'unit/{client,clusters,host,server}/**/*'),
     mochaJob('unit', 'computing', 'unit/**/*'),
-    scriptJob('lint', 'check:lint'),
-    scriptJob('types', 'check:types'),
+    scriptJob('lint', 'check:changes'),
+    // Parallel checkers repeat each other's work, and the other jobs already use the cores.
+    scriptJob('types', 'check:types -- --singleThreaded'),
     scriptJob('dead-code', 'check:dead'),
     mochaJob('scenarios', 'computing', 'simulation/**/*'),
     mochaJob('tidy', 'computing', 'tidy'),
@@ -98,6 +100,21 @@ function listJobs(): readonly Job[] {
     ...findTests('browser/*').map(
       (file): Job => ({ suite: 'browser', kind: 'browser', title: file, files: [file] }),
     ),
+  ];
+}
+
+/** Returns the jobs for everything that `npm test` shortens. */
+function listFullJobs(): readonly Job[] {
+  const isShortened = (file: string): boolean =>
+    readFileSync(join(root, file), 'utf8').includes("/shortRun.ts';");
+  const jobs = [
+    mochaJob('full', 'computing', 'unit/{broker,protocol,schema}/**/*'),
+    mochaJob('full', 'computing', 'unit/**/*'),
+    mochaJob('full', 'waiting', 'package/**/*'),
+  ];
+  return [
+    ...jobs.map((job) => ({ ...job, files: job.files.filter(isShortened) })),
+    scriptJob('full', 'check:lint'),
   ];
 }
 

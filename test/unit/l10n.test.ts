@@ -60,8 +60,11 @@ describe('the Korean translation', () => {
 
   it('has no unused strings', () => {
     const allCode = code.join('\n').replaceAll("\\'", "'");
+    // A search of all code is slow, so it is only for the strings that are not passed directly.
+    const localized = new Set(findLocalizedStrings());
     const unused = Object.keys(korean).filter(
-      (text) => !allCode.includes(text.replaceAll('\n', '\\n').replaceAll('\\d', '\\\\d')),
+      (text) =>
+        !localized.has(text) && !allCode.includes(text.replaceAll('\n', '\\n').replaceAll('\\d', '\\\\d')),
     );
     assert.deepEqual(unused, []);
   });

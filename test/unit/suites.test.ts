@@ -1,4 +1,4 @@
-/** Checks that the test commands together run every test file exactly once. */
+/** Checks that the test commands together run every test file with all its cases exactly once. */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,8 +18,13 @@ describe('the test suites', () => {
     assert.deepEqual(listFiles('all').toSorted(), allFiles);
   });
 
-  it('run every file once in CI', () => {
-    assert.deepEqual([...listFiles('quick'), ...listFiles('slow', 'soak')].sort(), allFiles);
+  it('run every file once with all its cases in CI', () => {
+    const isComplete = (file: string): boolean =>
+      !/\/shortRun\.ts'/.test(readFileSync(join(root, file), 'utf8'));
+    assert.deepEqual(
+      [...listFiles('quick').filter(isComplete), ...listFiles('slow', 'soak')].sort(),
+      allFiles,
+    );
   });
 
   it('have no job without files', () => {

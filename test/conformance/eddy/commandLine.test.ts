@@ -7,7 +7,8 @@ import { text } from 'node:stream/consumers';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
-import { type CliResult, outputLines, run, start } from './terminal.ts';
+import { outputLines, run, start } from './terminal.ts';
+import type { CliResult } from './waitForResult.ts';
 
 describe('the command line', () => {
   const clean: CleanUp = cleanUp();

@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cleanUp, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
-import { cli, run, start, waitForResult } from './terminal.ts';
+import { cli, run, start } from './terminal.ts';
+import { waitForResult } from './waitForResult.ts';
 
 describe('run', () => {
   const clean = cleanUp();

@@ -1,21 +1,15 @@
 /** Runs the CLI as a child process that connects to the shared cluster. */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { bootstrapServers } from '../cluster.ts';
 import { waitForProcess } from '../deadline.ts';
+import { type CliResult, describeExit, waitForResult } from './waitForResult.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 /** The CLI's entry point. Like the cluster, it runs from either the bundle or the sources. */
 export const cli = join(root, process.env.EDDY_CLUSTER === 'dist' ? 'dist/cli.cjs' : 'src/cli/cli.ts');
-
-export interface CliResult {
-  readonly code: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-}
 
 export function start(...args: readonly string[]): ChildProcess {
   const [command = '', ...rest] = args;
@@ -43,16 +37,4 @@ export async function pipe(first: readonly string[], second: readonly string[]):
 
 export function outputLines({ stdout }: CliResult): readonly string[] {
   return stdout.split('\n').filter((line) => line !== '');
-}
-
-export async function waitForResult(child: ChildProcess): Promise<CliResult> {
-  const { stdout, stderr } = child;
-  assert.ok(stdout !== null && stderr !== null);
-  const closed = Promise.all([text(stdout), text(stderr), once(child, 'close')]);
-  const [output, errorOutput] = await waitForProcess(describeExit(child), child, closed);
-  return { code: child.exitCode, stdout: output, stderr: errorOutput };
-}
-
-function describeExit({ spawnargs }: ChildProcess): string {
-  return `the exit of ${spawnargs.slice(1).join(' ')}`;
 }

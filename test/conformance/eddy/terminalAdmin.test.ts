@@ -9,7 +9,8 @@ import { createInterface } from 'node:readline';
 import { isEddy } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient, read } from './clients.ts';
-import { type CliResult, cli, outputLines, run } from './terminal.ts';
+import { cli, outputLines, run } from './terminal.ts';
+import type { CliResult } from './waitForResult.ts';
 
 function parseResult(result: CliResult) {
   assert.equal(result.code, 0, result.stderr);

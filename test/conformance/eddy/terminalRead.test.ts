@@ -6,7 +6,8 @@ import { hashKey } from '../../../src/diagnosis/keyHashes.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
-import { type CliResult, cli, outputLines, run, start, waitForResult } from './terminal.ts';
+import { cli, outputLines, run, start } from './terminal.ts';
+import { type CliResult, waitForResult } from './waitForResult.ts';
 
 function listValues(result: CliResult): readonly string[] {
   return outputLines(result).map((line) => JSON.parse(line).value);

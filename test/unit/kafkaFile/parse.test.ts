@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { KafkaFileBlock, TextSpan } from '../../../src/kafkaFile/syntax.ts';
+import { scaleRuns } from '../../shortRun.ts';
 
 const example = [
   '-- a comment',
@@ -218,7 +219,7 @@ describe('.kafka files: source ranges', () => {
           }
         }
       }),
-      { numRuns: 2000 },
+      { numRuns: scaleRuns(2000) },
     );
   });
 
@@ -260,7 +261,7 @@ describe('.kafka files: incremental parsing', () => {
         const edited = text.slice(0, from) + typed + text.slice(from + length);
         assert.deepEqual(parseKafkaFile(edited, parseKafkaFile(text)), parseKafkaFile(edited));
       }),
-      { numRuns: 3000 },
+      { numRuns: scaleRuns(3000) },
     );
   });
 

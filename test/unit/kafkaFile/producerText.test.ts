@@ -10,6 +10,7 @@ import {
   writeProducerText,
 } from '../../../src/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
+import { scaleRuns } from '../../shortRun.ts';
 import { countingFunctions } from './countingFunctions.ts';
 
 const order: ProducerText = {
@@ -78,7 +79,7 @@ describe('ProducerText', () => {
           renderRecord(before.plan, 1, 0, countingFunctions()),
         );
       }),
-      { numRuns: 300 },
+      { numRuns: scaleRuns(300) },
     );
   });
 

@@ -7,6 +7,7 @@ import { readArguments } from '../../../src/kafkaFile/arguments.ts';
 import { escapeTemplate } from '../../../src/kafkaFile/literal.ts';
 import type { KafkaFileProblem } from '../../../src/kafkaFile/syntax.ts';
 import { parseTemplate, renderTemplate, unknownCallProblems } from '../../../src/kafkaFile/template.ts';
+import { scaleRuns } from '../../shortRun.ts';
 import { countingFunctions } from './countingFunctions.ts';
 import { countScannedCharacters } from './countScannedCharacters.ts';
 
@@ -143,7 +144,7 @@ describe('template diagnostics', () => {
           assert.equal(render(text), text);
         }
       }),
-      { numRuns: 3000 },
+      { numRuns: scaleRuns(3000) },
     );
   });
 
@@ -207,7 +208,7 @@ describe('escapeTemplate', () => {
         assert.ok(template.calls.every(({ kind }) => kind === 'literal'));
         assert.equal(renderTemplate(template, 0), parts.join(''));
       }),
-      { numRuns: 20_000 },
+      { numRuns: scaleRuns(20_000) },
     );
   });
 });

@@ -6,11 +6,18 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { defaultLimits, type ScanLimits } from '../../../src/workspace/analysis/folderAnalysis.ts';
 import { FolderScan, type FolderScanResult } from '../../../src/workspace/folderScan.ts';
+import { isShortRun } from '../../shortRun.ts';
 import { cyclicProject, type Links, languages, plantedTopic } from './cyclicProjects.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { producerSource, TestFolder } from './testFolder.ts';
 
 const maxStepsPerModule = 2_500;
+const shortRuns = [{ size: 12, numRuns: 1 }];
+const fullRuns = [
+  { size: 4, numRuns: 3 },
+  { size: 20, numRuns: 2 },
+  { size: 100, numRuns: 1 },
+];
 
 async function scan(
   files: Readonly<Record<string, string>>,
@@ -51,11 +58,7 @@ describe('the work of a scan', () => {
         );
         assert.ok(listNames(result).includes(plantedTopic));
       };
-      for (const [size, numRuns] of [
-        [4, 3],
-        [20, 2],
-        [100, 1],
-      ] as const) {
+      for (const { size, numRuns } of isShortRun ? shortRuns : fullRuns) {
         const projects = fc.array(fc.noBias(link), { minLength: size, maxLength: size });
         await fc.assert(fc.asyncProperty(projects, isLinear), { numRuns, endOnFailure: true });
       }

@@ -7,6 +7,7 @@ import { minExcerptedLength } from '../../../src/scan/code/codeRecogniser.ts';
 import { findRecogniser } from '../../../src/scan/recognisers.ts';
 import { FolderScan } from '../../../src/workspace/folderScan.ts';
 import { projects } from '../../corpus/projects.ts';
+import { selectCases } from '../../shortRun.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { TestFolder } from './testFolder.ts';
 
@@ -78,7 +79,7 @@ describe('the excerpt of a long file', () => {
   it('gives the same names and uses for every project of the corpus', async () => {
     const excerpted = projects().filter((project) => Object.keys(project.files).some(isExcerpted));
     assert.ok(excerpted.length > 0);
-    for (const { name, files } of excerpted)
+    for (const { name, files } of selectCases(excerpted))
       assert.deepEqual(await scan(files, padding), await scan(files, ''), name);
   });
 });

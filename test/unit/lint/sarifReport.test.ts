@@ -149,7 +149,7 @@ describe('the SARIF report', () => {
   });
 
   it("sorts results by severity, truncates them at GitHub's limit, and reports how many were omitted", () => {
-    const many = Array.from({ length: maxSarifResults }, () => checkName('orders'));
+    const many = Array<CheckedName>(maxSarifResults).fill(checkName('orders'));
     const { results, invocations } = report([
       ...many,
       checkName('a.b', {}, 'b.ts', { existing: ['a_b'] }),

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { writeJsonLine } from '../../../src/messages/jsonLine.ts';
 import { JsonLinesWriter } from '../../../src/messages/jsonLines.ts';
+import { scaleRuns } from '../../shortRun.ts';
 import { anyMessage } from './randomMessages.ts';
 
 const message = { partition: 0, offset: 0, timestamp: 0, key: null, headers: [] };
@@ -17,7 +18,7 @@ describe('JsonLinesWriter', () => {
         for (const entry of messages) lines.add(entry);
         assert.equal(lines.take().toString(), messages.map((entry) => `${writeJsonLine(entry)}\n`).join(''));
       }),
-      { numRuns: 2_000 },
+      { numRuns: scaleRuns(2_000) },
     );
   });
 

@@ -6,6 +6,7 @@ import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { isJson, splitJsonDocument } from '../../../src/messages/jsonDocument.ts';
 import { isJsonBytes } from '../../../src/messages/jsonScanner.ts';
 import { readJsonLine, readJsonText, readTextFields } from '../../../src/messages/readJsonLine.ts';
+import { isShortRun, scaleRuns } from '../../shortRun.ts';
 import { readInput } from '../client/produce/readInput.ts';
 import { anyJson, anyLine } from './randomJsonLines.ts';
 import { rawJsonMembers, readReferenceLine, topLevelRanges } from './reference/readReferenceLine.ts';
@@ -55,7 +56,9 @@ describe('readJsonLine', () => {
     const property = fc.property(anyLine.filter(isUtf8), suffix, (line, after) => {
       outcomes.add(assertSameResult(line, after));
     });
-    fc.assert(property, { numRuns: 4_000 });
+    fc.assert(property, { numRuns: scaleRuns(4_000) });
+    // Only the full number of cases reaches the rare errors.
+    if (isShortRun) return;
     assert.equal(outcomes.size, 13, `The lines must cause each error: ${[...outcomes].join(' ')}`);
   });
 
@@ -73,7 +76,7 @@ describe('readJsonLine', () => {
       const { messages, error } = await readInput(chunks, { encoders: undefined });
       assert.deepEqual({ messages, error }, readReferenceLines(all));
     });
-    await fc.assert(property, { numRuns: 400 });
+    await fc.assert(property, { numRuns: scaleRuns(400) });
   });
 
   it('splits an array into the same items as the reference', () => {
@@ -85,7 +88,7 @@ describe('readJsonLine', () => {
         ranges.map(({ start, end }, index) => ({ line: index + 1, json: text.slice(start, end) })),
       );
     });
-    fc.assert(property, { numRuns: 200 });
+    fc.assert(property, { numRuns: scaleRuns(200) });
   });
 
   it('reads the cells of a CSV row like the JSON line with the same fields', () => {
@@ -111,7 +114,7 @@ describe('readJsonLine', () => {
         assert.deepEqual([members.has(name), members.get(name)], [expected.has(name), expected.get(name)]);
       }
     });
-    fc.assert(property, { numRuns: 300 });
+    fc.assert(property, { numRuns: scaleRuns(300) });
   });
 
   it('does not confuse a name with a cached name whose characters equal its bytes', () => {

@@ -15,6 +15,7 @@ import { writeJsonLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { toProducerText } from '../../../src/messages/producerForm.ts';
 import { readJsonText } from '../../../src/messages/readJsonLine.ts';
+import { scaleRuns } from '../../shortRun.ts';
 import { readInput } from '../client/produce/readInput.ts';
 import { record } from '../dashboard/messages/recordFixtures.ts';
 import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
@@ -88,7 +89,7 @@ describe('message round trip', () => {
           fc.asyncProperty(anyMessage, async (message) => {
             assert.deepEqual(toComparable(await roundTrip(message)), toComparable(message));
           }),
-          { numRuns: 1000, seed },
+          { numRuns: scaleRuns(1000), seed },
         );
       });
     }

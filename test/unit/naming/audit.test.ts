@@ -9,6 +9,7 @@ import { checkTopicName, getVerdict } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import type { NamingPolicy } from '../../../src/naming/policy.ts';
 import { WorkspaceSuggestions } from '../../../src/naming/suggestionIndex.ts';
+import { scaleRuns } from '../../shortRun.ts';
 
 const defaultPolicy: NamingPolicy = { convention: defaultConvention, service: 'shop' };
 
@@ -99,7 +100,7 @@ describe('auditNames', () => {
           assert.equal(verdict, getVerdict(topicName, defaultConvention, context));
         }
       }),
-      { numRuns: 60 },
+      { numRuns: scaleRuns(60) },
     );
   });
 

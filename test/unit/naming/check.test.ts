@@ -14,6 +14,7 @@ import {
   type NamingConvention,
   type NamingFinding,
 } from '../../../src/naming/convention.ts';
+import { scaleRuns } from '../../shortRun.ts';
 
 const context = { service: 'ecommerce' };
 
@@ -331,7 +332,7 @@ describe('suggestions', () => {
           }
         }
       }),
-      { numRuns: 2000 },
+      { numRuns: scaleRuns(2000) },
     );
   });
 
@@ -349,7 +350,7 @@ describe('suggestions', () => {
           assert.equal(cells.map((cell) => cell.text).join('.'), first.suggestion);
         }
       }),
-      { numRuns: 1000 },
+      { numRuns: scaleRuns(1000) },
     );
   });
 
@@ -378,7 +379,7 @@ describe('suggestions', () => {
         const expected = pattern.test(name) && !hasNumericSegment(name) && !environment(name);
         assert.equal(getVerdict(name, defaultConvention) === 'conforming', expected, name);
       }),
-      { numRuns: 3000 },
+      { numRuns: scaleRuns(3000) },
     );
   });
 });

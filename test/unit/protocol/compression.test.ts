@@ -8,6 +8,7 @@ import {
 } from '../../../src/protocol/compression.ts';
 import { RecordError } from '../../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
+import { scaleRuns } from '../../shortRun.ts';
 
 const allCodecs: readonly CompressionCodec[] = [1, 2, 3, 4];
 const megabyte = 1024 * 1024;
@@ -60,6 +61,7 @@ for (const codec of allCodecs) {
         fc.property(payload, (bytes) => {
           assert.ok(codecs.decompress(codec, codecs.compress(codec, bytes), megabyte).equals(bytes));
         }),
+        { numRuns: scaleRuns(100) },
       );
     });
 
@@ -92,7 +94,7 @@ for (const codec of allCodecs) {
       }
     });
 
-    it('survives thousands of malformed inputs and works afterwards', () => {
+    it('survives many malformed inputs and works afterwards', () => {
       const bytes = Buffer.from('the quick brown fox, the quick brown dog, the quick brown fox'.repeat(30));
       const compressed = codecs.compress(codec, bytes);
       fc.assert(
@@ -108,7 +110,7 @@ for (const codec of allCodecs) {
             }
           },
         ),
-        { numRuns: 3000 },
+        { numRuns: scaleRuns(3000) },
       );
       assert.ok(codecs.decompress(codec, compressed, megabyte).equals(bytes));
     });

@@ -14,6 +14,7 @@ import {
   encodeBatch,
   type NewRecord,
 } from '../../../src/protocol/records.ts';
+import { scaleRuns } from '../../shortRun.ts';
 
 /**
  * Written by the Java client 4.4: three records, producer 77, epoch 3, sequence 9, transactional, leader
@@ -219,14 +220,14 @@ describe('malformed records', () => {
           decodesOrRejects(mutated);
         },
       ),
-      { numRuns: 5000 },
+      { numRuns: scaleRuns(5000) },
     );
   });
 
   it('decodes or throws a RecordError for random bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => decodesOrRejects(Buffer.from(bytes))),
-      { numRuns: 2000 },
+      { numRuns: scaleRuns(2000) },
     );
   });
 

@@ -14,6 +14,7 @@ import {
   type Fields,
   type Message,
 } from '../../../src/protocol/schema.ts';
+import { scaleRuns, selectCases } from '../../shortRun.ts';
 import { arbitraryFields, isPresent } from './arbitraries.ts';
 
 const messages: readonly Message<AnyStruct>[] = [
@@ -35,7 +36,7 @@ describe('every message in every version', () => {
 
     it(`rejects a truncated ${message.name}`, () => {
       forEachVersion(message, 1, (version, _value, bytes) => {
-        for (let length = 0; length < bytes.length; length++) {
+        for (const length of selectCases([...bytes.keys()], version)) {
           assert.throws(() => decodeMessage(message, version, bytes.subarray(0, length)), ProtocolError);
         }
       });
@@ -49,7 +50,7 @@ describe('every message in every version', () => {
             for (const [at, byte] of changes) damaged[at] = byte;
             expectErrorOrValue(message, version, damaged);
           }),
-          { numRuns: 20, seed },
+          { numRuns: scaleRuns(20), seed },
         );
       });
     });
@@ -64,7 +65,7 @@ describe('random bytes', () => {
           expectErrorOrValue(message, version, Buffer.from(noise));
         }
       }),
-      { numRuns: 2_000, seed },
+      { numRuns: scaleRuns(2_000), seed },
     );
   });
 });
@@ -76,7 +77,7 @@ function forEachVersion(
 ): void {
   for (let version = message.minVersion; version <= message.maxVersion; version++) {
     const values = arbitraryFields(message.struct.fields, version);
-    for (const value of fc.sample(values, { numRuns, seed: seed + version })) {
+    for (const value of fc.sample(values, { numRuns: scaleRuns(numRuns), seed: seed + version })) {
       check(version, value, Buffer.concat(encodeMessage(message, version, value)));
     }
   }

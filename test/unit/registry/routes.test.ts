@@ -11,6 +11,7 @@ import { RegistryApiError } from '../../../src/registry/registryApiError.ts';
 import { RegistryStore } from '../../../src/registry/registryStore.ts';
 import { handleRegistryRequest, needsSchemaTools } from '../../../src/registry/routes.ts';
 import * as kinds from '../../../src/schema/kinds.ts';
+import { scaleRuns } from '../../shortRun.ts';
 
 const tools = { kinds, digest: (text: string) => hash('sha256', text) };
 let store: RegistryStore;
@@ -245,7 +246,7 @@ describe('deleting schemas', () => {
           compacted.replay(record);
       assert.deepEqual([compacted.all, compacted.highestId], [store.all, store.highestId]);
     });
-    fc.assert(property, { seed: 1, numRuns: 100 });
+    fc.assert(property, { seed: 1, numRuns: scaleRuns(100) });
   });
 });
 

@@ -20,6 +20,7 @@ import {
 } from '../../../src/run/publishBlock.ts';
 import { createRunVariables, type VariableSources } from '../../../src/run/variables.ts';
 import { formatPublishedMessages, messagesStartFor } from '../../../src/ui/editor/publishedMessages.ts';
+import { scaleRuns } from '../../shortRun.ts';
 import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 
 const blockHeader = 'PRODUCER\ntopic: t\n';
@@ -116,7 +117,7 @@ describe('publishing a block', () => {
       });
       assert.deepEqual([keys[0], JSON.parse(values[0] ?? '').a], [X, `"${X}`]);
     });
-    await fastCheck.assert(property, { seed: 19, numRuns: 50 });
+    await fastCheck.assert(property, { seed: 19, numRuns: scaleRuns(50) });
   });
 
   for (const text of ['{{Name}} {{이름}}', 'a {{string.uuid', '{"a":"{{string.uuid","b":{"c":1}}']) {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { readAvro } from '../../../src/schema/avro/avro.ts';
 import { type Schema, SchemaError } from '../../../src/schema/schema.ts';
+import { scaleRuns } from '../../shortRun.ts';
 import { randomAvro } from './randomAvro.ts';
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(' ', ''), 'hex');
@@ -179,7 +180,7 @@ describe('Avro', () => {
         const any = readAvro(randomAvro(random).schema, []);
         assert.deepEqual(encodingProblems(any, any.example()), []);
       }),
-      { ...noShrinking, numRuns: 200 },
+      { ...noShrinking, numRuns: scaleRuns(200) },
     );
   });
 
@@ -192,7 +193,7 @@ describe('Avro', () => {
         JSON.parse(json);
         assert.equal(encodeToHex(schema, json), Buffer.from(bytes).toString('hex'), `${text} ${json}`);
       }),
-      { ...noShrinking, numRuns: 1000 },
+      { ...noShrinking, numRuns: scaleRuns(1000) },
     );
   });
 
@@ -214,7 +215,7 @@ describe('Avro', () => {
           assert.ok(error instanceof SchemaError, String(error));
         }
       }),
-      { ...noShrinking, numRuns: 500 },
+      { ...noShrinking, numRuns: scaleRuns(500) },
     );
   });
 
@@ -280,7 +281,7 @@ describe('Avro', () => {
           }
         },
       ),
-      { ...noShrinking, numRuns: 1000 },
+      { ...noShrinking, numRuns: scaleRuns(1000) },
     );
   });
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { readAvro } from '../../../src/schema/avro/avro.ts';
 import type { Schema } from '../../../src/schema/schema.ts';
+import { scaleRuns } from '../../shortRun.ts';
 
 const toSchema = (schema: unknown): Schema => readAvro(JSON.stringify(schema), []);
 const record = (name: string, type: unknown) => ({ type: 'record', name, fields: [{ name: 'x', type }] });
@@ -59,7 +60,7 @@ describe('numbers in Avro unions', () => {
         const bytes = encode(schema, JSON.stringify(value));
         assert.deepEqual(encode(schema, schema.decode(bytes)), bytes);
       }),
-      { seed: 18, numRuns: 2000 },
+      { seed: 18, numRuns: scaleRuns(2000) },
     );
   });
 

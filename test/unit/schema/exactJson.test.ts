@@ -10,6 +10,7 @@ import {
   toJsonNode,
   toPlainValue,
 } from '../../../src/schema/exactJson.ts';
+import { scaleRuns } from '../../shortRun.ts';
 
 function read(text: string): JsonNode {
   const { node, problem } = parseJson(text);
@@ -67,7 +68,7 @@ describe('exact JSON', () => {
       fc.property(fc.json(), (text) => {
         assert.deepEqual(JSON.parse(printJson(read(text))), JSON.parse(text));
       }),
-      { seed: 18, numRuns: 300 },
+      { seed: 18, numRuns: scaleRuns(300) },
     );
     const piece = fc.constantFrom(...'{}[]:,"\\ 01-+.eEtrufalsn\n'.split(''), 'null', '"a"', '\\u00e9');
     fc.assert(
@@ -82,7 +83,7 @@ describe('exact JSON', () => {
         }
         assert.deepEqual(JSON.parse(printJson(read(text))), expected);
       }),
-      { seed: 18, numRuns: 5000 },
+      { seed: 18, numRuns: scaleRuns(5000) },
     );
   });
 

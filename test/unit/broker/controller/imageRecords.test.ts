@@ -17,6 +17,7 @@ import {
   encodeMetadataRecord,
   type MetadataRecord,
 } from '../../../../src/broker/controller/metadataRecord.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { registration } from './controllerState.ts';
 
 /** The value sets are small, so that the same entities are created, changed, removed and created again. */
@@ -239,7 +240,7 @@ describe('imageRecords', () => {
         loaded.load(toSnapshotRecords(image), image.offset);
         assert.deepEqual(getContents(loaded), getContents(image));
       }),
-      { numRuns: 300 },
+      { numRuns: scaleRuns(300) },
     );
   });
 

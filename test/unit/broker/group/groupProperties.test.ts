@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import type { JoinGroupResponse, SyncGroupResponse } from '../../../../src/broker/group/messageTypes.ts';
 import { decodeClassicGroupRecord } from '../../../../src/broker/group/records.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { assertError, groupId, protocols, type ResponseCapture, ShardHarness } from './shardHarness.ts';
 
 const partitionCount = 6;
@@ -282,7 +283,7 @@ describe('classic group properties', () => {
         }
         simulation.end();
       }),
-      { numRuns: 150 },
+      { numRuns: scaleRuns(150) },
     );
   });
 

@@ -4,6 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { scaleRuns } from '../../../shortRun.ts';
 import { ShardHarness } from './shardHarness.ts';
 import { FakeTopics, settle, streamsOptions, TestStreamThread } from './streamsHarness.ts';
 
@@ -114,7 +115,7 @@ describe('Streams group properties', () => {
         application.settle();
       }),
       {
-        numRuns: 200,
+        numRuns: scaleRuns(200),
         // The response with a thread's last tasks is lost.
         examples: [
           [

@@ -5,6 +5,7 @@ import { codecs } from '../../../../src/compression/codecs.ts';
 import { crc32c } from '../../../../src/protocol/crc32c.ts';
 import { crcStart, readCrc } from '../../../../src/protocol/recordBatch.ts';
 import { decodeRecords } from '../../../../src/protocol/records.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { allBatches, noon } from './batches.ts';
 import { appendKeyed, clean, compactedLog, keyedBatch } from './compactionHelpers.ts';
 
@@ -263,7 +264,7 @@ describe('Log: random operations on a compacted log', () => {
           }
         },
       ),
-      { numRuns: 60 },
+      { numRuns: scaleRuns(60) },
     );
   });
 });

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { Log } from '../../../../src/broker/log/log.ts';
 import * as header from '../../../../src/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { createLog, noon } from './batches.ts';
 
 const unlimitedBytes = Number.MAX_SAFE_INTEGER;
@@ -212,7 +213,7 @@ describe('Log: random operations', () => {
             assert.ok(view.equals(originalBytes), 'bytes were overwritten');
         },
       ),
-      { numRuns: 100 },
+      { numRuns: scaleRuns(100) },
     );
   });
 });

@@ -4,6 +4,7 @@ import { Log } from '../../../../src/broker/log/log.ts';
 import { LogHost } from '../../../../src/broker/log/logHost.ts';
 import { codecs } from '../../../../src/compression/codecs.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { createLog, noon } from './batches.ts';
 
 const batchAt = (times: readonly number[], size = 0): Buffer =>
@@ -75,7 +76,7 @@ describe('offset search by timestamp', () => {
           }
         },
       ),
-      { numRuns: 100 },
+      { numRuns: scaleRuns(100) },
     );
   });
 });

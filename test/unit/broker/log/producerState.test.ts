@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Log } from '../../../../src/broker/log/log.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import {
   allBatches,
   append,
@@ -341,7 +342,7 @@ describe('random transactions', () => {
         follower.truncateTo(end);
         compare(follower, events.slice(0, end));
       }),
-      { numRuns: 300 },
+      { numRuns: scaleRuns(300) },
     );
   });
 });

@@ -10,6 +10,7 @@ import { crc32c } from '../../../../src/protocol/crc32c.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import * as header from '../../../../src/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { createBatch, createLog, noon, sequencedBatch } from './batches.ts';
 
 const marker = encodeEndTransactionMarker({ type: 'abort', coordinatorEpoch: 0 }, { id: 1, epoch: 0 }, noon);
@@ -205,7 +206,7 @@ describe('record validation', () => {
           assert.equal(error === 0, bytes > 0);
         },
       ),
-      { numRuns: 3000 },
+      { numRuns: scaleRuns(3000) },
     );
   });
 

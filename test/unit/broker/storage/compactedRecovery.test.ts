@@ -5,6 +5,7 @@ import { LogCopies } from '../../../../src/broker/storage/logCopies.ts';
 import { recoverLog } from '../../../../src/broker/storage/logRecovery.ts';
 import { PartitionDirectory } from '../../../../src/broker/storage/partitionDirectory.ts';
 import type { Storage, StoredFiles } from '../../../../src/broker/storage/storage.ts';
+import { selectCases } from '../../../shortRun.ts';
 import { allBatches, noon } from '../log/batches.ts';
 import { appendKeyed, clean, keyedBatch, readKeyedRecords } from '../log/compactionHelpers.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
@@ -77,7 +78,7 @@ describe('recovery of a compacted log', () => {
     const closed = [...intactFiles].filter(([name]) => name.endsWith('.log')).slice(0, -1);
     assert.ok(closed.length > 2);
     for (const [name, { bytes }] of closed) {
-      for (let size = -1; size < bytes.length; size++) {
+      for (const size of selectCases([-1, ...bytes.keys()])) {
         const damagedFiles = new Map(intactFiles);
         damagedFiles.delete(name);
         if (size >= 0) damagedFiles.set(name, { bytes: bytes.subarray(0, size), modified: 0 });

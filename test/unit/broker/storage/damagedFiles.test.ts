@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 import { batchHeaderSize } from '../../../../src/protocol/recordBatch.ts';
+import { selectCases } from '../../../shortRun.ts';
 import { assertError, type TestCluster } from '../testCluster.ts';
 import { RecordedStorage } from './recordedStorage.ts';
 import { deleteTopic, produce, readValues, recoverTestDisks, startOnDisks } from './storedNodes.ts';
@@ -69,10 +70,10 @@ for (const shutdown of ['a clean stop', 'a crash'] as const) {
       .filter((path) => path.startsWith('node-1/'))
       .map((path) => path.slice(7));
 
-    for (const [description, damage] of Object.entries(damages)) {
+    for (const [index, [description, damage]] of Object.entries(damages).entries()) {
       it(`recovers all messages if a file on one or two brokers ${description}`, () => {
         assert.ok(relativePaths.length > 0);
-        for (const relativePath of relativePaths) {
+        for (const relativePath of selectCases(relativePaths, index)) {
           for (const damaged of [['node-1'], ['node-1', 'node-3']]) {
             const remaining = new Map(files);
             for (const node of damaged)
@@ -205,7 +206,7 @@ describe('recovery of the last message of a log', () => {
       const path = `node-2/${topic}-0/00000000000000000000.log`;
       const intactBytes = storage.files().get(path)?.bytes ?? Buffer.alloc(0);
       // The offset (8 bytes), the length (4 bytes), the leader epoch (4 bytes) and the magic byte.
-      for (let position = 0; position < 17; position++) {
+      for (const position of selectCases([...Array(17).keys()])) {
         const bytes = Buffer.from(intactBytes);
         const byteIndex = (bytes.length / 3) * 2 + position;
         bytes.writeUInt8(bytes.readUInt8(byteIndex) ^ 1, byteIndex);

@@ -11,6 +11,7 @@ import {
 } from '../../../../src/broker/storage/partitionDirectory.ts';
 import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 import { batchPositions, readBaseOffset } from '../../../../src/protocol/recordBatch.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { allBatches, createBatch, noon, sequencedBatch } from '../log/batches.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
 
@@ -161,7 +162,7 @@ describe('recoverLog', () => {
           checkCrash(history, count, tornBytes);
         }
       }),
-      { numRuns: 150 },
+      { numRuns: scaleRuns(150) },
     );
   });
 

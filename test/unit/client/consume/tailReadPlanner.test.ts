@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { TailReadPlanner } from '../../../../src/client/consume/tailReadPlanner.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { byAge } from '../../../../src/messages/recordList.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { record } from '../../dashboard/messages/recordFixtures.ts';
 
 interface Log {
@@ -133,7 +134,7 @@ describe('TailReadPlanner', () => {
           assert.deepEqual(times(selected), times(all.slice(-count)));
         },
       ),
-      { numRuns: 500 },
+      { numRuns: scaleRuns(500) },
     );
   });
 });

@@ -15,6 +15,7 @@ import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { readLastOffset, writeBaseOffset } from '../../../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch, type RecordFilter } from '../../../../src/protocol/records.ts';
+import { scaleRuns, selectCases } from '../../../shortRun.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 import { type Encoding, ParcelRegistry, SearchCases } from './searchCases.ts';
 
@@ -127,7 +128,7 @@ describe('a search with a prefilter', () => {
       if (encoding !== 'text')
         assert.ok(all.every(({ decoded }) => decoded?.value?.json ?? decoded?.key?.json));
       let matchCount = 0;
-      for (const filter of cases.createFilters()) {
+      for (const filter of selectCases(cases.createFilters(), index)) {
         const compiled = compileFilter(filter);
         assert.ok('test' in compiled, filter.text);
         const isMatch = (record: StoredRecord): boolean => compiled.test?.(record) === true;
@@ -142,7 +143,7 @@ describe('a search with a prefilter', () => {
         assert.deepEqual(toPositions(found), toPositions(all.filter(isMatch)), JSON.stringify(filter));
         matchCount += found.length;
       }
-      assert.ok(matchCount > all.length);
+      assert.ok(matchCount > scaleRuns(all.length));
     }).timeout(60_000);
   }
 });

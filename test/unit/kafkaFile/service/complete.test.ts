@@ -8,6 +8,7 @@ import { sampleArguments } from '../../../../src/kafkaFile/service/examples.ts';
 import { getHover } from '../../../../src/kafkaFile/service/hover.ts';
 import { dataNeededForCompletion } from '../../../../src/kafkaFile/service/serviceData.ts';
 import { readSchema } from '../../../../src/schema/kinds.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { consumer, cursorAt, pickData, producer, shopData } from './support.ts';
 
 const completions = (text: string, data = shopData) =>
@@ -162,7 +163,7 @@ describe('completion', () => {
     };
     fc.assert(fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 15, size: 'max' }), checkSpans), {
       seed: 19,
-      numRuns: 200,
+      numRuns: scaleRuns(200),
     });
   });
 });

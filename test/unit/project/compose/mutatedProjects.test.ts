@@ -9,11 +9,12 @@ import { importCompose } from '../../../../src/project/compose/importCompose.ts'
 import { ComposeError } from '../../../../src/project/compose/projectFolder.ts';
 import { parseClusterFile } from '../../../../src/project/parseClusterFile.ts';
 import { configRules } from '../../../../src/server/configRules.ts';
+import { isShortRun } from '../../../shortRun.ts';
 import { applyMutations, mutation, sampleProjects } from './projectMutations.ts';
 import { oneBroker, useTemporaryProjects } from './temporaryProject.ts';
 
 /** `EDDY_RUNS=N` tries more cases. */
-const numRuns = Number(process.env.EDDY_RUNS ?? 40);
+const numRuns = Number(process.env.EDDY_RUNS ?? (isShortRun ? 10 : 40));
 
 describe('the import of mutated projects', () => {
   const createProject = useTemporaryProjects();

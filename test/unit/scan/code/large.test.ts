@@ -1,7 +1,12 @@
 /** Tests very large generated programs. An analysis with quadratic time would exceed the test timeout. */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/workspace/analysis/findNamesInFile.ts';
+import { isShortRun } from '../../../shortRun.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
+
+// A short run checks only the results.
+const lineCount = isShortRun ? 300 : 3_000;
+const assignmentCount = isShortRun ? 200 : 2_000;
 
 async function countNames(path: string, lines: readonly string[]): Promise<number> {
   const source = { path, text: lines.join('\n'), topicProperties: new Set<string>() };
@@ -14,16 +19,19 @@ const generateLines = (length: number, line: (index: number) => string) =>
 describe('names in very large programs', () => {
   it('handles thousands of local lists with the same name', async () => {
     const methods = generateLines(
-      3_000,
+      lineCount,
       (i) => `void m${i}(KafkaConsumer<String, String> consumer) {
       List<String> list = new ArrayList<>(); list.add("t${i}"); consumer.subscribe(list); }`,
     );
     const header = ['import org.apache.kafka.clients.consumer.KafkaConsumer;', 'class A {'];
-    assert.equal(await countNames('A.java', [...header, ...methods, '}']), 3_000);
+    assert.equal(await countNames('A.java', [...header, ...methods, '}']), lineCount);
   });
 
   it('handles thousands of lookups in one map', async () => {
-    const lines = generateLines(3_000, (i) => `m["k${i}"] = "t${i}"\nconsumer.subscribe(listOf(m["k${i}"]))`);
+    const lines = generateLines(
+      lineCount,
+      (i) => `m["k${i}"] = "t${i}"\nconsumer.subscribe(listOf(m["k${i}"]))`,
+    );
     const header = [
       'import org.apache.kafka.clients.consumer.KafkaConsumer',
       'fun f(consumer: KafkaConsumer<String, String>) {',
@@ -38,24 +46,30 @@ describe('names in very large programs', () => {
       'import "github.com/segmentio/kafka-go"',
       'type T struct { A, Topic string }',
     ];
-    const rows = generateLines(3_000, (i) => `{"a", "t${i}"},`);
+    const rows = generateLines(lineCount, (i) => `{"a", "t${i}"},`);
     const use = 'func f() { for _, t := range x { _ = kafka.Message{Topic: t.Topic} } }';
     assert.ok((await countNames('a.go', [...header, 'var x = []T{', ...rows, '}', use])) > 100);
   });
 
   it('handles thousands of assignments to one variable', async () => {
     const header = ["import { Kafka } from 'kafkajs';", 'let topic = "t";'];
-    const lines = generateLines(2_000, (i) => `topic = 't${i}'; producer.send({ topic, messages: [] });`);
-    assert.equal(await countNames('a.ts', [...header, ...lines]), 2_000);
+    const lines = generateLines(
+      assignmentCount,
+      (i) => `topic = 't${i}'; producer.send({ topic, messages: [] });`,
+    );
+    assert.equal(await countNames('a.ts', [...header, ...lines]), assignmentCount);
   });
 
   it('handles a chain of thousands of wrapper functions', async () => {
     const header = [
       "import { Kafka } from 'kafkajs';",
       'const producer = new Kafka({ brokers: [] }).producer();',
-      'function f3000(topic: string) { producer.send({ topic, messages: [] }); }',
+      `function f${lineCount}(topic: string) { producer.send({ topic, messages: [] }); }`,
     ];
-    const chain = generateLines(3_000, (i) => `function f${i}(topic: string) { return f${i + 1}(topic); }`);
+    const chain = generateLines(
+      lineCount,
+      (i) => `function f${i}(topic: string) { return f${i + 1}(topic); }`,
+    );
     assert.ok((await countNames('a.ts', [...header, ...chain, "f0('a');"])) <= 1);
   });
 

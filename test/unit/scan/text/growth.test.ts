@@ -1,11 +1,12 @@
 /**
  * Checks that scanning is linear in the file length. Tests count reads instead of measuring time. The work of
  * a regular expression cannot be counted, so those inputs are long enough that quadratic matching would take
- * minutes.
+ * minutes. A short run uses smaller inputs, and checks only the results.
  */
 import assert from 'node:assert/strict';
 import type { ConfigEntry } from '../../../../src/scan/text/configTree.ts';
 import { findSettingTopics } from '../../../../src/scan/text/settings.ts';
+import { isShortRun } from '../../../shortRun.ts';
 import { namesInText } from './namesInText.ts';
 
 /** Returns how often each key is read in a flat file with `count` keys. */
@@ -45,7 +46,7 @@ describe('a long configuration', () => {
 });
 
 describe('a text with unclosed delimiters', () => {
-  const sizeBytes = 256 * 1024;
+  const sizeBytes = (isShortRun ? 8 : 256) * 1024;
   const texts: readonly (readonly [path: string, first: string, mark: string])[] = [
     ['chart.yml', 'topic: orders', 'x{{ '],
     ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}', '\\"'],

@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { findIncompatibilities, readSchema } from '../../../../src/schema/kinds.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { $schema, source } from './schemas.ts';
 
-const runs = { seed: 18, numRuns: 200 };
+const runs = { seed: 18, numRuns: scaleRuns(200) };
 const name = fc.constantFrom('a', 'b', 'ab');
 const names = fc.uniqueArray(name, { maxLength: 2 });
 const scalar = fc.constantFrom<unknown>(null, true, 0, 1, 2, 1.5, -1, '', 'a', 'ab', '😀');

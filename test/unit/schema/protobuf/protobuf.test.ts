@@ -8,6 +8,7 @@ import {
 } from '../../../../src/schema/protobuf/library.ts';
 import { readProtobuf } from '../../../../src/schema/protobuf/protobuf.ts';
 import { type Schema, SchemaError } from '../../../../src/schema/schema.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 import { seededRandom } from '../../../simulation/seededRandom.ts';
 import { allFieldTypesProto, randomBytes } from './randomMessage.ts';
 
@@ -40,7 +41,7 @@ describe('Protobuf as JSON', () => {
     const desc = readLinkedFile(allFieldTypesProto, []).registry.getMessage('shop.Everything');
     assert.ok(desc);
     const random = seededRandom(7);
-    for (let round = 0; round < 50; round++) {
+    for (let round = 0; round < scaleRuns(50); round++) {
       const bytes = randomBytes(desc, random);
       const json = schema.decode(bytes);
       assert.ok(Buffer.from(encodeToBytes(schema, json)).equals(bytes), `round ${round}: ${json}`);

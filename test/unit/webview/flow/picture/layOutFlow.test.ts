@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { type FlowLayout, labelSize, nodeHeight } from '../../../../../webview/flow/picture/flowLayout.ts';
+import { selectCases } from '../../../../shortRun.ts';
 import { graphOf, layOut, listSampleGraphs } from './graphs.ts';
 
 function listColumns({ nodes }: FlowLayout): string[] {
@@ -64,7 +65,7 @@ describe('layOutFlow', () => {
   });
 
   it('keeps all nodes and labels within the picture, and apart from each other', () => {
-    const cases = listSampleGraphs().flatMap((graph) => {
+    const cases = selectCases(listSampleGraphs()).flatMap((graph) => {
       const unfolded = layOut(graph);
       return [unfolded, ...(unfolded.foldedLayouts ?? [])].map((layout) => ({ graph, ...layout }));
     });

@@ -5,6 +5,7 @@ import {
   listFocusStops,
 } from '../../../../../webview/flow/picture/navigation.ts';
 import type { PictureGraph } from '../../../../../webview/flow/picture/pictureGraph.ts';
+import { selectCases } from '../../../../shortRun.ts';
 import { graphOf, layOut, listSampleGraphs, topic } from './graphs.ts';
 
 /** Returns the stop after each key, starting at the first stop. */
@@ -45,7 +46,7 @@ describe('the navigation in the Flow picture', () => {
   });
 
   it('reaches every stop with the arrow keys', () => {
-    for (const graph of listSampleGraphs()) {
+    for (const graph of selectCases(listSampleGraphs())) {
       const stops = listFocusStops(graph, layOut(graph));
       const reached = new Set(stops.slice(0, 1));
       for (const stop of reached) {
