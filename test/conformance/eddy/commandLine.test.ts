@@ -161,7 +161,7 @@ describe('the command line', () => {
     const result = await run(['groups', group]);
     assert.deepEqual(
       outputLines(result).map((line) => line.split('\t').slice(3, 7).join(' ')),
-      ['0 0 0 0', '1 - - -'],
+      ['0 0 0 0', '1 - 1 -'],
     );
     assert.match(result.stderr, /has no commit in \S+-1, so its lag is unknown/);
   });
