@@ -75,7 +75,8 @@ export class RunningCluster implements Cluster {
       this.#schemaRegistryUrl = schemaRegistry?.url;
       this.brokers = brokers.map(({ host, port }) => `${options.advertisedHost ?? host}:${port}`);
     } catch (error) {
-      await this.#channel.terminate();
+      // This rejects a pending start request, which then no longer keeps the process alive.
+      await this.#keepProcessAlive(() => this.#channel.terminate());
       throw error;
     } finally {
       clearTimeout(timer);

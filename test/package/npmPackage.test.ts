@@ -3,7 +3,7 @@
  * tests' Node version and the system's.
  */
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,7 @@ const root = join(import.meta.dirname, '..', '..');
 const maxPackageBytes = 5 * 1024 * 1024;
 
 const useCluster = `
-const cluster = await startCluster({ brokers: 2, topics: { orders: { partitions: 1 } } });
+const cluster = await startCluster({ brokers: 2, topics: { orders: { partitions: 1 } }, startTimeoutMs: 120_000 });
 await cluster.kill(2);
 await cluster.start(2);
 console.log(cluster.bootstrapServers);
@@ -49,10 +49,15 @@ describe('the npm package', function () {
   // machine.
   this.timeout(600_000);
   let folder = '';
-  const run = (command: string, args: readonly string[], path = process.env.PATH): string =>
-    execFileSync(
-      ...shellCommand(command, args, { cwd: folder, encoding: 'utf8', env: { ...process.env, PATH: path } }),
+  const run = (command: string, args: readonly string[], path = process.env.PATH): string => {
+    const { error, status, signal, stdout, stderr } = spawnSync(
+      ...shellCommand(command, args, { cwd: folder, env: { ...process.env, PATH: path } }),
     );
+    assert.ifError(error);
+    const ending = signal ?? `exit code ${status}`;
+    assert.equal(status, 0, `${command} ${args.join(' ')} ended with ${ending}:\n${stdout}${stderr}`);
+    return String(stdout);
+  };
 
   before(() => {
     folder = mkdtempSync(join(tmpdir(), 'eddy-npm-'));
@@ -76,6 +81,13 @@ describe('the npm package', function () {
         assert.match(run(node, [name], path), /^127\.0\.0\.1:\d+,127\.0\.0\.1:\d+\n$/);
     });
   }
+
+  it('keeps the process alive until it has reported a start timeout', () => {
+    const text = `import { startCluster } from 'eddy-kafka';
+await startCluster({ startTimeoutMs: 1 }).catch((error) => console.log(error.message));`;
+    writeFileSync(join(folder, 'timeout.mjs'), text);
+    assert.equal(run(process.execPath, ['timeout.mjs']), 'The cluster did not start within 1 ms.\n');
+  });
 
   const installed = (path: string): string => join(folder, 'node_modules', 'eddy-kafka', path);
 
