@@ -51,6 +51,7 @@ interface Macro {
 export const loopMacros: readonly unknown[] = ['all', 'exists', 'exists_one', 'map', 'filter'];
 export const accessOperators: readonly string[] = ['.', '.?', '[]', '[?]'];
 const numberOperators: readonly string[] = ['-', '-_', '*', '/', '%'];
+const textOrNumberOperators: readonly string[] = ['==', '!=', 'in', '+'];
 const comparisons: readonly string[] = ['==', '!=', '<', '<=', '>', '>='];
 
 /**
@@ -87,8 +88,8 @@ export function rewriteAst(
   rewriteAll(args, expression, variables);
   if (expectsNumbers(node)) {
     for (const operand of childNodes(args)) coerceToNumber(operand, node, expression, variables);
-  } else if (isNumberConversion(node)) {
-    for (const operand of childNodes(args)) useStoredTime(operand, expression);
+  } else if (isNumberConversion(node) || (textOrNumberOperators.includes(op) && requiresNumbers(node))) {
+    for (const operand of childNodes(args)) useStoredTime(operand, expression, variables);
   }
 }
 
@@ -96,9 +97,10 @@ function isNumberConversion({ op, args }: CelNode): boolean {
   return op === 'call' && Array.isArray(args) && ['int', 'uint', 'double'].includes(args[0]);
 }
 
-function useStoredTime(node: CelNode, expression: string): void {
-  if (node.op !== '.' && node.op !== '[]') return;
-  const read = requireExact(nullSafeAccess(expression));
+function useStoredTime(node: CelNode, expression: string, variables: readonly string[]): void {
+  const isLoopVariable = node.op === 'id' && variables.includes(String(node.args));
+  if (!isLoopVariable && node.op !== '.' && node.op !== '[]') return;
+  const read = requireExact(isLoopVariable ? readVariable : nullSafeAccess(expression));
   const evaluate: Evaluate = (evaluator, self, context) =>
     toStoredTime(read(evaluator, self, context), context);
   node.setMeta('evaluate', evaluate);
@@ -128,7 +130,7 @@ function isTextLiteral({ op, args }: CelNode): boolean {
  */
 function expectsNumbers({ op, args }: CelNode): boolean {
   const operands = childNodes(args);
-  if (['==', '!=', 'in', '+'].includes(op)) return operands.some(isNumber);
+  if (textOrNumberOperators.includes(op)) return operands.some(isNumber);
   const hasText = operands.some(isTextLiteral);
   return !hasText && (comparisons.includes(op) || numberOperators.includes(op));
 }

@@ -136,6 +136,8 @@ describe('the format connect-json', () => {
     [day, 'value.payload.x in [0, "2022-01-08"]', true],
     [day, 'value.payload.x < value.payload.city', true],
     [day, 'value.payload.x > int("5")', true],
+    [day, 'value.payload.x == int("19000")', true],
+    [days, 'value.payload.x.exists(day, int(day) == 19000)', true],
     [days, '19000 in value.payload.x', true],
     [days, 'value.payload.x.exists(day, day == 19000)', true],
     [nanos, 'value.payload.x == 1700000000123456789', true],
