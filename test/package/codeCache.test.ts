@@ -7,8 +7,7 @@ import { join } from 'node:path';
 import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
 import { cliPath } from './mcpClient.ts';
 
-describe('code cache of the command line', function () {
-  this.timeout(60_000);
+describe('code cache of the command line', () => {
   const directory = temporaryDirectory();
 
   /** Runs a command whose input has ended and whose output is a closed pipe. */

@@ -10,8 +10,7 @@ import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
 
 const cliPath = join(import.meta.dirname, '../../dist/cli.cjs');
 
-describe('broker with a relative --data-dir', function () {
-  this.timeout(60_000);
+describe('broker with a relative --data-dir', () => {
   const directory = temporaryDirectory();
 
   it('exits with an error if its working directory was deleted', async function () {

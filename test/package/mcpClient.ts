@@ -16,6 +16,11 @@ type Json = ReturnType<typeof JSON.parse>;
 
 export const cliPath = join(import.meta.dirname, '../../dist/cli.cjs');
 
+/** On a busy machine, the first code scan exceeds its time limit. The result then contains this instruction. */
+const unfinishedScan = /The code scan did not finish within \d+ s\. Repeat the call to continue it/;
+const scanningTools: readonly string[] = ['describe', 'diagnose'];
+const maxScanCalls = 6;
+
 /**
  * With its own transport class, the client starts a second server only to negotiate the protocol version.
  * With a subclass, it negotiates on the session's connection.
@@ -43,10 +48,14 @@ export async function connectMcp(folder: string, options: McpOptions = {}) {
     }),
   );
   const callForText = async (name: string, input: Record<string, unknown>, expectsError: boolean) => {
-    const { content, isError = false } = await client.callTool({ name, arguments: input });
-    const text = content.map((block) => (block.type === 'text' ? block.text : '')).join('');
-    assert.equal(isError, expectsError, `${name}: ${text}`);
-    return text;
+    for (let count = 0; count < maxScanCalls; count++) {
+      const { content, isError = false } = await client.callTool({ name, arguments: input });
+      const text = content.map((block) => (block.type === 'text' ? block.text : '')).join('');
+      if (scanningTools.includes(name) && unfinishedScan.test(text)) continue;
+      assert.equal(isError, expectsError, `${name}: ${text}`);
+      return text;
+    }
+    throw new Error(`${name}: the code scan did not finish in ${maxScanCalls} calls.`);
   };
   return {
     client,

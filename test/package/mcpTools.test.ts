@@ -31,9 +31,7 @@ async function send(topic: string, messages: Message[]): Promise<void> {
 const listValues = (result: { untrustedMessages: { value: unknown }[] }) =>
   result.untrustedMessages.map(({ value }) => value);
 
-describe('the message tools of the MCP server', function () {
-  this.timeout(60_000);
-
+describe('the message tools of the MCP server', () => {
   before(async () => {
     parent = mkdtempSync(join(tmpdir(), 'eddy-mcp-tools-'));
     writeFile(

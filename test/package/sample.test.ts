@@ -31,8 +31,7 @@ async function eddy(args: readonly string[], input = '') {
   return await waitForResult(child);
 }
 
-describe('the sample of a topic', function () {
-  this.timeout(60_000);
+describe('the sample of a topic', () => {
   let mcp: McpSession;
   let broker = '';
 

@@ -20,7 +20,7 @@ describe('previewMessage', () => {
       const { value, valueCutFromBytes } = preview(json, maxLength);
       assert.deepEqual([value.id, valueCutFromBytes], ['9007199254740993', Buffer.byteLength(json)]);
       assert.ok(isCut(value.text) && JSON.stringify(value).length <= maxLength);
-    }).timeout(60_000);
+    });
 
   it('does not cut an object that only its indentation makes long', () => {
     const { value, valueCutFromBytes } = preview(`{${' '.repeat(3_000)}"id":1}`, 2_000);

@@ -536,8 +536,7 @@ function format(fact: Fact<number | object> | undefined): string {
   return String(typeof fact.value === 'number' ? fact.value : Object.entries(fact.value));
 }
 
-describe('declared topics', function () {
-  this.timeout(20_000);
+describe('declared topics', () => {
   const folder = new TestFolder();
   beforeEach(() => folder.create());
   afterEach(() => folder.remove());

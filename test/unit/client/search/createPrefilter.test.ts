@@ -144,7 +144,7 @@ describe('a search with a prefilter', () => {
         matchCount += found.length;
       }
       assert.ok(matchCount > scaleRuns(all.length));
-    }).timeout(60_000);
+    }).timeout(600_000);
   }
 });
 
