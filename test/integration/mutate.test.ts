@@ -80,6 +80,7 @@ describe('npm run mutate', () => {
     const { mtimeMs } = statSync(join(project, 'src/shop/cart.ts'));
     const output = await mutate('src/shop');
     assert.match(output, /broken.test.ts fails without a mutant/);
+    assert.match(output, /detected +src\/shop\/cart.ts:3 .*\n +a b\n/);
     assert.deepEqual(output.trim().split('\n\n').slice(1), [
       "survived: src/shop/cart.ts:4\n  - cart.note = 'added';\n  + ;",
       'not covered: src/shop/cart.ts:7\n  - cart.price = 0;\n  + ;',

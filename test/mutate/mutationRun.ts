@@ -26,9 +26,10 @@ export class MutationRun {
           .flatMap((test) => this.#coverageByTest.get(test) ?? [])
           .filter((test) => !test.hasFailed && test.mutantIndexes.includes(this.#mutants.indexOf(mutant)));
         if (tests.length === 0) continue;
-        const status = await sandbox.test(mutant, tests);
+        const { status, failure } = await sandbox.test(mutant, tests);
         this.#statuses.set(mutant, status);
         console.log(`  ${status.padEnd(9)}  ${mutant.file}:${mutant.line} (test files: ${tests.length})`);
+        if (failure !== undefined) console.log(`             ${failure}`);
       }
     };
     await Promise.all(this.#sandboxes.map(work));

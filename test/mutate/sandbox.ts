@@ -13,16 +13,24 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
 import { registryVariable, serversVariable } from '../../src/project/clusterVariables.ts';
 import type { TestCoverage } from './coverageReporter.ts';
 import { applyMutant, type Mutant } from './findMutants.ts';
 
 export type MutantStatus = 'detected' | 'timed out' | 'survived' | 'not covered';
 
+export interface MutantResult {
+  readonly status: MutantStatus;
+  /** The title of the failed test. It shows whether the mutant has really caused the failure. */
+  readonly failure?: string;
+}
+
 interface MochaResult {
   readonly hasPassed: boolean;
   readonly hasTimedOut: boolean;
   readonly errorOutput: string;
+  readonly failedTest: string | undefined;
 }
 
 const coverageTimeoutMs = 30 * 60_000;
@@ -65,19 +73,22 @@ export class Sandbox {
   }
 
   /** Runs the fastest tests first, and stops at the first failure. */
-  async test(mutant: Mutant, tests: readonly TestCoverage[]): Promise<MutantStatus> {
+  async test(mutant: Mutant, tests: readonly TestCoverage[]): Promise<MutantResult> {
     const files = tests
       .toSorted((first, second) => first.durationMs - second.durationMs)
       .map(({ file }) => file);
     const usualMs = tests.reduce((sum, test) => sum + test.durationMs, 0);
     const source = this.read(mutant.file);
     writeFileSync(join(this.root, mutant.file), applyMutant(source, mutant));
-    const result = await this.#runMocha(['--bail', ...files], startupTimeoutMs + maxSlowdown * usualMs, {
+    const args = ['--bail', '--reporter', 'tap', ...files];
+    const result = await this.#runMocha(args, startupTimeoutMs + maxSlowdown * usualMs, {
       NODE_COMPILE_CACHE: join(this.root, '.cache/node'),
     });
     writeFileSync(join(this.root, mutant.file), source);
-    if (result.hasTimedOut) return 'timed out';
-    return result.hasPassed ? 'survived' : 'detected';
+    if (result.hasTimedOut) return { status: 'timed out' };
+    if (result.hasPassed) return { status: 'survived' };
+    const [firstErrorLine] = result.errorOutput.trim().split('\n');
+    return { status: 'detected', failure: result.failedTest ?? `mocha ended early: ${firstErrorLine}` };
   }
 
   dispose(): void {
@@ -95,13 +106,17 @@ export class Sandbox {
     const mocha = spawn(process.execPath, [heapLimit, 'node_modules/mocha/bin/mocha.js', ...args], {
       cwd: this.root,
       env,
-      stdio: ['ignore', 'ignore', 'pipe'],
+      stdio: ['ignore', 'pipe', 'pipe'],
       detached: hasProcessGroups,
     });
     this.#mocha = mocha;
     let errorOutput = '';
     mocha.stderr.setEncoding('utf8').on('data', (text: string) => {
       errorOutput = (errorOutput + text).slice(-maxErrorOutputLength);
+    });
+    let failedTest: string | undefined;
+    createInterface(mocha.stdout).on('line', (line) => {
+      failedTest ??= /^not ok \d+ (.*)/.exec(line)?.[1];
     });
     let hasTimedOut = false;
     const timer = setTimeout(() => {
@@ -113,7 +128,7 @@ export class Sandbox {
       this.#killMocha();
     });
     const [exitCode] = await once(mocha, 'close');
-    return { hasPassed: exitCode === 0, hasTimedOut, errorOutput };
+    return { hasPassed: exitCode === 0, hasTimedOut, errorOutput, failedTest };
   }
 
   /** Also ends the processes that a failed test has left behind. */
