@@ -19,8 +19,9 @@ import { MessageReset } from './messageReset.ts';
 import { type Peers, passThroughSerializer, type Reply } from './peers.ts';
 import { randomUuid } from './randomUuid.ts';
 import { RequestFaults } from './requestFaults.ts';
-import { Authenticator } from './sasl/authenticator.ts';
+import { createAuthenticator } from './sasl/createAuthenticator.ts';
 import type { QuotaClient } from './security/quotas.ts';
+import { settleLeaders } from './settleLeaders.ts';
 import { earlierOf, Timers } from './timers.ts';
 
 export type NodeState = 'running' | 'stopping' | 'stopped' | 'killed';
@@ -109,6 +110,10 @@ export class Cluster {
     return [...this.#nodes.keys()];
   }
 
+  get runningBrokers(): readonly Broker[] {
+    return [...this.#nodes.values()].flatMap(({ broker }) => broker ?? []);
+  }
+
   nodeState(id: number): NodeState {
     return this.#node(id).state;
   }
@@ -138,7 +143,7 @@ export class Cluster {
    * of all running nodes must show this.
    */
   get isReady(): boolean {
-    const running = [...this.#nodes.values()].flatMap(({ broker }) => broker ?? []);
+    const running = this.runningBrokers;
     return running.every(({ image }) =>
       running.every(
         ({ nodeId, brokerEpoch }) =>
@@ -161,7 +166,7 @@ export class Cluster {
       handlers: clientHandlers,
       broker: node.broker,
       maxRequestBytes: this.#options.configs.number('socket.request.max.bytes'),
-      authenticator: this.#createAuthenticator(node.broker, client),
+      authenticator: createAuthenticator(this.#options, node.broker.image, client),
       processingClockMs: this.#options.processingClockMs,
       requestArrived: (request) => {
         node.requestCount += 1;
@@ -191,17 +196,6 @@ export class Cluster {
     return broker?.quotaManager.recordConnection(host.replace('/', ''), this.#now) ?? 0;
   }
 
-  #createAuthenticator({ image }: Broker, { saslMode }: ConnectedClient): Authenticator | undefined {
-    const { saslMechanisms = [], configs } = this.#options;
-    if (saslMechanisms.length === 0 || saslMode === 'off') return undefined;
-    return new Authenticator({
-      mechanisms: saslMechanisms,
-      isOptional: saslMode === 'optional',
-      maxReauthMs: configs.number('connections.max.reauth.ms'),
-      findCredential: (user, mechanism) => image.scramUsers.find(user, mechanism),
-    });
-  }
-
   /** Processes bytes received from a client. */
   receive(connection: Connection, chunk: Buffer): void {
     connection.receive(chunk);
@@ -224,6 +218,21 @@ export class Cluster {
     const quorumNodes = [...this.#nodes.values()].flatMap(({ broker }) => broker?.quorum ?? []);
     quorumNodes.sort((a, b) => b.logEndOffset - a.logEndOffset)[0]?.startElection();
     this.#runUntilIdle();
+  }
+
+  /**
+   * Calls `done` when the brokers are ready and the leaders have stopped moving (see `settleLeaders.ts`).
+   * Call it after `start`, and serve no clients in the meantime.
+   */
+  settle(done: (isSettled: boolean) => void): void {
+    settleLeaders(this, this.#timers, done);
+    this.#runUntilIdle();
+  }
+
+  /** Starts the time in which restored group members can reconnect. Call it when clients are first served. */
+  trackRestoredMembers(): void {
+    for (const { groups } of this.runningBrokers)
+      for (const shard of groups.shards()) shard.fastRejoin?.trackRestoredMembers();
   }
 
   startNode(id: number): void {

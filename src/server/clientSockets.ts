@@ -24,7 +24,7 @@ interface ClientSocketsHost {
 
 export class ClientSockets {
   readonly #host: ClientSocketsHost;
-  /** Connections are paused during startup, so that an early client finds the initial topics. */
+  /** Connections are paused during startup, until the leaders have settled and the initial topics exist. */
   #isStarting = true;
 
   constructor(host: ClientSocketsHost) {

@@ -72,7 +72,6 @@ export class KafkaServer {
     onDue: () => this.#run(() => {}),
     hasPendingRequests: () => this.#cluster.hasPendingRequests,
   });
-  #onReady: (() => void) | undefined;
   #closed = false;
 
   private constructor(
@@ -144,8 +143,8 @@ export class KafkaServer {
   }
 
   /**
-   * Opens one port per node and starts the nodes. Resolves when every broker is ready. On failure, nothing
-   * stays open.
+   * Opens one port per node and starts the nodes. Resolves when every broker is ready and the leaders have
+   * settled. On failure, nothing stays open.
    * @param ports 0 selects a free port
    * @throws PortUnavailableError, StorageError if the directory is unusable, or RangeError if a topic is
    * rejected
@@ -167,10 +166,13 @@ export class KafkaServer {
     });
     const server = new KafkaServer(serverHost, listeners, persistence);
     for (const listener of listeners) server.#sockets.serve(listener);
-    await new Promise<void>((resolve) => {
-      server.#onReady = resolve;
-      server.#run(() => server.#cluster.start());
+    const isSettled = await new Promise<boolean>((resolve) => {
+      server.#run(() => {
+        server.#cluster.start();
+        server.#cluster.settle(resolve);
+      });
     });
+    if (!isSettled) serverHost.log('some replicas are not in sync yet, so leaders can still move');
     serverHost.registry?.serve({
       cluster: server.#cluster,
       run: (action) => server.#run(action),
@@ -182,6 +184,7 @@ export class KafkaServer {
       await server.close();
       throw error;
     }
+    server.#run(() => server.#cluster.trackRestoredMembers());
     server.#sockets.finishStartup();
     return server;
   }
@@ -395,11 +398,6 @@ export class KafkaServer {
       this.#persistence?.startWriting();
     } catch (error) {
       this.#fail(error);
-      return;
-    }
-    if (this.#onReady !== undefined && this.#cluster.isReady) {
-      this.#onReady();
-      this.#onReady = undefined;
     }
   }
 

@@ -1,41 +1,103 @@
 /** Tests the restart of a persistent cluster in simulated time, with the configs of the embedded cluster. */
 import assert from 'node:assert/strict';
+import type { PartitionRegistration } from '../../src/broker/controller/metadataImage.ts';
 import { developmentConfigs } from '../../src/server/startCluster.ts';
-import { TestCluster } from '../unit/broker/testCluster.ts';
+import { assertError, startTime, TestCluster } from '../unit/broker/testCluster.ts';
 
-const rebalanceTimeoutMs = 10_000;
+/** Covers two periodic leader rebalances. */
+const observationMs = 11_000;
+
+const shutdowns: Readonly<Record<string, (test: TestCluster) => void>> = {
+  'a clean shutdown': ({ cluster }) => cluster.close(),
+  'a crash': ({ cluster }) => {
+    for (const nodeId of cluster.nodeIds) cluster.killNode(nodeId);
+  },
+  'a shutdown while a broker was down': (test) => {
+    test.cluster.killNode(1);
+    test.until('broker 2 leads', () => test.replica(2, 'orders').role === 'leader');
+    assertError(test.produce(2, 'orders', ['b'])?.errorCode, 'NONE');
+    test.cluster.close();
+  },
+};
 
 describe('full cluster restart', () => {
   for (const nodes of [1, 2, 3, 5]) {
     it(`starts and restarts ${nodes} nodes without waiting for a timer`, () => {
-      const { cluster } = new TestCluster({ nodes });
+      const test = new TestCluster({ nodes });
+      const { cluster } = test;
       cluster.start();
       assert.ok(cluster.isReady);
       cluster.close();
-      cluster.start();
-      assert.ok(cluster.isReady);
+      assert.ok(restart(test));
+      assert.equal(test.now, startTime);
     });
   }
 
-  for (const seed of [1, 2, 3, 4, 5]) {
-    it(`balances the leaders across the brokers within seconds (seed ${seed})`, () => {
-      const test = TestCluster.started({ seed, configs: developmentConfigs });
-      const assignments = [1, 2, 3, 1, 2, 3].map((first) => [first, (first % 3) + 1, ((first + 1) % 3) + 1]);
-      test.createTopic('orders', assignments);
-      test.cluster.close();
-      test.cluster.start();
-      test.until('the cluster is ready', () => test.cluster.isReady);
-      test.until(
-        'the leaders are balanced',
-        () => getLeaders(test).join() === '1,2,3,1,2,3',
-        rebalanceTimeoutMs,
-      );
-    });
+  for (const [name, shutDown] of Object.entries(shutdowns)) {
+    for (const seed of [1, 2, 3]) {
+      it(`changes no partition once it has settled after ${name} (seed ${seed})`, () => {
+        const test = startWithTopic(6, seed);
+        shutDown(test);
+        assert.ok(restart(test));
+        const settled = getPartitions(test);
+        assert.equal(settled.map(({ leader }) => leader).join(), '1,2,3,1,2,3');
+        assert.equal(test.replica(1, 'orders').highWatermark, test.replica(2, 'orders').log.logEndOffset);
+        test.advance(observationMs);
+        assert.deepEqual(getPartitions(test), settled);
+      });
+    }
   }
+
+  it('settles more partitions than one round of elections covers', () => {
+    const test = startWithTopic(1_600);
+    test.cluster.close();
+    assert.ok(restart(test));
+    assert.ok(getPartitions(test).every(({ leader, replicas }) => leader === replicas[0]));
+  });
+
+  it('elects no preferred leaders if the leader rebalance is disabled', () => {
+    const test = startWithTopic(6, 1, { 'auto.leader.rebalance.enable': 'false' });
+    test.cluster.close();
+    assert.ok(restart(test));
+    assert.ok(getPartitions(test).every(({ isr }) => isr.length === 3));
+    assert.ok(getPartitions(test).some(({ leader, replicas }) => leader !== replicas[0]));
+  });
+
+  it('finishes the start if a replica cannot catch up', () => {
+    const test = startWithTopic(6);
+    test.cluster.close();
+    // Both nodes can still reach the controller, which is node 1.
+    test.network.isCut = (from, to) => from === 2 && to === 3;
+    assert.equal(restart(test), false);
+    assert.ok(test.cluster.isReady);
+  });
 });
 
-function getLeaders(test: TestCluster): readonly number[] {
-  const image = test.cluster.broker(test.controllerId)?.image;
-  assert.ok(image !== undefined);
-  return image.topicsByName.get('orders')?.partitions.map(({ leader }) => leader) ?? [];
+function startWithTopic(
+  partitions: number,
+  seed = 1,
+  configs: Readonly<Record<string, string>> = {},
+): TestCluster {
+  const test = TestCluster.started({ seed, configs: { ...developmentConfigs, ...configs } });
+  const assignments = Array.from({ length: partitions }, (_, index) =>
+    [index, index + 1, index + 2].map((position) => (position % 3) + 1),
+  );
+  test.createTopic('orders', assignments);
+  assertError(test.produce(1, 'orders', ['a'])?.errorCode, 'NONE');
+  return test;
+}
+
+/** Returns true if the leaders have settled. The start must finish before the first periodic rebalance. */
+function restart(test: TestCluster): boolean {
+  const results: boolean[] = [];
+  test.cluster.start();
+  test.cluster.settle((isSettled) => results.push(isSettled));
+  test.until('the start has finished', () => results.length > 0, 4_000);
+  return results[0] === true;
+}
+
+function getPartitions(test: TestCluster): readonly PartitionRegistration[] {
+  const topic = test.cluster.broker(test.controllerId)?.image.topicsByName.get('orders');
+  assert.ok(topic !== undefined);
+  return [...topic.partitions];
 }

@@ -120,6 +120,12 @@ export class Controller {
     this.#append([...features, minIsr]);
   }
 
+  /** Runs one round of the periodic leader rebalance immediately, unless the rebalance is disabled. */
+  rebalanceLeaders(): void {
+    if (this.state.configs.boolean('auto.leader.rebalance.enable'))
+      this.#append(electPreferredLeaders(this.state));
+  }
+
   /** Stops the periodic tasks when this node is no longer the active controller. */
   close(): void {
     for (const timer of this.#periodicTasks.values()) timer.cancel();

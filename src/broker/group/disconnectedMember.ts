@@ -1,5 +1,5 @@
 /** Finds and removes a member of any type of group, for fast rejoin (see `fastRejoin.ts`). */
-import { findGroup } from './anyGroup.ts';
+import { type AnyGroup, findGroup } from './anyGroup.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import { consumerTimers } from './consumer/timeouts.ts';
 import { remainingSessionMs } from './memberTimers.ts';
@@ -16,6 +16,13 @@ export function hasMember(shard: ShardState, groupId: string, memberId: string):
   const group = findGroup(shard, groupId);
   if (group === undefined) return false;
   return group.members.has(memberId) || (group.kind === 'classic' && group.pendingJoin.has(memberId));
+}
+
+/** Returns the client ID of each member, by member ID. */
+export function getMemberClientIds(group: AnyGroup): ReadonlyMap<string, string> {
+  if (group.kind === 'classic')
+    return new Map([...group.members].map(([memberId, { identity }]) => [memberId, identity.clientId]));
+  return new Map([...group.members].map(([memberId, { metadata }]) => [memberId, metadata.clientId]));
 }
 
 export function isAwaitingFirstJoin(shard: ShardState, groupId: string, memberId: string): boolean {

@@ -3,12 +3,19 @@
  * removes the members whose clients have closed all their connections. A restarted application therefore does
  * not wait for the session timeout of its previous process.
  *
- * The connections are known only to this shard. After a restart or a coordinator move, a member cannot be
- * removed until it has sent another request.
+ * The connections are known only to this shard. After a coordinator move, a member cannot be removed until it
+ * has sent another request. After a restart of the whole cluster, all members count as disconnected, with a
+ * longer grace period.
  */
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import type { CloseCause } from '../closeListeners.ts';
-import { hasMember, isAwaitingFirstJoin, removeDisconnectedMember } from './disconnectedMember.ts';
+import { allGroups } from './anyGroup.ts';
+import {
+  getMemberClientIds,
+  hasMember,
+  isAwaitingFirstJoin,
+  removeDisconnectedMember,
+} from './disconnectedMember.ts';
 import type { ShardState } from './shardState.ts';
 
 /**
@@ -21,6 +28,13 @@ const reconnectGraceMs = 500;
  * default heartbeat interval.
  */
 const idleGraceMs = 5_000;
+/**
+ * The time in which a running client finds its coordinator after an outage of the whole cluster. librdkafka
+ * waits up to 10 s between connection attempts (`reconnect.backoff.max.ms`). KafkaJS has a similar backoff,
+ * and then fetches for 5 s before its first heartbeat. A successor with the same client ID does not shorten
+ * this time, because the instances of an application usually share one ID.
+ */
+const restoredGraceMs = 15_000;
 /** A member also counts as a successor if it joined this long before the connections closed. */
 const overlapMs = 5_000;
 /** After a failed write, running clients close their connections and look up the coordinator again. */
@@ -52,6 +66,8 @@ interface TrackedMember {
   isIdle: boolean;
   /** True once the member has returned after such a close. Its connections then prove nothing. */
   closesIdleConnections: boolean;
+  /** True if the member has sent no request since the whole cluster restarted. */
+  isRestored: boolean;
 }
 
 export class FastRejoin {
@@ -102,17 +118,8 @@ export class FastRejoin {
     const { clientId, connection } = context;
     if (this.#isDisposed || connection === undefined || isPracticeClientId(clientId)) return;
     if (!hasMember(this.#shard, groupId, memberId)) return;
-    const members = this.#groups.get(groupId) ?? new Map<string, TrackedMember>();
-    const member = members.get(memberId) ?? {
-      clientId,
-      joinedAtMs,
-      connections: new Map(),
-      isInterrupted: false,
-      closedAtMs: undefined,
-      isIdle: false,
-      closesIdleConnections: false,
-    };
-    this.#groups.set(groupId, members.set(memberId, member));
+    const member = this.#getOrAdd({ groupId, memberId }, clientId, joinedAtMs);
+    member.isRestored = false;
     member.isInterrupted = false;
     member.closedAtMs = undefined;
     member.closesIdleConnections ||= member.isIdle;
@@ -127,12 +134,27 @@ export class FastRejoin {
     member.connections.set(connection, unwatch);
   }
 
+  /** Starts the grace period of all members. Call it after a cluster restart, before the first request. */
+  trackRestoredMembers(): void {
+    for (const group of allGroups(this.#shard)) {
+      const { groupId } = group;
+      for (const [memberId, clientId] of getMemberClientIds(group)) {
+        if (isPracticeClientId(clientId)) continue;
+        const member = this.#getOrAdd({ groupId, memberId }, clientId, Number.NEGATIVE_INFINITY);
+        member.isRestored = true;
+        this.#onDisconnected(groupId, memberId, member);
+      }
+    }
+  }
+
   /**
    * Records the connection of an offset commit. A client can use a short-lived connection for it, so it
    * counts only in addition to the connection of the heartbeats.
    */
   trackCommit(request: MemberRequest, context: MemberContext): void {
     const member = this.#groups.get(request.groupId)?.get(request.memberId);
+    // The commit proves that the client of a restored member is running.
+    if (member?.isRestored === true) this.#untrack(request.groupId, request.memberId);
     if (member === undefined || member.connections.size === 0) return;
     this.track(request, context);
   }
@@ -145,7 +167,9 @@ export class FastRejoin {
     const members = this.#groups.get(groupId);
     const joinedAtMs = members?.get(memberId)?.joinedAtMs ?? Number.NEGATIVE_INFINITY;
     const isRecent = this.#shard.timers.now <= joinedAtMs + overlapMs + reconnectGraceMs;
-    return isRecent && members?.size !== 1 ? Math.min(intervalMs, reconnectGraceMs) : intervalMs;
+    const canBecomeSuccessor =
+      isRecent || (Number.isFinite(joinedAtMs) && this.#awaitsRestoredMembers(groupId));
+    return canBecomeSuccessor && members?.size !== 1 ? Math.min(intervalMs, reconnectGraceMs) : intervalMs;
   }
 
   onWriteFailed(): void {
@@ -163,10 +187,37 @@ export class FastRejoin {
       for (const memberId of members.keys()) this.#untrack(groupId, memberId);
   }
 
+  #getOrAdd({ groupId, memberId }: MemberRequest, clientId: string, joinedAtMs: number): TrackedMember {
+    const members = this.#groups.get(groupId) ?? new Map<string, TrackedMember>();
+    const member = members.get(memberId) ?? {
+      clientId,
+      joinedAtMs,
+      connections: new Map(),
+      isInterrupted: false,
+      closedAtMs: undefined,
+      isIdle: false,
+      closesIdleConnections: false,
+      isRestored: false,
+    };
+    this.#groups.set(groupId, members.set(memberId, member));
+    return member;
+  }
+
+  #awaitsRestoredMembers(groupId: string): boolean {
+    for (const [memberId, member] of this.#groups.get(groupId) ?? [])
+      if (this.#isInRestoredGrace(groupId, memberId, member)) return true;
+    return false;
+  }
+
+  /** Checks the timer instead of the clock, because a client cannot reconnect while the machine sleeps. */
+  #isInRestoredGrace(groupId: string, memberId: string, { isRestored }: TrackedMember): boolean {
+    return isRestored && this.#shard.timers.isScheduled(groupId, graceTimerName(memberId));
+  }
+
   #onDisconnected(groupId: string, memberId: string, member: TrackedMember): void {
     const { timers } = this.#shard;
     member.closedAtMs = timers.now;
-    timers.schedule(groupId, `reconnect ${memberId}`, getGraceMs(member), () => {
+    timers.schedule(groupId, graceTimerName(memberId), getGraceMs(member), () => {
       this.#prune(groupId);
       if (this.#hasSuccessor(groupId, member)) this.#removeIfDisconnected(groupId, memberId);
     });
@@ -186,7 +237,7 @@ export class FastRejoin {
 
   #removeIfDisconnected(groupId: string, memberId: string): void {
     const member = this.#groups.get(groupId)?.get(memberId);
-    if (member?.closedAtMs === undefined) return;
+    if (member?.closedAtMs === undefined || this.#isInRestoredGrace(groupId, memberId, member)) return;
     if (this.#shard.timers.now < member.closedAtMs + getGraceMs(member)) return;
     if (member.closedAtMs <= this.#writeFailedAtMs + writeFailureGraceMs) return;
     this.#untrack(groupId, memberId);
@@ -206,6 +257,11 @@ export class FastRejoin {
   }
 }
 
-function getGraceMs({ isIdle }: TrackedMember): number {
+function graceTimerName(memberId: string): string {
+  return `reconnect ${memberId}`;
+}
+
+function getGraceMs({ isIdle, isRestored }: TrackedMember): number {
+  if (isRestored) return restoredGraceMs;
   return isIdle ? idleGraceMs : reconnectGraceMs;
 }

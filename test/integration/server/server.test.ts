@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { access } from 'node:fs/promises';
 import { join } from 'node:path';
+import { type Consumer, Kafka, logLevel } from 'kafkajs';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
@@ -52,6 +53,59 @@ describe('KafkaServer', () => {
     assert.deepEqual(order, ['stopped', 'started']);
     assert.equal(nodeState(server, 2), 'running');
     await server.close();
+  });
+});
+
+describe('a cluster that restarts with its data', () => {
+  const directory = temporaryDirectory();
+  let server: KafkaServer;
+  afterEach(() => server.close());
+
+  async function startStored(): Promise<Kafka> {
+    server = await start({
+      storage: { directory: directory(), flush: 'os' },
+      topics: [{ name: 'orders', partitions: 6 }],
+      fastRejoin: true,
+      configs: { 'offsets.topic.num.partitions': '1', 'leader.imbalance.check.interval.seconds': '3600' },
+    });
+    const brokers = server.listening.map(({ host, port }) => `${host}:${port}`);
+    return new Kafka({ brokers, logLevel: logLevel.NOTHING, retry: { initialRetryTime: 20 } });
+  }
+
+  async function joinGroup(kafka: Kafka): Promise<Consumer> {
+    const consumer = kafka.consumer({
+      groupId: 'billing',
+      sessionTimeout: 600_000,
+      rebalanceTimeout: 600_000,
+      maxWaitTimeInMs: 50,
+      retry: { retries: 3, initialRetryTime: 50, restartOnFailure: async () => false },
+    });
+    await consumer.subscribe({ topic: 'orders' });
+    await consumer.run({ eachMessage: async () => {} });
+    return consumer;
+  }
+
+  it('has its preferred leaders when it is ready', async () => {
+    await startStored();
+    await server.close();
+    const admin = (await startStored()).admin();
+    await admin.connect();
+    const { topics } = await admin.fetchTopicMetadata({ topics: ['orders'] });
+    await admin.disconnect();
+    const arePreferred = topics[0]?.partitions.map(({ leader, replicas }) => leader === replicas[0]);
+    assert.deepEqual(arePreferred, new Array(6).fill(true));
+  });
+
+  it('replaces a restored member that has not reconnected', async () => {
+    const previous = await joinGroup(await startStored());
+    await server.close();
+    await previous.disconnect();
+    const kafka = await startStored();
+    server.advance(20_000);
+    const successor = await joinGroup(kafka);
+    const { members } = await successor.describeGroup();
+    await successor.disconnect();
+    assert.equal(members.length, 1);
   });
 });
 

@@ -69,13 +69,12 @@ const quit: RunCommand = ({ cluster }) => {
 
 /**
  * `start 1` starts a node and waits until it is registered and unfenced. `start all`, after `quit`, waits
- * until the cluster is ready, except with `wait=false`.
+ * until the leaders have settled, as the server does, except with `wait=false`.
  */
 const start: RunCommand = ({ cluster }, command) => {
   if (command.words[0] === 'all') {
     cluster.cluster.start();
-    if (command.options.get('wait') !== 'false')
-      cluster.waitFor('every node serves', () => cluster.cluster.isReady);
+    if (command.options.get('wait') !== 'false') cluster.finishStartup();
     return [];
   }
   const nodeId = parseNodeId(cluster, command);

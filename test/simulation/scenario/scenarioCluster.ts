@@ -188,6 +188,19 @@ export class ScenarioCluster {
     this.clients.disconnectNode(nodeId);
   }
 
+  /** Runs the steps that the server runs between the start of all nodes and the first client request. */
+  finishStartup(): void {
+    let isDone = false;
+    this.cluster.settle((isSettled) => {
+      if (!isSettled) this.note('the leaders have not settled');
+      isDone = true;
+    });
+    this.waitFor('the startup has finished', () => isDone);
+    // A single node settles without a step of the simulation, so its events are not recorded yet.
+    this.advance(0);
+    this.cluster.trackRestoredMembers();
+  }
+
   /** Stops all nodes at once, with a clean shutdown of their disks. */
   quit(): void {
     this.cluster.close();
