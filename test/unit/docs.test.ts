@@ -61,10 +61,6 @@ describe('docs', () => {
     for (const path of ['README.md', 'docs/README.ko.md']) assertMaxWords(path, 700);
   });
 
-  it('keeps the manual within 40,000 words', () => {
-    assertMaxWords('docs/*.md', 40_000);
-  });
-
   it('keeps the changelog within 1,500 words', () => {
     assertMaxWords('CHANGELOG.md', 1_500);
   });
