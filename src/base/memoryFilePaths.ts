@@ -12,3 +12,16 @@ export function temporaryPath(path: string): string {
 export function listMemoryFiles(memoryFile: string): readonly string[] {
   return [temporaryPath(memoryFile), memoryFile];
 }
+
+/**
+ * Returns the path of an empty file that marks data which the user has saved, for example with Stop Cluster.
+ * A pinned memory file does not expire, and it remains while the cluster runs again.
+ */
+export function pinPath(memoryFile: string): string {
+  return `${memoryFile}.pinned`;
+}
+
+/** Returns the path to which a pinned memory file moves before a save that lacks messages replaces it. */
+export function displacedPath(memoryFile: string): string {
+  return `${memoryFile}.displaced`;
+}

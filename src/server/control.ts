@@ -348,10 +348,20 @@ export type ClusterResponse =
 
 export type StatusResponse = Extract<ClusterResponse, { readonly type: 'status' }>;
 
+/** A copy of a stopped cluster's data, from a memory file to a data directory or back. */
+export interface DataConversion {
+  readonly to: 'directory' | 'file';
+  readonly file: string;
+  readonly directory: string;
+}
+
 export type ControlRequest =
   | { readonly type: 'start'; readonly options: ServerOptions }
-  /** With `save`, an in-memory cluster is written to its `memoryFile`. */
+  /** With `save`, an in-memory cluster is written to its `memoryFile`, within limits of time and space. */
   | { readonly type: 'stop'; readonly save: boolean }
+  /** If not everything can be saved, the request fails and the cluster keeps running. */
+  | { readonly type: 'saveAllAndStop' }
+  | { readonly type: 'convertData'; readonly conversion: DataConversion }
   | ClusterRequest
   /** Replaces the naming policy. Undefined disables it. */
   | { readonly type: 'enforceNaming'; readonly policy: NamingPolicy | undefined }
@@ -383,6 +393,7 @@ export type ControlEvent =
       readonly isRestored: boolean;
     }
   | (ClusterResponse & { readonly id: number })
+  | { readonly type: 'converted'; readonly id: number; readonly clusterId: string }
   | { readonly type: 'groupTopics'; readonly id: number; readonly topics: readonly string[] }
   /** One line for the output channel. If `loss` is set, the user should also be notified. */
   | {
@@ -408,6 +419,8 @@ export type ControlEvent =
       /** Set for `EADDRINUSE` and `EACCES`. */
       readonly port?: number;
       readonly denial?: PortDenial | undefined;
+      /** Set if the saved data belongs to another number of brokers. */
+      readonly storedBrokerCount?: number | undefined;
       readonly reason: string;
     };
 

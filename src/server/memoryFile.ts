@@ -7,7 +7,9 @@
  * number.
  */
 import { createHash } from 'node:crypto';
-import { closeSync, fstatSync, ftruncateSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, fsyncSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
+import { temporaryPath } from '../base/memoryFilePaths.ts';
+import { renameSync, rmSync } from '../base/retryingFs.ts';
 import { retryWhileBusySync } from '../base/retryWhileBusy.ts';
 import type { Segment } from '../broker/log/segment.ts';
 import {
@@ -26,6 +28,8 @@ export interface WriteBudget {
   readonly bytes: number;
   /** If true, there is time to compute a checksum for every file. */
   readonly hasChecksums?: boolean;
+  /** If true, there is time to wait until the file survives a power failure. */
+  readonly flushes?: boolean;
 }
 
 export interface MemoryFileContents {
@@ -70,15 +74,35 @@ interface SharedSegment {
 const magic = Buffer.from('eddy-memory-1\n');
 const footerBytes = 8 + magic.length;
 
-/** Deletes the file if writing fails. The caller passes a temporary path, and renames the file afterwards. */
+/**
+ * Writes all messages, with checksums, and then replaces the file at `path`. After an error, that file is
+ * unchanged.
+ */
+export function saveCompleteFile(path: string, nodes: ReadonlyMap<number, ExportedDisk>): void {
+  const unlimited = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
+  writeMemoryFile(temporaryPath(path), nodes, { ...unlimited, hasChecksums: true, flushes: true });
+  try {
+    renameSync(temporaryPath(path), path);
+  } finally {
+    // The caller still has the data, so this file is not its only copy.
+    rmSync(temporaryPath(path), { force: true });
+  }
+}
+
+/**
+ * Deletes the file if writing fails. The caller passes a temporary path, and renames the file afterwards.
+ * @returns true if all messages fitted into the budget
+ */
 export function writeMemoryFile(
   path: string,
   nodes: ReadonlyMap<number, ExportedDisk>,
   budget: WriteBudget,
-): void {
+): boolean {
   const file = retryWhileBusySync(() => openSync(path, 'w'));
   try {
-    writeAll(file, nodes, budget);
+    const isComplete = writeAll(file, nodes, budget);
+    if (budget.flushes) fsyncSync(file);
+    return isComplete;
   } catch (error) {
     rmSync(path, { force: true });
     throw error;
@@ -112,7 +136,7 @@ export function readMemoryFile(path: string): MemoryFileContents | undefined {
   }
 }
 
-function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget: WriteBudget): void {
+function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget: WriteBudget): boolean {
   const now = Date.now();
   const entries: FileTableEntry[] = [];
   let position = 0;
@@ -156,6 +180,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
   for (const part of [table, footer, magic]) position += writeFully(file, part, position);
   // If the deadline interrupted an entry, its partial data may extend past the footer. Remove that data.
   ftruncateSync(file, position);
+  return missing.every(([, messageCount]) => messageCount === 0);
 }
 
 /**

@@ -1,20 +1,20 @@
 /**
- * Saves an in-memory cluster to a file when its window closes, and restores it at the next start. Errors are
- * logged. They prevent the cluster from starting only if the saved file may become readable later.
+ * Saves an in-memory cluster to a file when it stops or its window closes, and restores it at the next start.
  */
 
-import { existsSync, statfsSync } from 'node:fs';
+import { existsSync, statfsSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { errorMessage } from '../base/errors.ts';
-import { listMemoryFiles, temporaryPath } from '../base/memoryFilePaths.ts';
+import { errorCode, errorMessage } from '../base/errors.ts';
+import { displacedPath, listMemoryFiles, pinPath, temporaryPath } from '../base/memoryFilePaths.ts';
 import { renameSync, rmSync } from '../base/retryingFs.ts';
-import { isBusyError, retryWhileBusy } from '../base/retryWhileBusy.ts';
+import { retryWhileBusy } from '../base/retryWhileBusy.ts';
+import { type SaveSummary, writeSaveSummary } from '../base/saveSummary.ts';
 import type { Disk } from '../broker/disk.ts';
 import { LogMemory } from '../broker/log/logMemory.ts';
 import { randomUuid } from '../broker/randomUuid.ts';
 import { recoverDisks } from '../broker/storage/diskRecovery.ts';
 import { type ExportedDisk, exportDisk } from '../broker/storage/exportDisk.ts';
-import { RecoveryError, type Storage } from '../broker/storage/storage.ts';
+import { BrokerCountError, RecoveryError, type Storage } from '../broker/storage/storage.ts';
 import { readStoredClusterId } from '../broker/storage/storedClusterId.ts';
 import { codecs } from '../compression/codecs.ts';
 import { newClusterId } from './clusterId.ts';
@@ -28,7 +28,7 @@ import { StorageError } from './storageError.ts';
  * table of contents must still be written after this timeout.
  */
 const saveTimeoutMs = 3_000;
-/** The amount of disk space that must remain free after the file is saved. */
+/** A save that the user has not requested leaves this much disk space free, or else half of it. */
 const reservedDiskBytes = 1024 * 1024 * 1024;
 
 /** The recovered disks from which a cluster starts. */
@@ -36,7 +36,7 @@ export interface InitialDisks {
   readonly clusterId: string;
   /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
-  disk(nodeId: number): Disk | undefined;
+  disk(nodeId: number): Disk;
 }
 
 /** The data of a cluster that has been closed. */
@@ -46,7 +46,12 @@ export interface ClosedCluster {
   disk(nodeId: number): Disk;
 }
 
-type LogFunction = (message: string, loss?: StorageLoss) => void;
+interface CloseOptions {
+  readonly summary?: SaveSummary | undefined;
+  readonly timeoutMs?: number | undefined;
+}
+
+export type LogFunction = (message: string, loss?: StorageLoss) => void;
 
 export class MemoryFileStore {
   /** The disks of the previous cluster, or undefined if there was none. */
@@ -57,8 +62,8 @@ export class MemoryFileStore {
 
   /**
    * Locks the directory and reads the file. The previous extension host may still be writing the file, so
-   * this waits for its lock. Returns undefined if the directory cannot be used.
-   * @throws StorageError if the file is in use, because starting without it would delete it
+   * this waits for its lock. Returns undefined if the directory cannot be used and has no saved data.
+   * @throws StorageError if saved data cannot be restored now, because the next save would replace it
    */
   static async open(
     file: string,
@@ -66,6 +71,7 @@ export class MemoryFileStore {
     log: LogFunction,
   ): Promise<MemoryFileStore | undefined> {
     const lock = await DirectoryLock.acquire(dirname(file)).catch((error: unknown) => {
+      if (hasSavedFile(file)) throw StorageError.from(dirname(file), error);
       log(`the cluster data will be lost when this window closes: ${errorMessage(error)}`);
     });
     if (lock === undefined) return undefined;
@@ -84,13 +90,15 @@ export class MemoryFileStore {
     this.#log = log;
   }
 
-  /**
-   * Deletes the file. Call this once the cluster is running, because the file no longer matches the cluster's
-   * data.
-   */
+  get isPinned(): boolean {
+    return existsSync(pinPath(this.#file));
+  }
+
+  /** Deletes the saved data. The lock remains. */
   deleteFile(): void {
+    writeSaveSummary(dirname(this.#file), undefined);
     // Delete the older file first, so that an interruption does not leave only outdated data.
-    for (const file of listMemoryFiles(this.#file).toReversed()) {
+    for (const file of [pinPath(this.#file), ...listMemoryFiles(this.#file).toReversed()]) {
       try {
         rmSync(file, { force: true });
       } catch (error) {
@@ -100,12 +108,27 @@ export class MemoryFileStore {
   }
 
   /**
-   * Saves the cluster and releases the lock.
-   * @param cluster If undefined, nothing is saved and the data is lost.
+   * Saves all messages, however long that takes, and pins the file.
+   * @param saveSnapshot writes the running cluster to a file
+   * @throws StorageError
    */
-  async close(cluster?: ClosedCluster, timeoutMs = saveTimeoutMs): Promise<void> {
+  saveAll(saveSnapshot: (path: string) => void, summary: SaveSummary): void {
     try {
-      if (cluster !== undefined) this.#save(cluster, performance.now() + timeoutMs);
+      saveSnapshot(this.#file);
+      writeSaveSummary(dirname(this.#file), summary);
+      writeFileSync(pinPath(this.#file), '');
+    } catch (error) {
+      throw StorageError.from(dirname(this.#file), (error as Error).cause ?? error);
+    }
+  }
+
+  /**
+   * Saves as much of the cluster as time and space allow, and releases the lock. Errors are logged.
+   * @param cluster If undefined, nothing is saved.
+   */
+  async close(cluster?: ClosedCluster, options: CloseOptions = {}): Promise<void> {
+    try {
+      if (cluster !== undefined) this.#save(cluster, options);
       await this.#lock.release();
     } catch (error) {
       // Leave the lock file in place. At the next start, the leftover lock shows that the previous cluster
@@ -114,14 +137,19 @@ export class MemoryFileStore {
     }
   }
 
-  #save(cluster: ClosedCluster, deadline: number): void {
+  #save(cluster: ClosedCluster, { summary, timeoutMs = saveTimeoutMs }: CloseOptions): void {
+    const deadline = performance.now() + timeoutMs;
     const { bavail, bsize } = statfsSync(dirname(this.#file));
-    writeMemoryFile(temporaryPath(this.#file), exportCluster(cluster), {
+    const freeBytes = bavail * bsize;
+    const bytes = Math.max(freeBytes - reservedDiskBytes, freeBytes / 2);
+    const isComplete = writeMemoryFile(temporaryPath(this.#file), exportCluster(cluster), {
       deadline,
-      bytes: bavail * bsize - reservedDiskBytes,
+      bytes,
     });
+    const counts = isComplete ? summary?.counts : undefined;
+    writeSaveSummary(dirname(this.#file), summary && { ...summary, counts });
     try {
-      renameSync(temporaryPath(this.#file), this.#file);
+      commitTemporaryFile(this.#file, isComplete);
     } catch {
       // The file is complete, and the next start also finds it under its temporary name.
     }
@@ -141,24 +169,55 @@ export function exportCluster(
   return new Map(nodeIds.map((nodeId) => [nodeId, exportNode(nodeId)]));
 }
 
-/** Returns undefined if the file is missing or unusable. */
+/**
+ * Reads the newest readable save. The caller holds the lock.
+ * @throws RecoveryError if there is none
+ */
+export async function readSavedFile(file: string, log: LogFunction): Promise<MemoryFileContents> {
+  const read = async (path: string): Promise<MemoryFileContents | undefined> =>
+    existsSync(path) ? await retryWhileBusy(() => readMemoryFile(path)) : undefined;
+  const uncommitted = await read(temporaryPath(file));
+  if (uncommitted !== undefined) {
+    // The next save overwrites the temporary file, so pinned data cannot stay there.
+    if (existsSync(pinPath(file))) commitTemporaryFile(file, uncommitted.missing.size === 0);
+    return uncommitted;
+  }
+  const contents = await read(file);
+  if (contents === undefined) throw new RecoveryError('The saved file is incomplete or damaged.');
+  if (existsSync(temporaryPath(file))) {
+    log('the last save was interrupted, so the cluster has the data of the save before it', 'lost');
+    rmSync(temporaryPath(file), { force: true });
+  }
+  return contents;
+}
+
+/** A save that lacks messages does not destroy a pinned one, which may contain these messages. */
+function commitTemporaryFile(file: string, isComplete: boolean): void {
+  if (!isComplete && existsSync(pinPath(file))) {
+    if (existsSync(file)) renameSync(file, displacedPath(file));
+    rmSync(pinPath(file));
+  }
+  renameSync(temporaryPath(file), file);
+}
+
+function hasSavedFile(file: string): boolean {
+  return listMemoryFiles(file).some((path) => existsSync(path));
+}
+
+/** Returns undefined if the file is missing, or if it is damaged and the user has not saved it. */
 async function readDisks(
   file: string,
   nodeIds: readonly number[],
   log: LogFunction,
 ): Promise<InitialDisks | undefined> {
-  const paths = listMemoryFiles(file).filter((path) => existsSync(path));
-  if (paths.length === 0) return undefined;
+  if (!hasSavedFile(file)) return undefined;
   try {
-    let fileContents: MemoryFileContents | undefined;
-    for (const path of paths) fileContents ??= await retryWhileBusy(() => readMemoryFile(path));
-    if (fileContents === undefined) throw new RecoveryError('The saved file is incomplete.');
-    const [savedBrokerCount, currentBrokerCount] = [fileContents.nodes.size, nodeIds.length];
-    if (savedBrokerCount !== currentBrokerCount)
-      throw new RecoveryError(`The broker count changed from ${savedBrokerCount} to ${currentBrokerCount}.`);
-    return recoverMemoryFile(fileContents, nodeIds, log);
+    const contents = await readSavedFile(file, log);
+    if (contents.nodes.size !== nodeIds.length) throw new BrokerCountError(contents.nodes.size);
+    return recoverMemoryFile(contents, nodeIds, log);
   } catch (error) {
-    if (isBusyError(error)) throw error;
+    const isUsableLater = error instanceof BrokerCountError || errorCode(error) !== undefined;
+    if (isUsableLater || existsSync(pinPath(file))) throw error;
     log(`the previous cluster cannot be restored: ${errorMessage(error)}`, 'lost');
     return undefined;
   }
@@ -192,7 +251,12 @@ export function recoverMemoryFile(
       `${topic}: the oldest ${messageCount === 1 ? 'message was' : `${messageCount} messages were`} not saved because of the time or size limit`,
       'lost',
     );
-  return { clusterId, memory, disk: (nodeId) => disks.get(nodeId) };
+  const disk = (nodeId: number): Disk => {
+    const recovered = disks.get(nodeId);
+    if (recovered === undefined) throw new RangeError(`There is no broker ${nodeId}.`);
+    return recovered;
+  };
+  return { clusterId, memory, disk };
 }
 
 /**

@@ -90,7 +90,6 @@ export class Persistence {
       return new Persistence({ directory, flush }, { clusterId, memory, lock, disks, queue });
     } catch (error) {
       await lock?.release();
-      if (error instanceof RecoveryError) throw StorageError.withReason(directory, 'EINVAL', error.message);
       throw StorageError.from(directory, error);
     }
   }

@@ -6,13 +6,11 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../base/errors.ts';
-import { temporaryPath } from '../base/memoryFilePaths.ts';
-import { renameSync, rmSync } from '../base/retryingFs.ts';
 import { retryWhileBusySync } from '../base/retryWhileBusy.ts';
 import type { Cluster } from '../broker/cluster.ts';
 import type { StoredFiles } from '../broker/storage/storage.ts';
 import type { StorageLoss } from './control.ts';
-import { type MemoryFileContents, readMemoryFile, writeMemoryFile } from './memoryFile.ts';
+import { type MemoryFileContents, readMemoryFile, saveCompleteFile } from './memoryFile.ts';
 import { exportCluster, type InitialDisks, recoverMemoryFile } from './memoryFileStore.ts';
 
 /** The cluster that a snapshot must fit. */
@@ -45,22 +43,11 @@ export function writeSnapshot(path: string, cluster: Cluster): void {
     if (broker !== undefined && broker.brokerEpoch !== -1) brokerEpochs.set(nodeId, broker.brokerEpoch);
   }
   const nodes = exportCluster(cluster, brokerEpochs);
-  const unlimited = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
   try {
     mkdirSync(dirname(path), { recursive: true });
-    writeMemoryFile(temporaryPath(path), nodes, { ...unlimited, hasChecksums: true });
-    renameOrDelete(temporaryPath(path), path);
-  } catch (error) {
-    throw new RangeError(`The snapshot ${path} was not saved: ${errorMessage(error)}`);
-  }
-}
-
-/** The cluster is still running, so the file is not the only copy of its data. */
-function renameOrDelete(from: string, to: string): void {
-  try {
-    renameSync(from, to);
-  } finally {
-    rmSync(from, { force: true });
+    saveCompleteFile(path, nodes);
+  } catch (cause) {
+    throw new RangeError(`The snapshot ${path} was not saved: ${errorMessage(cause)}`, { cause });
   }
 }
 

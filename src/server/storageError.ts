@@ -2,10 +2,14 @@
  * Thrown if the data directory is or becomes unusable. The message is for the user, with the reason first and
  * then the directory.
  */
+import { BrokerCountError, RecoveryError } from '../broker/storage/storage.ts';
+
 export class StorageError extends Error {
   override readonly name = 'StorageError';
   /** A system error code such as ENOSPC, or EBUSY if another process has locked the directory. */
   readonly code: string;
+  /** Set if the stored data belongs to another number of brokers. */
+  storedBrokerCount: number | undefined;
 
   constructor(code: string, message: string) {
     super(message);
@@ -17,9 +21,14 @@ export class StorageError extends Error {
     return new StorageError(code, `${reason} (${directory})`);
   }
 
-  /** Converts a file system error in `directory` to a `StorageError`. */
+  /** Converts a file system error or a `RecoveryError` in `directory` to a `StorageError`. */
   static from(directory: string, error: unknown): StorageError {
     if (error instanceof StorageError) return error;
+    if (error instanceof RecoveryError) {
+      const converted = StorageError.withReason(directory, 'EINVAL', error.message);
+      if (error instanceof BrokerCountError) converted.storedBrokerCount = error.storedCount;
+      return converted;
+    }
     const { code = 'EIO', message } = error as NodeJS.ErrnoException;
     return StorageError.withReason(directory, code, messagesByErrorCode[code] ?? message);
   }

@@ -39,3 +39,15 @@ export type StoredFiles = ReadonlyMap<string, StoredFile>;
 export class RecoveryError extends Error {
   override readonly name = 'RecoveryError';
 }
+
+/** Thrown if the stored data belongs to a cluster with another number of brokers. */
+export class BrokerCountError extends RecoveryError {
+  readonly storedCount: number;
+
+  constructor(storedCount: number) {
+    super(
+      `The stored cluster has a broker count of ${storedCount}. Start it with the same count, or delete the stored data.`,
+    );
+    this.storedCount = storedCount;
+  }
+}

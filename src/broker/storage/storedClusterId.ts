@@ -1,7 +1,7 @@
 /** Verifies that a broker's files belong to it and to a cluster with the same voters. */
 import { metadataDirectory } from './nodeDirectory.ts';
 import { metaPropertiesName, quorumStateName, readMetaProperties, readQuorumState } from './nodeFiles.ts';
-import { RecoveryError, type StoredFiles } from './storage.ts';
+import { BrokerCountError, RecoveryError, type StoredFiles } from './storage.ts';
 
 /**
  * Returns the stored cluster ID, or undefined if the directory is new or has no readable ID.
@@ -15,10 +15,7 @@ export function readStoredClusterId(
   const properties = readMetaProperties(files.get(metaPropertiesName)?.bytes);
   const state = readQuorumState(files.get(`${metadataDirectory}/${quorumStateName}`)?.bytes);
   if (state !== undefined && state.voters.length !== voters.length) {
-    const storedCount = state.voters.length;
-    throw new RecoveryError(
-      `The stored cluster has a broker count of ${storedCount}. Start it with the same count, or delete the stored data.`,
-    );
+    throw new BrokerCountError(state.voters.length);
   }
   if (properties === undefined && state === undefined && files.size > 0) {
     throw new RecoveryError(`The directory of broker ${nodeId} has no readable ${metaPropertiesName}.`);

@@ -38,7 +38,7 @@ describe('MemoryFileStore', () => {
   async function stop(timeoutMs?: number): Promise<void> {
     const lineCount = lines.length;
     const finalState = await server.close();
-    await store?.close(finalState, timeoutMs);
+    await store?.close(finalState, { timeoutMs });
     assert.deepEqual(lines.slice(lineCount), []);
   }
 

@@ -1,0 +1,38 @@
+/**
+ * A small file that describes the saved data in its directory. The brokers write it, and the editor shows it
+ * while the cluster is stopped. The data never depends on it.
+ */
+import { rmSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+
+export interface SaveSummary {
+  readonly savedAtMs: number;
+  /** `stop` is a command of the user, and `close` is the end of the window. */
+  readonly cause: 'stop' | 'close';
+  /** Unknown if a broker was unavailable, or if not all messages were saved. */
+  readonly counts?: { readonly topics: number; readonly messages: number } | undefined;
+}
+
+const fileName = '.summary.json';
+
+/** Returns undefined if the file is missing or damaged. */
+export async function readSaveSummary(directory: string): Promise<SaveSummary | undefined> {
+  try {
+    const summary = JSON.parse(await readFile(join(directory, fileName), 'utf8'));
+    return Number.isFinite(summary.savedAtMs) ? summary : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** @param summary undefined removes the file */
+export function writeSaveSummary(directory: string, summary: SaveSummary | undefined): void {
+  const path = join(directory, fileName);
+  try {
+    if (summary === undefined) rmSync(path, { force: true });
+    else writeFileSync(path, JSON.stringify(summary));
+  } catch {
+    // Without the file, the editor shows the saved data without counts.
+  }
+}
