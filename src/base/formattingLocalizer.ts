@@ -6,6 +6,8 @@ export interface FormattingLocalizer extends Localizer {
   count(value: number): string;
   /** Formats a timestamp as a time of day, such as `14:02:10`. The dashboard uses the same format. */
   time(timestampMs: number): string;
+  /** Formats a timestamp with its date, such as `2026-03-01 14:02:10`. */
+  dateTime(timestampMs: number): string;
 }
 
 /**
@@ -26,6 +28,7 @@ export function createFormattingLocalizer(
       return format.format(value);
     },
     time: (timestampMs) => new Date(timestampMs).toLocaleTimeString('en-GB', getTimeZone()),
+    dateTime: (timestampMs) => new Date(timestampMs).toLocaleString('sv-SE', getTimeZone()),
   };
 }
 

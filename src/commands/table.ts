@@ -19,6 +19,7 @@ export type CommandId = keyof typeof commandTable;
 // Parts of `when` clauses.
 const running = `${state} == running`;
 const embedded = `${running} && !eddy.cluster.remote`;
+const inMemory = 'eddy.cluster.runsInMemory';
 const hasFolder = 'workspaceFolderCount > 0 && !virtualWorkspace';
 const hasProject = `${hasFolder} && isWorkspaceTrusted`;
 const composeFile = 'resourceFilename =~ /compose.*[.]ya?ml$/';
@@ -64,7 +65,7 @@ export const commandTable = {
     menus: [toolbarItem('learn', 'navigation@2', 'eddy.learn.isOpen')] },
   'eddy.learn.remove': { title: 'Delete Lesson Topics', enablement: running,
     palette: 'eddy.learn.hasTopics' },
-  'eddy.cluster.stop': { title: 'Stop Cluster', icon: 'debug-stop', enablement: `${state} != stopped`,
+  'eddy.cluster.saveAndStop': { title: 'Stop Cluster', icon: 'debug-stop', enablement: `${state} != stopped`,
     palette: running,
     menus: [toolbarItem('explorer', '1_cluster@3', running),
       rowItem(/^cluster\.running/, 'inline@2', '9_cluster@2')] },
@@ -72,10 +73,14 @@ export const commandTable = {
     palette: `${state} == attached`,
     menus: [toolbarItem('explorer', '1_cluster@3', `${state} == attached`),
       rowItem(/^cluster\.attached/, 'inline@2', '9_cluster@2'), rowItem('failure.read.attached', 'inline@2')] },
-  'eddy.cluster.restart': { title: 'Restart Cluster', icon: 'debug-restart',
+  'eddy.cluster.saveAndRestart': { title: 'Restart Cluster', icon: 'debug-restart',
     palette: `${running} || ${state} == failed`,
     menus: [toolbarItem('explorer', '1_cluster@2', running), rowItem(/^cluster\.running/, '9_cluster@1'),
       rowItem('failure.cluster', 'inline@1')] },
+  'eddy.cluster.restart': { title: 'Delete In-Memory Data and Restart…', palette: inMemory,
+    menus: [onlyIf(inMemory, submenuItem('eddy.cluster.data', '9_reset@2'))] },
+  'eddy.cluster.stop': { title: 'Delete In-Memory Data and Stop…', enablement: `${state} != stopped`,
+    palette: inMemory, menus: [onlyIf(inMemory, submenuItem('eddy.cluster.data', '9_reset@3'))] },
   'eddy.cluster.menu': { title: 'Open Cluster Menu', icon: 'server', palette: connected },
   'eddy.cluster.copyBootstrapServers': { title: 'Copy Bootstrap Servers', icon: 'copy', target: 'cluster',
     menus: [toolbarItem('explorer', '1_cluster@1', connected), rowItem(/^cluster/, 'inline@1', '1_cluster@1')] },
@@ -345,6 +350,9 @@ export const commandTable = {
     menus: [rowItem('topics.withoutConvention', 'inline@2', '1_cluster@5')] },
 
   // Internal commands, for tree rows, links, lenses and quick fixes.
+  'eddy.cluster.attach': {},
+  'eddy.cluster.useOtherPorts': {},
+  'eddy.cluster.openPortSetting': {},
   'eddy.topic.reveal': {},
   'eddy.schemas.retry': { target: 'registry' },
   'eddy.schemas.compareFile': { target: 'registry' },

@@ -1,11 +1,8 @@
 /**
  * Brings a cluster that Eddy has just started to the state in its cluster file. A stored cluster is seeded
- * only once: a marker file in its directory contains the ID of the seeded cluster.
+ * only once.
  */
 
-import { join } from 'node:path';
-import { errorCode } from '../base/errors.ts';
-import { readFile, writeFile } from '../base/retryingFs.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
@@ -18,8 +15,7 @@ import type { DeletionPolicy } from './guardStoredCluster.ts';
 import type { ClusterAccess } from './internalUser.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 import { provisionCluster } from './provisionCluster.ts';
-
-const markerName = '.seeded';
+import { isSeeded, markSeeded } from './seedMarker.ts';
 
 export interface StartedCluster extends ClusterAccess {
   readonly bootstrapServers: readonly string[];
@@ -56,7 +52,7 @@ export async function prepareCluster(
     const warning = options.containers && (await checkOverride(file));
     if (warning !== undefined) cluster.log(warning);
     // The marker is written last. The brokers have stored every message that they have acknowledged.
-    if (marker?.isSeeded === false) await writeFile(marker.path, marker.text);
+    if (marker?.isSeeded === false) await markSeeded(marker.directory, marker.clusterId);
   } finally {
     await service.close();
   }
@@ -102,11 +98,7 @@ function getStartedTopics(file: ClusterFile, options: ServerOptions): NonNullabl
 async function readMarker(
   directory: string,
   service: ClusterService,
-): Promise<{ readonly path: string; readonly text: string; readonly isSeeded: boolean }> {
-  const path = join(directory, markerName);
-  const text = `${(await service.metadata()).clusterId}\n`;
-  const storedText = await readFile(path, 'utf8').catch((error: unknown) => {
-    if (errorCode(error) !== 'ENOENT') throw error;
-  });
-  return { path, text, isSeeded: storedText === text };
+): Promise<{ readonly directory: string; readonly clusterId: string; readonly isSeeded: boolean }> {
+  const clusterId = String((await service.metadata()).clusterId);
+  return { directory, clusterId, isSeeded: await isSeeded(directory, clusterId) };
 }

@@ -38,6 +38,7 @@ import { pendingChangeNodes } from './pendingChangeItems.ts';
 import { topicPublisherNodes } from './publisherItems.ts';
 import { schemasNode, topicSubjectNodes, unavailablePortNode } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
+import { stoppedClusterRows } from './stoppedClusterRows.ts';
 import type { StreamsTopics } from './streamsTopics.ts';
 import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
@@ -98,7 +99,7 @@ function embeddedTree(state: ExplorerState, l10n: FormattingLocalizer): readonly
   const { status } = state;
   switch (status.kind) {
     case 'stopped':
-      return [];
+      return stoppedClusterRows(status, l10n);
     case 'starting':
       return [noticeNode('starting', { label: l10n.t('Starting the cluster…'), icon: 'loading~spin' })];
     case 'failed':
@@ -347,7 +348,7 @@ function failedRow(reason: string, l10n: FormattingLocalizer): TreeNode {
     icon: 'error',
     color: 'list.errorForeground',
     context: 'failure.cluster',
-    command: 'eddy.cluster.restart',
+    command: 'eddy.cluster.saveAndRestart',
   });
 }
 

@@ -1,14 +1,37 @@
 /** The status of the local cluster, and its presentation in the status bar. Pure. */
 import type { Localizer } from '../../base/localizer.ts';
+import type { ClusterSecurity } from '../../client/model.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../server/control.ts';
 import type { AttachedCluster } from './attachedClusterMonitor.ts';
 import type { ServiceStatus } from './clusterControl.ts';
 import { hasFault } from './hasFault.ts';
 import { hasRunningMajority } from './majority.ts';
+import type { SavedData } from './savedDataStore.ts';
+
+/** The reason why the last start could not open a port. */
+export interface PortConflict {
+  readonly port: number;
+  /** The program that uses the port. Undefined if the system has denied the port. */
+  readonly owner?: string;
+  /** Complete sentences for the user. */
+  readonly explanation: string;
+  /** True if the cluster file needs exactly this port. */
+  readonly isFixed: boolean;
+  /** The Kafka cluster that runs on the port, and the credentials that it has accepted. */
+  readonly cluster?: AttachedCluster & { readonly security: ClusterSecurity };
+  /** True if `cluster` is Eddy on this machine, typically in another window. */
+  readonly isLocalEddy?: boolean;
+}
+
+export interface StoppedStatus {
+  readonly kind: 'stopped';
+  readonly savedData?: readonly SavedData[];
+  readonly conflict?: PortConflict | undefined;
+}
 
 export type ClusterStatus =
-  | { readonly kind: 'stopped' }
+  | StoppedStatus
   | { readonly kind: 'starting' }
   | {
       readonly kind: 'running';

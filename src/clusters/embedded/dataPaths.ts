@@ -25,6 +25,11 @@ export function resolveDataPaths(storage: string): ClusterDataPaths {
   };
 }
 
+/** The prefix avoids the file names that Windows reserves, such as `con`. */
+export function toSnapshotPath(snapshotDirectory: string, name: string): string {
+  return join(snapshotDirectory, `snapshot-${name}.bin`);
+}
+
 function resolveDirectory(storage: string, name: string): string {
   const candidates = listCandidateDirectories(join(storage, name));
   return candidates.find((candidate) => existsSync(candidate)) ?? candidates[0];

@@ -15,6 +15,7 @@ import {
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type {
   ControlRequest,
+  DataConversion,
   MemoryStatus,
   MessagePosition,
   NodeRequest,
@@ -39,13 +40,16 @@ type EmbeddedState =
     }
   | { readonly kind: 'failed'; readonly reason: string };
 
-type StartResult =
+export type StartResult =
   /** `isRestored` is true if a saved in-memory cluster was restored. */
   | { readonly kind: 'running'; readonly isRestored?: boolean }
   | { readonly kind: 'portUnavailable'; readonly port: number; readonly denial: PortDenial | undefined }
+  | { readonly kind: 'otherBrokerCount'; readonly storedCount: number }
   | { readonly kind: 'failed'; readonly reason: string };
 
 type DataRequest = Extract<ControlRequest, { readonly type: 'reset' | 'saveSnapshot' | 'restoreSnapshot' }>;
+
+const interruptedStart: StartResult = { kind: 'failed', reason: 'stopped while starting' };
 
 export class EmbeddedCluster {
   readonly #createWorker: () => WorkerLike;
@@ -100,8 +104,8 @@ export class EmbeddedCluster {
   }
 
   /**
-   * Starts the cluster, unless it is already starting or running. If a port is unavailable, the cluster stays
-   * stopped.
+   * Starts the cluster, unless it is already starting or running. If a port is unavailable, or the saved data
+   * has another number of brokers, the cluster stays stopped.
    */
   async start(options: ServerOptions): Promise<StartResult> {
     if (this.#state.kind === 'running' || this.#state.kind === 'starting') {
@@ -110,22 +114,13 @@ export class EmbeddedCluster {
     this.#setState({ kind: 'starting' });
     this.#memory = undefined;
     this.events.clear();
-    const channel = new ControlChannel(this.#createWorker(), {
-      onExit: (reason) => this.#fail(channel, reason),
-      onLog: this.#onLog,
-      onMemoryChange: (memory) => this.#onMemoryChange(memory),
-      onActivity: (events, requests) => {
-        this.events.add(events, requests);
-        // Another process may have changed a node. If the worker has exited, `onExit` reports that.
-        if (events.some(({ type }) => type === 'nodeAction')) this.refreshNodes().catch(() => {});
-      },
-    });
-    this.#channel = channel;
+    const channel = this.#openChannel();
     try {
       const { nodes, schemaRegistry, isRestored } = await channel.request(
         { type: 'start', options },
         'listening',
       );
+      if (this.#channel !== channel) return interruptedStart;
       this.#setState({
         kind: 'running',
         nodes,
@@ -134,9 +129,7 @@ export class EmbeddedCluster {
       });
       return { kind: 'running', isRestored };
     } catch (error) {
-      if (this.#channel !== channel && this.#state.kind !== 'failed') {
-        return { kind: 'failed', reason: 'stopped while starting' };
-      }
+      if (this.#channel !== channel && this.#state.kind !== 'failed') return interruptedStart;
       this.#channel = undefined;
       await channel.terminate();
       return this.#handleStartError(error);
@@ -149,6 +142,32 @@ export class EmbeddedCluster {
     this.#channel = undefined;
     await channel?.stop(save);
     this.#setState({ kind: 'stopped' });
+  }
+
+  /**
+   * Saves all data, however long that takes, and stops the cluster.
+   * @throws {Error} if not everything can be saved; the cluster then keeps running
+   */
+  async saveAllAndStop(): Promise<void> {
+    await this.#channel?.request({ type: 'saveAllAndStop' }, 'done');
+    await this.stop(true);
+  }
+
+  /**
+   * Copies the data of the stopped cluster, and returns the cluster's ID. `stop` interrupts the copy.
+   * @throws {Error} if the data was not copied
+   */
+  async convertData(conversion: DataConversion): Promise<string> {
+    this.#setState({ kind: 'starting' });
+    try {
+      const { clusterId } = await this.#openChannel().request(
+        { type: 'convertData', conversion },
+        'converted',
+      );
+      return clusterId;
+    } finally {
+      await this.stop(true);
+    }
   }
 
   /** @throws {Error} if the worker rejects the request */
@@ -203,6 +222,21 @@ export class EmbeddedCluster {
     return requests;
   }
 
+  #openChannel(): ControlChannel {
+    const channel = new ControlChannel(this.#createWorker(), {
+      onExit: (reason) => this.#fail(channel, reason),
+      onLog: this.#onLog,
+      onMemoryChange: (memory) => this.#onMemoryChange(memory),
+      onActivity: (events, requests) => {
+        this.events.add(events, requests);
+        // Another process may have changed a node. If the worker has exited, `onExit` reports that.
+        if (events.some(({ type }) => type === 'nodeAction')) this.refreshNodes().catch(() => {});
+      },
+    });
+    this.#channel = channel;
+    return channel;
+  }
+
   /** Stores the memory status. The first report can arrive while the cluster is still starting. */
   #onMemoryChange(memory: MemoryStatus): void {
     this.#memory = memory;
@@ -214,6 +248,10 @@ export class EmbeddedCluster {
     if (failure?.port !== undefined) {
       this.#setState({ kind: 'stopped' });
       return { kind: 'portUnavailable', port: failure.port, denial: failure.denial };
+    }
+    if (failure?.storedBrokerCount !== undefined) {
+      this.#setState({ kind: 'stopped' });
+      return { kind: 'otherBrokerCount', storedCount: failure.storedBrokerCount };
     }
     const reason = errorMessage(error);
     this.#setState({ kind: 'failed', reason });

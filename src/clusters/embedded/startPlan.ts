@@ -33,8 +33,8 @@ export interface StartPlan {
 }
 
 /**
- * @param previous the options of the run whose data the cluster continues with. Its brokers, ports and
- * storage do not change.
+ * @param previous the options of the run whose data the cluster continues with. Its brokers and ports do
+ * not change.
  * @throws {RangeError} if the last broker's port would be too high
  */
 export function planStart(sources: StartSources, previous?: ServerOptions): StartPlan {
@@ -103,16 +103,19 @@ export function findRestartReason(
 function resolveOptions(sources: StartSources, previous?: ServerOptions): ServerOptions {
   const { file, settings, explicitSettings, security, dataDirectory } = sources;
   const configured = toServerOptions(settings, dataDirectory);
-  const { schemaRegistryPort, fastRejoin } = configured;
-  // The previous run may have had a cluster file.
+  const { schemaRegistryPort, fastRejoin, storage } = configured;
+  // The previous run may have had a cluster file, and its data may have moved.
   const {
     configs: _configs,
     listeners: _listeners,
     containers: _containers,
     disabledRules: _rules,
     clusterFile: _clusterFile,
-    ...base
+    storage: _storage,
+    memoryFile: _memoryFile,
+    ...retained
   } = previous ?? configured;
+  const base: ServerOptions = storage === undefined ? retained : { ...retained, storage };
   if (file === undefined) return { ...base, topics: [], schemaRegistryPort, security: security.listener };
   const ifSet = <Value>(name: keyof ClusterSettings, value: Value): Value | undefined =>
     explicitSettings.has(name) ? value : undefined;

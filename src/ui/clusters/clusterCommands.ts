@@ -14,10 +14,11 @@ import { abortTransaction } from '../../dashboard/cluster/abortTransaction.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { brokerCommands } from './brokerCommands.ts';
-import { clusterSection } from './settings.ts';
+import { clusterSection, readConfiguredPlace } from './settings.ts';
 import { deleteStoredData } from './storedData.ts';
 import type { WindowClusters } from './windowClusters.ts';
 
@@ -26,15 +27,22 @@ export function registerClusterCommands(
   clusters: WindowClusters,
   log: vscode.LogOutputChannel,
 ) {
-  subscriptions.push(watchRegistryPort(clusters), createStatusBarItem(clusters));
+  subscriptions.push(watchRestartSettings(clusters), createStatusBarItem(clusters));
   return {
     ...brokerCommands(clusters),
     'eddy.transaction.abort': ({ service, transactionalId }) =>
       abortTransaction(vsCodeDialogs, service, transactionalId),
     'eddy.cluster.start': () => withViewProgress(() => clusters.local.start()),
-    'eddy.cluster.stop': () => stop(clusters),
+    'eddy.cluster.saveAndStop': () => withViewProgress(() => clusters.local.stop()),
+    'eddy.cluster.saveAndRestart': () => withViewProgress(() => clusters.local.restart()),
+    'eddy.cluster.stop': () => discardAndStop(clusters),
+    'eddy.cluster.restart': () => discardAndRestart(clusters),
     'eddy.cluster.detach': () => clusters.local.stop(),
-    'eddy.cluster.restart': () => restart(clusters),
+    'eddy.cluster.attach': () => clusters.local.attachToPortOwner(),
+    'eddy.cluster.useOtherPorts': () =>
+      withViewProgress(() => clusters.local.start({ usesOtherPorts: true })),
+    'eddy.cluster.openPortSetting': () =>
+      vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`),
     'eddy.cluster.menu': () => showMenu(clusters),
     'eddy.cluster.copyBootstrapServers': copyBootstrapServers,
     'eddy.cluster.openSettings': () =>
@@ -69,43 +77,30 @@ function createStatusBarItem(clusters: WindowClusters): vscode.Disposable {
   return vscode.Disposable.from(item, listener);
 }
 
-async function stop(clusters: WindowClusters): Promise<void> {
-  if (await confirmDataLoss(clusters, vscode.l10n.t('Stop'))) {
-    await withViewProgress(() => clusters.local.stop());
-  }
+async function discardAndStop(clusters: WindowClusters): Promise<void> {
+  if (await confirmDataLoss(clusters, vscode.l10n.t('Delete and Stop')))
+    await withViewProgress(() => clusters.local.discardAndStop());
 }
 
-async function restart(clusters: WindowClusters): Promise<void> {
-  if (
-    clusters.local.status.kind !== 'attached' &&
-    (await confirmDataLoss(clusters, vscode.l10n.t('Restart')))
-  ) {
-    await withViewProgress(async () => {
-      await clusters.local.stop();
-      await clusters.local.start();
-    });
-  }
+async function discardAndRestart(clusters: WindowClusters): Promise<void> {
+  if (await confirmDataLoss(clusters, vscode.l10n.t('Delete and Restart')))
+    await withViewProgress(() => clusters.local.discardAndRestart());
 }
 
 /**
  * Prompts for confirmation before an action deletes the topics of an in-memory cluster. A persistent or empty
  * cluster needs no confirmation.
  */
-async function confirmDataLoss(clusters: WindowClusters, action: string): Promise<boolean> {
-  if (clusters.local.status.kind !== 'running' || clusters.local.isPersistent) {
-    return true;
-  }
-  const cluster = await clusters.current?.service.metadata().catch(() => undefined);
-  const topicCount = cluster?.topics.filter((topic) => !topic.internal).length ?? 0;
-  if (topicCount === 0) {
-    return true;
-  }
-  const question = vscode.l10n.t('{0} the Kafka cluster?', action);
+async function confirmDataLoss({ local }: WindowClusters, action: string): Promise<boolean> {
+  // The start may be restoring saved data.
+  if (local.status.kind !== 'running') await local.pendingStart;
+  if (local.status.kind !== 'running' || local.isPersistent) return true;
+  const cluster = await local.connection?.service.metadata().catch(() => undefined);
+  if (cluster?.topics.every((topic) => topic.internal)) return true;
   const detail = vscode.l10n.t(
-    'The cluster is stored in memory only. Its topics ({0}) and all their messages will be lost.',
-    topicCount,
+    'All topics, messages, consumer groups, and offsets of this workspace are deleted permanently.',
   );
-  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
+  return await confirmDeletion(vscode.l10n.t('Delete the data of the Kafka cluster?'), detail, action);
 }
 
 async function showMenu(clusters: WindowClusters): Promise<void> {
@@ -129,8 +124,8 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
     menuItem('add', vscode.l10n.t('Create Topic…'), 'eddy.topic.create'),
   ];
   const embeddedItems = [
-    menuItem('debug-restart', vscode.l10n.t('Restart Cluster'), 'eddy.cluster.restart'),
-    menuItem('debug-stop', vscode.l10n.t('Stop Cluster'), 'eddy.cluster.stop'),
+    menuItem('debug-restart', vscode.l10n.t('Restart Cluster'), 'eddy.cluster.saveAndRestart'),
+    menuItem('debug-stop', vscode.l10n.t('Stop Cluster'), 'eddy.cluster.saveAndStop'),
   ];
   const attachedItems = [menuItem('debug-disconnect', vscode.l10n.t('Detach'), 'eddy.cluster.detach')];
   const stopItems = kind === 'attached' ? attachedItems : embeddedItems;
@@ -156,21 +151,31 @@ async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<v
 }
 
 /**
- * Offers to restart the cluster with its data when the schema registry port changes. The restart is not
- * automatic, because clients may be connected.
+ * Offers to restart the cluster with its data when one of two settings changes. The restart is not automatic,
+ * because clients may be connected. VS Code replaces an earlier notification that has the same text.
  */
-function watchRegistryPort(clusters: WindowClusters): vscode.Disposable {
-  let isPrompting = false;
-  return vscode.workspace.onDidChangeConfiguration(async (change) => {
-    if (!change.affectsConfiguration(`${clusterSection}.schemaRegistry.port`)) return;
-    if (isPrompting || clusters.local.status.kind !== 'running') return;
-    isPrompting = true;
+function watchRestartSettings({ local }: WindowClusters): vscode.Disposable {
+  const offerRestart = async (message: string): Promise<void> => {
     const restart = vscode.l10n.t('Restart');
-    const message = vscode.l10n.t(
-      'The schema registry port takes effect when the Kafka cluster restarts. Its topics and messages are kept.',
-    );
-    const choice = await vscode.window.showInformationMessage(message, restart);
-    isPrompting = false;
-    if (choice === restart) await clusters.local.restartWithData();
+    if ((await vscode.window.showInformationMessage(message, restart)) === restart)
+      await withViewProgress(() => local.restartOnSamePorts());
+  };
+  return vscode.workspace.onDidChangeConfiguration((change) => {
+    if (local.status.kind !== 'running') return;
+    const hasChanged = (setting: string): boolean =>
+      change.affectsConfiguration(`${clusterSection}.${setting}`);
+    if (hasChanged('persistence') && (readConfiguredPlace() === 'disk') !== local.isPersistent) {
+      void offerRestart(
+        local.isPersistent
+          ? vscode.l10n.t('Restart the Kafka cluster to move its data from disk to memory.')
+          : vscode.l10n.t('Restart the Kafka cluster to move its data to disk.'),
+      );
+    } else if (hasChanged('schemaRegistry.port')) {
+      void offerRestart(
+        vscode.l10n.t(
+          'The schema registry port takes effect when the Kafka cluster restarts. Its topics and messages are kept.',
+        ),
+      );
+    }
   });
 }

@@ -13,9 +13,11 @@ import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
 import type { ClusterDataPaths } from '../../clusters/embedded/dataPaths.ts';
 import type { EmbeddedSecurity } from '../../clusters/embedded/embeddedSecurity.ts';
 import { isLockedByOtherProcess } from '../../clusters/embedded/handOver.ts';
+import type { PlanRequest } from '../../clusters/embedded/lifecycleHost.ts';
 import type { PendingChanges } from '../../clusters/embedded/pendingChanges.ts';
 import { planPortMoves } from '../../clusters/embedded/planPortMoves.ts';
-import { avoidDeniedRegistryPort, toServerOptions } from '../../clusters/embedded/serverOptions.ts';
+import { type DataPlace, getPlaceDirectory } from '../../clusters/embedded/savedDataStore.ts';
+import { avoidDeniedRegistryPort } from '../../clusters/embedded/serverOptions.ts';
 import {
   findRestartReason,
   listMovableBrokerPorts,
@@ -114,16 +116,19 @@ export class ClusterProject {
   }
 
   /** Returns undefined if the user cancels, or after notifying the user that the configuration is invalid. */
-  async readStartPlan(previous: ServerOptions | undefined): Promise<StartPlan | undefined> {
+  async readStartPlan({ place, previous, brokerCount }: PlanRequest): Promise<StartPlan | undefined> {
     const { log, readSecurity, storagePaths } = this.#dependencies;
     const security = await readSecurity().catch((error) => void notifyStartFailed(errorMessage(error), log));
     if (security === undefined) return undefined;
     const path = findProjectFile(log);
     try {
-      const settings = readClusterSettings();
-      const { dataDirectory } = storagePaths;
-      const applied = await this.#readApplied(previous ?? toServerOptions(settings, dataDirectory));
-      const base = { settings, explicitSettings: listExplicitSettings(), security, dataDirectory };
+      const persistence = place === 'disk' ? 'workspace' : 'memory';
+      const configured = readClusterSettings();
+      const settings = { ...configured, persistence, brokers: brokerCount ?? configured.brokers } as const;
+      const explicitSettings = new Set(listExplicitSettings());
+      if (brokerCount !== undefined) explicitSettings.add('brokers');
+      const applied = await this.#readApplied(place);
+      const base = { settings, explicitSettings, security, dataDirectory: storagePaths.dataDirectory };
       const selection =
         this.#confirmed ??
         (await selectFile(path, applied && { ...base, file: toLoadedFile(applied) }, previous !== undefined));
@@ -221,14 +226,14 @@ export class ClusterProject {
   }
 
   /** Returns undefined if the cluster has no data, or if its applied file is unknown. */
-  async #readApplied({ storage }: ServerOptions): Promise<AppliedFile | undefined> {
-    const { memoryFile } = this.#dependencies.storagePaths;
-    this.#directory = storage?.directory ?? dirname(memoryFile);
+  async #readApplied(place: DataPlace): Promise<AppliedFile | undefined> {
+    const { storagePaths } = this.#dependencies;
+    this.#directory = getPlaceDirectory(storagePaths, place);
     const hasData =
-      storage !== undefined ||
+      place === 'disk' ||
       // The lock is checked first, because its holder saves the file before it releases the lock.
       (await isLockedByOtherProcess(this.#directory)) ||
-      listMemoryFiles(memoryFile).some((path) => existsSync(path));
+      listMemoryFiles(storagePaths.memoryFile).some((path) => existsSync(path));
     return hasData && vscode.workspace.isTrusted ? await readAppliedFile(this.#directory) : undefined;
   }
 

@@ -19,6 +19,7 @@ export function trackContextKeys(
     const kinds = new Set(activities.running.map(({ activity }) => activity.kind));
     const values = {
       'eddy.cluster.readOnly': clusters.remote?.readOnly === true,
+      'eddy.cluster.runsInMemory': status.kind === 'running' && !clusters.local.isPersistent,
       'eddy.cluster.hasRegistry': clusters.current?.registry !== undefined,
       'eddy.cluster.hasFaults': hasAnyFault(getServiceStatus(status)),
       'eddy.cluster.canFailRegistry': registry?.url !== undefined && registry.isUnavailable !== true,

@@ -1,8 +1,7 @@
 /**
- * The lifecycle of this window's local cluster. It starts and stops the embedded cluster, or attaches to a
- * cluster that another window or process runs, and prompts the user when a start fails.
+ * This window's local cluster. It connects the lifecycle of the embedded cluster to VS Code, or attaches to a
+ * cluster that another window or process runs.
  */
-import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import type { ClusterSecurity } from '../../client/model.ts';
 import {
@@ -11,29 +10,30 @@ import {
 } from '../../clusters/embedded/attachedClusterMonitor.ts';
 import { AttachedControl } from '../../clusters/embedded/attachedControl.ts';
 import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
-import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
+import { ClusterLifecycle, type LaunchOptions } from '../../clusters/embedded/clusterLifecycle.ts';
+import type { ClusterStatus, PortConflict } from '../../clusters/embedded/clusterStatus.ts';
 import type { ClusterDataPaths } from '../../clusters/embedded/dataPaths.ts';
-import { EmbeddedCluster } from '../../clusters/embedded/embeddedCluster.ts';
+import { EmbeddedCluster, type StartResult } from '../../clusters/embedded/embeddedCluster.ts';
 import type { EmbeddedClusterControl, HoldControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import { type EmbeddedSecurity, noSecurity } from '../../clusters/embedded/embeddedSecurity.ts';
-import { requestHandOver } from '../../clusters/embedded/handOver.ts';
+import type { LifecycleHost, PlanRequest, UnavailablePort } from '../../clusters/embedded/lifecycleHost.ts';
+import type { LifecycleCommand } from '../../clusters/embedded/lifecycleTable.ts';
 import { hasRunningMajority } from '../../clusters/embedded/majority.ts';
-import {
-  MemoryClusterTracker,
-  removeExpiredMemoryFiles,
-} from '../../clusters/embedded/memoryClusterTracker.ts';
 import { findRegistry } from '../../clusters/embedded/probe.ts';
-import { withFallbackPorts } from '../../clusters/embedded/serverOptions.ts';
+import { RunTracker } from '../../clusters/embedded/runTracker.ts';
+import { type DataPlace, getPlaceDirectory } from '../../clusters/embedded/savedDataStore.ts';
 import { createClusterWorker } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
 import { withStartupMarker } from '../../project/startupMarker.ts';
 import type { ServerOptions } from '../../server/control.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
-import { notifyRestored, notifyStartFailed, offerRestart } from './clusterNotifications.ts';
+import { notifyLifecycle, notifyRestored, offerRestart } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
 import { createConnection, localProfile } from './createConnection.ts';
-import { type PortConflictResolution, resolvePortConflict } from './portConflict.ts';
+import { lifecyclePrompts } from './lifecyclePrompts.ts';
+import { inspectPortConflict, notifyPortConflict } from './portConflict.ts';
+import { readConfiguredPlace } from './settings.ts';
 import { StorageWarnings } from './storageWarnings.ts';
 
 export interface LocalClusterDependencies extends ClusterProjectDependencies {
@@ -47,11 +47,12 @@ export class LocalCluster implements vscode.Disposable {
   readonly #log: vscode.LogOutputChannel;
   readonly #embedded: EmbeddedCluster;
   readonly #storageWarnings: StorageWarnings;
-  readonly #memoryTracker: MemoryClusterTracker;
+  readonly #runTracker: RunTracker;
+  readonly #lifecycle: ClusterLifecycle;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
-  /** The options of the last start. */
-  #options: ServerOptions | undefined;
+  #conflict: PortConflict | undefined;
+  #afterConflict: (() => unknown) | undefined;
   #naming: NamingPolicy | undefined;
   #security = noSecurity;
   /** The credentials for a cluster that another window or process runs. */
@@ -70,15 +71,23 @@ export class LocalCluster implements vscode.Disposable {
     this.storagePaths = storagePaths;
     this.#log = log;
     this.project = new ClusterProject(dependencies, () => this.#statusChanged.fire());
-    this.#memoryTracker = new MemoryClusterTracker(storagePaths.memoryFile, workspaceState);
-    this.#storageWarnings = new StorageWarnings(log, () => this.#restoreStrayLogs());
+    this.#runTracker = new RunTracker(storagePaths, workspaceState);
+    this.#storageWarnings = new StorageWarnings(log, () =>
+      this.#runStart('restart', { previous: this.#lifecycle.options, restoresStrays: true }),
+    );
     this.#embedded = new EmbeddedCluster(
       () => createClusterWorker(workerFile),
       () => this.#update(),
       (line, loss) => this.#storageWarnings.log(line, loss),
     );
+    this.#lifecycle = new ClusterLifecycle(
+      this.#embedded,
+      storagePaths,
+      this.#runTracker,
+      this.#createHost(),
+    );
     this.#update();
-    void this.#resume();
+    void this.#lifecycle.open().then((previous) => previous && this.start({ previous }));
   }
 
   /** Undefined unless a cluster runs here or is attached. */
@@ -94,6 +103,8 @@ export class LocalCluster implements vscode.Disposable {
         ? { kind: 'attached', ...cluster, services: this.#attachedControl }
         : { kind: 'gone', owner: cluster.owner };
     }
+    if (state.kind === 'stopped')
+      return { ...state, savedData: this.#lifecycle.savedData, conflict: this.#conflict };
     return state.kind === 'running' ? { ...state, bootstrapServers: this.#embedded.bootstrapServers } : state;
   }
 
@@ -111,14 +122,16 @@ export class LocalCluster implements vscode.Disposable {
 
   /** The broker configs from the cluster file. Undefined unless the cluster runs in this window. */
   get brokerConfigs(): ServerOptions['configs'] {
-    return this.status.kind === 'running' ? this.#options?.configs : undefined;
+    return this.status.kind === 'running' ? this.#lifecycle.options?.configs : undefined;
   }
 
   /** Kafka's `auto.create.topics.enable`. Undefined unless the cluster runs in this window. */
   get autoCreatesTopics(): boolean | undefined {
     if (this.status.kind !== 'running') return undefined;
-    const config = this.#options?.configs?.['auto.create.topics.enable'];
-    return config === undefined ? this.#options?.autoCreateTopics : config.trim().toLowerCase() === 'true';
+    const config = this.#lifecycle.options?.configs?.['auto.create.topics.enable'];
+    return config === undefined
+      ? this.#lifecycle.options?.autoCreateTopics
+      : config.trim().toLowerCase() === 'true';
   }
 
   /** The workspace's cluster file. Undefined unless a cluster runs here or is attached. */
@@ -131,15 +144,15 @@ export class LocalCluster implements vscode.Disposable {
     return this.#pendingStart;
   }
 
-  /** Whether the data of the embedded cluster survives a stop. */
+  /** Whether the embedded cluster last started on disk. */
   get isPersistent(): boolean {
-    return this.#options?.storage !== undefined;
+    return this.#lifecycle.options?.storage !== undefined;
   }
 
   /** The data directory of the embedded cluster, while it runs. */
   get directory(): string | undefined {
     if (this.#embedded.state.kind !== 'running') return undefined;
-    return this.isPersistent ? this.storagePaths.dataDirectory : dirname(this.storagePaths.memoryFile);
+    return getPlaceDirectory(this.storagePaths, this.isPersistent ? 'disk' : 'memory');
   }
 
   /** The security configuration of the last start. */
@@ -147,39 +160,54 @@ export class LocalCluster implements vscode.Disposable {
     return this.#security;
   }
 
-  /**
-   * Starts the embedded cluster with the settings and the cluster file, and prompts the user if a port is in
-   * use. Resolves when the file's content is there. Never rejects.
-   * @param previousOptions The options of an earlier run, whose brokers, ports and storage are reused.
-   */
-  start(previousOptions?: ServerOptions): Promise<void> {
-    if (this.#attachment?.isAlive === true || this.#embedded.state.kind === 'running') {
-      return this.#pendingStart ?? Promise.resolve();
-    }
-    this.#detach();
-    this.#pendingStart ??= this.#startOrAttach(previousOptions).finally(() => {
-      this.#pendingStart = undefined;
-    });
-    return this.#pendingStart;
+  /** Resolves when the cluster file's content is there, or the start has failed. Never rejects. */
+  start(options?: LaunchOptions): Promise<void> {
+    return this.#runStart('start', options);
   }
 
-  /** Stops the embedded cluster, or detaches from the attached one. */
-  async stop(): Promise<void> {
-    if (this.#attachment === undefined) await this.#memoryTracker.markEnded();
+  /** Saves and stops the embedded cluster, or detaches from the attached one. */
+  stop(): Promise<void> {
+    this.#detach();
+    return this.#lifecycle.run('stop');
+  }
+
+  /** Restarts with the data and the current settings. */
+  restart(): Promise<void> {
+    return this.#runStart('restart');
+  }
+
+  /** Restarts with the data, and applies only the settings for security, persistence and the registry. */
+  async restartOnSamePorts(): Promise<void> {
+    if (this.status.kind === 'running')
+      await this.#runStart('restart', { previous: this.#lifecycle.options });
+  }
+
+  discardAndStop(): Promise<void> {
     this.#detach();
     this.project.cancel();
-    await this.#embedded.stop();
-    this.#update();
+    return this.#lifecycle.run('discardAndStop');
   }
 
-  /** Restarts with the applied cluster file, and the current settings for security and the registry. */
-  async restartWithData({ keepsPorts = true } = {}): Promise<void> {
-    const { state } = this.#embedded;
-    if (state.kind !== 'running' || this.#options === undefined) return;
-    const options = { ...this.#options, ports: state.nodes.map(({ port }) => port) };
-    await this.#pendingStart;
-    await this.#embedded.stop(true);
-    await this.start(keepsPorts ? options : undefined);
+  discardAndRestart(): Promise<void> {
+    this.project.cancel();
+    return this.#runStart('discardAndRestart');
+  }
+
+  deleteSavedData(): Promise<void> {
+    return this.#lifecycle.run('deleteSaved');
+  }
+
+  /** Attaches to the cluster that has caused the current port conflict, if there is one. */
+  attachToPortOwner(): void {
+    const cluster = this.#conflict?.cluster;
+    if (cluster === undefined) return;
+    this.#attachClient = cluster.security;
+    this.#attach(cluster);
+  }
+
+  /** If there is a port conflict, runs the action when the embedded cluster has started after all. */
+  continueAfterConflict(action: () => unknown): void {
+    this.#afterConflict = this.#conflict && action;
   }
 
   /** Removes all messages, and runs the seed files again. Clients stay connected. */
@@ -203,7 +231,7 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Saves and stops the embedded cluster, so that another window can start it with the same data. */
   handOver(): Promise<void> {
-    return this.#embedded.stop(true);
+    return this.#lifecycle.run('close');
   }
 
   /** Sets the naming convention that the cluster enforces, now and after each start. Never rejects. */
@@ -219,7 +247,7 @@ export class LocalCluster implements vscode.Disposable {
   /** Saves and stops the cluster on deactivation. Resolves when the worker has ended. */
   async close(): Promise<void> {
     this.#detach();
-    await this.#embedded.stop(true);
+    await this.#lifecycle.run('close');
     await this.connection?.service.close();
   }
 
@@ -228,87 +256,74 @@ export class LocalCluster implements vscode.Disposable {
     this.#statusChanged.dispose();
   }
 
-  /** Restores the in-memory cluster if it was saved recently, when the window closed. Never rejects. */
-  async #resume(): Promise<void> {
-    const previousCluster = await this.#memoryTracker.findPrevious();
-    if (previousCluster.kind === 'fresh') return await this.start(previousCluster.options);
-    if (previousCluster.kind === 'none') return;
-    const reason = vscode.l10n.t('VS Code ended before the cluster was saved');
-    await offerRestart({ reason, isPersistent: false }, this.#log, () => this.start());
+  /** Runs a command that ends with a start. An attached cluster stays as it is. */
+  async #runStart(command: LifecycleCommand, options?: LaunchOptions): Promise<void> {
+    if (this.#attachment?.isAlive === true) return await this.#pendingStart;
+    this.#detach();
+    const start = this.#lifecycle.run(command, options).finally(() => {
+      if (this.#pendingStart === start) this.#pendingStart = undefined;
+    });
+    this.#pendingStart = start;
+    await start;
   }
 
-  /**
-   * Starts the cluster. If another window already runs this workspace's cluster, attaches to it instead,
-   * because a workspace has only one data directory.
-   */
-  async #startOrAttach(previousOptions: ServerOptions | undefined): Promise<void> {
-    const { memoryFile } = this.storagePaths;
-    const plan = await this.project.readStartPlan(previousOptions);
-    if (plan === undefined) return;
+  #createHost(): LifecycleHost {
+    return {
+      ...lifecyclePrompts,
+      readConfiguredPlace,
+      plan: (request) => this.#plan(request),
+      launch: (options, start) => {
+        const startup = { file: this.project.file, options, log: (line: string) => this.#log.warn(line) };
+        return withStartupMarker(startup, () => this.#launch(options, start));
+      },
+      attach: async (bootstrapServers, place) => {
+        if ((await this.#plan({ place })) === undefined) return;
+        const owner = vscode.l10n.t('another window or process running Eddy');
+        const schemaRegistry = await findRegistry(bootstrapServers, this.#attachClient);
+        this.#attach({ bootstrapServers, owner, schemaRegistry });
+      },
+      showPortConflict: (port, options) => this.#showPortConflict(port, options),
+      notify: (notice) => void notifyLifecycle(notice, this.#findSavedPlace(), this.#log),
+      onDidChangeSavedData: () => this.#statusChanged.fire(),
+    };
+  }
+
+  async #plan(request: PlanRequest): Promise<ServerOptions | undefined> {
+    this.#conflict = undefined;
+    const plan = await this.project.readStartPlan(request);
+    if (plan === undefined) return undefined;
     this.#security = plan.security;
     this.#attachClient = plan.attachClient;
-    const options = {
-      ...plan.options,
-      ...(this.#naming && { naming: this.#naming }),
-      ...(plan.options.storage === undefined && { memoryFile }),
-    };
-    const progressOptions = { location: { viewId: 'eddy.explorer' } };
-    const bootstrapServers = await vscode.window.withProgress(progressOptions, async () => {
-      await removeExpiredMemoryFiles(memoryFile);
-      return await requestHandOver(options.storage?.directory ?? dirname(memoryFile));
-    });
-    if (bootstrapServers.length === 0) return await this.#startWith(options);
-    const owner = vscode.l10n.t('another window or process running Eddy');
-    const schemaRegistry = await findRegistry(bootstrapServers, plan.attachClient);
-    this.#attach({ bootstrapServers, owner, schemaRegistry });
+    return { ...plan.options, ...(this.#naming && { naming: this.#naming }) };
   }
 
-  /** @param fallbacks Options to try in order if a port is unavailable, before the user is prompted. */
-  async #startWith(options: ServerOptions, fallbacks: readonly ServerOptions[] = []): Promise<void> {
-    const log = (message: string): void => this.#log.warn(message);
-    const result = await withStartupMarker({ file: this.project.file, options, log }, () =>
-      this.#launch(options),
-    );
-    switch (result.kind) {
-      case 'running':
-        return void this.#offerOtherRegistryPort(options);
-      case 'failed':
-        this.#log.error(`cluster did not start: ${result.reason}`);
-        if (this.#embedded.state.kind === 'failed') void notifyStartFailed(result.reason, this.#log);
-        return;
-      case 'portUnavailable': {
-        this.#log.warn(`port ${result.port} is ${result.denial ?? 'in use'}`);
-        const [next, ...rest] = fallbacks;
-        return next === undefined
-          ? await this.#applyResolution(
-              await resolvePortConflict(result, options, this.#attachClient),
-              options,
-            )
-          : await this.#startWith(next, rest);
-      }
-    }
-  }
-
-  async #launch(options: ServerOptions): ReturnType<EmbeddedCluster['start']> {
+  async #launch(options: ServerOptions, start: () => Promise<StartResult>): Promise<StartResult> {
     const startMs = performance.now();
-    this.#options = options;
-    const result = await this.#embedded.start(options);
+    this.#detach();
+    const result = await start();
     if (result.kind !== 'running') return result;
     const elapsedMs = Math.round(performance.now() - startMs);
     this.#log.info(`cluster started in ${elapsedMs} ms at ${this.#embedded.bootstrapServers.join(',')}`);
     void this.#storageWarnings.notify();
-    await this.#rememberRun(options, result.isRestored === true);
+    if (result.isRestored) notifyRestored(this.#log);
     await this.project.prepare(options, this.connection, result.isRestored === true);
+    void this.#offerOtherRegistryPort();
+    void this.#afterConflict?.();
+    this.#afterConflict = undefined;
     return result;
   }
 
-  /** Stores the options of an in-memory cluster, so that it resumes after Reload Window. */
-  async #rememberRun(options: ServerOptions, isRestored: boolean): Promise<void> {
-    const { state } = this.#embedded;
-    if (options.storage !== undefined || state.kind !== 'running')
-      return await this.#memoryTracker.markEnded();
-    await this.#memoryTracker.markRunning({ ...options, ports: state.nodes.map(({ port }) => port) });
-    if (isRestored) notifyRestored(this.#log);
+  async #showPortConflict(port: UnavailablePort, options: ServerOptions): Promise<void> {
+    this.#log.warn(`port ${port.port} is ${port.denial ?? 'in use'}`);
+    this.#conflict = await inspectPortConflict(port, options, this.#attachClient);
+    if (this.#conflict.isLocalEddy) this.attachToPortOwner();
+    else void notifyPortConflict(this.#conflict);
+  }
+
+  /** Returns the place of the last cluster, if it has saved data there. */
+  #findSavedPlace(): DataPlace | undefined {
+    if (this.isPersistent) return 'disk';
+    return this.#lifecycle.savedData.find(({ place }) => place === 'memory')?.place;
   }
 
   /** Waits for the seed files of a pending start. */
@@ -318,30 +333,10 @@ export class LocalCluster implements vscode.Disposable {
     throw new Error(vscode.l10n.t('The embedded cluster is not running in this window. Start it first.'));
   }
 
-  async #restoreStrayLogs(): Promise<void> {
-    const options = this.#options;
-    if (options?.storage === undefined) return;
-    await this.stop();
-    await this.#startWith({ ...options, storage: { ...options.storage, restoresStrays: true } });
-  }
-
-  async #offerOtherRegistryPort(options: ServerOptions): Promise<void> {
+  async #offerOtherRegistryPort(): Promise<void> {
+    const { options } = this.#lifecycle;
     const isReplaced = await this.project.replaceDeniedRegistryPort(this.status);
-    if (isReplaced && this.#options === options) await this.restartWithData();
-  }
-
-  async #applyResolution(resolution: PortConflictResolution, options: ServerOptions): Promise<void> {
-    switch (resolution.kind) {
-      case 'attach':
-        this.#attachClient = resolution.security;
-        return this.#attach(resolution);
-      case 'otherPorts': {
-        const [first, ...rest] = withFallbackPorts(options);
-        return first === undefined ? undefined : await this.#startWith(first, rest);
-      }
-      case 'nothing':
-        return;
-    }
+    if (isReplaced && this.#lifecycle.options === options) await this.restartOnSamePorts();
   }
 
   #attach({ bootstrapServers, owner, schemaRegistry }: AttachedCluster): void {
@@ -351,14 +346,17 @@ export class LocalCluster implements vscode.Disposable {
       this.#update();
     });
     this.#attachment = attachment;
+    this.#conflict = undefined;
+    this.#afterConflict = undefined;
     this.#log.info(`attached to the cluster of ${owner}`);
     this.#update();
   }
 
   #detach(): void {
-    this.#attachment?.close();
+    if (this.#attachment === undefined) return;
+    this.#attachment.close();
     this.#attachment = undefined;
-    this.#attachedControl?.dispose();
+    this.#update();
   }
 
   /** Opens or closes the connection to match the status, and notifies the listeners. */
@@ -382,10 +380,8 @@ export class LocalCluster implements vscode.Disposable {
     if (status.kind !== this.#lastStatusKind) {
       void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
       if (status.kind === 'failed' && this.#lastStatusKind === 'running') {
-        void this.#memoryTracker.markEnded();
-        void offerRestart({ reason: status.reason, isPersistent: this.isPersistent }, this.#log, () =>
-          this.start(),
-        );
+        void this.#runTracker.markEnded();
+        void offerRestart(status.reason, this.#findSavedPlace(), this.#log);
       }
       this.#lastStatusKind = status.kind;
     }

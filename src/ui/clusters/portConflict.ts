@@ -1,70 +1,61 @@
-/**
- * Handles a cluster port that is in use or denied. If the port belongs to an Eddy cluster on this machine,
- * typically in another window, this window attaches without a prompt. Otherwise the user is prompted, and the
- * prompt names the process if it can be identified.
- */
+/** Describes a cluster port that is in use or denied, and names its process if that can be identified. */
 
 import * as vscode from 'vscode';
-import { describePortDenial, type PortDenial } from '../../base/describePortDenial.ts';
+import { describePortDenial } from '../../base/describePortDenial.ts';
 import { isEddyCluster } from '../../client/connection/metadata.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
-import type { AttachedCluster } from '../../clusters/embedded/attachedClusterMonitor.ts';
+import type { PortConflict } from '../../clusters/embedded/clusterStatus.ts';
+import type { UnavailablePort } from '../../clusters/embedded/lifecycleHost.ts';
 import { findPortHolder, type PortHolder } from '../../clusters/embedded/portHolder.ts';
 import { isThisMachine, type ProbedCluster, probeCluster } from '../../clusters/embedded/probe.ts';
 import { isContainerPort, isFixedPort } from '../../clusters/embedded/serverOptions.ts';
 import type { RegistryStatus, ServerOptions } from '../../server/control.ts';
+import { listConflictChoices } from '../../sidebar/stoppedClusterRows.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { clusterSection } from './settings.ts';
 
-export type PortConflictResolution =
-  | ({ readonly kind: 'attach'; readonly security: ClusterSecurity } & AttachedCluster)
-  | { readonly kind: 'otherPorts' }
-  | { readonly kind: 'nothing' };
-
 /** @param eddySecurity The credentials that this window uses to connect to an Eddy cluster. */
-export async function resolvePortConflict(
-  { port: takenPort, denial }: { readonly port: number; readonly denial: PortDenial | undefined },
+export async function inspectPortConflict(
+  { port: takenPort, denial }: UnavailablePort,
   options: ServerOptions,
   eddySecurity: ClusterSecurity,
-): Promise<PortConflictResolution> {
-  if (denial !== undefined) return await resolveDeniedPort(takenPort, denial, options);
-  // If `eddy broker` runs the same project, it holds the first broker's port too.
+): Promise<PortConflict> {
   const isFixed = isFixedPort(options, takenPort);
-  const port = (isFixed && options.ports[0]) || takenPort;
-  const [holder, { cluster, security }] = await Promise.all([
-    findPortHolder(port),
-    probe(port, eddySecurity),
-  ]);
-  if (isFixed && cluster === undefined) {
-    const message = formatPortInUse(takenPort, ownerText(await findPortHolder(takenPort), undefined));
-    void showNotice('error', `${message} ${describeFixedPort(options, takenPort)}`);
-    return { kind: 'nothing' };
-  }
-  const owner = ownerText(holder, cluster);
-  const attachResolution =
-    cluster === undefined
-      ? undefined
-      : ({
-          kind: 'attach',
-          bootstrapServers: brokerAddresses(cluster.info),
-          owner,
-          security,
-        } satisfies PortConflictResolution);
-  if (attachResolution !== undefined && isThisMachine(cluster?.machine))
-    return { ...attachResolution, schemaRegistry: cluster?.schemaRegistry };
-  const attachLabel = vscode.l10n.t('Attach to Cluster');
-  const inUseMessage = formatPortInUse(port, owner);
-  const kafkaNote =
-    attachResolution === undefined ? '' : ` ${vscode.l10n.t('A Kafka cluster is running on this port.')}`;
-  const choices = [
-    ...(attachResolution === undefined ? [] : [attachLabel]),
-    ...(isFixed ? [] : [otherPortsLabel()]),
-  ];
-  const choice = await prompt(inUseMessage + kafkaNote, choices, 'port');
-  if (choice === attachLabel && attachResolution !== undefined) {
-    return attachResolution;
-  }
-  return { kind: choice === otherPortsLabel() ? 'otherPorts' : 'nothing' };
+  const explain = (reason: string): string =>
+    isFixed ? `${reason} ${describeFixedPort(options, takenPort)}` : reason;
+  if (denial !== undefined)
+    return {
+      port: takenPort,
+      isFixed,
+      explanation: explain(describePortDenial(takenPort, denial, vscode.l10n)),
+    };
+  // If `eddy broker` runs the same project, it holds the first broker's port too.
+  const probedPort = (isFixed && options.ports[0]) || takenPort;
+  const { cluster, security } = await probe(probedPort, eddySecurity);
+  const port = cluster === undefined ? takenPort : probedPort;
+  const owner = ownerText(await findPortHolder(port), cluster);
+  const inUse = vscode.l10n.t('Port {0} is in use by {1}.', String(port), owner);
+  if (cluster === undefined) return { port, owner, isFixed, explanation: explain(inUse) };
+  const isLocalEddy = isThisMachine(cluster.machine);
+  const schemaRegistry = isLocalEddy ? cluster.schemaRegistry : undefined;
+  return {
+    port,
+    owner,
+    isFixed,
+    explanation: `${inUse} ${vscode.l10n.t('A Kafka cluster is running on this port.')}`,
+    cluster: { bootstrapServers: brokerAddresses(cluster.info), owner, schemaRegistry, security },
+    isLocalEddy,
+  };
+}
+
+/** Repeats the choices of the Kafka view, which may be hidden. Nothing may wait for this notification. */
+export async function notifyPortConflict(conflict: PortConflict): Promise<void> {
+  const choices = listConflictChoices(conflict, vsCodeDialogs.l10n);
+  const label = await showNotice('warning', conflict.explanation, ...choices.map((choice) => choice.label));
+  const selected = choices.find((choice) => choice.label === label);
+  if (selected !== undefined) await runCommand(selected.command);
 }
 
 /**
@@ -76,26 +67,15 @@ export async function resolveDeniedRegistryPort(
   if (status?.denial === undefined) return undefined;
   const reason = describePortDenial(status.takenPort, status.denial, vscode.l10n);
   const message = vscode.l10n.t('The schema registry did not start. {0}', reason);
-  const choice = await prompt(message, [otherPortsLabel()], 'schemaRegistry.port');
-  return choice === otherPortsLabel() ? status.takenPort : undefined;
-}
-
-async function resolveDeniedPort(
-  port: number,
-  denial: PortDenial,
-  options: ServerOptions,
-): Promise<PortConflictResolution> {
-  const reason = describePortDenial(port, denial, vscode.l10n);
-  if (isFixedPort(options, port)) {
-    void showNotice('error', `${reason} ${describeFixedPort(options, port)}`);
-    return { kind: 'nothing' };
-  }
-  const choice = await prompt(reason, [otherPortsLabel()], 'port');
-  return { kind: choice === otherPortsLabel() ? 'otherPorts' : 'nothing' };
-}
-
-function formatPortInUse(port: number, owner: string): string {
-  return vscode.l10n.t('Port {0} is in use by {1}.', String(port), owner);
+  const otherPorts = vscode.l10n.t('Use Other Ports');
+  const settings = vscode.l10n.t('Open Settings');
+  const choice = await vscode.window.showWarningMessage(message, otherPorts, settings);
+  if (choice === settings)
+    await vscode.commands.executeCommand(
+      'workbench.action.openSettings',
+      `${clusterSection}.schemaRegistry.port`,
+    );
+  return choice === otherPorts ? status.takenPort : undefined;
 }
 
 function describeFixedPort(options: ServerOptions, port: number): string {
@@ -106,21 +86,6 @@ function describeFixedPort(options: ServerOptions, port: number): string {
   return vscode.l10n.t(
     'Eddy needs it for "listeners" in the cluster file. Free the port, or set another one there.',
   );
-}
-
-const otherPortsLabel = (): string => vscode.l10n.t('Use Other Ports');
-
-/** Shows a warning with the choices, and with a button that opens the port's setting. */
-async function prompt(
-  message: string,
-  choices: readonly string[],
-  setting: string,
-): Promise<string | undefined> {
-  const settingsLabel = vscode.l10n.t('Open Settings');
-  const choice = await vscode.window.showWarningMessage(message, ...choices, settingsLabel);
-  if (choice === settingsLabel)
-    await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.${setting}`);
-  return choice;
 }
 
 /** Another Kafka does not know Eddy's users, but a development broker usually requires no login. */

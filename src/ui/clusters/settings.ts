@@ -1,5 +1,6 @@
 /** Reads the `eddy.cluster.*` settings. */
 import * as vscode from 'vscode';
+import type { DataPlace } from '../../clusters/embedded/savedDataStore.ts';
 import type { ClusterSettings } from '../../clusters/embedded/serverOptions.ts';
 
 export const clusterSection = 'eddy.cluster';
@@ -18,6 +19,10 @@ export function readClusterSettings(): ClusterSettings {
     persistence: section.get('persistence', 'memory'),
     flush: section.get('flush', 'os'),
   };
+}
+
+export function readConfiguredPlace(): DataPlace {
+  return readClusterSettings().persistence === 'workspace' ? 'disk' : 'memory';
 }
 
 /** Returns whether the cluster starts automatically. Always false in an untrusted workspace. */

@@ -6,6 +6,7 @@ import { type ClusterPlan, canDeleteMessages, formatChange } from '../../project
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { findProjectFile, loadProjectFile, notifyFileError } from '../clusters/projectFile.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { compareClusterFile, type FileComparison } from './compareClusterFile.ts';
 
@@ -52,11 +53,13 @@ async function confirmChanges(comparison: FileComparison, isPersistent: boolean)
     paragraphs.push(vscode.l10n.t('The cluster restarts, and all its data is lost.'));
   else if (restart !== undefined) paragraphs.push(vscode.l10n.t('The cluster restarts with its data.'));
   const question = vscode.l10n.t('Apply {0} to the embedded cluster?', clusterFilePath);
-  const options = { modal: true, detail: paragraphs.join('\n\n') };
-  const choice = hasDeletingChange(comparison)
-    ? await vscode.window.showWarningMessage(question, options, vscode.l10n.t('Apply Anyway'))
-    : await vscode.window.showInformationMessage(question, options, vscode.l10n.t('Apply'));
-  return choice !== undefined;
+  const detail = paragraphs.join('\n\n');
+  if (restart === 'brokers')
+    return await confirmDeletion(question, detail, vscode.l10n.t('Delete Data and Apply'));
+  if (hasDeletingChange(comparison))
+    return await confirmDeletion(question, detail, vscode.l10n.t('Apply Anyway'));
+  const apply = vscode.l10n.t('Apply');
+  return (await vscode.window.showInformationMessage(question, { modal: true, detail }, apply)) === apply;
 }
 
 /** Returns false if the cluster is not running. A failed start notifies the user itself. */
@@ -67,11 +70,13 @@ async function apply(
 ): Promise<boolean> {
   let remaining = plan;
   if (restart !== undefined) {
-    await local.project.startWith(file, async () => {
-      if (restart !== 'brokers') return await local.restartWithData({ keepsPorts: restart !== 'ports' });
-      await local.stop();
-      await local.start();
+    const { connection: previousConnection } = local;
+    await local.project.startWith(file, () => {
+      if (restart === 'brokers') return local.discardAndRestart();
+      return restart === 'ports' ? local.restart() : local.restartOnSamePorts();
     });
+    // The data could not be saved, and the user has cancelled the restart.
+    if (local.connection === previousConnection) return false;
     // The restart can add the registry or the authorizer, and so allow more changes.
     remaining = omitUnconfirmed((await compareClusterFile(local, file))?.plan ?? plan, plan);
   }

@@ -3,10 +3,10 @@ import * as vscode from 'vscode';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { showInputBox } from '../common/inputBox.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { confirm } from './confirm.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
 import { findSnapshot, type SnapshotStore } from './snapshotStore.ts';
 
@@ -37,7 +37,7 @@ async function reset({ local }: WindowClusters): Promise<void> {
   if (local.projectFile?.content.seed?.length)
     sentences.push(vscode.l10n.t('The seed messages are published again.'));
   const question = vscode.l10n.t('Reset the embedded cluster?');
-  if (!(await confirm(question, sentences.join(' '), vscode.l10n.t('Reset')))) return;
+  if (!(await confirmDeletion(question, sentences.join(' '), vscode.l10n.t('Reset')))) return;
   await withViewProgress(() => local.reset());
   vscode.window.setStatusBarMessage(vscode.l10n.t('The cluster was reset'), statusMessageMs);
 }
@@ -54,7 +54,7 @@ async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Pr
   if (existing !== undefined) {
     const question = vscode.l10n.t('Replace snapshot "{0}"?', existing.name);
     const detail = vscode.l10n.t('Its saved data is replaced with the current data of the cluster.');
-    if (!(await confirm(question, detail, vscode.l10n.t('Replace')))) return;
+    if (!(await confirmDeletion(question, detail, vscode.l10n.t('Replace')))) return;
   }
   await withViewProgress(() => store.save(name, (path) => local.saveSnapshot(path)));
   vscode.window.setStatusBarMessage(vscode.l10n.t('Saved snapshot "{0}"', name.trim()), statusMessageMs);
@@ -68,7 +68,7 @@ async function restoreSnapshot({ local }: WindowClusters, store: SnapshotStore):
   const detail = vscode.l10n.t(
     'The current topics, messages, offsets, and schemas are replaced. To keep them, save a snapshot first.',
   );
-  if (!(await confirm(question, detail, vscode.l10n.t('Restore')))) return;
+  if (!(await confirmDeletion(question, detail, vscode.l10n.t('Restore')))) return;
   await withViewProgress(() => local.restoreSnapshot(snapshot.path));
   void showNotice(
     'info',

@@ -4,10 +4,10 @@ import * as vscode from 'vscode';
 import type { ImportReport } from '../../project/compose/describeImport.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
-import { confirm } from './confirm.ts';
 import { pickCodeTopics } from './pickCodeTopics.ts';
 import {
   findClusterFileFolder,
@@ -85,7 +85,7 @@ async function pickComposeFile(): Promise<ComposeFile | undefined> {
 }
 
 function confirmReplace(paths: readonly string[]): Promise<boolean> {
-  return confirm(
+  return confirmDeletion(
     vscode.l10n.t('Replace the files of the existing project cluster?'),
     vscode.l10n.t('Your changes to these files will be lost: {0}', paths.join(', ')),
     vscode.l10n.t('Replace'),

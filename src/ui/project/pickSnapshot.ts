@@ -1,6 +1,6 @@
 /** The list of snapshots in Restore Snapshot. Each item has a button that deletes its snapshot. */
 import * as vscode from 'vscode';
-import { confirm } from './confirm.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { formatSize, type SnapshotStore, type StoredSnapshot } from './snapshotStore.ts';
 
 interface SnapshotItem extends vscode.QuickPickItem {
@@ -19,7 +19,7 @@ export async function pickSnapshot(store: SnapshotStore): Promise<StoredSnapshot
   if (choice?.action !== 'delete') return choice?.snapshot;
   const question = vscode.l10n.t('Delete snapshot "{0}"?', choice.snapshot.name);
   const detail = vscode.l10n.t('The snapshot is deleted permanently. The cluster does not change.');
-  if (await confirm(question, detail, vscode.l10n.t('Delete'))) await store.delete(choice.snapshot);
+  if (await confirmDeletion(question, detail, vscode.l10n.t('Delete'))) await store.delete(choice.snapshot);
   return await pickSnapshot(store);
 }
 

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { mkdir, readdir, rename, rm, stat } from '../../base/retryingFs.ts';
+import { toSnapshotPath } from '../../clusters/embedded/dataPaths.ts';
 
 export interface StoredSnapshot {
   readonly name: string;
@@ -15,7 +16,6 @@ export interface StoredSnapshot {
 
 const maxNameLength = 50;
 const defaultLimits = { maxCount: 20, maxTotalBytes: 4 * 2 ** 30 };
-/** The prefix avoids the file names that Windows reserves, such as `con`. */
 const snapshotFileName = /^snapshot-(.+)\.bin$/;
 
 const normalize = (name: string) => name.trim().normalize('NFC');
@@ -89,7 +89,7 @@ export class SnapshotStore {
             formatSize(maxTotalBytes),
           ),
         );
-      await rename(temporaryPath, replaced?.path ?? join(this.#directory, `snapshot-${normalize(name)}.bin`));
+      await rename(temporaryPath, replaced?.path ?? toSnapshotPath(this.#directory, normalize(name)));
     } finally {
       await rm(temporaryPath, { force: true });
     }

@@ -59,29 +59,26 @@ export function registerSecurity(
 
 /**
  * Returns a function that prompts the user to restart the cluster. The cluster is never restarted
- * automatically, because applications may be connected. Several changes to settings or passwords share one
- * prompt.
+ * automatically, because applications may be connected. VS Code replaces an earlier notification that has
+ * the same text.
  */
 function createRestartPrompt(
   clusters: WindowClusters,
   keys: KeyStore,
   showSetup: () => Promise<void>,
 ): () => Promise<void> {
-  let isPrompting = false;
   return async () => {
-    if (isPrompting || clusters.local.status.kind !== 'running') return;
+    if (clusters.local.status.kind !== 'running') return;
     // If this fails, the next start reports the error.
     const newSecurity = await readSecurity(keys).catch(() => undefined);
-    if (isPrompting || isDeepStrictEqual(newSecurity?.listener, clusters.local.security.listener)) return;
-    isPrompting = true;
+    if (isDeepStrictEqual(newSecurity?.listener, clusters.local.security.listener)) return;
     const restart = vscode.l10n.t('Restart');
     const message = vscode.l10n.t(
       'The security settings take effect when the Kafka cluster restarts. Its topics and messages are kept.',
     );
     const choice = await vscode.window.showInformationMessage(message, restart);
-    isPrompting = false;
     if (choice !== restart) return;
-    await clusters.local.restartWithData();
+    await clusters.local.restartOnSamePorts();
     if (clusters.local.status.kind !== 'running') return;
     const show = vscode.l10n.t('Show Client Configuration');
     const restartedMessage = vscode.l10n.t(

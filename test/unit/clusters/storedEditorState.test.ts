@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { Memento, SecretStorage } from 'vscode';
-import { MemoryClusterTracker } from '../../../src/clusters/embedded/memoryClusterTracker.ts';
+import { resolveDataPaths } from '../../../src/clusters/embedded/dataPaths.ts';
+import { RunTracker } from '../../../src/clusters/embedded/runTracker.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { StoppedActivities } from '../../../src/clusters/live/stoppedActivities.ts';
 import { SavedFilters } from '../../../src/dashboard/messages/savedFilters.ts';
@@ -29,8 +30,8 @@ describe('editor state of earlier versions', () => {
   }
 
   it('finds the in-memory cluster that ran before the update', async () => {
-    unpack('format-1-memory', directory());
-    const tracker = new MemoryClusterTracker(join(directory(), 'saved'), createMemento(workspaceState));
+    unpack('format-1-memory', join(directory(), 'memory'));
+    const tracker = new RunTracker(resolveDataPaths(directory()), createMemento(workspaceState));
     const options = workspaceState['eddy.cluster.inMemory'];
     assert.deepEqual(await tracker.findPrevious(), { kind: 'fresh', options });
   });

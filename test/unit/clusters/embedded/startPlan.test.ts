@@ -105,10 +105,15 @@ describe('planStart', () => {
     assert.equal(options.defaultReplicationFactor, 5);
   });
 
-  it('keeps the brokers, ports and storage of the previous run', () => {
+  it('keeps the brokers and ports of the previous run, and takes the storage from the settings', () => {
     const previous = planStart(sources(file, { persistence: 'workspace' })).options;
     const { options } = planStart(sources({ brokers: 5, port: 1234, configs: { a: 1 } }), previous);
-    assert.deepEqual([options.ports, options.storage], [[9192, 9193], previous.storage]);
+    assert.deepEqual([options.ports, options.storage], [[9192, 9193], undefined]);
+    const moved = planStart(sources(undefined, { persistence: 'workspace' }), {
+      ...options,
+      memoryFile: 'a',
+    });
+    assert.deepEqual([moved.options.storage, moved.options.memoryFile], [previous.storage, undefined]);
     assert.deepEqual(options.configs, { a: '1' });
   });
 

@@ -4,10 +4,8 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import {
-  MemoryClusterTracker,
-  removeExpiredMemoryFiles,
-} from '../../../../src/clusters/embedded/memoryClusterTracker.ts';
+import { resolveDataPaths } from '../../../../src/clusters/embedded/dataPaths.ts';
+import { RunTracker, removeExpiredMemoryFiles } from '../../../../src/clusters/embedded/runTracker.ts';
 import type { ServerOptions } from '../../../../src/server/control.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
@@ -21,7 +19,7 @@ const options: ServerOptions = {
   topics: [],
 };
 
-describe('MemoryClusterTracker', () => {
+describe('RunTracker', () => {
   const root = temporaryDirectory();
   const snapshotPath = (workspace: string): string =>
     join(root(), workspace, 'eddy.eddy-kafka', 'memory', 'saved');
@@ -31,8 +29,8 @@ describe('MemoryClusterTracker', () => {
     workspaceState = new Map();
   });
 
-  function createTracker(): MemoryClusterTracker {
-    return new MemoryClusterTracker(snapshotPath('a'), {
+  function createTracker(): RunTracker {
+    return new RunTracker(resolveDataPaths(dirname(dirname(snapshotPath('a')))), {
       get: <Value>(key: string) => workspaceState.get(key) as Value | undefined,
       update: async (key, value) => void workspaceState.set(key, value),
     });
