@@ -168,7 +168,7 @@ async function promptAndTest(
 async function testAndNotify(saved: SavedCluster, runTest: RunConnectionTest): Promise<void> {
   const { failed, text } = await runTest(saved);
   if (failed === undefined) void showNotice('info', prefixWithName(saved, text));
-  else await offerEdit(saved, text);
+  else void offerEdit(saved, text);
 }
 
 async function offerEdit(saved: SavedCluster, text: string): Promise<void> {

@@ -139,11 +139,14 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
 
   async ensureConnection(): Promise<ClusterConnection | undefined> {
     if (this.isConnecting) await this.#attempt?.done;
-    if (this.current === undefined) {
-      const start = vscode.l10n.t('Start Cluster');
-      const message = vscode.l10n.t('No Kafka cluster is running.');
-      if ((await vscode.window.showInformationMessage(message, start)) === start) await this.local.start();
-    }
+    if (this.current === undefined) await this.local.pendingStart;
+    if (this.current !== undefined) return this.current;
+    const start = vscode.l10n.t('Start Cluster');
+    const message = vscode.l10n.t('No Kafka cluster is running.');
+    // A notification could hide, and the command would continue much later, possibly on another cluster.
+    if ((await vscode.window.showInformationMessage(message, { modal: true }, start)) !== start)
+      return undefined;
+    await this.local.start();
     return this.current;
   }
 

@@ -41,7 +41,7 @@ export async function openBlock(
   const file = parseDocument(document);
   const match = keyedBlocks(file).find(({ key }) => key === reference.key);
   if (match?.block.kind !== kind) {
-    await showNotice('warning', vscode.l10n.t('This block no longer exists in the file.'));
+    void showNotice('warning', vscode.l10n.t('This block no longer exists in the file.'));
     return undefined;
   }
   return { document, block: match.block, start: match.start, end: match.end, file };

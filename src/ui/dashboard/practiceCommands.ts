@@ -13,7 +13,7 @@ export function practiceCommands(practice: PracticePool) {
     async 'eddy.practice.kill'({ member }) {
       const name = member === undefined ? undefined : practice.findName(member);
       if (name !== undefined) return await practice.kill(name);
-      await showNotice(
+      void showNotice(
         'warning',
         vscode.l10n.t('This window did not start the consumer. Kill it where it runs.'),
       );

@@ -90,7 +90,7 @@ export class Consumers implements vscode.Disposable {
     const topic = this.#topics.topic(plan.topic.text);
     const partitionError = checkPartitionsExist(plan.partitions, topic, vscode.l10n);
     if (partitionError !== undefined) {
-      await showNotice('error', partitionError);
+      void showNotice('error', partitionError);
       return;
     }
     await this.#run(reference, plan, connection, topic !== undefined, scope?.variables);
@@ -128,7 +128,7 @@ export class Consumers implements vscode.Disposable {
   ): Promise<ConsumerPlan | undefined> {
     const result = planConsumer(openedBlock.block, scope);
     if ('plan' in result) return result.plan;
-    await this.#failures.showProblem(result.error, openedBlock);
+    void this.#failures.showProblem(result.error, openedBlock);
     return undefined;
   }
 

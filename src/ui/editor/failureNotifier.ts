@@ -94,7 +94,7 @@ export class FailureNotifier {
     await this.#topics.refresh(true);
     const nameError = this.#conventions.validateNewName(name, this.#topics.current);
     if (nameError !== undefined) {
-      await showNotice('error', nameError);
+      void showNotice('error', nameError);
       return false;
     }
     try {
@@ -106,7 +106,7 @@ export class FailureNotifier {
       return true;
     } catch (error) {
       const { message }: KafkaError = toKafkaError(error);
-      await showNotice('error', vscode.l10n.t('Could not create topic "{0}": {1}', name, message));
+      void showNotice('error', vscode.l10n.t('Could not create topic "{0}": {1}', name, message));
       return false;
     }
   }

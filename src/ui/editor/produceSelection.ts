@@ -28,7 +28,7 @@ export async function produceSelection(
 ): Promise<void> {
   const editor = vscode.window.activeTextEditor;
   if (editor === undefined) {
-    await showNotice(
+    void showNotice(
       'info',
       vscode.l10n.t('Open a file, select the text to publish, and run the command again.'),
     );
@@ -106,7 +106,7 @@ async function send(
     },
   );
   if (failure !== undefined) {
-    return await failures.showError(
+    return void failures.showError(
       failure.error,
       topic,
       () => void send(connection, topic, pendingRecords, failures),

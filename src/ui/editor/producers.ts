@@ -237,7 +237,7 @@ export class Producers implements vscode.Disposable {
     // Report errors in the text before offering to start a cluster.
     const planResult = planProducer(openedBlock.block);
     if ('error' in planResult) {
-      await this.#failures.showProblem(planResult.error, openedBlock);
+      void this.#failures.showProblem(planResult.error, openedBlock);
       return undefined;
     }
     const connection = await this.#clusters.ensureConnection();
@@ -279,11 +279,11 @@ export class Producers implements vscode.Disposable {
     const topic = this.#topics.topic(name);
     const partitionError = checkPartitionsExist(plan.partition, topic, vscode.l10n);
     if (partitionError !== undefined) {
-      await showNotice('error', partitionError);
+      void showNotice('error', partitionError);
       return false;
     }
     if (topic === undefined && this.#topics.isLoaded && this.#autoCreatesTopics() === false) {
-      await this.#failures.show(unknownTopicFailure(name, vscode.l10n), name, retry);
+      void this.#failures.show(unknownTopicFailure(name, vscode.l10n), name, retry);
       return false;
     }
     return true;

@@ -11,7 +11,7 @@ export function aclActions(clusters: WindowClusters) {
   return {
     async 'eddy.acl.create'({ service: { admin } }) {
       const isEmbedded = clusters.remote === undefined;
-      if ((await admin.describeAcls()) === undefined) return await notifyAclsDisabled(isEmbedded);
+      if ((await admin.describeAcls()) === undefined) return void notifyAclsDisabled(isEmbedded);
       const [user = ''] = isEmbedded ? clusters.local.security.settings.users : [];
       const acl = await promptForAcl(user);
       if (acl !== undefined) await admin.createAcls(acl, acl.operations);

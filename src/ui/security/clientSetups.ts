@@ -68,7 +68,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) return;
     const { security } = this.#clusters.local;
-    if (hasUsers(security.settings) && security.settings.users.length === 0) return await notifyNoUsers();
+    if (hasUsers(security.settings) && security.settings.users.length === 0) return void notifyNoUsers();
     const selected = await promptForSetup(security, user);
     if (selected === undefined) return;
     const { bootstrapServers } = connection.service.profile;

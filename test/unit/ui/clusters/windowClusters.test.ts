@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { ClusterProfile } from '../../../../src/client/model.ts';
 import { summarizeConnecting } from '../../../../src/dashboard/clusterSummary.ts';
-import { resetUser, stub, user, withStubs } from '../fakeVscode.ts';
+import { resetUser, stub, user, window, withStubs } from '../fakeVscode.ts';
 
 const { WindowClusters } = await import('../../../../src/ui/clusters/windowClusters.ts');
 
@@ -33,5 +33,35 @@ describe('a window that loads the secrets of its saved cluster', () => {
     const connection = await clusters.ensureConnection();
     assert.deepEqual([connection?.service.profile.name, user.messages], ['staging', []]);
     await clusters.close();
+  });
+});
+
+describe('a command without a running cluster', () => {
+  const { showInformationMessage } = window;
+  beforeEach(resetUser);
+  afterEach(() => void Object.assign(window, { showInformationMessage }));
+
+  function openWith(local: object): InstanceType<typeof WindowClusters> {
+    const empty = withStubs({ list: [], get: () => undefined });
+    return new WindowClusters(withStubs(local) as never, empty as never, empty as never, stub);
+  }
+
+  it('prompts in a dialog, and ends after Cancel even if a cluster runs by then', async () => {
+    const local = { connection: undefined };
+    let options: unknown;
+    window.showInformationMessage = async (_, first) => {
+      options = first;
+      Object.assign(local, { connection: {} });
+    };
+    assert.equal(await openWith(local).ensureConnection(), undefined);
+    assert.deepEqual(options, { modal: true });
+  });
+
+  it('waits for a start that is in progress', async () => {
+    const connection = {};
+    const local = { connection: undefined };
+    const pendingStart = new Promise(setImmediate).then(() => Object.assign(local, { connection }));
+    assert.equal(await openWith(Object.assign(local, { pendingStart })).ensureConnection(), connection);
+    assert.deepEqual(user.messages, []);
   });
 });
