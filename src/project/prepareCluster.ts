@@ -20,6 +20,8 @@ import { isSeeded, markSeeded } from './seedMarker.ts';
 export interface StartedCluster extends ClusterAccess {
   readonly bootstrapServers: readonly string[];
   readonly registryUrl: string | undefined;
+  /** Stops the seed files. */
+  readonly signal?: AbortSignal;
   /** Receives the differences from the file that a stored cluster or the Compose override has. */
   log(message: string): void;
 }
@@ -44,6 +46,7 @@ export async function prepareCluster(
       {
         service,
         registry,
+        signal: cluster.signal,
         seeds: marker?.isSeeded !== true,
         select: (changes) => selectChanges(changes, cluster, policy),
       },

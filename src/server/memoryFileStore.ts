@@ -145,6 +145,8 @@ export class MemoryFileStore {
     const isComplete = writeMemoryFile(temporaryPath(this.#file), exportCluster(cluster), {
       deadline,
       bytes,
+      // Otherwise a power failure could destroy both this save and the one that it replaces.
+      flushes: this.isPinned,
     });
     const counts = isComplete ? summary?.counts : undefined;
     writeSaveSummary(dirname(this.#file), summary && { ...summary, counts });
@@ -217,7 +219,9 @@ async function readDisks(
     return recoverMemoryFile(contents, nodeIds, log);
   } catch (error) {
     const isUsableLater = error instanceof BrokerCountError || errorCode(error) !== undefined;
-    if (isUsableLater || existsSync(pinPath(file))) throw error;
+    if (isUsableLater) throw error;
+    if (existsSync(pinPath(file)))
+      throw new RecoveryError(`${errorMessage(error)} To start without this data, run Delete Stored Data.`);
     log(`the previous cluster cannot be restored: ${errorMessage(error)}`, 'lost');
     return undefined;
   }

@@ -80,13 +80,9 @@ export interface ExplorerState {
 export function clusterTree(state: ExplorerState, l10n: FormattingLocalizer): readonly TreeNode[] {
   const { remotes, remote, currentLocation } = state;
   const embeddedRows = remote === undefined ? embeddedTree(state, l10n) : [embeddedRow(state.status, l10n)];
-  // If other clusters are listed, the stopped embedded cluster needs a row too, so that the user can start
-  // it.
-  const visibleRows =
-    embeddedRows.length === 0 && remotes.length > 0 ? [embeddedRow(state.status, l10n)] : embeddedRows;
   return [
     ...activityRows(state.activities, l10n),
-    ...visibleRows,
+    ...embeddedRows,
     ...remotes.flatMap((savedCluster) =>
       savedCluster.id === remote?.id
         ? remoteTree(state, savedCluster, l10n)
@@ -99,6 +95,8 @@ function embeddedTree(state: ExplorerState, l10n: FormattingLocalizer): readonly
   const { status } = state;
   switch (status.kind) {
     case 'stopped':
+      // If other clusters are listed, the user must see which one these rows start or delete.
+      if (state.remotes.length > 0) return [embeddedRow(status, l10n, stoppedClusterRows(status, l10n))];
       return stoppedClusterRows(status, l10n);
     case 'starting':
       return [noticeNode('starting', { label: l10n.t('Starting the cluster…'), icon: 'loading~spin' })];
@@ -148,7 +146,11 @@ function snapshotTree(
 }
 
 /** The row of the embedded cluster while it is stopped or another cluster is selected. */
-function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode {
+function embeddedRow(
+  status: ClusterStatus,
+  l10n: FormattingLocalizer,
+  children: readonly TreeNode[] = [],
+): TreeNode {
   const isRunning = status.kind === 'running' || status.kind === 'attached';
   const label = l10n.t('Embedded cluster');
   const description = isRunning ? l10n.t('running, select to switch') : l10n.t('not started');
@@ -160,12 +162,12 @@ function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode
       description,
       icon: 'database',
       context: isRunning ? 'cluster.other.embedded' : 'cluster.stopped',
-      collapsible: 'none',
+      collapsible: children.length === 0 ? 'none' : 'expanded',
       accessibilityLabel: joinLabels([label, description]),
       command: isRunning ? 'eddy.cluster.use' : 'eddy.cluster.start',
       argument: 'embedded',
     },
-    children: [],
+    children,
   };
 }
 

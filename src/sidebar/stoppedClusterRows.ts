@@ -84,7 +84,7 @@ function savedDataRow(data: SavedData, l10n: FormattingLocalizer): TreeNode {
     );
   return noticeNode(`saved ${data.place}`, {
     label: data.place === 'disk' ? l10n.t('On disk') : l10n.t('Saved'),
-    description: formatCounts(data, l10n) ?? l10n.t('topics, messages, and offsets'),
+    description: formatCounts(data, l10n) ?? l10n.t('message count unknown'),
     tooltip: tooltip.join('\n'),
     icon: 'database',
   });

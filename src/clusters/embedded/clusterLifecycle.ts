@@ -45,8 +45,6 @@ export class ClusterLifecycle {
   #lastCommand: Promise<unknown> = Promise.resolve();
   #commands = new AbortController();
   #options: ServerOptions | undefined;
-  /** The ports that the settings selected for the last start. Other ports may have replaced them. */
-  #configuredPorts: readonly number[] | undefined;
   #savedData: readonly SavedData[] = [];
 
   constructor(embedded: EmbeddedCluster, paths: ClusterDataPaths, tracker: RunTracker, host: LifecycleHost) {
@@ -73,13 +71,14 @@ export class ClusterLifecycle {
     return this.#savedData;
   }
 
-  /** Reads what the previous window has left. Returns the options of its cluster if that should run again. */
-  async open(): Promise<ServerOptions | undefined> {
-    const previous = await this.#tracker.findPrevious();
-    if (previous.kind === 'fresh') return previous.options;
-    await this.refreshSavedData();
-    if (previous.kind === 'lost') this.#host.notify({ kind: 'notSaved' });
-    return undefined;
+  /** Reads the saved data, and resumes the previous window's cluster. Call this before any command. */
+  open(): Promise<void> {
+    return this.#enqueue(async (signal) => {
+      await this.#refreshSavedData();
+      const previous = await this.#tracker.findPrevious();
+      if (previous.kind === 'lost') this.#host.notify({ kind: 'notSaved' });
+      if (previous.kind === 'fresh') await this.#runCommand('start', { previous: previous.options }, signal);
+    });
   }
 
   /**
@@ -92,22 +91,31 @@ export class ClusterLifecycle {
       this.#commands = new AbortController();
       this.#lastCommand = Promise.resolve();
     }
+    return this.#enqueue((signal) => this.#runCommand(command, options, signal));
+  }
+
+  #enqueue(action: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const { signal } = this.#commands;
-    const result = this.#lastCommand.then(async () => {
-      const launch = { ...options, signal, isRestart: this.#embedded.state.kind === 'running' };
-      for (const step of lifecycleTable[command][this.state]) {
-        if (signal.aborted) return;
-        await this.#runStep(step, launch).finally(() => this.refreshSavedData());
-        // Either the last step has started the cluster, or the user has cancelled its stop.
-        if (this.#embedded.state.kind === 'running') return;
-      }
-    });
+    const result = this.#lastCommand.then(() => action(signal));
     // The caller handles the error.
     this.#lastCommand = result.catch(() => {});
     return result;
   }
 
-  async refreshSavedData(): Promise<void> {
+  async #runCommand(command: LifecycleCommand, options: LaunchOptions, signal: AbortSignal): Promise<void> {
+    const launch = { ...options, signal, isRestart: this.#embedded.state.kind === 'running' };
+    const steps = lifecycleTable[command][this.state];
+    // Another window may have changed the data while this one was attached to its cluster.
+    if (steps.length === 0) await this.#refreshSavedData();
+    for (const step of steps) {
+      if (signal.aborted) return;
+      await this.#runStep(step, launch).finally(() => this.#refreshSavedData());
+      // Either the last step has started the cluster, or the user has cancelled its stop.
+      if (this.#embedded.state.kind === 'running') return;
+    }
+  }
+
+  async #refreshSavedData(): Promise<void> {
     this.#savedData = await this.#store.list();
     this.#host.onDidChangeSavedData();
   }
@@ -119,7 +127,7 @@ export class ClusterLifecycle {
           if (!launch.signal.aborted) this.#host.notify({ kind: 'startFailed', reason: errorMessage(error) });
         });
       case 'save':
-        return await this.#save();
+        return await this.#save(launch.signal);
       case 'suspend':
         return await this.#embedded.stop(true);
       case 'deleteSaved':
@@ -133,12 +141,12 @@ export class ClusterLifecycle {
     }
   }
 
-  async #save(): Promise<void> {
+  async #save(signal: AbortSignal): Promise<void> {
     try {
       await this.#embedded.saveAllAndStop();
     } catch (error) {
-      // The worker has exited, which the state of the cluster reports.
-      if (this.#embedded.state.kind !== 'running') return;
+      // The window is closing, or the worker has exited, which the state of the cluster reports.
+      if (signal.aborted || this.#embedded.state.kind !== 'running') return;
       if (!(await this.#host.confirmPartialSave(errorMessage(error)))) return;
       await this.#embedded.stop(true);
       // If the disk has no space for the pin, the view shows that the data expires.
@@ -178,6 +186,8 @@ export class ClusterLifecycle {
       await this.#requireUnlocked(signal);
       await this.#rescueDisplacedSave();
       if (configured !== undefined) {
+        // An interrupted move can leave a copy without a pin, which the start would delete.
+        if (chosen === 'memory') await this.#store.pin();
         const names = await this.#store.moveToSnapshots(chosen === target ? other.place : target);
         for (const name of names) this.#host.notify({ kind: 'snapshotAdded', name });
       }
@@ -211,7 +221,7 @@ export class ClusterLifecycle {
     const planned = await this.#host.plan(request);
     if (planned === undefined) return;
     const candidates = this.#listCandidates(planned, launch);
-    if (request.previous === undefined) this.#configuredPorts = planned.ports;
+    if (request.previous === undefined) await this.#tracker.storeConfiguredPorts(planned.ports);
     for (const options of candidates) {
       const result = await this.#host.launch(options, () => this.#startWorker(options, launch));
       launch.signal.throwIfAborted();
@@ -240,7 +250,7 @@ export class ClusterLifecycle {
     if (
       launch.isRestart &&
       this.#options !== undefined &&
-      isDeepStrictEqual(planned.ports, this.#configuredPorts)
+      isDeepStrictEqual(planned.ports, this.#tracker.configuredPorts)
     )
       return [{ ...options, ports: this.#options.ports }];
     return [options];

@@ -58,6 +58,8 @@ export class EmbeddedCluster {
   /** The events since the last start. */
   readonly events = new ClusterEvents();
   #channel: ControlChannel | undefined;
+  /** A second stop waits for the first, so that the process does not end during a save. */
+  #lastStop: Promise<void> | undefined;
   #memory: MemoryStatus | undefined;
   #clients: readonly string[] = [];
   #state: EmbeddedState = { kind: 'stopped' };
@@ -140,7 +142,8 @@ export class EmbeddedCluster {
   async stop(save = false): Promise<void> {
     const channel = this.#channel;
     this.#channel = undefined;
-    await channel?.stop(save);
+    if (channel !== undefined) this.#lastStop = channel.stop(save);
+    await this.#lastStop;
     this.#setState({ kind: 'stopped' });
   }
 

@@ -25,6 +25,7 @@ const autoRestoreMs = 10 * 60_000;
 const maxFileAgeMs = 7 * 24 * 60 * 60_000;
 /** Earlier versions stored only in-memory clusters under this key. */
 const storageKey = 'eddy.cluster.inMemory';
+const configuredPortsKey = 'eddy.cluster.configuredPorts';
 
 /** The subset of `vscode.Memento` that is used. */
 interface WorkspaceState {
@@ -46,6 +47,15 @@ export class RunTracker {
   constructor(paths: ClusterDataPaths, workspaceState: WorkspaceState) {
     this.#paths = paths;
     this.#workspaceState = workspaceState;
+  }
+
+  /** The ports that the settings selected for the last start. Other ports may have replaced them. */
+  get configuredPorts(): readonly number[] | undefined {
+    return this.#workspaceState.get(configuredPortsKey);
+  }
+
+  async storeConfiguredPorts(ports: readonly number[]): Promise<void> {
+    await this.#workspaceState.update(configuredPortsKey, ports);
   }
 
   /**

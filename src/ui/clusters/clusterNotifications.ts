@@ -89,6 +89,15 @@ export function notifyRestored(log: vscode.LogOutputChannel): void {
   vscode.window.setStatusBarMessage(vscode.l10n.t('Kafka cluster restored'), restoredMessageMs);
 }
 
+export function notifySeedInterrupted(): void {
+  void showNotice(
+    'warning',
+    vscode.l10n.t(
+      'The seed files did not finish before the cluster stopped. Reset Cluster deletes all messages and runs these files again.',
+    ),
+  );
+}
+
 /** @param path the file that assigns `port` to a service */
 export async function notifyRegistryMoved(path: string, port: number, newPort: number): Promise<void> {
   const openSettings = vscode.l10n.t('Open Settings');

@@ -33,7 +33,7 @@ import type { ServerOptions } from '../../server/control.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
-import { notifyRegistryMoved, notifyStartFailed } from './clusterNotifications.ts';
+import { notifyRegistryMoved, notifySeedInterrupted, notifyStartFailed } from './clusterNotifications.ts';
 import { resolveDeniedRegistryPort } from './portConflict.ts';
 import { findProjectFile, listWorkspaceRoots, loadProjectFile, notifyFileError } from './projectFile.ts';
 import { type FileSelection, selectStartFile } from './selectStartFile.ts';
@@ -117,6 +117,7 @@ export class ClusterProject {
 
   /** Returns undefined if the user cancels, or after notifying the user that the configuration is invalid. */
   async readStartPlan({ place, previous, brokerCount }: PlanRequest): Promise<StartPlan | undefined> {
+    this.#preparation = new AbortController();
     const { log, readSecurity, storagePaths } = this.#dependencies;
     const security = await readSecurity().catch((error) => void notifyStartFailed(errorMessage(error), log));
     if (security === undefined) return undefined;
@@ -172,7 +173,6 @@ export class ClusterProject {
     if (connection === undefined) return;
     const { file } = this;
     const { log } = this.#dependencies;
-    this.#preparation = new AbortController();
     const { signal } = this.#preparation;
     const applied = isRestored || options.storage !== undefined ? this.#stored?.applied : undefined;
     await this.markApplied(file && applied ? withTopics(file, applied) : file);
@@ -183,6 +183,7 @@ export class ClusterProject {
       security,
       bootstrapServers,
       registryUrl: schemaRegistry?.url,
+      signal,
       log: (message: string) => log.warn(message),
     };
     const content = isRestored ? { ...file.content, seed: [] } : file.content;
@@ -198,6 +199,7 @@ export class ClusterProject {
       void showNotice('warning', message);
     }
     const run = async (): Promise<void> => {
+      signal.throwIfAborted();
       if (applied !== undefined) {
         const { planForRunningCluster } = await import('../../clusters/embedded/planForRunningCluster.ts');
         const plan = await planForRunningCluster(file, connection, applied.content, options.ports.length);
@@ -218,11 +220,17 @@ export class ClusterProject {
     await Promise.race([preparation, once(signal, 'abort')]);
     // The side bar has read the ACLs and schemas before they were created.
     if (!signal.aborted) void runCommand('eddy.refresh');
+    // Only a cluster on disk runs unfinished seed files again.
+    if (signal.reason === 'save' && options.storage === undefined && content.seed?.length)
+      notifySeedInterrupted();
   }
 
-  /** Call this before the cluster stops. Otherwise `prepare` would wait until its requests time out. */
-  cancel(): void {
-    this.#preparation.abort();
+  /**
+   * Call this before the cluster stops. Otherwise the stop would wait for the seed files.
+   * @param reason `save` if the incomplete data remains
+   */
+  cancel(reason?: 'save'): void {
+    this.#preparation.abort(reason);
   }
 
   /** Returns undefined if the cluster has no data, or if its applied file is unknown. */

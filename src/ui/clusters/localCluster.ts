@@ -87,7 +87,7 @@ export class LocalCluster implements vscode.Disposable {
       this.#createHost(),
     );
     this.#update();
-    void this.#lifecycle.open().then((previous) => previous && this.start({ previous }));
+    void this.#trackStart(this.#lifecycle.open());
   }
 
   /** Undefined unless a cluster runs here or is attached. */
@@ -168,11 +168,13 @@ export class LocalCluster implements vscode.Disposable {
   /** Saves and stops the embedded cluster, or detaches from the attached one. */
   stop(): Promise<void> {
     this.#detach();
+    this.project.cancel('save');
     return this.#lifecycle.run('stop');
   }
 
   /** Restarts with the data and the current settings. */
   restart(): Promise<void> {
+    if (this.status.kind === 'running') this.project.cancel('save');
     return this.#runStart('restart');
   }
 
@@ -260,7 +262,11 @@ export class LocalCluster implements vscode.Disposable {
   async #runStart(command: LifecycleCommand, options?: LaunchOptions): Promise<void> {
     if (this.#attachment?.isAlive === true) return await this.#pendingStart;
     this.#detach();
-    const start = this.#lifecycle.run(command, options).finally(() => {
+    await this.#trackStart(this.#lifecycle.run(command, options));
+  }
+
+  async #trackStart(command: Promise<void>): Promise<void> {
+    const start = command.finally(() => {
       if (this.#pendingStart === start) this.#pendingStart = undefined;
     });
     this.#pendingStart = start;
@@ -367,7 +373,7 @@ export class LocalCluster implements vscode.Disposable {
       status.kind === 'running' ? this.#security.internalClient : this.#attachClient,
     );
     const key = profile === undefined ? '' : `${profile.id} ${profile.bootstrapServers.join(',')}`;
-    if (status.kind !== 'running') this.project.cancel();
+    if (status.kind !== 'running' && this.#lastStatusKind === 'running') this.project.cancel();
     if (reconnects || key !== (this.#connection?.key ?? '')) {
       void this.connection?.service.close();
       this.#attachedControl?.dispose();

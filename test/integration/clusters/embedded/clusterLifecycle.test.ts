@@ -93,6 +93,9 @@ describe('ClusterLifecycle', () => {
         assert.deepEqual(window.lifecycle.options?.ports, ports);
         assert.deepEqual(await window.reload(), []);
         await assertRuns(place);
+        const resumedPorts = window.lifecycle.options?.ports;
+        await window.run('restart');
+        assert.deepEqual(window.lifecycle.options?.ports, resumedPorts);
       });
 
       it(`moves messages, offsets and the applied cluster file to ${otherPlace}`, async () => {
@@ -269,10 +272,47 @@ describe('ClusterLifecycle', () => {
     await startWith('memory');
     await window.run('stop');
     truncateSync(window.paths.memoryFile, 100);
-    assert.match((await window.run('start')).join(), /^startFailed The saved file is incomplete or damaged/);
+    assert.match(
+      (await window.run('start')).join(),
+      /^startFailed The saved file is incomplete or damaged.*Delete Stored Data/,
+    );
     await window.run('deleteSaved');
     assert.equal(window.lifecycle.state, 'stopped');
     await startWith('memory');
+  });
+
+  it('keeps the chosen data in a crash, even if only a closing window has saved it', async () => {
+    await startWith('memory');
+    await window.run('close');
+    unpack('format-1-killed', window.paths.dataDirectory);
+    window.choices.data = 'memory';
+    await window.run('start');
+    await faults.killDuring(0, async () => {});
+    await window.open();
+    assert.deepEqual(listPlaces(), ['memory']);
+  });
+
+  it('lists the data of another window after it detaches', async () => {
+    unpack('format-1-killed', window.paths.dataDirectory);
+    await window.run('stop');
+    assert.deepEqual(listPlaces(), ['disk']);
+  });
+
+  it('waits for the save of a hand-over when its window closes', async () => {
+    await startWith('disk');
+    const handOver = window.run('close');
+    await new Promise(setImmediate);
+    await window.run('close');
+    const isLocked = existsSync(join(window.paths.dataDirectory, '.lock'));
+    await handOver;
+    assert.equal(isLocked, false);
+  });
+
+  it('does not resume if its window closes during activation', async () => {
+    await startWith('memory');
+    await window.run('close');
+    await Promise.all([window.open(), window.run('close')]);
+    assert.deepEqual([window.lifecycle.state, listPlaces()], ['stopped', ['memory']]);
   });
 
   it('does not start after its window has closed', async () => {

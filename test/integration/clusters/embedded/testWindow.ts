@@ -47,8 +47,8 @@ export class TestWindow {
   /** Activates the extension again, after `close`. */
   async open(): Promise<readonly string[]> {
     this.lifecycle = this.#createLifecycle();
-    const previous = await this.lifecycle.open();
-    return previous === undefined ? this.#shown.splice(0) : await this.run('start', { previous });
+    await this.lifecycle.open();
+    return this.#shown.splice(0);
   }
 
   async reload(): Promise<readonly string[]> {
