@@ -137,7 +137,7 @@ for (const persistence of ['memory', 'workspace']) {
         assert.deepEqual(Object.keys(await readRetention()).sort(), [orders, payments]);
         return;
       }
-      await choose('Apply Anyway', /brokers: 1 -> 2.*all its data is lost/s);
+      await choose('Delete Data and Apply', /brokers: 1 -> 2.*all its data is lost/s);
       await page.locator('.statusbar-item', { hasText: 'Applied .eddy/cluster.json (changes: 2)' }).waitFor();
       assert.deepEqual(await readRetention(), { [orders]: '600000' });
     });

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
-import { type CodeServer, findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import { publishOrderFlow } from './publishOrderFlow.ts';
@@ -23,7 +23,6 @@ import {
   screenshotDir,
   startBroker,
   startEmptyButton,
-  stopCluster,
   type Workbench,
 } from './workbench.ts';
 
@@ -39,7 +38,6 @@ describe('packaged extension', function () {
   // Each test continues from the previous one, so results after a failure are meaningless.
   this.bail(true);
   let workbench: Workbench | undefined;
-  let host: CodeServer;
   let page: Page;
   let port: number;
   let consumer: ChildProcess | undefined;
@@ -48,7 +46,7 @@ describe('packaged extension', function () {
     this.timeout(600_000);
     port = await findFreePortRange(3);
     workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
-    ({ host, page } = workbench);
+    ({ page } = workbench);
   });
 
   after('stop the consumer and close the workbench', async () => {
@@ -300,51 +298,6 @@ describe('packaged extension', function () {
     await page.locator('.view-line', { hasText: 'ecommerce.coupon.event.issued.v1' }).waitFor();
   });
 
-  it('restores topics, messages and offsets after a reload when persistence is "workspace"', async () => {
-    // The test workbench reads changed settings only at startup.
-    host.changeSettings({ 'eddy.cluster.persistence': 'workspace' });
-    await stopCluster(page);
-    await reloadAndStart();
-    await page.getByRole('treeitem', { name: 'Broker 3' }).waitFor({ timeout: 60_000 });
-    assert.equal(await page.getByRole('treeitem', { name: topic }).count(), 0);
-    await runCommand(page, 'Eddy: Create Topic');
-    await page.locator('.quick-input-title').filter({ hasText: 'Create Topic' }).waitFor();
-    await createTopic(page, topic);
-    await clickLens(page, firstBlock, 'Publish message');
-    const restoredTopic = page.getByRole('treeitem', { name: new RegExp(`${topic}.* · 1 message`) });
-    await restoredTopic.waitFor({ timeout: 60_000 });
-    consumer = await startMember();
-    // Lag is shown only after an offset has been committed.
-    const committed = page.getByRole('treeitem', { name: /group billing.*lag 0/ });
-    await committed.waitFor({ timeout: 60_000 });
-    consumer.kill('SIGKILL');
-    await reloadAndStart();
-    await restoredTopic.waitFor({ timeout: 60_000 });
-    await committed.waitFor({ timeout: 60_000 });
-  });
-
-  it('rejects a broker count that differs from the stored cluster, and deletes the stored data on request', async () => {
-    host.changeSettings({ 'eddy.cluster.brokers': 2 });
-    await reloadAndStart();
-    const failureRow = page.getByRole('treeitem', {
-      name: /The cluster failed.*The stored cluster has a broker count of 3/,
-    });
-    await failureRow.waitFor({ timeout: 60_000 });
-    await page
-      .locator('.notification-toast', { hasText: 'The stored cluster has a broker count of 3' })
-      .waitFor();
-    await page.screenshot({ path: join(screenshotDir, 'refused.png') });
-    await runCommand(page, 'Eddy: Delete Stored Data');
-    const dialog = page.getByRole('dialog', { name: 'Delete all stored cluster data?' });
-    await dialog.waitFor();
-    await page.screenshot({ path: join(screenshotDir, 'delete-question.png') });
-    await dialog.getByRole('button', { name: 'Delete', exact: true }).click();
-    await startEmptyButton(page).click({ timeout: 60_000 });
-    await page.getByRole('treeitem', { name: 'Broker 2' }).waitFor({ timeout: 60_000 });
-    assert.equal(await page.getByRole('treeitem', { name: 'Broker 3' }).count(), 0);
-    assert.equal(await page.getByRole('treeitem', { name: topic }).count(), 0);
-  });
-
   it('names the publishers in the trace of an order', async () => {
     await publishOrderFlow(`127.0.0.1:${port}`);
     await runCommand(page, 'Eddy: Open Dashboard');
@@ -359,13 +312,6 @@ describe('packaged extension', function () {
     await page.locator('.quick-input-list').getByText('headers.traceparent').click();
     await dashboard.locator('#step-2', { hasText: /\+7 ms\s*stock-orders\s*stock-service/ }).waitFor();
   });
-
-  async function reloadAndStart(): Promise<void> {
-    await page.reload();
-    await page.waitForSelector('.monaco-workbench', { timeout: 120_000 });
-    await waitForFreePort(port);
-    await startEmptyButton(page).click({ timeout: 60_000 });
-  }
 
   async function startMember(bootstrapBroker = 1): Promise<ChildProcess> {
     const address = `127.0.0.1:${port + bootstrapBroker - 1}`;

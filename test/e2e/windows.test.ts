@@ -57,7 +57,8 @@ describe('VS Code window', function () {
       workbench = { ...workbench, page: newPage };
       await newPage.goto(address);
       await openEddy(newPage);
-      await startEmptyButton(newPage).click();
+      // The new browser profile has no workspace state, so the cluster does not resume automatically.
+      await runCommand(newPage, 'Eddy: Start Cluster');
       await newPage.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
       await newPage.getByRole('treeitem', { name: topic }).waitFor();
       const storageFolders = readdirSync(join(root, 'user-data', 'User', 'workspaceStorage'));

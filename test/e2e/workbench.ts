@@ -160,11 +160,9 @@ export async function runCommand(page: Page, title: string): Promise<void> {
   );
 }
 
-/** Stops a cluster that has topics, and confirms the prompt about losing them. */
+/** Stops the cluster, which keeps its data. */
 export async function stopCluster(page: Page): Promise<void> {
   await runCommand(page, 'Eddy: Stop Cluster');
-  const dialog = page.getByRole('dialog', { name: 'Stop the Kafka cluster?' });
-  await dialog.getByRole('button', { name: 'Stop', exact: true }).click();
   await page.getByRole('button', { name: 'The Kafka cluster is not running' }).waitFor();
 }
 

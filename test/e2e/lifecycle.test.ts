@@ -1,0 +1,188 @@
+/**
+ * Tests that only a deletion loses the data of a running application. The tests depend on each other and run
+ * in order.
+ */
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { globSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { RegistryClient } from '../../src/client/schemas/registryClient.ts';
+import { withDeadline } from '../conformance/deadline.ts';
+import { eventually } from '../conformance/support.ts';
+import { RawClient } from '../storedData/rawClient.ts';
+import { BillingApplication } from './billingApplication.ts';
+import {
+  captureTestEnd,
+  openEddy,
+  openWorkbench,
+  runCommand,
+  screenshotDir,
+  startEmptyButton,
+  stopCluster,
+  type Workbench,
+} from './workbench.ts';
+
+const topic = 'ecommerce.order.event.created.v1';
+const subject = 'invoice-value';
+const settingsFile = '.vscode/settings.json';
+const timeoutMs = 60_000;
+
+describe('lifecycle of the embedded cluster', function () {
+  this.timeout(300_000);
+  this.bail(true);
+  let workbench: Workbench;
+  let page: Page;
+  let port: number;
+  let application: BillingApplication;
+
+  const row = (name: string | RegExp): Locator => page.getByRole('treeitem', { name });
+  const toast = (hasText: string): Locator => page.locator('.notification-toast', { hasText });
+  const openRegistry = (): RegistryClient => new RegistryClient({ url: `http://127.0.0.1:${port + 3}` });
+
+  before('start a cluster and an application', async () => {
+    port = await findFreePortRange(4);
+    const settings = { 'eddy.cluster.port': port, 'eddy.cluster.schemaRegistry.port': port + 3 };
+    workbench = await openWorkbench(settings, 'orders.kafka', { files: { [settingsFile]: '{}' } });
+    ({ page } = workbench);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await openEddy(page);
+    await startEmptyButton(page).click();
+    await row(/^Broker 3/).waitFor();
+    await openRegistry().register(subject, { kind: 'AVRO', text: '"string"', references: [] });
+    application = new BillingApplication(port, topic);
+    await application.start();
+    await application.publishAndVerify();
+  });
+
+  after(async () => {
+    try {
+      await application?.stop();
+    } finally {
+      await workbench?.close();
+    }
+  });
+
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
+  });
+
+  it('shows the saved data after Stop, and continues with it after Start', async () => {
+    await stopCluster(page);
+    await row(`Saved · 1 topic · ${application.messageCount} messages`).waitFor();
+    await capture('stopped');
+    await row('Start Cluster').click();
+    await assertContinues();
+  });
+
+  it('keeps the data in a Restart', async () => {
+    await waitForStop(() => runCommand(page, 'Eddy: Restart Cluster'));
+    await assertContinues();
+  });
+
+  it('resumes a cluster in memory after a reload', async () => {
+    await waitForStop(() => runCommand(page, 'Developer: Reload Window'));
+    await assertContinues();
+  });
+
+  it('keeps the data at Enter in the dialog of Delete In-Memory Data', async () => {
+    await runCommand(page, 'Eddy: Delete In-Memory Data and Stop');
+    await pressEnter('Delete the data of the Kafka cluster?', 'delete-running');
+    await assertContinues();
+  });
+
+  it('moves the data to disk when persistence is turned on', async () => {
+    changeSettings({ 'eddy.cluster.persistence': 'workspace' });
+    await waitForStop(() => toast('move its data to disk').getByRole('button', { name: 'Restart' }).click());
+    await assertContinues();
+    const storage = join(workbench.root, 'user-data', 'User', 'workspaceStorage');
+    assert.equal(globSync(`*/*/cluster/node-1/${topic}-0`, { cwd: storage }).length, 1);
+    assert.deepEqual(globSync('*/*/memory/saved', { cwd: storage }), []);
+  });
+
+  it('resumes a cluster on disk after a reload', async () => {
+    await waitForStop(() => runCommand(page, 'Developer: Reload Window'));
+    await assertContinues();
+  });
+
+  it('shows a port conflict in the view, and starts while its notification has no response', async () => {
+    await stopCluster(page);
+    const blocker = createServer((socket) => socket.destroy()).listen(port, '127.0.0.1');
+    try {
+      await once(blocker, 'listening');
+      await row('Start Cluster').click();
+      await toast(`Port ${port} is in use`).waitFor();
+      await row(`Port ${port} is in use`).waitFor();
+      await row('Use Other Ports').waitFor();
+      await capture('conflict');
+    } finally {
+      await new Promise((resolve) => blocker.close(resolve));
+    }
+    await row('Try Again').click();
+    await assertContinues();
+  });
+
+  it('keeps the data at Enter in the dialog of Delete Stored Data', async () => {
+    await stopCluster(page);
+    await row(`On disk · 1 topic · ${application.messageCount} messages`).waitFor();
+    await row('Delete Stored Data').click();
+    await pressEnter('Delete all stored cluster data?', 'delete-stored');
+    await row('Start Cluster').click();
+    await assertContinues();
+  });
+
+  it('keeps the data at Enter if the number of brokers has changed', async () => {
+    // The notification for the persistence shows that the extension has received both settings.
+    changeSettings({ 'eddy.cluster.persistence': 'memory', 'eddy.cluster.brokers': 2 });
+    await toast('from disk to memory').waitFor();
+    await runCommand(page, 'Eddy: Restart Cluster');
+    await pressEnter('The number of brokers has changed from 3 to 2.', 'brokers');
+    await assertContinues();
+  });
+
+  it('deletes the stored data on request', async () => {
+    await application.stop();
+    await stopCluster(page);
+    await row('Delete Stored Data').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
+    await startEmptyButton(page).click();
+    await page.getByRole('button', { name: '2 of 2 brokers running' }).waitFor();
+    assert.equal((await new RawClient(port).topics()).includes(topic), false);
+    assert.deepEqual(await openRegistry().subjects(), []);
+  });
+
+  /** Changes the workspace settings, because the test workbench reads the user settings only at startup. */
+  function changeSettings(settings: Readonly<Record<string, unknown>>): void {
+    writeFileSync(join(workbench.workspace, settingsFile), JSON.stringify(settings));
+  }
+
+  /** Waits until the action closes a connection, because the view may never show a short stop. */
+  async function waitForStop(action: () => Promise<void>): Promise<void> {
+    const socket = connect(port, '127.0.0.1').resume();
+    await once(socket, 'connect');
+    const closed = new Promise((resolve) => socket.on('close', resolve).on('error', resolve));
+    await action();
+    await withDeadline('the stop of the cluster', closed, timeoutMs);
+  }
+
+  async function assertContinues(): Promise<void> {
+    assert.deepEqual(await eventually('the schema', () => openRegistry().versions(subject), timeoutMs), [1]);
+    await page.getByRole('button', { name: '3 of 3 brokers running' }).waitFor();
+    await application.publishAndVerify();
+    await row(new RegExp(`${topic}.* · ${application.messageCount} messages`)).waitFor();
+  }
+
+  async function pressEnter(question: string, screenshotName: string): Promise<void> {
+    const dialog = page.getByRole('dialog', { name: question });
+    await dialog.locator('.monaco-button:focus').waitFor();
+    await capture(screenshotName);
+    await page.keyboard.press('Enter');
+    await dialog.waitFor({ state: 'detached' });
+  }
+
+  async function capture(name: string): Promise<void> {
+    await page.screenshot({ path: join(screenshotDir, `lifecycle-${name}.png`) });
+  }
+});
