@@ -163,6 +163,8 @@ export class ClusterLifecycle {
     }
     const place = await this.#placeData(launch);
     if (place === undefined) return;
+    // The view shows the new place while the start prompts.
+    await this.#refreshSavedData();
     await this.#start({ place, previous: launch.previous }, launch);
     if (this.#embedded.state.kind !== 'running') return;
     // After a failure the file stays in place, and the next start tries again.

@@ -98,7 +98,7 @@ async function confirmDataLoss({ local }: WindowClusters, action: string): Promi
   const cluster = await local.connection?.service.metadata().catch(() => undefined);
   if (cluster?.topics.every((topic) => topic.internal)) return true;
   const detail = vscode.l10n.t(
-    'All topics, messages, consumer groups, and offsets of this workspace are deleted permanently.',
+    'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
   );
   return await confirmDeletion(vscode.l10n.t('Delete the data of the Kafka cluster?'), detail, action);
 }

@@ -28,7 +28,7 @@ export async function deleteStoredData(clusters: WindowClusters): Promise<void> 
   }
   const paragraphs = [
     vscode.l10n.t(
-      'All topics, messages, consumer groups, and offsets of this workspace are deleted permanently.',
+      'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
     ),
   ];
   // All windows without an open folder share one data directory.
