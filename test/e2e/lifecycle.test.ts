@@ -73,7 +73,7 @@ describe('lifecycle of the embedded cluster', function () {
     await stopCluster(page);
     await row(`Saved · 1 topic · ${application.messageCount} messages`).waitFor();
     await capture('stopped');
-    await row('Start Cluster').click();
+    await selectRow('Start Cluster');
     await assertContinues();
   });
 
@@ -112,7 +112,7 @@ describe('lifecycle of the embedded cluster', function () {
     const blocker = createServer((socket) => socket.destroy()).listen(port, '127.0.0.1');
     try {
       await once(blocker, 'listening');
-      await row('Start Cluster').click();
+      await selectRow('Start Cluster');
       await toast(`Port ${port} is in use`).waitFor();
       await row(`Port ${port} is in use`).waitFor();
       await row('Use Other Ports').waitFor();
@@ -120,16 +120,16 @@ describe('lifecycle of the embedded cluster', function () {
     } finally {
       await new Promise((resolve) => blocker.close(resolve));
     }
-    await row('Try Again').click();
+    await selectRow('Try Again');
     await assertContinues();
   });
 
   it('keeps the data at Enter in the dialog of Delete Stored Data', async () => {
     await stopCluster(page);
     await row(`On disk · 1 topic · ${application.messageCount} messages`).waitFor();
-    await row('Delete Stored Data').click();
+    await selectRow('Delete Stored Data');
     await pressEnter('Delete all stored cluster data?', 'delete-stored');
-    await row('Start Cluster').click();
+    await selectRow('Start Cluster');
     await assertContinues();
   });
 
@@ -145,13 +145,19 @@ describe('lifecycle of the embedded cluster', function () {
   it('deletes the stored data on request', async () => {
     await application.stop();
     await stopCluster(page);
-    await row('Delete Stored Data').click();
+    await selectRow('Delete Stored Data');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
     await startEmptyButton(page).click();
     await page.getByRole('button', { name: '2 of 2 brokers running' }).waitFor();
     assert.equal((await new RawClient(port).topics()).includes(topic), false);
     assert.deepEqual(await openRegistry().subjects(), []);
   });
+
+  async function selectRow(name: string): Promise<void> {
+    await row(name).click();
+    // Otherwise the tooltip of the row below the pointer would cover the next row.
+    await page.mouse.move(0, 0);
+  }
 
   /** Changes the workspace settings, because the test workbench reads the user settings only at startup. */
   function changeSettings(settings: Readonly<Record<string, unknown>>): void {
