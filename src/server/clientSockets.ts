@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import type { Cluster } from '../broker/cluster.ts';
 import type { ConnectedClient, Connection } from '../broker/connection.ts';
-import { acceptClients, hasCapacity, type NodeListener } from './listener.ts';
+import { acceptClients, closeListener, closePorts, hasCapacity, type NodeListener } from './listener.ts';
 import type { Persistence } from './persistence.ts';
 import { readSocket } from './readSocket.ts';
 import { ResponseWriter } from './responseWriter.ts';
@@ -26,6 +26,7 @@ export class ClientSockets {
   readonly #host: ClientSocketsHost;
   /** Connections are paused during startup, until the leaders have settled and the initial topics exist. */
   #isStarting = true;
+  #isStopping = false;
 
   constructor(host: ClientSocketsHost) {
     this.#host = host;
@@ -50,6 +51,24 @@ export class ClientSockets {
   resumeAll(): void {
     for (const { sockets } of this.#host.listeners)
       for (const [socket, connection] of sockets) this.#resume(socket, connection);
+  }
+
+  /** Closes the ports, and drops the responses that the brokers create from now on. */
+  stopServing(): void {
+    this.#isStopping = true;
+    for (const listener of this.#host.listeners) closePorts(listener);
+  }
+
+  /**
+   * Closes the connections after the last disk writes, which release the held responses. Without its
+   * response, a producer would send a stored message again.
+   */
+  async closeAfter(lastWrites: Promise<void> | undefined): Promise<void> {
+    try {
+      if (lastWrites !== undefined) await lastWrites;
+    } finally {
+      for (const listener of this.#host.listeners) closeListener(listener);
+    }
   }
 
   #accept(listener: NodeListener, accepted: Socket, client: ConnectedClient): void {
@@ -79,7 +98,9 @@ export class ClientSockets {
     const connection = cluster.connect(
       nodeId,
       {
-        write: (parts) => responses.write(parts),
+        write: (parts) => {
+          if (!this.#isStopping) responses.write(parts);
+        },
         isCongested: () => responses.isCongested,
         close: (reason) => {
           const peer = client.port === undefined ? 'a container' : `${socket.remoteAddress}:${client.port}`;

@@ -180,10 +180,15 @@ export function writeToSocket(socket: Socket, parts: readonly Buffer[]): void {
   for (const part of parts) socket.write(part);
 }
 
+/** Stops listening. The accepted connections stay open. */
+export function closePorts({ openPorts }: NodeListener): void {
+  for (const port of openPorts.keys()) port.close();
+  openPorts.clear();
+}
+
 /** Closes the node's ports and all their connections. */
 export function closeListener(listener: NodeListener): void {
-  for (const port of listener.openPorts.keys()) port.close();
-  listener.openPorts.clear();
+  closePorts(listener);
   for (const socket of listener.sockets.keys()) socket.destroy();
   listener.sockets.clear();
 }

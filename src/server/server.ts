@@ -367,7 +367,7 @@ export class KafkaServer {
     if (!this.#closed) {
       this.#closePorts();
       this.#cluster.close();
-      await this.#persistence?.close();
+      await this.#sockets.closeAfter(this.#persistence?.close());
     }
     return this.#cluster;
   }
@@ -412,7 +412,7 @@ export class KafkaServer {
   #fail(error: unknown): void {
     if (this.#closed) return;
     this.#closePorts();
-    this.#persistence?.close().catch(() => {});
+    this.#sockets.closeAfter(this.#persistence?.close()).catch(() => {});
     this.#host.onFailure(error);
   }
 
@@ -421,6 +421,6 @@ export class KafkaServer {
     this.monitor.close();
     this.#host.registry?.close();
     this.#alarm.stop();
-    for (const nodeId of this.#listeners.keys()) closeListener(this.#getListener(nodeId));
+    this.#sockets.stopServing();
   }
 }

@@ -7,6 +7,7 @@ import { Cluster } from '../../../src/broker/cluster.ts';
 import { ClientHold } from '../../../src/broker/hold/clientHold.ts';
 import { encodeRequestFrame, FrameReader } from '../../../src/protocol/frames.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
+import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import { Persistence } from '../../../src/server/persistence.ts';
@@ -72,6 +73,33 @@ async function readAllResponses(socket: Socket): Promise<void> {
 
 describe('ClientSockets', () => {
   const directory = temporaryDirectory();
+
+  it('sends the responses that wait for the disk before a clean stop closes the connection', async () => {
+    const server = await start({ storage: { directory: directory(), flush: 'os' } });
+    const socket = connect(server.listening[0]?.port ?? 0, '127.0.0.1');
+    const { whenWritten } = Persistence.prototype;
+    try {
+      const isHeld = new Promise<void>((resolve) => {
+        mock.method(Persistence.prototype, 'whenWritten', function (this: Persistence, send: () => void) {
+          whenWritten.call(this, send);
+          resolve();
+        });
+      });
+      const topics = [
+        { name: 'orders', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] },
+      ];
+      const request = { topics, timeoutMs: 60_000, validateOnly: false };
+      socket.write(
+        Buffer.concat(encodeRequestFrame(createTopicsApi, 4, { correlationId: 0, clientId: 'a' }, request)),
+      );
+      await isHeld;
+    } finally {
+      mock.restoreAll();
+      await server.close();
+    }
+    const response = Buffer.concat(await socket.toArray());
+    assert.ok(response.includes('orders'), 'the response has arrived');
+  });
 
   it('attributes an ended or reset connection to the client', async () => {
     assert.equal(await observeClose((socket) => socket.end()), true);
