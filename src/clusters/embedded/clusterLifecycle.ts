@@ -178,7 +178,8 @@ export class ClusterLifecycle {
     const target = this.#host.readConfiguredPlace();
     // A reload does not prompt for data that an earlier version has left in the other place.
     if (previous !== undefined && getDataPlace(previous) === target) return target;
-    const savedData = await this.#store.list();
+    await this.#refreshSavedData();
+    const { savedData } = this;
     const configured = savedData.find(({ place }) => place === target);
     const other = savedData.find(({ place }) => place !== target);
     if (other === undefined) return target;

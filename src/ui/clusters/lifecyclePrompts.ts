@@ -16,7 +16,7 @@ export const lifecyclePrompts = {
       message: vscode.l10n.t('This workspace has two saved clusters. Which one do you want to start?'),
       detail: [
         ...newestFirst.map((data) => describeSavedData(data, vsCodeDialogs.l10n)),
-        vscode.l10n.t('Eddy keeps the other one as a snapshot.'),
+        vscode.l10n.t('The cluster that you do not choose becomes a snapshot.'),
       ].join('\n\n'),
       actions: newestFirst.map(toLabel),
     });
