@@ -51,8 +51,8 @@ function describeLoading({ name }: ClusterSummary): string {
 }
 
 /**
- * Renders the status line, which is always visible. It shows the source of the data or the reason why
- * something is disabled.
+ * Renders the status line. It shows the source of the data or the reason why something is disabled. It takes
+ * no space if the view renders no element in it.
  */
 function renderStatus(view: View, cluster: ClusterSummary): TemplateResult {
   return cluster.status === 'running'
@@ -92,29 +92,32 @@ function renderTabStrip(activeView: View, cluster: ClusterSummary): TemplateResu
 }
 
 function renderClusterInfo(cluster: ClusterSummary): TemplateResult {
-  const { brokers, expectedBrokers, withoutMajority } = cluster;
-  const allBrokersUp = brokers >= expectedBrokers;
-  return html`<span class="cluster">${renderClusterPicker(cluster)}${
-    cluster.status !== 'running'
-      ? nothing
-      : withoutMajority
-        ? html`<span class="bad fact">${icon('error')}<span class="cut" title=${describeLostMajority(cluster)}>${describeLostMajority(cluster)}</span></span>`
-        : !allBrokersUp
-          ? html`<span class="warn fact">${icon('warning')}${l10n.t('{0} of {1} brokers', brokers, expectedBrokers)}</span>`
-          : html`<span class="muted">${brokers === 1 ? l10n.t('1 broker') : l10n.t('{0} brokers', brokers)}</span>`
-  }</span>`;
+  return html`<span class="cluster" data-status=${cluster.status}>${renderClusterPicker(cluster)}${renderBrokerCount(cluster)}</span>`;
+}
+
+/** A narrow dashboard omits the count of a healthy cluster, and shows a problem as an icon with a tooltip. */
+function renderBrokerCount(cluster: ClusterSummary): TemplateResult | typeof nothing {
+  const { brokers, expectedBrokers } = cluster;
+  if (cluster.status !== 'running') return nothing;
+  if (cluster.withoutMajority) {
+    const text = describeLostMajority(cluster);
+    return html`<span class="bad fact" title=${text}>${icon('error')}<span class="cut">${text}</span></span>`;
+  }
+  if (brokers < expectedBrokers) {
+    const text = l10n.t('{0} of {1} brokers', brokers, expectedBrokers);
+    return html`<span class="warn fact" title=${text}>${icon('warning')}<span class="cut">${text}</span></span>`;
+  }
+  return html`<span class="muted">${brokers === 1 ? l10n.t('1 broker') : l10n.t('{0} brokers', brokers)}</span>`;
 }
 
 /** Renders the cluster's name, or a dropdown if there are several clusters. */
 function renderClusterPicker({ name }: ClusterSummary): TemplateResult {
   const { selected, all } = state.clusters.value;
   const readOnlyTag = all.some((entry) => entry.id === selected && entry.readOnly)
-    ? html`<span class="tag" title=${describeReadOnly(l10n.t('The cluster is read-only.'))}>${icon('lock')}${l10n.t('read-only')}</span>`
+    ? html`<span class="tag" title=${describeReadOnly(l10n.t('The cluster is read-only.'))}>${icon('lock')}<span class="cut">${l10n.t('read-only')}</span></span>`
     : nothing;
   if (all.length < 2)
-    return name === ''
-      ? html``
-      : html`${icon('server')}<span class="cut" title=${name}>${name}</span>${readOnlyTag}`;
+    return name === '' ? html`` : html`<span class="cut" title=${name}>${name}</span>${readOnlyTag}`;
   return html`${dropdown({
     label: l10n.t('Cluster'),
     value: selected,
