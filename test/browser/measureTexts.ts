@@ -38,7 +38,8 @@ export function measureTexts(): TextBox[] {
     const { parentElement: parent, textContent } = walker.currentNode;
     const text = textContent?.trim() ?? '';
     const isVisible = parent?.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-    if (text === '' || !isVisible || parent?.closest('.vh')) continue;
+    // The error banner covers a part of the view on purpose.
+    if (text === '' || !isVisible || parent?.closest('.vh, .band')) continue;
     const range = document.createRange();
     range.selectNodeContents(walker.currentNode);
     for (const { left, right, top, bottom } of range.getClientRects()) {

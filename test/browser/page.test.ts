@@ -93,6 +93,7 @@ describe('the page of eddy ui', function () {
 
   it('has no controls that need the editor', async () => {
     await openView(page, 'Publish');
+    await button(page, 'Message actions').click();
     await button(page, 'Clear form').waitFor();
     assert.equal(await button(page, 'Save as .kafka').count(), 0);
     await openView(page, 'Flow');

@@ -29,6 +29,11 @@ describe('the Publish view', function () {
   let brokers: string[];
   const field = (name: string): Locator => page.getByRole('textbox', { name, exact: true });
 
+  async function runAction(name: string): Promise<void> {
+    await button(page, 'Message actions').click();
+    await button(page, name).click();
+  }
+
   before('start the cluster', async () => {
     ({ eddy, page, client, brokers } = await bed.startCluster(
       '--topic',
@@ -57,6 +62,7 @@ describe('the Publish view', function () {
     await selectTopic(page, topic);
     await page.getByRole('textbox', { name: 'Key', exact: true }).fill('order-{{number.int}}');
     await page.getByText('partition varies').waitFor();
+    await button(page, 'Options').click();
     await selectOption(page, 'Schedule', 'every 1s');
     await page.getByRole('button', { name: 'Start (every 1s)' }).click();
     await page.getByRole('button', { name: /^Stop \((?![01] sent)\d+ sent\)$/ }).click();
@@ -82,7 +88,7 @@ describe('the Publish view', function () {
     await page.getByRole('alert').getByText('Unknown template module "no".').waitFor();
     await capture(page, 'publish');
     await assertAccessible(page, 'Publish');
-    await page.getByRole('button', { name: 'Clear form' }).click();
+    await runAction('Clear form');
   });
 
   it('warns about a message that a group received several times and then committed', async () => {
@@ -110,7 +116,7 @@ describe('the Publish view', function () {
     clean.defer(() => producer.disconnect());
     await producer.send({ topic: 'loans', messages: [{ key: '7', value: '{"id":7,"days":1}' }] });
     await openView(page, 'Publish');
-    await button(page, 'Clear form').click();
+    await runAction('Clear form');
     await selectTopic(page, 'loans');
     const note = page.getByText('These IDs have new values: key, id.');
     await note.waitFor();
@@ -159,7 +165,7 @@ describe('the Publish view', function () {
   });
 
   it('reports within 3 s that publishing fails without a majority', async () => {
-    await button(page, 'Clear form').click();
+    await runAction('Clear form');
     await selectTopic(page, topic);
     for (const id of [2, 3]) eddy.control(`kill ${id}`);
     await page.locator('.strip').getByText('No majority: no leader can be elected').waitFor();
@@ -177,7 +183,7 @@ describe('the Publish view', function () {
 
   it('publishes an upload with a key and the current time, and lists it in the history', async () => {
     await selectTopic(page, 'returns');
-    await button(page, 'From a file…').click();
+    await runAction('Publish a file…');
     const buffer = Buffer.from('value,timestamp\nbroken,2020-05-01\n,2020-05-01\n');
     await page.locator('input[type=file]').setInputFiles({ name: 'old.csv', mimeType: 'text/csv', buffer });
     await page.getByText("older than the topic's retention").waitFor();

@@ -68,6 +68,7 @@ describe('closing the dashboard', function () {
     await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('order-1');
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
     await dashboard.getByRole('textbox', { name: 'Value', exact: true }).fill('kept');
+    await dashboard.getByRole('button', { name: 'Options', exact: true }).click();
     await dashboard.getByRole('combobox', { name: 'Schedule' }).click();
     await dashboard.getByRole('option', { name: 'every 1s' }).click();
     await dashboard.getByRole('button', { name: 'Start (every 1s)' }).click();
@@ -142,6 +143,7 @@ describe('closing the dashboard', function () {
     await reopenPublish();
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('button', { name: 'Clear list' }).click();
+    await dashboard.getByRole('button', { name: 'Options', exact: true }).click();
     await dashboard.getByRole('combobox', { name: 'Schedule' }).click();
     await dashboard.getByRole('option').first().click();
     await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();

@@ -30,6 +30,7 @@ export function renderBrokerCard(
       ${icon('server')}<h2>${l10n.t('Broker {0}', card.id)}</h2>${renderState(card)}
       ${card.controller ? html`<span class="fact controller" title=${l10n.t('controller')}>${icon('star-full')}<span class="cut">${l10n.t('controller')}</span></span>` : nothing}
       <span class="grow"></span>
+      ${isRunning ? html`<span class="muted cut leadership" title=${countsHint}>${formatLeaderCount(card.leads)}</span>` : nothing}
       ${
         isControllable && !isRunning
           ? button({
@@ -94,6 +95,10 @@ function formatPartitionCount(count: number): string {
   return count === 1 ? l10n.t('1 partition') : l10n.t('{0} partitions', count);
 }
 
+function formatLeaderCount(count: number): string {
+  return count === 1 ? l10n.t('leader of 1 partition') : l10n.t('leader of {0} partitions', count);
+}
+
 function formatRequestRate({ state: brokerState, requestsPerSecond }: BrokerCard): string {
   if (brokerState !== 'running') return '–';
   return requestsPerSecond === null ? '…' : frame.numbers.value.rate(requestsPerSecond);
@@ -119,8 +124,9 @@ function renderTopicRow(topic: TopicChips): TemplateResult {
  */
 function formatReplicaCounts({ counts: { leads, follows, out } }: TopicChips): string {
   const parts: string[] = [];
-  if (leads > 0) parts.push(l10n.t('leader of {0}', leads));
-  if (follows > 0) parts.push(l10n.t('follower of {0}', follows));
+  if (leads > 0) parts.push(formatLeaderCount(leads));
+  if (follows === 1) parts.push(l10n.t('follower of 1 partition'));
+  if (follows > 1) parts.push(l10n.t('follower of {0} partitions', follows));
   if (out > 0) parts.push(l10n.t('{0} out of sync', out));
   return parts.join(', ');
 }

@@ -31,6 +31,8 @@ export const pausedLists = signal<{
 } | null>(null);
 /** The ID of the broker whose menu is open. */
 export const openMenuBroker = signal<number | null>(null);
+/** If false, a narrow view shows one line per broker. */
+export const showsDetails = signal(false);
 
 export const shownEvents = computed(() => pausedLists.value?.events ?? events.value);
 export const shownRequests = computed(() => pausedLists.value?.requests ?? requests.value);

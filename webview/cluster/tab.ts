@@ -10,6 +10,7 @@ import { renderComparison, renderFaultPicker } from '../comparison/comparisonVie
 import { button, checkbox, iconButton, radioGroup } from '../controls.ts';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
+import { sectionToggle } from '../sectionToggle.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
 import { hasFault, renderBrokerCard, renderChip } from './brokerCard.ts';
@@ -27,11 +28,11 @@ export const clusterTab: View = {
     const view = state.view.value;
     return view === null
       ? html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-cluster"></div>`
-      : html`<div class="bar" role="toolbar" aria-label=${l10n.t('Quorum')} data-region>${renderToolbar(view)}</div>
+      : html`<div class="bar quorum ${state.showsDetails.value ? '' : 'brief'}" role="toolbar" aria-label=${l10n.t('Quorum')} data-region>${renderToolbar(view)}</div>
           <div class="main cluster-view" id="view" role="tabpanel" aria-labelledby="tab-cluster">
             ${renderTransactions()}
             <section class="cards ${view.isControllable ? '' : 'alone'}" aria-label=${l10n.t('Brokers')} data-region>${view.brokers.map((card) => renderBrokerCard(card, view))}</section>
-            <section class="story" aria-label=${state.section.value === 'clients' ? l10n.t('Clients') : l10n.t('Timeline')} data-region>${view.isControllable ? renderLowerSection(view) : nothing}</section>
+            <section class="story" aria-label=${state.section.value === 'clients' ? l10n.t('Clients') : l10n.t('Timeline')} data-region>${view.isControllable ? renderLowerSection(view) : html`<p class="muted nothing">${describeSection(view)}</p>`}</section>
           </div>`;
   },
   status: renderStatus,
@@ -51,13 +52,14 @@ export const clusterTab: View = {
 
 function renderToolbar(view: ClusterView): TemplateResult {
   const hasFaults = view.brokers.some(hasFault) || view.isRegistryUnavailable === true;
-  return html`<span class="fact"><span class="muted">${view.hasQuorum ? l10n.t('KRaft quorum leader') : l10n.t('controller')}</span> ${formatQuorumLeader(view)}</span>
-    ${view.epoch < 0 ? nothing : html`<span class="fact"><span class="muted">${l10n.t('epoch')}</span> ${view.epoch}</span>`}
-    ${view.voters.length === 0 ? nothing : html`<span class="fact"><span class="muted">${l10n.t('voters')}</span> ${view.voters.join(', ')}</span>${renderMajority(view)}`}
+  return html`<span class="fact"><span class="muted">${l10n.t('controller')}:</span> ${formatQuorumLeader(view)}</span>
+    ${view.epoch < 0 ? nothing : html`<span class="fact extra"><span class="muted">${l10n.t('epoch')}</span> ${view.epoch}</span>`}
+    ${view.voters.length === 0 ? nothing : html`<span class="fact extra"><span class="muted">${l10n.t('voters')}</span> ${view.voters.join(', ')}</span>${renderMajority(view)}`}
     <span class="legend spare">${(['leads', 'follows', 'out', 'off'] as const).map((role, index) => {
       const labels = [l10n.t('leader'), l10n.t('follower'), l10n.t('out of sync'), l10n.t('offline')];
       return html`<span class="fact">${renderChip(index, role)}<span class="muted">${labels[index]}</span></span>`;
     })}</span>
+    ${sectionToggle(l10n.t('Details'), state.showsDetails)}
     ${
       view.isControllable
         ? html`<span class="end">${button({
@@ -92,7 +94,7 @@ function renderLowerSection(view: ClusterView): TemplateResult {
   const section = state.section.value;
   const lists = { timeline: renderTimeline, clients: renderClientTable, requests: renderRequestTable };
   return html`<div class="story-bar ${section}">
-      ${view.embedded ? renderSectionPicker() : html`<h2>${l10n.t('Clients')}</h2>`}
+      <div title=${describeSection(view)}>${view.embedded ? renderSectionPicker() : html`<h2>${l10n.t('Clients')}</h2>`}</div>
       ${section === 'zookeeper' ? renderFaultPicker() : section === 'clients' ? renderClientTools() : renderListTools(section)}
     </div>
     ${section === 'zookeeper' ? renderComparison(view, runBrokerAction) : lists[section]()}`;
@@ -141,7 +143,7 @@ function renderListTools(list: 'timeline' | 'requests'): TemplateResult {
   return html`${renderFilter(isTimeline ? l10n.t('Filter, for example: broker 3') : l10n.t('Filter, for example: Produce'))}
       ${
         isTimeline
-          ? html`<span class="muted cut spare">${l10n.t('Newest first. Effects are listed below their cause, with the elapsed time.')}</span>`
+          ? nothing
           : checkbox({
               label: l10n.t('Hide Fetch, Heartbeat, and requests from Eddy'),
               checked: state.hidesRoutine.value,
@@ -182,11 +184,11 @@ function renderStatus(): TemplateResult {
     ${shared === undefined ? nothing : html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(shared.topicsAt))}</span>`}
     ${view.withoutLeader === 0 ? nothing : html`<span class="bad">${icon('error')}${l10n.t('partitions without a leader: {0}', view.withoutLeader)}</span>`}
     ${view.underReplicated === 0 ? nothing : html`<span class="warn">${icon('warning')}${l10n.t('under-replicated partitions: {0}', view.underReplicated)}</span>`}
-    ${view.moving === 0 ? nothing : html`<span>${icon('sync')}${l10n.t('partitions being moved: {0}', view.moving)}</span>`}
-    <span class="grow"></span><span class="spare">${getFootnote(view)}</span>`;
+    ${view.moving === 0 ? nothing : html`<span>${icon('sync')}${l10n.t('partitions being moved: {0}', view.moving)}</span>`}`;
 }
 
-function getFootnote({ embedded, isControllable }: ClusterView): string {
+/** Describes the limits of the section below the brokers. */
+function describeSection({ embedded, isControllable }: ClusterView): string {
   if (!isControllable) return l10n.t('Clients and faults need an embedded or attached Eddy cluster.');
   if (!embedded && !frame.hostCan('editorCommands'))
     return l10n.t('For the timeline and requests, start the cluster with eddy broker --ui');

@@ -37,8 +37,7 @@ export function renderTypePicker(topic: string): TemplateResult | typeof nothing
     onChoose: selectType,
   });
   // The dropdown tracks its selection by position, so another list needs a new element.
-  return html`<span class="label">${l10n.t('Type')}</span>
-    <div class="type-picker">${keyed(JSON.stringify(types), picker)}</div>`;
+  return html`<div class="type-picker">${keyed(JSON.stringify(types), picker)}</div>`;
 }
 
 export function renderSuggestionSource(): TemplateResult | typeof nothing {

@@ -1,4 +1,4 @@
-/** Renders the format dropdown next to a key, value or header. */
+/** Renders the format dropdown of a key, value or header. */
 import { html, type TemplateResult } from 'lit-html';
 import { dropdown } from '../controls.ts';
 import { convertFormat, formats, parseSchemaFormat } from './formats.ts';

@@ -9,15 +9,14 @@ import { nullFormat } from './formats.ts';
 import { editRow, type HeaderRow, removeRow, withEmptyRow } from './headerRows.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
+import { showsHeaders } from './publishState.ts';
 import { findFieldWithLiteral } from './templates.ts';
 
 export function renderHeaders({ draft, problems }: FormInput): TemplateResult {
   const { headers } = draft;
-  return html`<div class="line"><span class="label">${l10n.t('Headers')}</span>
-    <div class="headers">${withEmptyRow(headers).map((row, index) => renderHeaderRow(headers, row, index))}</div>
+  return html`<div class="headers" ?hidden=${!showsHeaders.value}>${withEmptyRow(headers).map((row, index) => renderHeaderRow(headers, row, index))}</div>
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'headers')}
-    ${renderFieldProblems(problems, 'headers')}${renderWarnings('headers')}
-  </div>`;
+    ${renderFieldProblems(problems, 'headers')}${renderWarnings('headers')}`;
 }
 
 /** Renders a hint that explains the escape syntax `{{'…'}}`, for a field that contains this syntax. */

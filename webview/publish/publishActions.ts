@@ -172,7 +172,7 @@ export function getSetUpStep(): 'startCluster' | 'createTopic' | undefined {
   return info?.topic === topic && !info.exists && info.creationError === null ? 'createTopic' : undefined;
 }
 
-/** Returns true if the form can be published. If not, the status line shows the reason. */
+/** Returns true if the form can be published. If not, the form shows the reason. */
 export function canPublish(): boolean {
   if (isAwaitingSuggestion()) return false;
   if (getSetUpStep() !== undefined) return true;

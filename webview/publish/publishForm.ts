@@ -13,39 +13,31 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
-import { getStartAction } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, textField } from '../controls.ts';
-import { describeReadOnly } from '../describeReadOnly.ts';
 import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
+import { sectionToggle } from '../sectionToggle.ts';
 import {
   renderSuggestionNotes,
   renderSuggestionSource,
   renderTypePicker,
   renderWarnings,
 } from './adviceLines.ts';
-import { describePublishResult, getResultStyle } from './describeResult.ts';
+import { describeOptions } from './describeOptions.ts';
 import { renderFieldProblems } from './draftProblems.ts';
-import { renderFormatPicker } from './formatPicker.ts';
-import { emptyFormat, schemaFormats } from './formats.ts';
+import { emptyFormat } from './formats.ts';
 import { renderHeaders, renderLiteralHint } from './headerLines.ts';
 import { truncateForDisplay } from './largeValue.ts';
 import { renderNameHint, renderNameProblem } from './nameProblem.ts';
-import {
-  cancelPublish,
-  canPublish,
-  changeDraft,
-  createTopic,
-  getSetUpStep,
-  publish,
-  runPrimaryAction,
-} from './publishActions.ts';
+import { changeDraft, createTopic, getSetUpStep, runPrimaryAction } from './publishActions.ts';
+import { renderFooter } from './publishFooter.ts';
+import { renderPublishMenu } from './publishMenu.ts';
 import { renderOptions } from './publishOptions.ts';
+import { showsHeaders, showsOptions } from './publishState.ts';
 import { renderSchemaSection } from './schemaLines.ts';
-import { createFormatChange } from './schemaState.ts';
 import { findFieldWithLiteral } from './templates.ts';
-import { renderValueField } from './valueField.ts';
+import { renderValueField, renderValueTools } from './valueField.ts';
 
 const topicCombobox = new Combobox('topic');
 
@@ -60,6 +52,8 @@ export interface FormInput {
   readonly problems: readonly DraftProblem[];
   readonly schedule: ScheduleStatus | null;
   readonly isReadOnly: boolean;
+  /** If false, the practice consumers are hidden until the user selects them in the menu. */
+  readonly isPracticeTopic: boolean;
   /** The label of the shortcut on this platform, such as `Ctrl Enter`. */
   readonly publishKey: string;
 }
@@ -78,18 +72,49 @@ export function renderPublishForm({ draft, ...others }: FormInput): TemplateResu
       }
     }}
   >
-    ${renderTopicField(input)}${renderKeyField(input)}${renderValueField(input, draft.value)}${renderHeaders(input)}${renderOptions(input)}${renderFooter(input)}
+    ${renderTopicField(input)}${renderKeyField(input)}
+    <div class="value-area">${renderValueField(input, draft.value)}${renderTopicNotes(input)}</div>
+    <div class="form-tools">${renderSectionToggles(draft)}${renderValueTools(input, draft.value)}</div>
+    ${renderHeaders(input)}${renderOptions(input, draft.value)}${renderFooter(input)}
   </form>`;
 }
 
-function renderTopicField({ cluster, draft, draftInfo, keptNames }: FormInput): TemplateResult {
-  const isKnown = cluster.status === 'running' && draftInfo?.topic === draft.topic && draft.topic !== '';
-  const currentInfo = isKnown && draftInfo !== null ? draftInfo : undefined;
-  const nameProblem = currentInfo?.nameProblem ?? null;
-  const showsProblem = nameProblem !== null && (nameProblem.blocking || !keptNames.has(draft.topic));
-  const renderProblem = currentInfo?.exists === true ? renderNameHint : renderNameProblem;
-  return html`<div class="line"><label for="topic">${l10n.t('Topic')}</label>
-    <div>${topicCombobox.template({
+function renderSectionToggles(draft: Draft): TemplateResult {
+  const headerCount = draft.headers.length;
+  const headersLabel = headerCount === 0 ? l10n.t('Headers') : `${l10n.t('Headers')} (${headerCount})`;
+  const changedOptions = showsOptions.value ? [] : describeOptions(draft);
+  return html`${sectionToggle(headersLabel, showsHeaders)}${sectionToggle(l10n.t('Options'), showsOptions)}
+    ${changedOptions.map((option) => html`<span class="tag" title=${option}><span class="cut">${option}</span></span>`)}`;
+}
+
+/** Returns undefined until the host has described the form's current topic. */
+function getTopicInfo({ cluster, draft, draftInfo }: FormInput): DraftInfo | undefined {
+  if (cluster.status !== 'running' || draft.topic === '') return undefined;
+  return draftInfo?.topic === draft.topic ? draftInfo : undefined;
+}
+
+function renderNaming(
+  { topic, exists, nameProblem }: DraftInfo,
+  { keptNames }: FormInput,
+): TemplateResult | typeof nothing {
+  if (nameProblem === null || (!nameProblem.blocking && keptNames.has(topic))) return nothing;
+  return exists ? renderNameHint(topic, nameProblem) : renderNameProblem(topic, nameProblem);
+}
+
+/** These notes arrive late. They are below the value, so that they move no field. */
+function renderTopicNotes(input: FormInput): TemplateResult {
+  const info = getTopicInfo(input);
+  return html`<div class="hint topic">${renderSuggestionSource()}
+      ${info?.exists ? html`<span class="spare">${l10n.t('partitions: {0}, replicas: {1}', info.partitions, info.replicas)}</span>` : nothing}
+    </div>
+    ${renderSuggestionNotes()}${info?.exists ? renderNaming(info, input) : nothing}`;
+}
+
+function renderTopicField(input: FormInput): TemplateResult {
+  const { cluster, draft } = input;
+  const currentInfo = getTopicInfo(input);
+  return html`<div class="line">
+    ${topicCombobox.template({
       label: l10n.t('Topic'),
       icon: 'list-flat',
       value: draft.topic,
@@ -100,19 +125,14 @@ function renderTopicField({ cluster, draft, draftInfo, keptNames }: FormInput): 
       invalid: currentInfo?.exists === false && getSetUpStep() === undefined,
       onInput: (topic) => changeDraft({ topic: topic.trim() }),
       onChoose: (topic) => changeDraft({ topic: topic.trim() }),
-    })}</div>
-    ${renderTypePicker(draft.topic)}
-    <div class="hint topic">${currentInfo === undefined ? nothing : renderTopicStatus(currentInfo)}${renderSuggestionSource()}</div>
-    ${renderSuggestionNotes()}
-    ${showsProblem ? renderProblem(draft.topic, nameProblem) : nothing}
-  </div>`;
+    })}
+    ${renderTypePicker(draft.topic)}${renderPublishMenu(input)}
+  </div>
+  ${currentInfo?.exists === false ? html`<div class="hint topic">${renderMissingTopic(currentInfo)}</div>${renderNaming(currentInfo, input)}` : nothing}`;
 }
 
-/** Shows whether the topic exists, and offers to create it if it does not. */
-function renderTopicStatus(info: DraftInfo): TemplateResult {
-  if (info.exists) {
-    return html`<span>${l10n.t('partitions: {0}, replicas: {1}', info.partitions, info.replicas)}</span>`;
-  }
+/** Shows why the topic is not available, and offers to create it if that is possible. */
+function renderMissingTopic(info: DraftInfo): TemplateResult {
   if (info.access === 'denied') {
     return html`<span class="fact bad">${icon('error')}<span>${l10n.t('no Describe permission')}</span></span>`;
   }
@@ -138,7 +158,6 @@ function renderTopicStatus(info: DraftInfo): TemplateResult {
 function renderKeyField(input: FormInput): TemplateResult {
   const { draft, draftInfo, problems } = input;
   return html`<div class="line"><label for="key">${l10n.t('Key')}</label>
-    <div>
       ${textField({
         id: 'key',
         label: l10n.t('Key'),
@@ -148,108 +167,17 @@ function renderKeyField(input: FormInput): TemplateResult {
         onInput: (key) => changeDraft({ key }),
       })}
       <span class="keyTo muted" title=${l10n.t('Messages with the same key go to the same partition until partitions are added.')}>${formatKeyPartition(draft, draftInfo)}</span>
-      ${renderFormatPicker({
-        label: l10n.t('Key format'),
-        format: draft.keyFormat,
-        text: draft.key,
-        extraFormats: [...schemaFormats, emptyFormat],
-        onChoose: (format, key) => changeDraft({ ...createFormatChange('key', format), key }),
-      })}
     </div>
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'key')}
     ${renderSchemaSection('key', input)}${renderWarnings('key')}
-    ${renderFieldProblems(problems, 'key', 'keyFormat', 'keySchema')}
-  </div>`;
+    ${renderFieldProblems(problems, 'key', 'keyFormat', 'keySchema')}`;
 }
 
 function formatKeyPartition(draft: Draft, info: DraftInfo | null): string {
   if (draft.partition !== null) {
-    return l10n.t('→ partition {0}', draft.partition);
+    return l10n.t('to partition {0}', draft.partition);
   }
   if (info === null || info.topic !== draft.topic || info.key !== draft.key) return '';
   if (info.keyVaries) return l10n.t('partition varies');
-  return info.keyPartition === null ? '' : l10n.t('→ partition {0}', info.keyPartition);
-}
-
-function renderFooter(input: FormInput): TemplateResult {
-  const { numbers, draft, sending, schedule, publishKey, problems } = input;
-  const disabled = sending !== null || !canPublish();
-  const isOffline = input.cluster.status !== 'running' && getSetUpStep() === undefined;
-  const reason = isOffline
-    ? l10n.t('The cluster is not running.')
-    : input.isReadOnly
-      ? describeReadOnly(l10n.t('This cluster is read-only, so you cannot publish to it.'))
-      : undefined;
-  const tooltip = reason === undefined ? {} : { tooltip: reason };
-  const renderPublishMany = (copies: number): TemplateResult =>
-    button({
-      label: l10n.t('Publish {0}', numbers.count(copies)),
-      disabled,
-      ...tooltip,
-      onPress: () => publish(copies),
-    });
-  const [label, iconName] =
-    schedule !== null
-      ? ([
-          schedule.isStopping ? l10n.t('Stopping…') : l10n.t('Stop ({0} sent)', numbers.count(schedule.sent)),
-          'debug-stop',
-        ] as const)
-      : draft.every !== ''
-        ? ([l10n.t('Start (every {0})', draft.every), 'play'] as const)
-        : ([getPublishLabel(input), 'send'] as const);
-  return html`${renderFieldProblems(problems, null, 'topic', 'cluster')}<div class="foot">
-    ${button({
-      label,
-      icon: iconName,
-      appearance: 'primary',
-      key: publishKey,
-      disabled: schedule === null ? disabled : schedule.isStopping,
-      ...tooltip,
-      onPress: runPrimaryAction,
-    })}
-    ${getSetUpStep() === undefined ? [10, 1_000].map(renderPublishMany) : nothing}
-    ${isOffline ? renderStartButton() : nothing}
-    <span class="grow cut result">${renderFooterStatus(input)}</span>
-    ${sending === null && schedule?.isStopping !== true ? nothing : html`<span class="late">${button({ label: l10n.t('Cancel'), icon: 'close', onPress: cancelPublish })}</span>`}
-  </div>`;
-}
-
-function renderStartButton(): TemplateResult | typeof nothing {
-  const start = getStartAction();
-  return start === undefined ? nothing : button(start);
-}
-
-function getPublishLabel({ numbers, draft }: FormInput): string {
-  const step = getSetUpStep();
-  if (step === 'startCluster') return l10n.t('Start cluster and publish');
-  if (step === 'createTopic') return l10n.t('Create topic and publish');
-  return draft.copies === 1 ? l10n.t('Publish') : l10n.t('Publish {0}', numbers.count(draft.copies));
-}
-
-function renderFooterStatus({
-  numbers,
-  sending,
-  result,
-  isReadOnly,
-  cluster,
-}: FormInput): TemplateResult | string | typeof nothing {
-  if (cluster.status !== 'running' && getSetUpStep() === undefined)
-    return html`<span class="fact">${icon('warning')}<span class="cut">${l10n.t('The cluster is not running.')}</span></span>`;
-  if (isReadOnly)
-    return html`<span class="fact">${icon('lock')}<span class="cut">${describeReadOnly(l10n.t('This cluster is read-only, so you cannot publish to it.'))}</span></span>`;
-  return sending === null
-    ? renderResult(result, numbers)
-    : l10n.t('Publishing {0} of {1}…', numbers.count(sending.sent), numbers.count(sending.total));
-}
-
-function renderResult(
-  result: PublishResult | null,
-  numbers: NumberFormatter,
-): TemplateResult | typeof nothing {
-  if (result === null) {
-    return nothing;
-  }
-  const { className, iconName } = getResultStyle(result);
-  const text = describePublishResult(result, numbers);
-  return html`<span class="fact ${className}" title=${text}>${icon(iconName)}<span class="cut">${text}</span></span>`;
+  return info.keyPartition === null ? '' : l10n.t('to partition {0}', info.keyPartition);
 }

@@ -34,7 +34,7 @@ export function renderPublishHistory({
 }: HistoryInput): TemplateResult {
   const sends = onlyThisTopic ? all.filter(({ topic }) => topic === draft.topic) : all;
   return html`<section class="recent" aria-label=${l10n.t('Publish history')} data-region tabindex="-1">
-    <div class="sh"><h2>${l10n.t('Publish history')}</h2><span class="muted cut grow" title=${l10n.t('last 100 in this session')}>${l10n.t('last 100 in this session')}</span>
+    <div class="sh"><h2 class="cut grow" title=${l10n.t('last 100 in this session')}>${l10n.t('Publish history')}</h2>
       ${checkbox({
         label: l10n.t('This topic only'),
         checked: onlyThisTopic,

@@ -1,25 +1,29 @@
-/** Renders the form's options: partition, timestamp, acks, count, schedule and tombstone. */
+/** Renders the form's options: formats, partition, timestamp, acks, count, schedule and tombstone. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
 import { renderFieldProblems } from './draftProblems.ts';
-import { emptyFormat } from './formats.ts';
+import { renderFormatPicker } from './formatPicker.ts';
+import { emptyFormat, schemaFormats } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
+import { showsOptions } from './publishState.ts';
+import { createFormatChange } from './schemaState.ts';
 import { hasTemplate } from './templates.ts';
 
 const maxCopies = 10_000;
 const maxSends = 1_000_000;
 
-export function renderOptions(input: FormInput): TemplateResult {
+/** @param fullValue The complete value, of which the form may show only the start. */
+export function renderOptions(input: FormInput, fullValue: string): TemplateResult {
   const { draft, draftInfo, problems } = input;
   const partitions = Array.from(
     { length: draftInfo?.exists === true ? draftInfo.partitions : 0 },
     (_, index) => index,
   );
-  return html`<div class="line"><span class="label">${l10n.t('Options')}</span>
-    <div class="opts">
+  return html`<div class="opts" ?hidden=${!showsOptions.value}>
+      ${renderFormats(draft, fullValue)}
       <div class="opt"><span>${l10n.t('Partition')}</span>${dropdown({
         label: l10n.t('Partition'),
         value: draft.partition === null ? '' : String(draft.partition),
@@ -37,6 +41,7 @@ export function renderOptions(input: FormInput): TemplateResult {
       })}</div>
       <div class="opt"><span>${l10n.t('Acks')}</span>${renderAcksPicker(draft)}</div>
       <div class="opt"><span>${l10n.t('Count')}</span>${textField({
+        id: 'publish-count',
         label: l10n.t('Count'),
         value: String(draft.copies),
         onInput: (text) => changeDraft({ copies: parseCount(text, maxCopies) ?? 1 }),
@@ -48,10 +53,26 @@ export function renderOptions(input: FormInput): TemplateResult {
         checked: draft.tombstone,
         onChange: (tombstone) => changeDraft({ tombstone }),
       })}</div>
+      <div class="hint">${getOptionHint(input)}</div>
     </div>
-    <div class="hint">${getOptionHint(input)}</div>
-    ${renderFieldProblems(problems, 'partition', 'timestamp', 'acks', 'every')}
-  </div>`;
+    ${renderFieldProblems(problems, 'partition', 'timestamp', 'acks', 'every')}`;
+}
+
+function renderFormats(draft: Draft, fullValue: string): TemplateResult {
+  return html`<div class="opt"><span>${l10n.t('Key format')}</span>${renderFormatPicker({
+    label: l10n.t('Key format'),
+    format: draft.keyFormat,
+    text: draft.key,
+    extraFormats: [...schemaFormats, emptyFormat],
+    onChoose: (format, key) => changeDraft({ ...createFormatChange('key', format), key }),
+  })}</div>
+    <div class="opt"><span>${l10n.t('Value format')}</span>${renderFormatPicker({
+      label: l10n.t('Value format'),
+      format: draft.valueFormat,
+      text: fullValue,
+      extraFormats: schemaFormats,
+      onChoose: (format, value) => changeDraft({ ...createFormatChange('value', format), value }),
+    })}</div>`;
 }
 
 const intervals = ['200ms', '500ms', '1s', '3s', '10s', '1m', '5m', '1h'];

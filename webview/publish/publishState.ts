@@ -51,6 +51,8 @@ export const listener = computed(() => {
 export const existingTopic = signal('');
 /** True if the user has expanded the practice consumers for a topic that does not show them by default. */
 export const showsPractice = signal(false);
+export const showsHeaders = signal(false);
+export const showsOptions = signal(false);
 export const draftInfo = signal<DraftInfo | null>(null);
 export const sends = signal<readonly PublishResult[]>([]);
 /** The publish in progress, if any. */

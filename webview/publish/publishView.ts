@@ -1,4 +1,4 @@
-/** Lays out the Publish view: the topic's practice consumers, the form, and the publish history. */
+/** Lays out the Publish view: the form, the topic's practice consumers, and the publish history. */
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -11,12 +11,9 @@ import type {
   WatchTarget,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
-import { button, iconButton } from '../controls.ts';
 import { formatLagCount } from '../format.ts';
 import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '../practice/practiceBar.ts';
-import { hostCan } from '../state.ts';
-import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
 import { type FormInput, renderPublishForm } from './publishForm.ts';
 import { renderPublishHistory } from './publishHistory.ts';
 import { showsPractice } from './publishState.ts';
@@ -25,8 +22,6 @@ export interface PublishInput extends FormInput {
   readonly sends: readonly PublishResult[];
   readonly onlyThisTopic: boolean;
   readonly practice: PracticeStatus;
-  /** If false, the practice consumers are collapsed into a button. */
-  readonly isPracticeTopic: boolean;
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
   /** The group and topic for practice consumers that are started from this view. */
@@ -35,36 +30,14 @@ export interface PublishInput extends FormInput {
 }
 
 export function renderPublishView(input: PublishInput): TemplateResult {
-  const { cluster } = input;
   const isPracticeShown = input.isPracticeTopic || showsPractice.value;
-  return html`<div class="above"><div class="bar" role="toolbar" aria-label=${l10n.t('Message actions')} data-region>
-      <span class="muted">${l10n.t('Message')}</span>
-      ${hostCan('readClipboard') ? button({ label: l10n.t('Paste .kafka'), icon: 'copy', onPress: pasteKafka }) : nothing}
-      ${hostCan('openDocument') ? button({ label: l10n.t('Save as .kafka'), icon: 'export', onPress: saveKafka }) : nothing}
-      ${button({
-        label: l10n.t('From a file…'),
-        icon: 'folder-opened',
-        disabled: cluster.status !== 'running' || input.isReadOnly,
-        onPress: publishFile,
-      })}
-      <span class="grow"></span>
-      ${input.isPracticeTopic ? nothing : renderPracticeToggle()}
-      ${button({ label: l10n.t('Clear form'), icon: 'trash', onPress: clearForm })}
-    </div>
-    ${isPracticeShown ? renderPractice(input) : nothing}</div>
-    <div class="main two" id="view" role="tabpanel" aria-labelledby="tab-publish">
+  return html`<div class="main two" id="view" role="tabpanel" aria-labelledby="tab-publish">
     ${renderPublishForm(input)}
-    <aside class="side">
+    <aside class="side" tabindex="-1">
+      ${isPracticeShown ? renderPractice(input) : nothing}
       ${renderPublishHistory(input)}
     </aside>
   </div>`;
-}
-
-function renderPracticeToggle(): TemplateResult {
-  const toggle = (): void => {
-    showsPractice.value = !showsPractice.value;
-  };
-  return iconButton({ icon: 'beaker', label: l10n.t('Practice consumers'), onPress: toggle });
 }
 
 function renderPractice(input: PublishInput): TemplateResult {

@@ -6,7 +6,6 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { ref } from 'lit-html/directives/ref.js';
-import { lineNumberAt } from '../../src/base/lineIndex.ts';
 import { isLarge } from './largeValue.ts';
 import { tokenizeValue } from './valueTokens.ts';
 
@@ -21,7 +20,7 @@ export interface ValueEditorOptions {
   readonly onInput: (value: string) => void;
 }
 
-let cachedLineNumbers = { lines: 0, text: '' };
+const maxNumberedLines = 9_999;
 
 /** Restores CRLF line endings if the original text had them, because a textarea normalizes them to LF. */
 export function preserveLineEndings(original: string, typed: string): string {
@@ -32,7 +31,7 @@ export function renderValueEditor({ value: original, ...options }: ValueEditorOp
   const value = original.replaceAll('\r\n', '\n');
   const tokens = options.disabled ? undefined : tokenizeValue(value);
   return html`<div class="editor ${tokens === undefined ? '' : 'coloured'} ${options.invalid ? 'invalid' : ''} ${options.disabled ? 'off' : ''}">
-    <div class="gutter mono" aria-hidden="true">${formatLineNumbers(value)}</div>
+    <div class="gutter mono" aria-hidden="true">${renderLineNumbers(value)}</div>
     <textarea
       id=${options.id}
       class="mono"
@@ -41,7 +40,6 @@ export function renderValueEditor({ value: original, ...options }: ValueEditorOp
       placeholder=${options.placeholder}
       spellcheck="false"
       autocomplete="off"
-      wrap="off"
       ?disabled=${options.disabled}
       ?readonly=${options.readOnly}
       .value=${live(value)}
@@ -90,13 +88,9 @@ export function selectRange(id: string, start: number, end: number): void {
   area.setSelectionRange(start, end);
 }
 
-/** Returns `1\n2\n3`. The text is cached until the number of lines changes. */
-function formatLineNumbers(value: string): string {
-  const lines = lineNumberAt(value, value.length);
-  if (lines !== cachedLineNumbers.lines) {
-    cachedLineNumbers = { lines, text: Array.from({ length: lines }, (_, index) => index + 1).join('\n') };
-  }
-  return cachedLineNumbers.text;
+/** Each number has an invisible copy of its line, which wraps like the text and so has the same height. */
+function renderLineNumbers(value: string): readonly TemplateResult[] {
+  return value.split('\n', maxNumberedLines).map((line) => html`<div data-text=${line}></div>`);
 }
 
 /** Scrolls the line numbers and the overlay to the textarea's position. */
@@ -104,7 +98,7 @@ function syncScroll(area: Element): void {
   const gutter = area.previousElementSibling;
   if (gutter !== null) gutter.scrollTop = area.scrollTop;
   const colours = area.nextElementSibling;
-  if (colours !== null) colours.scrollTo(area.scrollLeft, area.scrollTop);
+  if (colours !== null) colours.scrollTop = area.scrollTop;
 }
 
 /**

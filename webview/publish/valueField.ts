@@ -1,69 +1,64 @@
-/** Renders the value field with its size, its JSON status and its format. */
+/** Renders the value field with its size, its JSON status and the template menu. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
-import { button, dropdown } from '../controls.ts';
+import { button } from '../controls.ts';
 import { byteLength, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
+import { menuItem, moreMenu } from '../moreMenu.ts';
 import { renderWarnings } from './adviceLines.ts';
 import { renderFieldProblems } from './draftProblems.ts';
-import { renderFormatPicker } from './formatPicker.ts';
-import { countEncodedBytes, parseSchemaFormat, schemaFormats } from './formats.ts';
+import { countEncodedBytes, parseSchemaFormat } from './formats.ts';
 import { renderLiteralHint } from './headerLines.ts';
 import { isLarge } from './largeValue.ts';
 import { changeDraft, removeLargeValue } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import { renderSchemaSection } from './schemaLines.ts';
-import { createFormatChange, getSchemaStatus } from './schemaState.ts';
-import { findFieldWithLiteral, hasTemplate, unescapeLiterals } from './templates.ts';
+import { getSchemaStatus } from './schemaState.ts';
+import { findFieldWithLiteral, unescapeLiterals } from './templates.ts';
 import { insertAtCaret, renderValueEditor } from './valueEditor.ts';
 import { classifyValue } from './valueHint.ts';
 
 /** @param fullValue The complete value, of which the form may show only the start. */
 export function renderValueField(input: FormInput, fullValue: string): TemplateResult {
-  const { numbers, draft, problems } = input;
+  const { draft, problems } = input;
   const isInvalid = problems.some(({ field }) => field === 'value' || field === 'valueFormat');
   const isTruncated = isLarge(fullValue);
-  return html`<div class="line vline"><label for="value">${l10n.t('Value')}</label>
-    <div>${renderValueEditor({
-      id: 'value',
-      label: l10n.t('Value'),
-      value: draft.value,
-      disabled: draft.tombstone,
-      readOnly: isTruncated,
-      invalid: isInvalid || Boolean(getSchemaStatus('value')?.problems.length),
-      placeholder: l10n.t('JSON or any text'),
-      onInput: (value) => changeDraft({ value }),
-    })}</div>
-    <div class="hint">
-      ${draft.tombstone ? l10n.t('A null value is published. The text above is kept but not sent.') : isTruncated ? renderLargeValueSize(fullValue, numbers) : renderValueInfo(draft, numbers)}
-      <span class="grow"></span>
-      ${isTruncated ? button({ label: l10n.t('Remove value'), onPress: removeLargeValue }) : renderTemplatePicker(draft)}
-      ${renderFormatPicker({
-        label: l10n.t('Value format'),
-        format: draft.valueFormat,
-        text: fullValue,
-        extraFormats: schemaFormats,
-        onChoose: (format, value) => changeDraft({ ...createFormatChange('value', format), value }),
-      })}
-    </div>
+  return html`${renderValueEditor({
+    id: 'value',
+    label: l10n.t('Value'),
+    value: draft.value,
+    disabled: draft.tombstone,
+    readOnly: isTruncated,
+    invalid: isInvalid || Boolean(getSchemaStatus('value')?.problems.length),
+    placeholder: l10n.t('JSON or any text'),
+    onInput: (value) => changeDraft({ value }),
+  })}
     ${isTruncated ? html`<div class="hint problem">${l10n.t('Only the beginning is shown. To edit the value, select Save as .kafka.')}</div>` : nothing}
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'value')}
     ${renderFieldProblems(problems, 'value', 'valueFormat', 'valueSchema')}
-    ${renderSchemaSection('value', input)}${renderWarnings('value')}
-  </div>`;
+    ${renderSchemaSection('value', input)}${renderWarnings('value')}`;
 }
 
-function renderTemplatePicker({ tombstone }: Draft): TemplateResult {
-  return dropdown({
+/** Renders the value's status and size, and the action that fits the value. */
+export function renderValueTools({ numbers, draft }: FormInput, fullValue: string): TemplateResult {
+  if (draft.tombstone)
+    return html`<span class="hint">${l10n.t('A null value is published. The text above is kept but not sent.')}</span>`;
+  if (isLarge(fullValue))
+    return html`<span class="hint">${renderLargeValueSize(fullValue, numbers)}
+      ${button({ label: l10n.t('Remove value'), onPress: removeLargeValue })}</span>`;
+  return html`<span class="hint">${renderValueInfo(draft, numbers)}${renderTemplateMenu()}</span>`;
+}
+
+function renderTemplateMenu(): TemplateResult {
+  const items = templateChoices.map((label) =>
+    menuItem({ label, onPress: () => insertAtCaret('value', label) }),
+  );
+  return moreMenu({
+    id: 'publish-templates',
     label: l10n.t('Insert template'),
-    value: '',
-    disabled: tombstone,
-    options: [
-      { value: '', label: l10n.t('Insert template') },
-      ...templateChoices.map((template) => ({ value: template, label: template })),
-    ],
-    onChoose: (template) => insertAtCaret('value', template),
+    text: l10n.t('Template'),
+    content: html`<p class="muted">${l10n.t('Template values differ in each message')}</p>${items}`,
   });
 }
 
@@ -85,17 +80,13 @@ function renderValueInfo(draft: Draft, numbers: NumberFormatter): TemplateResult
   const bytes = countEncodedBytes(value, valueFormat);
   const length = html`<span>${l10n.t('{0} B', numbers.count(bytes ?? byteLength(unescapeLiterals(value))))}</span>`;
   if (bytes !== undefined) return length;
-  const templateHint = hasTemplate(value)
-    ? html`<span class="spare">${l10n.t('Template values differ in each message')}</span>`
-    : nothing;
-  if (parseSchemaFormat(valueFormat) !== undefined)
-    return html`${renderSchemaStatus(numbers)}${templateHint}`;
+  if (parseSchemaFormat(valueFormat) !== undefined) return html`${renderSchemaStatus(numbers)}`;
   const hint = classifyValue(value);
   switch (hint.kind) {
     case 'json':
-      return html`<span class="fact ok">${icon('check')}JSON</span>${length}${templateHint}`;
+      return html`<span class="fact ok">${icon('check')}JSON</span>${length}`;
     case 'text':
-      return html`<span>${l10n.t('plain text')}</span>${length}${templateHint}`;
+      return html`<span>${l10n.t('plain text')}</span>${length}`;
     case 'empty':
       return html`<span>${l10n.t('Empty value (0 bytes), not a tombstone')}</span>`;
     case 'brokenJson': {
@@ -104,7 +95,7 @@ function renderValueInfo(draft: Draft, numbers: NumberFormatter): TemplateResult
         at === undefined
           ? l10n.t('Invalid JSON. You can still publish it.')
           : l10n.t('Invalid JSON at line {0}, column {1}. You can still publish it.', at.line, at.column);
-      return html`<span class="fact warn" title=${text}>${icon('warning')}<span class="cut">${text}</span></span>${length}${templateHint}`;
+      return html`<span class="fact warn" title=${text}>${icon('warning')}<span class="cut">${text}</span></span>${length}`;
     }
   }
 }

@@ -1,0 +1,124 @@
+/** Renders the form's buttons, and the last result or the reason why publishing is disabled. */
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
+import { getStartAction } from '../actions.ts';
+import { button } from '../controls.ts';
+import { describeReadOnly } from '../describeReadOnly.ts';
+import type { NumberFormatter } from '../format.ts';
+import { icon } from '../icons.ts';
+import { menuItem, moreMenu } from '../moreMenu.ts';
+import { describePublishResult, getResultStyle } from './describeResult.ts';
+import { renderFieldProblems } from './draftProblems.ts';
+import { cancelPublish, canPublish, getSetUpStep, publish, runPrimaryAction } from './publishActions.ts';
+import type { FormInput } from './publishForm.ts';
+import { showsOptions } from './publishState.ts';
+
+export function renderFooter(input: FormInput): TemplateResult {
+  const { sending, schedule, publishKey, problems } = input;
+  const disabled = sending !== null || !canPublish();
+  const canCancel = sending !== null || schedule?.isStopping === true;
+  return html`<div class="foot">
+    ${renderFieldProblems(problems, null, 'topic', 'cluster')}
+    ${button({
+      label: getPublishLabel(input),
+      appearance: 'primary',
+      key: publishKey,
+      disabled: schedule?.isStopping ?? disabled,
+      tooltip: getDisabledReason(input) ?? publishKey,
+      onPress: runPrimaryAction,
+    })}
+    ${getSetUpStep() === undefined ? renderManyMenu(input, disabled) : nothing}
+    ${isOffline(input) ? renderStartButton() : nothing}
+    <span class="result">${renderFooterStatus(input)}</span>
+    ${canCancel ? html`<span class="late">${button({ label: l10n.t('Cancel'), onPress: cancelPublish })}</span>` : nothing}
+    <button type="button" class="link to-history" @click=${showHistory}>${l10n.t('History')}</button>
+  </div>`;
+}
+
+function isOffline({ cluster }: FormInput): boolean {
+  return cluster.status !== 'running' && getSetUpStep() === undefined;
+}
+
+function renderManyMenu({ numbers }: FormInput, disabled: boolean): TemplateResult {
+  const items = [10, 1_000].map((copies) =>
+    menuItem({
+      label: l10n.t('Publish {0} messages', numbers.count(copies)),
+      disabled,
+      onPress: () => publish(copies),
+    }),
+  );
+  return moreMenu({
+    id: 'publish-many',
+    label: l10n.t('Publish many messages'),
+    text: l10n.t('Many'),
+    content: html`${items}${menuItem({ label: l10n.t('Set a count or schedule…'), onPress: editCount })}`,
+  });
+}
+
+function editCount(): void {
+  showsOptions.value = true;
+  document.getElementById('publish-count')?.focus();
+}
+
+function showHistory(): void {
+  const history = document.querySelector<HTMLElement>('.recent');
+  history?.scrollIntoView();
+  history?.focus();
+}
+
+function renderStartButton(): TemplateResult | typeof nothing {
+  const start = getStartAction();
+  return start === undefined ? nothing : button(start);
+}
+
+function getPublishLabel({ numbers, draft, schedule }: FormInput): string {
+  if (schedule?.isStopping) return l10n.t('Stopping…');
+  if (schedule !== null) return l10n.t('Stop ({0} sent)', numbers.count(schedule.sent));
+  if (draft.every !== '') return l10n.t('Start (every {0})', draft.every);
+  const step = getSetUpStep();
+  if (step === 'startCluster') return l10n.t('Start cluster and publish');
+  if (step === 'createTopic') return l10n.t('Create topic and publish');
+  return draft.copies === 1 ? l10n.t('Publish') : l10n.t('Publish {0}', numbers.count(draft.copies));
+}
+
+/** Omits a missing topic, which the topic field reports. */
+function getDisabledReason(input: FormInput): string | undefined {
+  const { topic, partition } = input.draft;
+  const info = input.draftInfo;
+  if (isOffline(input)) return l10n.t('The cluster is not running.');
+  if (input.isReadOnly)
+    return describeReadOnly(l10n.t('This cluster is read-only, so you cannot publish to it.'));
+  if (topic === '') return l10n.t('Select a topic to publish to');
+  if (info?.topic !== topic) return undefined;
+  if (info.access === 'denied')
+    return l10n.t(
+      'No Describe permission on topic "{0}". Check the name, or ask an administrator of the cluster.',
+      topic,
+    );
+  if (info.exists && partition !== null && partition >= info.partitions)
+    return l10n.t('Topic {0} has no partition {1}.', topic, partition);
+  return undefined;
+}
+
+function renderFooterStatus(input: FormInput): TemplateResult | string | typeof nothing {
+  const { numbers, sending, result, isReadOnly } = input;
+  const reason = getDisabledReason(input);
+  if (reason !== undefined)
+    return html`<span class="fact" title=${reason}>${icon(isReadOnly ? 'lock' : 'warning')}<span>${reason}</span></span>`;
+  return sending === null
+    ? renderResult(result, numbers)
+    : l10n.t('Publishing {0} of {1}…', numbers.count(sending.sent), numbers.count(sending.total));
+}
+
+function renderResult(
+  result: PublishResult | null,
+  numbers: NumberFormatter,
+): TemplateResult | typeof nothing {
+  if (result === null) {
+    return nothing;
+  }
+  const { className, iconName } = getResultStyle(result);
+  const text = describePublishResult(result, numbers);
+  return html`<span class="fact ${className}" title=${text}>${icon(iconName)}<span>${text}</span></span>`;
+}

@@ -1,0 +1,34 @@
+/** Renders the menu with the form's rare actions. */
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { menuItem, moreMenu } from '../moreMenu.ts';
+import { hostCan } from '../state.ts';
+import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
+import type { FormInput } from './publishForm.ts';
+import { showsPractice } from './publishState.ts';
+
+export function renderPublishMenu({ cluster, isReadOnly, isPracticeTopic }: FormInput): TemplateResult {
+  const practiceLabel = showsPractice.value
+    ? l10n.t('Hide practice consumers')
+    : l10n.t('Show practice consumers');
+  return moreMenu({
+    id: 'publish-actions',
+    label: l10n.t('Message actions'),
+    content: html`${menuItem({
+      label: l10n.t('Publish a file…'),
+      icon: 'folder-opened',
+      disabled: cluster.status !== 'running' || isReadOnly,
+      onPress: publishFile,
+    })}
+      ${hostCan('readClipboard') ? menuItem({ label: l10n.t('Fill form from copied .kafka block'), icon: 'copy', onPress: pasteKafka }) : nothing}
+      ${hostCan('openDocument') ? menuItem({ label: l10n.t('Save as .kafka'), icon: 'export', onPress: saveKafka }) : nothing}
+      ${isPracticeTopic ? nothing : menuItem({ label: practiceLabel, icon: 'beaker', onPress: togglePractice })}
+      <hr />
+      ${menuItem({ label: l10n.t('Clear form'), icon: 'trash', onPress: clearForm })}`,
+  });
+}
+
+function togglePractice(): void {
+  showsPractice.value = !showsPractice.value;
+  if (showsPractice.value) document.querySelector<HTMLElement>('.side')?.focus();
+}
