@@ -32,7 +32,7 @@ export function announceChanges(announcer: Announcer): void {
     // In Flow, this text would replace the pending announcement about all groups.
     return snapshot === undefined || state.view.value === 'flow'
       ? undefined
-      : l10n.t('Group {0}: {1}', snapshot.group, describeGroupState(snapshot.state).label);
+      : l10n.t('Group {0}: {1}', snapshot.group, describeGroupState(snapshot.state));
   });
   announceOnChange(announcer, false, () => {
     const graph = focusedGraph.value;

@@ -105,8 +105,9 @@ describe('dashboard views with the example', function () {
 
   it('marks the group state as last known while the coordinator is down', async () => {
     await openView(page, 'Groups');
+    await page.getByText('Group details').click();
     await page.getByText('Stable', { exact: true }).waitFor();
-    const coordinator = /broker (\d)/.exec(await page.locator('.status').innerText())?.[1];
+    const coordinator = /broker (\d)/.exec(await page.locator('.group-details').innerText())?.[1];
     const other = (Number(coordinator) % 3) + 1;
     for (const id of [other, coordinator]) eddy.control(`kill ${id}`);
     await page.getByText('last known: Stable').waitFor();

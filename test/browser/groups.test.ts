@@ -48,7 +48,7 @@ describe('the Groups view', function () {
     await openGroup(groupId);
     await eventually('the earlier lag at the cursor', async () => {
       await page.locator('.plots').press('Shift+ArrowLeft');
-      return /total\s+3/.exec(await page.locator('.readout').innerText()) ?? undefined;
+      return /total\s+3/.exec(await page.locator('.plot:last-child').innerText()) ?? undefined;
     });
     assert.equal(await page.getByText('Earlier lag is unknown').count(), 0);
   });
@@ -57,6 +57,7 @@ describe('the Groups view', function () {
     const consumer = await startConsumerAtEnd(clean, { brokers, topic, groupId: 'billing' }, async () => {});
     await consumer.disconnect();
     await openGroup('billing');
+    await button(page, 'More group actions').click();
     await button(page, 'Reset offsets…').click();
     await pickItem(page, 'Earliest');
     await dialog(page).getByText('1 → 0').nth(2).waitFor();
@@ -68,11 +69,12 @@ describe('the Groups view', function () {
   });
 
   it('shows three partitions with one, three and five consumers', async () => {
+    await button(page, 'More group actions').click();
     await button(page, 'Practice consumers').click();
     for (const [count, idle] of [
       [1, undefined],
       [3, undefined],
-      [5, '2 idle'],
+      [5, '2 of 5 consumers idle'],
     ] as const) {
       await page.getByRole('radio', { name: new RegExp(`^${count}:`) }).click();
       // The group belongs to an application, so Eddy prompts once before joining it.
@@ -97,7 +99,7 @@ describe('the Groups view', function () {
     await produce(1);
     await openGroup('invoices');
     await page.locator('.findings').getByText('Group invoices is stuck at').waitFor();
-    await page.locator('.prow.sum').getByText('retrying').waitFor();
+    await page.locator('.ptable').getByText('retrying').waitFor();
     await capture(page, 'groups-stuck');
     await button(page, 'Skip message…').first().click();
     await button(dialog(page), 'Skip This Message').click();

@@ -169,10 +169,7 @@ describe('closing the dashboard', function () {
     await finding.click({ timeout: 60_000 });
     await row(/^group invoices.*stuck on a message/).waitFor();
     await dashboard.locator('.findings').getByText('Group invoices is stuck at').waitFor();
-    const summary = dashboard.locator('.reading', {
-      hasText: /retrying.*Received offset \d+ repeatedly \(\d+ times\)/s,
-    });
-    await summary.getByRole('button', { name: 'Show the message at offset' }).waitFor();
+    await dashboard.locator('.findings').getByRole('button', { name: 'Open message' }).waitFor();
     await runCommand(page, 'Problems: Focus on Problems View');
     await page.locator('.markers-panel').getByText('Group invoices is stuck at').waitFor();
     await page.locator('.markers-panel').getByText('Group invoices is stuck at').dblclick();

@@ -52,7 +52,7 @@ describe('first-run experience', function () {
     await page.getByRole('button', { name: 'Start with an Example' }).click();
     const dashboard = dashboardFrame(page);
     await dashboard.getByText('Example traffic: 20 messages/s').waitFor();
-    const lag = dashboard.locator('.prow.sum .num.lag').filter({ hasText: /^[1-9]\d*$/ });
+    const lag = dashboard.locator('.group-lag b').filter({ hasText: /^[1-9]\d*$/ });
     const first = await lag.innerText();
     await lag.filter({ hasNotText: new RegExp(`^${first}$`) }).waitFor();
     assert.equal(await clicks(), 2);

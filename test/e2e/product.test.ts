@@ -366,10 +366,10 @@ async function clickLens(page: Page, block: string, title: string): Promise<void
   await link.click();
 }
 
-/** Waits until the table's total row shows this lag. */
+/** Waits until the headline shows this lag. */
 async function waitForLag(dashboard: FrameLocator, lag: string, timeout = 30_000): Promise<void> {
   await dashboard
-    .locator('.prow.sum .num.lag')
+    .locator('.group-lag b')
     .filter({ hasText: new RegExp(`^${lag}$`) })
     .waitFor({ timeout });
 }

@@ -13,8 +13,6 @@ import { formatClock } from '../format.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { type ChartFrame, toPercent } from './chartLabels.ts';
 
-/** On narrower plots, a label shows only the time of the event. */
-const minWidthForTextPx = 610;
 /** The largest fraction of the plot's width that one label may cover. It matches `chart.css`. */
 const maxLabelFraction = 0.45;
 /** Lines that are closer than this are merged into one flag. */
@@ -40,21 +38,27 @@ interface Label {
   readonly title: string;
 }
 
-/** Renders the lines, their labels, and the list for screen readers. `width` is in pixels. */
-export function renderFlags(events: readonly GroupEvent[], frame: ChartFrame, width: number): TemplateResult {
+/** Renders the lines, their labels, and the list for screen readers. The sizes are in pixels. */
+export function renderFlags(
+  events: readonly GroupEvent[],
+  frame: ChartFrame,
+  width: number,
+  height: number,
+): TemplateResult {
   const visibleEvents = events.filter((event) => event.at >= frame.from);
   const labels = visibleEvents.map((event): Label => {
     const time = formatClock(event.at);
     return {
       fraction: (event.at - frame.from) / frame.span,
-      text: width < minWidthForTextPx ? time : `${time} ${summarizeGroupEvent(event)}`,
+      text: summarizeGroupEvent(event),
       title: `${time} ${describeGroupEvent(event)}`,
     };
   });
   const list = html`<ul class="vh" aria-label=${l10n.t('Events in this time span')}>
     ${labels.map(({ title }) => html`<li>${title}</li>`)}
   </ul>`;
-  const flags = layOutFlags(labels, width);
+  // The labels leave the lower half of the plot free.
+  const flags = layOutFlags(labels, width, Math.min(maxRows, Math.floor(height / 2 / rowHeightPx)));
   const lines = flags.map(
     ({ fraction, title }) =>
       html`<i class="note" title=${title} aria-hidden="true" ${inlineStyle({ left: toPercent(fraction) })}></i>`,
@@ -76,14 +80,18 @@ export function renderFlagLines(events: readonly GroupEvent[], frame: ChartFrame
  * Positions the flags. `labels` are sorted oldest first, and newer ones get priority. A label goes to the
  * right of its line. If there is no room, it goes to the left, and then to the next row.
  */
-export function layOutFlags(labels: readonly Label[], width: number): readonly ChartFlag[] {
+export function layOutFlags(
+  labels: readonly Label[],
+  width: number,
+  rowCount = maxRows,
+): readonly ChartFlag[] {
   const occupiedSlots: { readonly row: number; readonly from: number; readonly to: number }[] = [];
   const isFree = (row: number, from: number, to: number): boolean =>
     from >= 0 &&
     to <= width &&
     occupiedSlots.every((other) => other.row !== row || to <= other.from || from >= other.to);
   const findSlot = (line: number, length: number): ChartFlag['slot'] => {
-    for (let row = 0; row < maxRows; row++) {
+    for (let row = 0; row < rowCount; row++) {
       for (const side of ['right', 'left'] as const) {
         const from = side === 'right' ? line : line - length;
         if (isFree(row, from, from + length)) {
@@ -128,19 +136,21 @@ export function summarizeGroupEvent(event: GroupEvent): string {
       return `${describeHold(event.deadline)} (${l10n.t('{0} may be paused in a debugger', event.name)})`;
     case 'fault':
       return describeFaultRequest(event.request);
-    case 'rebalance': {
-      const reason = describeRebalanceReason(event.reason);
-      return event.to === null
-        ? l10n.t('rebalancing, generation {0}: {1}', event.from, reason)
-        : l10n.t('rebalance {0} → {1}: {2}', event.from, event.to, reason);
-    }
+    case 'rebalance':
+      if (event.reason.type === 'memberJoined' && event.joined.length > 1)
+        return l10n.t('{0} consumers joined', event.joined.length);
+      return describeRebalanceReason(event.reason);
   }
 }
 
 /** Returns the description including all members that joined or left. */
 export function describeGroupEvent(event: GroupEvent): string {
-  const summary = summarizeGroupEvent(event);
-  if (event.kind !== 'rebalance') return summary;
+  if (event.kind !== 'rebalance') return summarizeGroupEvent(event);
+  const reason = describeRebalanceReason(event.reason);
+  const summary =
+    event.to === null
+      ? l10n.t('rebalancing, generation {0}: {1}', event.from, reason)
+      : l10n.t('partitions reassigned for generation {0}: {1}', event.to, reason);
   const joined = event.joined.length === 0 ? [] : [l10n.t('joined: {0}', event.joined.join(', '))];
   const left = event.left.length === 0 ? [] : [l10n.t('left: {0}', event.left.join(', '))];
   return [summary, ...joined, ...left].join('; ');

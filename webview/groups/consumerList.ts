@@ -1,6 +1,6 @@
 /**
  * Renders the group's consumers, sorted by name. Active consumers come first. Idle ones follow with a dashed
- * border and an explanation. Practice consumers have controls to change their rate or kill them.
+ * border. Practice consumers have controls to change their rate or kill them.
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -29,26 +29,19 @@ export interface ConsumersInput extends PracticeInput {
 
 export function renderConsumerList(input: ConsumersInput): TemplateResult {
   const { snapshot } = input;
-  const { consumers, generation, epoch, assignor } = snapshot;
+  const { consumers } = snapshot;
   const { active, idle } = splitConsumers(consumers);
   const title =
     consumers.length === 1
       ? l10n.t('1 consumer in the group')
       : l10n.t('{0} consumers in the group', consumers.length);
   return html`<div class="consumers">
-    <div class="ahead"><span class="grow cut">${title}</span>
-      ${epoch !== null ? html`<span>${l10n.t('epoch')} ${epoch}</span>` : generation === null ? nothing : html`<span>${l10n.t('generation')} ${generation}</span>`}
-      ${assignor === '' ? nothing : html`<span>${l10n.t('assignor')} ${assignor}</span>`}</div>
+    <div class="ahead"><span class="grow cut">${title}</span></div>
     ${
       consumers.length === 0
         ? renderNoConsumers(input)
         : html`<div role="table" aria-label=${l10n.t('Consumers')}>
             ${active.map((consumer) => renderConsumerRow(consumer, input))}
-            ${
-              idle.length === 0
-                ? nothing
-                : html`<div class="idlehead warn" role="row"><span role="cell">${icon('warning')} ${explainIdle(input, idle.length)}</span></div>`
-            }
             ${idle.map((consumer) => renderConsumerRow(consumer, input))}
           </div>`
     }
@@ -85,17 +78,6 @@ function renderNoConsumers({
     <p class="muted">${state === 'Dead' ? l10n.t('The group appears when its first consumer joins.') : text}</p>
     ${offersPractice ? addButton : nothing}
   </div>`;
-}
-
-/**
- * Explains why consumers are idle. The text reports too many consumers only if the group is stable and has
- * more members than partitions.
- */
-function explainIdle({ snapshot }: ConsumersInput, idle: number): string {
-  const { state, consumers, partitions } = snapshot;
-  return state === 'Stable' && consumers.length > partitions.length
-    ? l10n.t('{0} idle: more consumers than partitions', idle)
-    : l10n.t('{0} waiting for partitions', idle);
 }
 
 function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): TemplateResult {

@@ -2,12 +2,30 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FindingRow } from '../../src/dashboard/dashboardProtocol.ts';
-import { button } from '../controls.ts';
+import { type ButtonOptions, button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
+import { menuItem, moreMenu } from '../moreMenu.ts';
+
+type Action = FindingRow['actions'][number];
 
 export function renderFindings(findings: readonly FindingRow[]): TemplateResult | typeof nothing {
   if (findings.length === 0) return nothing;
+  return html`<ul class="findings" aria-label=${l10n.t('Problems')} data-region tabindex="-1">
+    ${findings.map(
+      (finding, index) => html`<li class="is-${finding.severity}">
+        ${icon(finding.severity)}
+        <div>
+          <p>${finding.message}</p>
+          <p class="muted">${finding.fix} (${finding.rule})</p>
+          ${renderActions(finding, index)}
+        </div>
+      </li>`,
+    )}
+  </ul>`;
+}
+
+function renderActions({ id, actions }: FindingRow, index: number): TemplateResult {
   const labels = {
     openMessage: l10n.t('Open message'),
     skipMessage: l10n.t('Skip message…'),
@@ -16,21 +34,18 @@ export function renderFindings(findings: readonly FindingRow[]): TemplateResult 
     goToCode: l10n.t('Go to code'),
     disableRule: l10n.t('Turn off rule for this project'),
   };
-  return html`<ul class="findings" aria-label=${l10n.t('Problems')} data-region tabindex="-1">
-    ${findings.map(
-      ({ id, rule, severity, message, fix, actions }) => html`<li class="is-${severity}">
-        ${icon(severity)}
-        <div>
-          <p>${message}</p>
-          <p class="muted">${fix} (${rule})</p>
-          <div class="finding-actions">${actions.map((action) =>
-            button({
-              label: labels[action],
-              onPress: () => post({ type: 'findingAction', action, finding: id }),
-            }),
-          )}</div>
-        </div>
-      </li>`,
-    )}
-  </ul>`;
+  const toControl = (action: Action): ButtonOptions => ({
+    label: labels[action],
+    onPress: () => post({ type: 'findingAction', action, finding: id }),
+  });
+  const isRare = (action: Action): boolean =>
+    action === 'disableRule' || (action === 'resetOffsets' && actions.includes('skipMessage'));
+  const buttons = actions.filter((action) => !isRare(action)).map((action) => button(toControl(action)));
+  const items = actions.filter(isRare).map((action) => menuItem(toControl(action)));
+  const menu = moreMenu({
+    id: `finding-menu-${index}`,
+    label: l10n.t('More actions for this problem'),
+    content: html`${items}`,
+  });
+  return html`<div class="finding-actions">${buttons}${items.length === 0 ? nothing : menu}</div>`;
 }

@@ -1,53 +1,55 @@
-/**
- * Renders the state of a group. While the coordinator is not responding, the last known state is shown as a
- * warning.
- */
+/** Renders the technical state of a group: Kafka's state of its membership, and its coordinator. */
 import * as l10n from '@vscode/l10n';
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupTopicSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
-import { type IconName, icon } from '../icons.ts';
 
 export function renderGroupState(
-  { state, rebalancingSince: since, at }: GroupTopicSnapshot,
+  { state, rebalancingSince, at, coordinator, generation, epoch, assignor }: GroupTopicSnapshot,
   isStale: boolean,
   numbers: NumberFormatter,
 ): TemplateResult {
-  const { label, iconName, kind } = describeGroupState(state);
-  if (isStale) {
-    return html`<span class="fact state warn" title=${l10n.t('The group coordinator is not responding. This is the last known state.')}>${icon('history')}<span>${l10n.t('last known: {0}', label)}</span></span>`;
-  }
-  const text = since === null ? label : l10n.t('{0}, {1}', label, numbers.duration(at - since));
-  return html`<span class="fact state ${kind}">${icon(iconName)}<span>${text}</span></span>`;
+  let label = describeGroupState(state);
+  if (isStale) label = l10n.t('last known: {0}', label);
+  else if (rebalancingSince !== null)
+    label = l10n.t('{0}, {1}', label, numbers.duration(at - rebalancingSince));
+  const broker = coordinator < 0 ? l10n.t('unknown') : l10n.t('broker {0}', coordinator);
+  return html`<details class="group-details">
+    <summary>${l10n.t('Group details')}</summary>
+    <dl>
+      ${renderFact(l10n.t('Rebalance state'), label)}
+      ${renderFact(l10n.t('Group coordinator'), broker)}
+      ${epoch === null ? renderFact(l10n.t('Generation'), generation) : renderFact(l10n.t('Group epoch'), epoch)}
+      ${renderFact(l10n.t('Assignor'), assignor)}
+    </dl>
+  </details>`;
 }
 
-interface StateDisplay {
-  readonly label: string;
-  readonly iconName: IconName;
-  readonly kind: 'warn' | '';
+function renderFact(name: string, value: string | number | null): TemplateResult | typeof nothing {
+  if (value === null || value === '') return nothing;
+  return html`<dt class="muted">${name}</dt><dd>${value}</dd>`;
 }
 
-/** Returns the label and icon for one of Kafka's group states. An unknown state is shown unchanged. */
-export function describeGroupState(state: string): StateDisplay {
+/** Returns the label of one of Kafka's group states. An unknown state is returned unchanged. */
+export function describeGroupState(state: string): string {
   switch (state) {
-    // A stable group can fail on every message, so only its status gets a check mark.
     case 'Stable':
-      return { label: l10n.t('Stable'), iconName: 'organization', kind: '' };
+      return l10n.t('Stable');
     case 'PreparingRebalance':
-      return { label: l10n.t('Preparing rebalance'), iconName: 'sync', kind: 'warn' };
+      return l10n.t('Preparing rebalance');
     case 'CompletingRebalance':
-      return { label: l10n.t('Completing rebalance'), iconName: 'sync', kind: 'warn' };
+      return l10n.t('Completing rebalance');
     case 'Assigning':
-      return { label: l10n.t('Assigning'), iconName: 'sync', kind: 'warn' };
+      return l10n.t('Assigning');
     case 'Reconciling':
-      return { label: l10n.t('Reconciling'), iconName: 'sync', kind: 'warn' };
+      return l10n.t('Reconciling');
     case 'NotReady':
-      return { label: l10n.t('Not ready'), iconName: 'warning', kind: 'warn' };
+      return l10n.t('Not ready');
     case 'Empty':
-      return { label: l10n.t('Empty'), iconName: 'history', kind: '' };
+      return l10n.t('Empty');
     case 'Dead':
-      return { label: l10n.t('Group does not exist'), iconName: 'circle-slash', kind: '' };
+      return l10n.t('Group does not exist');
     default:
-      return { label: state, iconName: 'history', kind: '' };
+      return state;
   }
 }

@@ -1,42 +1,76 @@
-/** Renders the status of a group, its note, and a link to the message that it has not passed. */
+/** Renders the lag of a group with its trend, status and note, and a link to the message that it has not passed. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { GroupTopicSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
+import type { FindingRow, GroupTopicSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
+import { formatLagCount, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { openMessage } from '../messages/openMessage.ts';
-import { describeGroup, showsCheckMark } from './describeGroup.ts';
+import { describeGroup, explainLag, showsCheckMark } from './describeGroup.ts';
+import { renderTrend } from './partitionTable.ts';
 
 interface SummaryInput {
   readonly numbers: NumberFormatter;
+  readonly findings: readonly FindingRow[];
   readonly isStale: boolean;
   readonly isDiagnosisPaused: boolean;
 }
 
-export function renderSummary(
+export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput): TemplateResult {
+  const { numbers, isStale, findings } = input;
+  const isExplained = !isStale && findings.some((finding) => explainsStatus(finding, snapshot));
+  return html`<div class="reading">
+    <div class="group-headline">
+      <h2 class="group-lag" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${l10n.t('Lag')} <b>${formatLagCount(snapshot, numbers)}</b></h2>
+      ${renderCoverage(snapshot)}${renderTrend(snapshot.trend, numbers)}
+      ${isExplained ? nothing : renderStatus(snapshot, isStale)}${renderTimeLag(snapshot, numbers)}
+    </div>
+    <p class="muted">${isExplained ? describeGroup({ ...snapshot, pace: null }, numbers) : renderNote(snapshot, input)}</p>
+  </div>`;
+}
+
+/** A finding about a message in the same partition replaces the status, so that the problem appears once. */
+function explainsStatus({ subject }: FindingRow, { message }: GroupTopicSnapshot): boolean {
+  if (message === null || subject.offset === undefined) return false;
+  return subject.topic === message.topic && subject.partition === message.partition;
+}
+
+function renderCoverage({ partitions }: GroupTopicSnapshot): TemplateResult | typeof nothing {
+  const availableCount = partitions.filter(({ end }) => end !== null).length;
+  if (availableCount === partitions.length) return nothing;
+  return html`<span class="warn">${l10n.t('partitions available: {0} of {1}', availableCount, partitions.length)}</span>`;
+}
+
+function renderTimeLag(
+  { timeLagMs, lag }: GroupTopicSnapshot,
+  numbers: NumberFormatter,
+): TemplateResult | typeof nothing {
+  if (timeLagMs === null || lag === 0) return nothing;
+  return html`<span class="group-time-lag muted">${l10n.t('Time lag')} ${numbers.age(timeLagMs)}</span>`;
+}
+
+/** An outage does not fix a group's problem, so its last warning remains. */
+function renderStatus(snapshot: GroupTopicSnapshot, isStale: boolean): TemplateResult | typeof nothing {
+  const { progress } = snapshot;
+  if (progress === null || (isStale && !progress.isWarning)) return nothing;
+  return html`<b class="group-status">${renderStatusIcon(snapshot)}<span>${progress.label}</span></b>`;
+}
+
+function renderNote(
   snapshot: GroupTopicSnapshot,
   { numbers, isStale, isDiagnosisPaused }: SummaryInput,
 ): TemplateResult {
-  if (isStale) return renderLastKnown(snapshot);
   const { progress, state } = snapshot;
+  if (isStale)
+    return html`${progress?.isWarning ? progress.note : ''} ${l10n.t('The group coordinator is not responding. This is the last known state.')}`;
   const description = describeGroup(snapshot, numbers);
   if (progress === null)
-    return html`<p class="reading">${state === 'Dead' ? '' : l10n.t('The progress of this group is unknown.')} ${description}</p>`;
+    return html`${state === 'Dead' ? l10n.t('Group does not exist') : l10n.t('The progress of this group is unknown.')} ${description}`;
   // The user expects a finding only for a group that has a warning.
   const pausedText =
     isDiagnosisPaused && progress.isWarning
       ? l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.')
       : '';
-  return html`<p class="reading"><b class="group-status">${renderStatusIcon(snapshot)}<span>${progress.label}</span></b>
-    ${progress.note} ${description} ${pausedText} ${renderMessageLink(snapshot)}</p>`;
-}
-
-/** An outage does not fix a group's problem, so its last warning remains. */
-function renderLastKnown({ progress }: GroupTopicSnapshot): TemplateResult {
-  const notice = l10n.t('The group coordinator is not responding. This is the last known state.');
-  if (!progress?.isWarning) return html`<p class="reading">${notice}</p>`;
-  return html`<p class="reading"><b class="group-status">${icon('warning', 'warn')}<span>${progress.label}</span></b>
-    ${progress.note} ${notice}</p>`;
+  return html`${progress.note} ${description} ${pausedText} ${renderMessageLink(snapshot)}`;
 }
 
 function renderStatusIcon(snapshot: GroupTopicSnapshot): TemplateResult {

@@ -13,9 +13,8 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
-import { button, dropdown, iconButton, radioGroup } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';
-import { formatClock, type NumberFormatter } from '../format.ts';
+import type { NumberFormatter } from '../format.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { getPartitionClass } from '../partitionStyles.ts';
 import { getPracticeCount, practiceGroup, setPracticeConsumers } from '../practice/practiceActions.ts';
@@ -28,13 +27,14 @@ import {
 } from '../practice/practiceBar.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
+import { isShortWindow } from '../windowSize.ts';
 import { renderConsumerList } from './consumerList.ts';
 import { renderFindings } from './findingList.ts';
+import { renderGroupControls } from './groupControls.ts';
 import { renderGroupState } from './groupState.ts';
 import { renderSummary } from './groupSummary.ts';
-import { runGroupAction, setSpan, setUnit, spans, togglePause, togglePracticeBar } from './groupsActions.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
-import { getSpanMs, LagChart } from './lagChart.ts';
+import { LagChart } from './lagChart.ts';
 import { buildLinks, getRowHeight, splitConsumers } from './links.ts';
 import { renderPartitionTable } from './partitionTable.ts';
 import { isPracticeGroup } from './practiceVisibility.ts';
@@ -140,67 +140,29 @@ function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing
   });
 }
 
-/** Renders the group in order of importance: the status, the chart, and then the detailed numbers. */
+/** In a short window, a finding takes the place of the chart, which then follows the tables. */
 function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
   const { numbers } = input;
   const { snapshot } = group;
   const height = getRowHeight(snapshot.partitions.length);
   const groupInUnit = input.unit === 'seconds' ? { ...group, points: toTimeLagPoints(group.points) } : group;
-  return html`<div>${renderFindings(input.findings)}${renderSummary(snapshot, input)}</div>
-    <section class="chart" aria-label=${l10n.t('Lag chart. Use the arrow keys to move the cursor.')} data-region tabindex="-1">${renderChart(input, group)}</section>
+  const isChartLast = isShortWindow.value && input.findings.length > 0;
+  const lagChart = renderChart(input, group);
+  return html`<div class="group-overview">
+      ${renderSummary(snapshot, input)}${renderFindings(input.findings)}${isChartLast ? nothing : lagChart}
+    </div>
     <section class="assign" aria-label=${l10n.t('Partition assignment')} data-region tabindex="-1" ${inlineStyle({ '--prow': `${height}px` })}>
       ${renderPartitionTable({ group: groupInUnit, numbers })}
       ${renderLinks(snapshot, height)}
       ${renderConsumerList({ ...buildPracticeInput(input, snapshot), snapshot, offersPractice: isPracticeGroup(snapshot, input.practice) })}
     </section>
-    ${renderTopology(snapshot)}`;
+    ${isChartLast ? lagChart : nothing}${renderTopology(snapshot)}${renderGroupState(snapshot, input.isStale, numbers)}`;
 }
 
-function renderChart(input: GroupsInput, group: LiveGroup): TemplateResult {
-  const { numbers, theme, unit, span } = input;
-  const chartInput = { group, numbers, theme, unit, span };
-  return html`<div class="chead"><h2>${l10n.t('Lag')}</h2>${chart.renderReadout(chartInput)}<span class="grow"></span>
-      ${radioGroup({
-        label: l10n.t('Lag unit'),
-        options: [
-          { value: 'messages', label: l10n.t('messages') },
-          { value: 'seconds', label: l10n.t('seconds') },
-        ],
-        value: unit,
-        onChoose: setUnit,
-      })}
-      <span class="muted spare" title=${describeLagSource(group.snapshot)}>${formatWatchedSince(group, input)}</span>
-      <span class="span">${dropdown({
-        label: l10n.t('Time span'),
-        value: span,
-        options: spans.map((value) => ({
-          value,
-          label: value === 'auto' ? l10n.t('auto') : l10n.t('last {0} min', value),
-        })),
-        onChoose: setSpan,
-      })}</span>
-      ${iconButton({
-        icon: input.paused ? 'play' : 'debug-pause',
-        label: input.paused ? l10n.t('Resume (Space)') : l10n.t('Pause (Space)'),
-        onPress: togglePause,
-      })}</div>
-    ${chart.template(chartInput)}`;
-}
-
-function describeLagSource({ isLagRecorded }: GroupTopicSnapshot): string {
-  if (isLagRecorded) return l10n.t('The cluster keeps the last 15 minutes of lag while it runs.');
-  return l10n.t('Lag is recorded while this tab is open. The last 15 minutes are kept.');
-}
-
-/**
- * Returns the note "data since …" if the time axis starts before the first sample. Otherwise, returns an
- * empty string.
- */
-function formatWatchedSince(group: LiveGroup, { span }: GroupsInput): string {
-  const first = group.points[0]?.at ?? group.snapshot.at;
-  return first > group.snapshot.at - getSpanMs(group, span)
-    ? l10n.t('data since {0}', formatClock(first))
-    : '';
+function renderChart({ numbers, theme, unit, span }: GroupsInput, group: LiveGroup): TemplateResult {
+  return html`<section class="chart" aria-label=${l10n.t('Lag chart. Use the arrow keys to move the cursor.')} data-region tabindex="-1">
+    ${chart.template({ group, numbers, theme, unit, span })}
+  </section>`;
 }
 
 function buildPracticeInput(input: GroupsInput, snapshot: GroupTopicSnapshot): PracticeBarInput {
@@ -273,26 +235,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
       selectsFirstMatch: true,
       onChoose: (topic) => watchGroup({ group: watch.group, topic }),
     })}</span>
-    <span class="sep"></span>
-    ${
-      snapshot === undefined
-        ? nothing
-        : html`${renderGroupState(snapshot, input.isStale, input.numbers)}<span class="grow"></span>${renderActions(snapshot, input)}`
-    }`;
-}
-
-/** Renders the group's buttons. Kafka cannot remove members from some group types. */
-function renderActions(snapshot: GroupTopicSnapshot, { practice }: GroupsInput): TemplateResult {
-  const isRemovable = snapshot.canRemove || snapshot.kind === 'classic';
-  const practiceButton =
-    isPracticeGroup(snapshot, practice) || isUnsupportedGroupType(snapshot)
-      ? nothing
-      : iconButton({
-          icon: 'beaker',
-          label: l10n.t('Practice consumers'),
-          onPress: () => togglePracticeBar(snapshot.group),
-        });
-  return html`<span class="end">${button({ label: l10n.t('Reset offsets…'), icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') })}${practiceButton}${isRemovable ? iconButton({ icon: 'circle-slash', label: l10n.t('Remove member…'), onPress: () => runGroupAction('removeMember') }) : nothing}${iconButton({ icon: 'trash', label: l10n.t('Delete group…'), onPress: () => runGroupAction('delete') })}</span>`;
+    ${snapshot === undefined ? nothing : renderGroupControls(snapshot, input)}`;
 }
 
 /** Returns all topic names, starting with those that the group reads. */

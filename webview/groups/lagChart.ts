@@ -1,7 +1,7 @@
 /**
  * The chart of recent lag, in messages or seconds. A second plot below it shows the rates on the same time
  * axis. The canvas draws only lines, and all text is HTML on top of it. The pointer and the arrow keys move a
- * cursor. The header shows the values at the cursor.
+ * cursor. The values at the cursor then replace the labels of the time axis.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
@@ -29,6 +29,8 @@ import { findNearestPoint, type LagColumns, toLagColumns, toTimeLagPoints } from
 const spansMs = [60_000, 120_000, 300_000, 900_000] as const;
 const maxSpanMs = 900_000;
 const labelSpacingPx = 16;
+/** A lower plot labels only the ends of its scale. */
+const minHeightForTicksPx = 80;
 /** A smaller part of the time axis has no room for a label. */
 const minUnknownFraction = 0.2;
 
@@ -52,14 +54,12 @@ export class LagChart {
   readonly #cursor: Signal<number | undefined> = signal(undefined);
   #scales = { name: '', lag: undefined as Scale | undefined, rate: undefined as Scale | undefined };
 
-  /** Renders the values at the cursor for the header, or a hint while there is no cursor. */
-  renderReadout(input: ChartInput): TemplateResult {
+  /** Renders the values at the cursor, or the times of the axis while there is no cursor. */
+  #renderTimeAxis(input: ChartInput, frame: ChartFrame): TemplateResult {
     const points = getPoints(input);
     const at = this.#cursor.value;
     const point = at === undefined ? undefined : findNearestPoint(points, at);
-    if (point === undefined) {
-      return html`<span class="readout muted hint"><span>${l10n.t('Hover over the chart to see values')}</span></span>`;
-    }
+    if (point === undefined) return html`${renderTimeLabels(frame)}`;
     const lines = toLagColumns(points).lines.slice(0, 6);
     return html`<span class="readout muted">
       <span>${formatClock(point.at)}</span>
@@ -76,6 +76,8 @@ export class LagChart {
     const columns = toLagColumns(listVisiblePoints(input));
     const frame = this.#computeFrame(input, columns);
     this.#draw(columns, frame, input.theme);
+    const { width, lag: height } = this.#sizes.value;
+    const ticks = height < minHeightForTicksPx ? [0, frame.lag.top] : listTicks(frame.lag);
     return html`<div
         class="plots"
         tabindex="0"
@@ -89,20 +91,19 @@ export class LagChart {
       >
       <div class="plot lag">
         ${renderGridlines(frame.lag)}${this.#lagPlot.element}
-        ${listTicks(frame.lag).map((tick) => renderYLabel(formatLag(tick, input), tick / frame.lag.top))}
+        ${ticks.map((tick) => renderYLabel(formatTick(tick, input), tick / frame.lag.top))}
         ${this.#renderCursor(frame)}${renderMarkers(columns, frame)}${renderUnknownLag(input.group, frame)}
-        ${renderFlags(input.group.snapshot.events, frame, this.#sizes.value.width)}
+        ${renderFlags(input.group.snapshot.events, frame, width, height)}
         ${this.#renderEndLabels(columns, frame, input)}
       </div>
-      <div></div>
       <div class="plot rates">
         ${renderGridlines({ ...frame.rate, step: frame.rate.top })}${this.#ratePlot.element}
-        ${renderYLabel(l10n.t('{0}/s', input.numbers.count(frame.rate.top)), 1)}${renderYLabel('0', 0)}
+        ${renderYLabel(l10n.t('{0}/s', input.numbers.shortCount(frame.rate.top)), 1)}${renderYLabel('0', 0)}
         ${renderFlagLines(input.group.snapshot.events, frame)}
         ${this.#renderCursor(frame)}
         ${this.#renderRateLabels(input.group.points.at(-1), frame, input)}
-        ${renderTimeLabels(frame)}
       </div>
+      <div class="plot">${this.#renderTimeAxis(input, frame)}</div>
     </div>`;
   }
 
@@ -226,7 +227,7 @@ export class LagChart {
 }
 
 /** Returns the length of the time axis: the selected one, or the shortest that fits all data. */
-export function getSpanMs({ snapshot, points }: LiveGroup, selectedSpan: ChartSpan): number {
+function getSpanMs({ snapshot, points }: LiveGroup, selectedSpan: ChartSpan): number {
   if (selectedSpan !== 'auto') return Number(selectedSpan) * 60_000;
   const age = snapshot.at - (points[0]?.at ?? snapshot.at);
   return spansMs.find((span) => age <= span) ?? maxSpanMs;
@@ -239,7 +240,7 @@ function renderUnknownLag(
 ): TemplateResult | typeof nothing {
   const fraction = ((points[0]?.at ?? frame.to) - frame.from) / frame.span;
   if (snapshot.isLagRecorded || fraction < minUnknownFraction) return nothing;
-  return html`<span class="lb unrecorded" ${inlineStyle({ width: toPercent(fraction) })}>${l10n.t('Earlier lag is unknown')}</span>`;
+  return html`<span class="lb unrecorded" title=${l10n.t('Lag is recorded while this tab is open. The last 15 minutes are kept.')} ${inlineStyle({ width: toPercent(fraction) })}>${l10n.t('Earlier lag is unknown')}</span>`;
 }
 
 /** Omits the points before the time axis, so that an old peak does not set the scale. */
@@ -260,6 +261,10 @@ function getPoints({ group, unit }: ChartInput): readonly LagPoint[] {
  */
 function getTotalLabel({ unit }: ChartInput): string {
   return unit === 'seconds' ? l10n.t('max') : l10n.t('total');
+}
+
+function formatTick(value: number, input: ChartInput): string {
+  return input.unit === 'seconds' ? formatLag(value, input) : input.numbers.shortCount(value);
 }
 
 function formatLag(value: number | null, { unit, numbers }: ChartInput): string {

@@ -1,6 +1,6 @@
 /**
  * Renders the watched topic's partitions with end offset, position, committed offset, lag, time lag and
- * trend. Rows are always sorted by partition number. The last row totals the lag, but not the offsets.
+ * trend. Rows are always sorted by partition number.
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -38,11 +38,10 @@ export function renderPartitionTable(input: PartitionTableInput): TemplateResult
       <span role="columnheader" class="num offset" title=${isShare ? l10n.t('All messages before the start offset are acknowledged or archived. Some later messages may also be acknowledged or archived.') : nothing}>${isShare ? l10n.t('Start offset') : l10n.t('Committed')}</span>
       <span role="columnheader" class="num">${l10n.t('Lag')}</span>
       <span role="columnheader" class="num" title=${isShare ? l10n.t('Time lag: age of the oldest message that is not acknowledged yet') : l10n.t('Time lag: age of the oldest message that is not committed yet')}>${l10n.t('Time lag')}</span>
-      <span role="columnheader">${l10n.t('Last minute')}</span>
-      <span role="columnheader" class="only-narrow">${l10n.t('Consumer')}</span>
+      <span role="columnheader">${l10n.t('Lag trend')}</span>
+      <span role="columnheader" class="owner-heading">${l10n.t('Consumer')}</span>
     </div>
     ${rows.map((row) => renderPartitionRow(row, input))}
-    ${renderTotalRow(input)}
     ${omittedCount > 0 ? html`<div class="muted">${l10n.t('Partitions not shown: {0}', omittedCount)}</div>` : nothing}
   </div>`;
 }
@@ -63,7 +62,7 @@ function renderPartitionRow(row: PartitionRow, { group, numbers }: PartitionTabl
     <span class="num lag ${row.trend.kind === 'rising' ? 'hot' : ''}" role="cell" title=${explainLag(row, [row], numbers) || nothing}>${formatLagCount(row, numbers)}</span>
     <span class="num" role="cell">${formatTimeLag(row, numbers)}</span>
     <span class="trend" role="cell">${trend}</span>
-    <span class="owner cut ${row.consumer === null ? 'muted' : ''}" role="cell"><span class="vh">${l10n.t('Read by')}</span><span class="only-narrow" aria-hidden="true">→ </span>${owner}</span>
+    <span class="owner cut ${row.consumer === null ? 'muted' : ''}" role="cell" title=${owner}>${owner}</span>
   </div>`;
 }
 
@@ -82,30 +81,6 @@ function renderOffsetLink(
   return html`<button type="button" class="link" title=${label} aria-label="${text}. ${label}" @click=${() => openMessage(snapshot.topic, { partition, offset: messageOffset })}>${text}</button>`;
 }
 
-function renderTotalRow({ group, numbers }: PartitionTableInput): TemplateResult {
-  const { snapshot, points } = group;
-  const values = points.map((point) => ({ at: point.at, value: point.total }));
-  const partitionCount = snapshot.partitions.length;
-  const availableCount = snapshot.partitions.filter(({ end }) => end !== null).length;
-  // The group's own progress may describe another topic.
-  const warning = snapshot.partitions.find(({ progress }) => progress?.isWarning)?.progress;
-  const hasRate = snapshot.trend.kind === 'rising' || snapshot.trend.kind === 'falling';
-  const trend =
-    warning && !hasRate
-      ? renderWarning(warning.label)
-      : html`${renderSparkline(values, snapshot.at, 'tot')}${renderTrend(snapshot.trend, numbers)}`;
-  return html`<div class="prow sum" role="row">
-    <span class="muted" role="rowheader">${availableCount === partitionCount ? l10n.t('all {0}', partitionCount) : l10n.t('{0} of {1}', availableCount, partitionCount)}</span>
-    <span role="cell" class="offset"></span>
-    <span role="cell" class="offset"></span>
-    <span role="cell" class="offset"></span>
-    <span class="num lag ${availableCount === partitionCount ? '' : 'muted'}" role="cell" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${formatLagCount(snapshot, numbers)}</span>
-    <span class="num" role="cell">${formatTimeLag(snapshot, numbers)}</span>
-    <span class="trend" role="cell">${trend}</span>
-    <span role="cell" class="only-narrow"></span>
-  </div>`;
-}
-
 function renderWarning(label: string): TemplateResult {
   return html`${icon('warning', 'warn')}<span class="cut">${label}</span>`;
 }
@@ -120,7 +95,7 @@ function renderSparkline(
   </svg>`;
 }
 
-function renderTrend(trend: LagTrend, numbers: NumberFormatter): TemplateResult {
+export function renderTrend(trend: LagTrend, numbers: NumberFormatter): TemplateResult {
   switch (trend.kind) {
     case 'unknown':
       return html`<span class="dir muted">–</span>`;

@@ -1,6 +1,6 @@
 /** The Groups tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
 import * as l10n from '@vscode/l10n';
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
@@ -8,6 +8,7 @@ import * as watched from '../practice/watchedGroup.ts';
 import { draft } from '../publish/publishState.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
+import { describeConsumers } from './describeConsumers.ts';
 import { groupsModel, togglePause } from './groupsActions.ts';
 import * as state from './groupsState.ts';
 import { renderGroupsView } from './groupsView.ts';
@@ -50,20 +51,15 @@ export const groupsTab: View = {
 
 function renderStatus(): TemplateResult {
   const group = state.shownGroup.value;
-  if (group === undefined) {
-    return html`<span>${l10n.t('No group selected')}</span>`;
-  }
-  const { at, coordinator, kind } = group.snapshot;
-  const isShare = kind === 'share';
-  const paused = watched.pausedGroup.value !== null;
-  const stale = frame.error.value !== null;
-  return html`<span
-      >${icon(paused ? 'debug-pause' : stale ? 'history' : 'play')}${
-        paused || stale || frame.cluster.value.shared !== undefined
-          ? l10n.t('as of {0}', formatClock(at))
-          : l10n.t('Live, updated every second')
-      }</span
-    >
-    <span>${isShare ? l10n.t('Start offsets from the coordinator:') : l10n.t('Committed offsets from the coordinator:')} <b>${coordinator < 0 ? '–' : l10n.t('broker {0}', coordinator)}</b></span>
-    <span class="grow"></span><span class="spare">${isShare ? l10n.t('Time lag: age of the oldest message that is not acknowledged yet') : l10n.t('Time lag: age of the oldest message that is not committed yet')}</span>`;
+  if (group === undefined) return html``;
+  const { snapshot } = group;
+  const consumers = describeConsumers(snapshot);
+  return html`<span class="grow"><b class="cut" title=${consumers}>${consumers}</b></span>${renderAge(snapshot.at)}`;
+}
+
+/** Renders the time of data that is not updated every second. */
+function renderAge(at: number): TemplateResult | typeof nothing {
+  const isPaused = watched.pausedGroup.value !== null;
+  if (!isPaused && frame.error.value === null && frame.cluster.value.shared === undefined) return nothing;
+  return html`<span>${icon(isPaused ? 'debug-pause' : 'history')}${l10n.t('as of {0}', formatClock(at))}</span>`;
 }

@@ -125,7 +125,8 @@ function renderHint(input: PracticeBarInput, otherMembers: number): TemplateResu
           : count === 0
             ? l10n.t('Real group members that show how lag builds up')
             : describeConsumerCount(count, otherMembers, partitions);
-  return html`<span class="muted cut grow" title=${text}>${text}</span>`;
+  const isOptional = input.canAddConsumers && elsewhere === undefined;
+  return html`<span class="muted cut grow ${isOptional ? 'optional-hint' : ''}" title=${text}>${text}</span>`;
 }
 
 /**
@@ -176,7 +177,7 @@ export function renderRateDropdown(
       ...mixedRateOptions,
       ...all.map((rate) => ({
         value: String(rate),
-        label: l10n.t('up to {0}/s', numbers.count(rate)),
+        label: `≤${l10n.t('{0}/s', numbers.count(rate))}`,
       })),
     ],
     disabled,

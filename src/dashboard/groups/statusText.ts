@@ -10,10 +10,12 @@ export function toStatusText(
   l10n: FormattingLocalizer,
 ): StatusText {
   const { status, isFine } = progress;
+  // The view counts the idle consumers in its status line.
+  const note = progress.fact?.type === 'idleMembers' ? undefined : describeNote(progress, l10n);
   return {
     status,
     label: describeStatus(progress, l10n),
-    note: describeNote(progress, l10n) ?? '',
+    note: note ?? '',
     isFine,
     isWarning: needsAttention(progress),
   };

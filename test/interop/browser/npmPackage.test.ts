@@ -43,7 +43,7 @@ describe('the dashboard of the npm package', function () {
       eventually(
         description,
         async () => {
-          const lag = Number((await page.locator('.prow.sum .num.lag').innerText()).replaceAll(',', ''));
+          const lag = Number((await page.locator('.group-lag b').innerText()).replaceAll(',', ''));
           return accepts(lag) ? lag : undefined;
         },
         60_000,

@@ -76,14 +76,14 @@ describe('layOutFlags', () => {
 });
 
 describe('flag labels', () => {
-  it('describes a broker fault, and a rebalance with its generations and reason', () => {
+  it('describes a broker fault, and a rebalance with its generation and reason', () => {
     const [kill, rebalance] = sampleGroupTopicSnapshot().events;
     assert.ok(kill !== undefined && rebalance !== undefined);
     assert.equal(summarizeGroupEvent(kill), 'Broker 1 killed');
-    assert.equal(summarizeGroupEvent(rebalance), 'rebalance 13 → 14: practice-4-id joined');
+    assert.equal(summarizeGroupEvent(rebalance), '2 consumers joined');
     assert.equal(
       describeGroupEvent(rebalance),
-      'rebalance 13 → 14: practice-4-id joined; joined: practice-4, practice-5',
+      'partitions reassigned for generation 14: practice-4-id joined; joined: practice-4, practice-5',
     );
   });
 

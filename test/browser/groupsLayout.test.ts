@@ -1,0 +1,79 @@
+/** Tests that the Groups view shows the lag, its chart and the partitions beside an editor. */
+import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
+import { cleanUp } from '../conformance/support.ts';
+import { assertAccessible } from '../e2e/accessibility.ts';
+import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
+import { button, capture } from './controls.ts';
+import { assertInView, checkLayouts } from './layout.ts';
+import { type RunningCluster, TestBed } from './testBed.ts';
+
+const topic = 'ecommerce.order.event.created.v1';
+const addressOf = (group: string): string => `#/groups?group=${group}&topic=${topic}`;
+
+async function assertLagInView(page: Page): Promise<void> {
+  await assertInView(page.locator('.group-lag'));
+  await assertInView(page.locator('.group-headline .dir'));
+  await assertInView(page.locator('.prow .lag'), 3);
+  await assertInView(page.locator('.prow .owner'), 3);
+}
+
+describe('the layout of the Groups view', () => {
+  const bed = new TestBed();
+  const clean = cleanUp();
+  let cluster: RunningCluster;
+
+  before('start the cluster', async () => {
+    cluster = await bed.startCluster('--topic', `${topic}:3`);
+    await cluster.page.setViewportSize({ width: 500, height: 420 });
+  });
+
+  it('shows the lag, the chart, three partitions and the idle consumers', async () => {
+    await cluster.page.goto(new URL(addressOf('billing'), cluster.page.url()).href);
+    await cluster.page.getByRole('radio', { name: /^5:/ }).click();
+    await cluster.page.getByText('2 of 5 consumers idle').waitFor();
+    const value = Buffer.from('order');
+    await cluster.client.produce(
+      Array.from({ length: 12_000 }, (_, index) => ({ topic, partition: index % 3, value })),
+    );
+    await checkLayouts(bed, cluster, {
+      name: 'groups',
+      address: addressOf('billing'),
+      prepare: (page) => page.locator('.crow.idle').nth(1).waitFor(),
+      async check(page) {
+        await assertLagInView(page);
+        await assertInView(page.locator('.plots'));
+        await assertInView(page.locator('.status').getByText(/2 of 5|5개 중 2개/));
+      },
+    });
+  });
+
+  it('has the options of the chart in the menu of a narrow window', async () => {
+    const { page } = cluster;
+    await button(page, 'More group actions').press('Enter');
+    await page.getByRole('radio', { name: 'messages' }).press('ArrowRight');
+    await page.locator('.lag .lb.y', { hasText: /s$/ }).first().waitFor();
+    await capture(page, 'layout-groups-menu');
+    await page.keyboard.press('Escape');
+    await assertAccessible(page, 'narrow Groups');
+    await page.getByRole('radio', { name: 'messages' }).waitFor({ state: 'hidden' });
+  });
+
+  it('shows a problem once, above the partitions', async () => {
+    const { brokers, client } = cluster;
+    const fail = (): Promise<void> => Promise.reject(new Error('Unknown currency.'));
+    await startConsumerAtEnd(clean, { brokers, topic, groupId: 'invoices' }, fail);
+    await client.produce([{ topic, partition: 1, value: Buffer.from('order') }]);
+    await checkLayouts(bed, cluster, {
+      name: 'groups-stuck',
+      address: addressOf('invoices'),
+      prepare: (page) => page.locator('.findings').waitFor(),
+      async check(page) {
+        await assertLagInView(page);
+        await assertInView(page.locator('.findings'));
+        await page.locator('.group-status').waitFor({ state: 'detached' });
+        assert.equal(await page.locator('.plots').count(), 1);
+      },
+    });
+  });
+});

@@ -1,0 +1,14 @@
+/** The size classes of the dashboard, for the changes that CSS cannot make. The stylesheets use the same limits. */
+import { type ReadonlySignal, signal } from '@preact/signals-core';
+
+export const isNarrowWindow = watchMedia('(max-width: 700px)');
+export const isShortWindow = watchMedia('(max-height: 560px)');
+
+function watchMedia(query: string): ReadonlySignal<boolean> {
+  const media = matchMedia(query);
+  const matches = signal(media.matches);
+  media.addEventListener('change', () => {
+    matches.value = media.matches;
+  });
+  return matches;
+}
