@@ -86,8 +86,11 @@ describe('the Flow view', function () {
     await assertAccessible(page, 'Flow with problems');
   });
 
-  it('replaces the picture with the tables in a narrow window', async () => {
+  it('switches from the picture to the tables in a narrow window', async () => {
     await page.setViewportSize({ width: 600, height: 800 });
+    await page.locator('.flow-drawing[aria-orientation="vertical"]').waitFor();
+    await capture(page, 'flow-narrow');
+    await page.getByRole('button', { name: 'Tables' }).press('Enter');
     await page.locator('.flow-upper').waitFor({ state: 'hidden' });
     await showTable('Topics');
     await row(/^orderCreated .* \d+ 2 .* orders-service \(not seen\) web /).waitFor();

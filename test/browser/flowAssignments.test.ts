@@ -57,7 +57,7 @@ describe('unknowns and assignments in Flow', function () {
     const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
     await producer.connect();
     await producer.send({ topic: 'scans', messages: [{ value: 'a' }] }).finally(() => producer.disconnect());
-    await assign(/^kafkajs .*not matched/);
+    await assign(/^kafkajs .*code unknown/);
     await pickItem(page, /ecommerce/);
     await row(/^ecommerce .*kafkajs assigned/).waitFor();
     assert.deepEqual(JSON.parse(readFileSync(file(), 'utf8')), { clients: { kafkajs: { scans: '.' } } });

@@ -8,7 +8,7 @@ export function describeService(service: ServiceNode): string {
   if (isEddy && origin === 'client') return l10n.t('your messages');
   const numbers = frame.numbers.value;
   const parts = [describeState(service)];
-  if (origin !== 'code') parts.push(l10n.t('not matched'));
+  if (origin !== 'code') parts.push(l10n.t('code unknown'));
   if (consumerCount > 0) parts.push(l10n.t('consumers: {0}', numbers.count(consumerCount)));
   if (publishRate > 0) parts.push(l10n.t('publishes {0}/s', numbers.rate(publishRate)));
   return parts.join(' · ');

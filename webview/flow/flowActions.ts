@@ -18,14 +18,23 @@ const maxCreatedTopics = 1_000;
 export const flowModel: ViewModel = {
   id: 'flow',
   receive: state.receive,
-  saved: computed(() => ({ filter: state.flowFilter.value, table: state.selectedTable.value })),
+  saved: computed(() => ({
+    filter: state.flowFilter.value,
+    table: state.selectedTable.value,
+    prefersTables: state.prefersTables.value,
+  })),
   debouncesSave: true,
   restore(saved) {
-    const { filter, table } = asFields(saved);
+    const { filter, table, prefersTables } = asFields(saved);
+    state.prefersTables.value = prefersTables === true;
     state.flowFilter.value = stringOr(filter, '');
     state.selectedTable.value = state.flowTables.find((id) => id === table);
   },
 };
+
+export function toggleTables(): void {
+  state.prefersTables.value = !state.prefersTables.value;
+}
 
 export function openMessages(topic: string): void {
   frame.selectedTopic.value = topic;

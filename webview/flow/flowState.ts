@@ -21,6 +21,8 @@ export const flowFilter = signal('');
 export const showsAll = signal(false);
 /** Undefined until the user selects a table. */
 export const selectedTable = signal<FlowTableId | undefined>(undefined);
+/** True if the user has chosen the tables in a narrow window, which has no room for the picture too. */
+export const prefersTables = signal(false);
 /** The index of the table's visible page. */
 export const page = signal(0);
 const problems = signal<RecentProblems>(new Map());

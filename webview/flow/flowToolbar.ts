@@ -1,4 +1,4 @@
-/** Renders the Flow view's toolbar: the headline, the marked path, one button and the filter. */
+/** Renders the Flow view's toolbar: the headline, the marked path, the buttons and the filter. */
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -8,8 +8,16 @@ import { button, iconButton } from '../controls.ts';
 import { describeReadOnly } from '../describeReadOnly.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
+import { isNarrowWindow } from '../windowSize.ts';
 import { describeFlow } from './describeFlow.ts';
-import { clearPath, createTopics, editFocus, promptForTopic, setFilter } from './flowActions.ts';
+import {
+  clearPath,
+  createTopics,
+  editFocus,
+  promptForTopic,
+  setFilter,
+  toggleTables,
+} from './flowActions.ts';
 import { listTopics } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { renderLink } from './flowTable.ts';
@@ -28,7 +36,7 @@ export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult 
   return html`<div class="bar flow-bar" data-region>
     <p class="flow-headline" title="${lead} ${rest}">${isWarning ? icon('warning', 'warn') : nothing}
       <b class=${isWarning ? 'warn' : ''}>${lead}</b> ${rest}</p>
-    ${renderPath()}${renderButton({ ...snapshot, graph })}${renderNewTopicButton()}${renderFilter()}
+    ${renderPath()}${renderButton({ ...snapshot, graph })}${renderNewTopicButton()}${renderFilter()}${renderTablesButton()}
   </div>
   ${renderFocus(snapshot)}
   ${snapshot.assignmentProblems?.map((problem) => html`<p class="flow-file-problem">${icon('warning', 'warn')} ${problem}</p>`)}`;
@@ -82,17 +90,24 @@ function renderNewTopicButton(): TemplateResult | typeof nothing {
   return iconButton({ icon: 'add', label: l10n.t('Create Topic…'), onPress: promptForTopic });
 }
 
+function renderTablesButton(): TemplateResult | typeof nothing {
+  if (!isNarrowWindow.value) return nothing;
+  return button({
+    label: state.prefersTables.value ? l10n.t('Picture') : l10n.t('Tables'),
+    onPress: toggleTables,
+  });
+}
+
 function renderFilter(): TemplateResult {
   const label = l10n.t('Filter services, topics and groups (/)');
-  return html`<span class="field flow-filter">${icon('filter')}<input
+  return html`<label class="field flow-filter" title=${label}>${icon('filter')}<input
     id=${filterId}
     aria-label=${label}
-    title=${label}
     placeholder=${l10n.t('Filter (/)')}
     autocomplete="off"
     spellcheck="false"
     maxlength="249"
     .value=${live(state.flowFilter.value)}
     @input=${(event: Event) => setFilter((event.target as HTMLInputElement).value)}
-  /></span>`;
+  /></label>`;
 }

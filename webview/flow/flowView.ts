@@ -8,6 +8,7 @@ import { radioGroup } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';
 import { island } from '../island.ts';
 import * as frame from '../state.ts';
+import { isNarrowWindow } from '../windowSize.ts';
 import { clearPath, selectTable, setFilter, startExample, toggleShowAll } from './flowActions.ts';
 import { listGroupRows, listServiceRows, listTopicRows } from './flowRows.ts';
 import * as state from './flowState.ts';
@@ -25,10 +26,12 @@ export function renderFlowView(): TemplateResult {
   if (snapshot === undefined || snapshot.graph.nodes.length === 0) {
     return html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-flow" data-region tabindex="-1">${renderEmpty(snapshot)}</div>`;
   }
+  const showsTables = !isNarrowWindow.value || state.prefersTables.value;
+  const showsPicture = !isNarrowWindow.value || !showsTables;
   // The frame does not pass on the keys of a focused control, and this view consists of controls.
   return html`<div class="above" @keydown=${onControlKey}>${renderFlowToolbar(snapshot)}</div>
     <div class="main flow-view" id="view" role="tabpanel" aria-labelledby="tab-flow" @keydown=${onControlKey}>
-      ${renderPicture(state.visibleNodes.value)}${island(renderTables)}
+      ${showsPicture ? renderPicture(state.visibleNodes.value) : nothing}${showsTables ? island(renderTables) : nothing}
     </div>`;
 }
 

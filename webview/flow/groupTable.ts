@@ -29,7 +29,7 @@ export const groupTable = new FlowTable<GroupRow>({
     { name: l10n.t('Service') },
     { name: l10n.t('Topic') },
     { name: l10n.t('Lag'), className: 'num' },
-    { name: l10n.t('Oldest'), className: 'num' },
+    { name: l10n.t('Time lag'), className: 'num' },
     { name: l10n.t('Status') },
     { name: l10n.t('Actions') },
   ],
@@ -45,7 +45,7 @@ function renderCells(row: GroupRow): TemplateResult {
     <span role="cell" class="names">${renderCellLabel(l10n.t('Service'))}${renderService(row)}</span>
     <span role="cell" class="names">${renderCellLabel(l10n.t('Topic'))}${topic === undefined ? '–' : renderLink(topic, () => openMessages(topic))}</span>
     <span role="cell" class="num">${renderCellLabel(l10n.t('Lag'))}${lag}</span>
-    <span role="cell" class="num">${renderCellLabel(l10n.t('Oldest'))}${oldestAgeMs === undefined ? '–' : numbers.age(oldestAgeMs)}</span>
+    <span role="cell" class="num">${renderCellLabel(l10n.t('Time lag'))}${oldestAgeMs === undefined ? '–' : numbers.age(oldestAgeMs)}</span>
     ${renderStatus(row)}
     <span role="cell" class="actions">${renderActions(row)}</span>`;
 }
@@ -55,7 +55,7 @@ function renderService({ service, reading }: GroupRow): TemplateResult {
     const focus = state.flow.value?.focus;
     if (focus?.isNarrowed && !focus.groups.includes(reading.groupId))
       return html`<span class="muted cut">${l10n.t('outside the focus')}</span>`;
-    return html`<span class="muted cut" title=${l10n.t('No service in the workspace matches this group.')}>${l10n.t('not matched')}</span>`;
+    return html`<span class="muted cut" title=${l10n.t('No service in the workspace matches this group.')}>${l10n.t('code unknown')}</span>`;
   }
   const match = service.groups.find(({ id }) => id === reading.groupId)?.match;
   return html`<span class="flow-name">${renderBreakable(service.name)}</span>${renderMatch(match)}`;

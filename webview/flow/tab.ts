@@ -21,15 +21,12 @@ function renderStatus(): TemplateResult {
   const snapshot = state.flow.value;
   if (snapshot === undefined) return html`<span>${l10n.t('Loading the cluster…')}</span>`;
   const { at, code, graph } = snapshot;
-  const isOld = state.isStale.value;
-  const age = isOld
-    ? l10n.t('as of {0}', formatClock(at))
-    : l10n.t('Live, last change at {0}', formatClock(at));
-  const source = describeSource(code, graph.publishersFrom === 'code');
-  return html`<span>${icon(isOld ? 'history' : 'play')}${age}</span>
-    ${source === undefined ? nothing : html`<span class="cut" title=${source}><b class="cut">${source}</b></span>`}
-    <span class="grow"></span>
-    <span class="flow-legend">${l10n.t('Solid arrow: seen in traffic. Dashed: only in the code.')}</span>`;
+  const notes = [describeSource(code, graph.publishersFrom === 'code')];
+  if (graph.edges.some(({ isSeen }) => !isSeen)) notes.push(l10n.t('Dashed arrows are only in the code.'));
+  const text = notes.join(' ').trim();
+  const age = html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(at))}</span>`;
+  if (text === '' && !state.isStale.value) return html``;
+  return html`<span class="grow"><span class="cut" title=${text}>${text}</span></span>${state.isStale.value ? age : nothing}`;
 }
 
 /** Returns the limitation of the picture's sources, if there is one. */

@@ -89,7 +89,10 @@ function runDagre(
  * Returns the edges that close a cycle. Dagre would open a cycle at any source, so one test message from a
  * tool would turn a saga around. Here, a source counts only if it leads to a node that only sources lead to.
  */
-function findBackEdges(nodes: readonly LayoutNode[], edges: readonly LayoutEdge[]): ReadonlySet<LayoutEdge> {
+export function findBackEdges(
+  nodes: readonly LayoutNode[],
+  edges: readonly LayoutEdge[],
+): ReadonlySet<LayoutEdge> {
   const outgoing = new Map<string, LayoutEdge[]>();
   const incoming = new Map<string, LayoutEdge[]>();
   for (const edge of edges) {
@@ -116,7 +119,7 @@ function findBackEdges(nodes: readonly LayoutNode[], edges: readonly LayoutEdge[
 }
 
 /** The service with the most edges comes first, so a saga starts at its orchestrator. */
-function sortConnectedNodes({ nodes, edges }: LayoutRequest): LayoutNode[] {
+export function sortConnectedNodes({ nodes, edges }: LayoutRequest): LayoutNode[] {
   const degrees = new Map<string, number>();
   for (const id of edges.flatMap(({ from, to }) => [from, to])) degrees.set(id, (degrees.get(id) ?? 0) + 1);
   const getDegree = ({ id }: LayoutNode): number => degrees.get(id) ?? 0;

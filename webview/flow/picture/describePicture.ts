@@ -130,7 +130,7 @@ function summarizeService(service: ServiceNode): string {
 function listServiceFacts({ origin, state, consumerCount, publishRate = 0 }: ServiceNode): string[] {
   const facts: string[] = [];
   if (state === 'notRunning') facts.push(l10n.t('not running'));
-  if (origin !== 'code') facts.push(l10n.t('not matched'));
+  if (origin !== 'code') facts.push(l10n.t('code unknown'));
   if (consumerCount === 1) facts.push(l10n.t('1 consumer'));
   if (consumerCount > 1) facts.push(l10n.t('{0} consumers', formatCount(consumerCount)));
   if (publishRate > 0) facts.push(l10n.t('publishes {0}/s', formatRate(publishRate)));

@@ -9,11 +9,14 @@ export const labelSize = { width: 104, height: 42 } as const;
 export interface LayoutRequest {
   readonly nodes: readonly LayoutNode[];
   readonly edges: readonly LayoutEdge[];
+  /** True for a flow from top to bottom, instead of from left to right. */
+  readonly isVertical?: boolean;
 }
 
 export interface LayoutNode {
   readonly id: string;
   readonly minWidth: number;
+  readonly hasTwoLines: boolean;
   /** True for a topic, whose ends are semicircles. */
   readonly isRound: boolean;
 }
@@ -32,9 +35,7 @@ export interface Point {
 }
 
 /** `x` and `y` are the centre of the node. */
-export interface NodeBox extends Point {
-  readonly width: number;
-}
+export interface NodeBox extends Point, Size {}
 
 export interface EdgeRoute {
   /** SVG path data. */
@@ -51,6 +52,8 @@ export interface Size {
 }
 
 export interface FlowLayout extends Size {
+  readonly isVertical: boolean;
+  readonly labelSize: Size;
   readonly nodes: ReadonlyMap<string, NodeBox>;
   readonly edges: ReadonlyMap<string, EdgeRoute>;
   /** The same graph in fewer columns, from the most columns to the fewest. */

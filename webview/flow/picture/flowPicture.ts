@@ -9,6 +9,7 @@ import { icon } from '../../icons.ts';
 import { inlineStyle } from '../../inlineStyle.ts';
 import { island } from '../../island.ts';
 import { numbers } from '../../state.ts';
+import { isNarrowWindow } from '../../windowSize.ts';
 import { flow, flowPath } from '../flowState.ts';
 import {
   chooseFittingLayout,
@@ -28,6 +29,8 @@ import { runLayoutWorker } from './runLayoutWorker.ts';
 const minOverviewScale = 0.1;
 /** The part of the window that the scroll bar, the toolbars and the smallest table take. */
 const reservedSize: Size = { width: 16, height: 260 };
+/** A vertical picture has no table below it. */
+const verticalReservedHeight = 96;
 
 const givenGraph = signal(omitOwnPublisher({ nodes: [], edges: [] }));
 const drawnGraph = computed(() => limitGraph(givenGraph.value));
@@ -44,7 +47,7 @@ let textContext: CanvasRenderingContext2D | null | undefined;
 /** The picture is an island, so that hovering does not render the rest of the view. */
 export function flowPicture(graph: PictureGraph): TemplateResult {
   givenGraph.value = omitOwnPublisher(graph);
-  layouts.request(toLayoutRequest(drawnGraph.peek(), measureName));
+  layouts.request({ ...toLayoutRequest(drawnGraph.peek(), measureName), isVertical: isNarrowWindow.value });
   return html`<div class="flow-picture-frame">${island(renderPicture)}</div>`;
 }
 
@@ -58,7 +61,7 @@ function renderFitted(unfolded: FlowLayout): TemplateResult {
   // Only the window's size selects the layout, so that a new line in the toolbar moves no node.
   const space = {
     width: window.innerWidth - reservedSize.width,
-    height: window.innerHeight - reservedSize.height,
+    height: window.innerHeight - (unfolded.isVertical ? verticalReservedHeight : reservedSize.height),
   };
   const layout = chooseFittingLayout(unfolded, space);
   const bestScale = getFittingScale(layout, space);
@@ -114,6 +117,7 @@ function renderDrawing(graph: PictureGraph, layout: FlowLayout, scale: number): 
   return html`<div
     class="flow-drawing ${context.highlighted.size > 1 ? 'flow-highlighting' : ''}"
     role="toolbar"
+    aria-orientation=${layout.isVertical ? 'vertical' : 'horizontal'}
     aria-label=${l10n.t('Services and topics. The arrow keys move along the flow.')}
     ${inlineStyle({ width: `${layout.width}px`, height: `${layout.height}px`, zoom: String(scale) })}
     ${ref(revealStart)}
@@ -121,13 +125,13 @@ function renderDrawing(graph: PictureGraph, layout: FlowLayout, scale: number): 
     @pointerleave=${focus.onPointerLeave}
     @focusin=${(event: FocusEvent) => focus.onFocusIn(event, stops)}
     @focusout=${focus.onFocusOut}
-    @keydown=${(event: KeyboardEvent) => focus.onKeyDown(event, stops)}
+    @keydown=${(event: KeyboardEvent) => focus.onKeyDown(event, stops, layout.isVertical)}
   >
     <svg width=${layout.width} height=${layout.height} aria-hidden="true">
       ${repeat(edges, getId, ([edge, route]) => renderArrow(edge, route, context))}
     </svg>
     ${repeat(nodes, getId, ([node, box]) => renderNode(node, box, context))}
-    ${repeat(edges, getId, ([edge, { label }]) => (label ? renderLabel(edge, label, context) : nothing))}
+    ${repeat(edges, getId, ([edge, { label }]) => (label ? renderLabel(edge, { ...label, ...layout.labelSize }, context) : nothing))}
   </div>`;
 }
 

@@ -1,25 +1,21 @@
 /** Computes the layout: connected nodes in columns from left to right, and the others in rows below. */
 import { type ArrangedNode, type Arrangement, arrangeColumns, foldColumns } from './arrangeColumns.ts';
 import { createSegments, getClearance, type Segment } from './createSegments.ts';
-import {
-  type FlowLayout,
-  type LayoutNode,
-  type LayoutRequest,
-  labelSize,
-  type NodeBox,
-  nodeHeight,
-} from './flowLayout.ts';
+import { type FlowLayout, type LayoutRequest, labelSize, type NodeBox, nodeHeight } from './flowLayout.ts';
+import { layOutVertically } from './layOutVertically.ts';
+import { placeInRows } from './placeInRows.ts';
 import { type Column, labelGapWidth, routeEdges } from './routeEdges.ts';
 
 const margin = { x: 12, y: 20 } as const;
 const minGapWidth = 44;
 const maxCurveWidth = 200;
-const rows = { gapX: 12, gapY: 22, minWidth: 800 } as const;
+const minRowWidth = 800;
 const foldedColumnCounts = [7, 6, 5, 4, 3];
 /** A graph with more edges does not fit in any shape, and each layout takes time. */
 const maxFoldedEdges = 50;
 
 export function layOutFlow(request: LayoutRequest): FlowLayout {
+  if (request.isVertical) return layOutVertically(request);
   const arrangement = arrangeColumns(request);
   const layout = placeArrangement(request, arrangement);
   if (request.edges.length > maxFoldedEdges) return layout;
@@ -45,16 +41,19 @@ function placeArrangement(request: LayoutRequest, arrangement: Arrangement): Flo
   const nodes = new Map<string, NodeBox>();
   for (const { id, column, y } of arrangement.nodes) {
     const { left = 0, right = 0 } = columns[column] ?? {};
-    nodes.set(id, { x: (left + right) / 2, y: y + offsetY, width: right - left });
+    nodes.set(id, { x: (left + right) / 2, y: y + offsetY, width: right - left, height: nodeHeight });
   }
   const unconnected = request.nodes.filter(({ id }) => !nodes.has(id));
-  const rowWidth = Math.max(rows.minWidth, (columns.at(-1)?.right ?? 0) - margin.x);
-  for (const [id, box] of placeInRows(unconnected, Math.max(bottom, margin.y), rowWidth)) nodes.set(id, box);
+  const rowWidth = Math.max(minRowWidth, (columns.at(-1)?.right ?? 0) - margin.x);
+  const firstRow = { x: margin.x, y: Math.max(bottom, margin.y), width: rowWidth, height: nodeHeight };
+  for (const [id, box] of placeInRows(unconnected, firstRow)) nodes.set(id, box);
 
   const boxes = [...nodes.values()];
   return {
     width: Math.max(0, ...boxes.map(({ x, width }) => x + width / 2 + margin.x)),
     height: Math.max(bottom, ...boxes.map(({ y }) => y + nodeHeight / 2 + margin.y)),
+    isVertical: false,
+    labelSize,
     nodes,
     edges: routeEdges(segments, columns, offsetY),
   };
@@ -75,19 +74,5 @@ function placeColumns(nodes: readonly ArrangedNode[], segments: readonly Segment
     const column = { left, right: left + width };
     left = column.right + (gapWidths[index] ?? 0);
     return column;
-  });
-}
-
-function placeInRows(nodes: readonly LayoutNode[], top: number, maxWidth: number): [string, NodeBox][] {
-  let left = 0;
-  let y = top + nodeHeight / 2;
-  return nodes.map(({ id, minWidth: width }) => {
-    if (left + width > maxWidth) {
-      left = 0;
-      y += nodeHeight + rows.gapY;
-    }
-    const box = { x: margin.x + left + width / 2, y, width };
-    left += width + rows.gapX;
-    return [id, box];
   });
 }

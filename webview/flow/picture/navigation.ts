@@ -3,7 +3,7 @@ import type { FlowEdge, FlowNode } from '../../../src/dashboard/dashboardProtoco
 import { type FlowLayout, nodeHeight, type Point } from './flowLayout.ts';
 import type { PictureGraph } from './pictureGraph.ts';
 
-/** A node, the label of an edge, or the dead-letter count of a node. */
+/** A node, the label of an edge, or the dead-letter count of a node. Its `x` runs along the flow. */
 export interface FocusStop extends Point {
   readonly key: string;
   /** The keys of the stops that an edge connects to this one. */
@@ -22,7 +22,10 @@ export function countDeadLetters({ foldedTopics }: FlowNode): number {
 /** Returns the connected stops by column and from top to bottom, and then the others by row. */
 export function listFocusStops(graph: PictureGraph, layout: FlowLayout): FocusStop[] {
   const stops = new Map<string, FocusStop>();
-  const add = (key: string, { x, y }: Point): void => void stops.set(key, { key, x, y, links: [] });
+  const add = (key: string, { x, y }: Point): void => {
+    const position = layout.isVertical ? { x: y, y: x } : { x, y };
+    stops.set(key, { key, ...position, links: [] });
+  };
   const link = (a: string, b: string): void => {
     stops.get(a)?.links.push(b);
     stops.get(b)?.links.push(a);
@@ -80,6 +83,14 @@ export function findNextStop(
     default:
       return undefined;
   }
+}
+
+/** Translates a key of the vertical picture to the key with the same effect in the horizontal one. */
+export function toHorizontalKey(key: string): string {
+  return (
+    { ArrowUp: 'ArrowLeft', ArrowDown: 'ArrowRight', ArrowLeft: 'ArrowUp', ArrowRight: 'ArrowDown' }[key] ??
+    key
+  );
 }
 
 export function findNearest(stops: readonly FocusStop[], to: Point): FocusStop | undefined {

@@ -1,6 +1,6 @@
 /** Tracks the hovered and the focused item of the picture, and moves the focus. */
 import { signal } from '@preact/signals-core';
-import { type FocusStop, findNearest, findNextStop } from './navigation.ts';
+import { type FocusStop, findNearest, findNextStop, toHorizontalKey } from './navigation.ts';
 
 const hoveredItem = signal<string | undefined>(undefined);
 const focusedItem = signal<string | undefined>(undefined);
@@ -53,10 +53,10 @@ export function onFocusOut(): void {
   });
 }
 
-export function onKeyDown(event: KeyboardEvent, stops: readonly FocusStop[]): void {
+export function onKeyDown(event: KeyboardEvent, stops: readonly FocusStop[], isVertical: boolean): void {
   const current = findTabStop(stops);
   if (current === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
-  const next = findNextStop(stops, current, event.key);
+  const next = findNextStop(stops, current, isVertical ? toHorizontalKey(event.key) : event.key);
   if (next === undefined) return;
   event.preventDefault();
   hoveredItem.value = undefined;

@@ -70,6 +70,7 @@ export function toLayoutRequest(graph: PictureGraph, measureName: (name: string)
     nodes: graph.nodes.map((node) => ({
       id: node.id,
       minWidth: getWidth(node),
+      hasTwoLines: splitName(node.name).length > 1,
       isRound: node.type === 'topic',
     })),
     edges: graph.edges.map(toLayoutEdge),

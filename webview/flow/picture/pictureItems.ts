@@ -25,7 +25,7 @@ import {
   summarizeNode,
   summarizeReading,
 } from './describePicture.ts';
-import { type EdgeRoute, labelSize, type NodeBox, nodeHeight, type Point } from './flowLayout.ts';
+import type { EdgeRoute, NodeBox } from './flowLayout.ts';
 import { countDeadLetters, deadLettersKey, edgeKey, nodeKey } from './navigation.ts';
 import { splitName } from './splitName.ts';
 
@@ -80,7 +80,7 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
     event.preventDefault();
     openPublish(node.name);
   };
-  return html`<div class=${classMap(classes)} data-item=${key} title=${lines.join('\n')} ${place(box, box.width, nodeHeight)}>
+  return html`<div class=${classMap(classes)} data-item=${key} title=${lines.join('\n')} ${place(box)}>
     <button
       type="button"
       class="flow-face"
@@ -187,7 +187,7 @@ export function renderArrow(edge: FlowEdge, route: EdgeRoute, context: PictureCo
 /** The label shows the worst group of the edge. */
 export function renderLabel(
   edge: FlowEdge,
-  centre: Point,
+  box: NodeBox,
   context: PictureContext,
 ): TemplateResult | typeof nothing {
   const [worst, ...others] = edge.readings;
@@ -202,7 +202,7 @@ export function renderLabel(
     'flow-near': context.highlighted.has(key),
   };
   const description = `${describe(edge, context)}\n${l10n.t('Show in Groups')}`;
-  return html`<div class=${classMap(classes)} ${place(centre, labelSize.width, labelSize.height)}>
+  return html`<div class=${classMap(classes)} ${place(box)}>
     <button
       type="button"
       data-item=${key}
@@ -228,7 +228,7 @@ function openEdge({ service, topic, readings }: FlowEdge, { nodesById }: Picture
   else if (node?.type === 'service' && canOpenCode(node)) openCode(service, nodesById.get(topic)?.name);
 }
 
-function place({ x, y }: Point, width: number, height: number): ReturnType<typeof inlineStyle> {
+function place({ x, y, width, height }: NodeBox): ReturnType<typeof inlineStyle> {
   return inlineStyle({
     left: `${x - width / 2}px`,
     top: `${y - height / 2}px`,

@@ -15,7 +15,7 @@ describe('the status of a service in the Flow table', () => {
 
   it("distinguishes Eddy's own publisher from a client outside the workspace", () => {
     const client: ServiceNode = { ...idle, origin: 'client', state: 'running' };
-    assert.equal(describeService(client), 'running · not matched');
+    assert.equal(describeService(client), 'running · code unknown');
     assert.equal(describeService({ ...client, isEddy: true }), 'your messages');
   });
 });

@@ -59,8 +59,8 @@ export function graphOf(...chains: readonly string[]): PictureGraph {
 
 export const measureName = (name: string): number => 8 * name.length;
 
-export function layOut(graph: PictureGraph): FlowLayout {
-  return layOutFlow(toLayoutRequest(graph, measureName));
+export function layOut(graph: PictureGraph, isVertical = false): FlowLayout {
+  return layOutFlow({ ...toLayoutRequest(graph, measureName), isVertical });
 }
 
 /** Returns graphs with cycles, edges in both directions, long names and unconnected nodes. */

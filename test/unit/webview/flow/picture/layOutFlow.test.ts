@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type FlowLayout, labelSize, nodeHeight } from '../../../../../webview/flow/picture/flowLayout.ts';
+import type { FlowLayout } from '../../../../../webview/flow/picture/flowLayout.ts';
 import { selectCases } from '../../../../shortRun.ts';
 import { graphOf, layOut, listSampleGraphs } from './graphs.ts';
 
@@ -67,13 +67,16 @@ describe('layOutFlow', () => {
   it('keeps all nodes and labels within the picture, and apart from each other', () => {
     const cases = selectCases(listSampleGraphs()).flatMap((graph) => {
       const unfolded = layOut(graph);
-      return [unfolded, ...(unfolded.foldedLayouts ?? [])].map((layout) => ({ graph, ...layout }));
+      return [unfolded, layOut(graph, true), ...(unfolded.foldedLayouts ?? [])].map((layout) => ({
+        graph,
+        ...layout,
+      }));
     });
-    for (const { graph, nodes, edges, width, height } of cases) {
+    for (const { graph, nodes, edges, width, height, labelSize } of cases) {
       assert.deepEqual([nodes.size, edges.size], [graph.nodes.length, graph.edges.length]);
       for (const { line } of edges.values()) assert.doesNotMatch(line, /NaN|-/);
       const boxes = [
-        ...[...nodes.values()].map((box) => ({ ...box, height: nodeHeight })),
+        ...nodes.values(),
         ...[...edges.values()].flatMap(({ label }) => (label ? [{ ...label, ...labelSize }] : [])),
       ];
       for (const [index, a] of boxes.entries()) {

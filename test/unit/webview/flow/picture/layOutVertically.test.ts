@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import {
+  findNextStop,
+  listFocusStops,
+  toHorizontalKey,
+} from '../../../../../webview/flow/picture/navigation.ts';
+import { graphOf, layOut } from './graphs.ts';
+
+describe('layOutVertically', () => {
+  it('follows the flow with the Down key', () => {
+    const graph = graphOf('A>t>B');
+    const stops = listFocusStops(graph, layOut(graph, true));
+    const next = stops.map((stop) => findNextStop(stops, stop, toHorizontalKey('ArrowDown'))?.key);
+    assert.deepEqual(next, ['node:t', 'edge:t>B', 'node:B', 'node:B']);
+  });
+
+  it('points upwards only to close a cycle', () => {
+    const { edges } = layOut(graphOf('A>orders>A'), true);
+    assert.match(edges.get('A>orders')?.arrowhead ?? '', /,-7h/);
+    assert.match(edges.get('orders>A')?.arrowhead ?? '', /,7h/);
+  });
+
+  it('accepts an empty graph, and names that are properties of Object', () => {
+    assert.equal(layOut(graphOf(), true).height, 0);
+    assert.equal(layOut(graphOf('__proto__>A>constructor'), true).nodes.size, 3);
+  });
+});
