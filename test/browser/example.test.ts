@@ -83,7 +83,7 @@ describe('dashboard views with the example', function () {
     await page.getByRole('radio', { name: /^2:/ }).click();
     await page.getByText('2 consumers in the group').waitFor();
     const summary = page.locator('.reading');
-    await summary.getByText('Rebalancing').waitFor({ state: 'detached' });
+    await summary.getByText('rebalancing', { exact: true }).waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Kill practice-1' }).click();
     await summary.getByText('practice-1 stopped: its partitions are reassigned within 10 s').waitFor();
     const parts = ['.practice', '.reading', '.chart', '.ptable'];
