@@ -1,4 +1,4 @@
-/** The size classes of the dashboard, for the changes that CSS cannot make. The stylesheets use the same limits. */
+/** The window's size, for changes that CSS cannot make. The stylesheets use the same limits. */
 import { type ReadonlySignal, signal } from '@preact/signals-core';
 
 export const isNarrowWindow = watchMedia('(max-width: 700px)');

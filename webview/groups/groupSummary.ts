@@ -1,4 +1,4 @@
-/** Renders the lag of a group with its trend, status and note, and a link to the message that it has not passed. */
+/** Renders the lag of a group with its trend, status and note, and a link to the waiting message. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FindingRow, GroupTopicSnapshot } from '../../src/dashboard/dashboardProtocol.ts';

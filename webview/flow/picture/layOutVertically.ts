@@ -105,7 +105,7 @@ function arrangeRows(request: LayoutRequest): { nodes: Map<string, Cell>; paths:
   return { nodes, paths };
 }
 
-/** Moves the rows together, and returns their heights by `y`. An edge that runs far sideways gets a higher gap. */
+/** Moves the rows together, and returns their heights by `y`. A wide curve gets a higher gap. */
 function placeRows(cells: readonly Cell[], paths: readonly Path[]): ReadonlyMap<number, number> {
   const sideways = new Map<Cell, number>();
   for (const [from, to] of paths.flatMap((path) => listSteps(path.cells))) {

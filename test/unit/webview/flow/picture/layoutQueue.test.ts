@@ -5,7 +5,7 @@ import { layOutFlow } from '../../../../../webview/flow/picture/layOutFlow.ts';
 import { LayoutQueue } from '../../../../../webview/flow/picture/layoutQueue.ts';
 
 const requestOf = (id: string): LayoutRequest => ({
-  nodes: [{ id, minWidth: 100, isRound: true }],
+  nodes: [{ id, minWidth: 100, hasTwoLines: false, isRound: true }],
   edges: [],
 });
 
