@@ -157,12 +157,17 @@ export interface CheckboxOptions {
   readonly onChange: (checked: boolean) => void;
 }
 
+/**
+ * The toolkit also fires `change` when a render sets `checked`. The listener is bound first, so that it has
+ * the new value and can skip that event.
+ */
 export function checkbox(options: CheckboxOptions): TemplateResult {
   return html`<vscode-checkbox
-    .checked=${live(options.checked)}
     @change=${(event: Event) => {
-      options.onChange((event.target as EventTarget & { readonly checked: boolean }).checked);
+      const { checked } = event.target as EventTarget & { readonly checked: boolean };
+      if (checked !== options.checked) options.onChange(checked);
     }}
+    .checked=${live(options.checked)}
     >${options.label}</vscode-checkbox
   >`;
 }

@@ -12,6 +12,7 @@ export type IconName =
   | 'arrow-up'
   | 'beaker'
   | 'chevron-down'
+  | 'chevron-right'
   | 'chevron-up'
   | 'check'
   | 'circle-large'

@@ -73,7 +73,7 @@ function isControl(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
     target.closest(
-      'input, button, a, vscode-button, vscode-dropdown, vscode-text-field, vscode-text-area, vscode-checkbox',
+      'input, button, summary, a, vscode-button, vscode-dropdown, vscode-text-field, vscode-text-area, vscode-checkbox',
     ) !== null
   );
 }

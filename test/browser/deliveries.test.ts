@@ -54,7 +54,7 @@ describe('the deliveries of messages', function () {
     assert.equal(await page.locator('.tag.exceptional').count(), 1);
     await details().getByText('committed after 3 deliveries').waitFor();
     await details().getByText('after a seek').waitFor();
-    await page.getByText('publisher: shop').waitFor();
+    await page.getByRole('group', { name: 'Details' }).getByText('shop').waitFor();
     await capture(page, 'deliveries');
     await assertAccessible(page, 'Deliveries');
   });
@@ -65,24 +65,25 @@ describe('the deliveries of messages', function () {
     await page.locator('#step-1', { hasText: /3 deliveries\s+billing/ }).click();
     await details().getByText('after a seek').waitFor();
     await capture(page, 'deliveries-trace');
-    await page.setViewportSize({ width: 520, height: 800 });
+    await page.setViewportSize({ width: 500, height: 420 });
     await capture(page, 'deliveries-narrow');
     await page.setViewportSize({ width: 1280, height: 800 });
     await button(page, 'Back to messages').click();
   });
 
   it('lists only the exceptional messages', async () => {
-    await selectOption(page, 'Start position', 'Only exceptional');
+    await selectOption(page, 'Start position', 'Delivery problems');
     await page.getByText('1 of 1 messages shown').waitFor();
     await row(2).getByText('3 deliveries').waitFor();
   });
 
   it('lists what a group has yet to commit, and updates the open details', async () => {
     await page.emulateMedia({ colorScheme: 'light' });
-    await selectOption(page, 'Start position', 'Not committed…');
+    await selectOption(page, 'Start position', 'Not committed by…');
     await selectOption(page, 'Consumer group', 'billing');
     await page.getByText('2 of 2 messages shown').waitFor();
     await row(5).click();
+    await button(page, 'Deliveries billing: received').click();
     await details()
       .getByText(/^received/)
       .waitFor();

@@ -73,7 +73,7 @@ describe('dashboard views with the example', function () {
       .getByRole('button', { name: /^[1-9]\d*\. Show the message at offset/ })
       .first()
       .click();
-    const heading = page.getByRole('heading', { name: /^Partition 0 offset \d/ });
+    const heading = page.getByRole('heading', { name: /partition 0, offset \d/ });
     const [offset = ''] = /\d+$/.exec(await heading.innerText()) ?? [];
     await page.locator('.records .tr.sel', { hasText: offset }).waitFor();
   });

@@ -91,7 +91,8 @@ describe('the Messages view', function () {
     await messageRows(page).filter({ hasText: 'failed page' }).click();
     await button(page.locator('#key-schema-line'), 'Decode as…').click();
     await pickItem(page, /^double/);
-    await page.locator('.detail').getByText('6.097e-321').waitFor();
+    await page.locator('.detail .key').getByText('6.097e-321').waitFor();
+    await button(page, 'Message actions').click();
     await button(page.locator('.detail'), 'Send back…').click();
     await button(dialog(page), 'Send Back').click();
     await page.getByText('Messages sent back: 1 to pages.').first().waitFor();
@@ -125,7 +126,8 @@ describe('the Messages view', function () {
   it('exports the messages as a download', async () => {
     await selectTopic(page, 'payment-orders');
     await page.getByText('24 of 24 messages shown').waitFor();
-    await button(page, 'Export…').first().click();
+    await button(page, 'List options').click();
+    await button(page, 'Export…').click();
     const [download] = await Promise.all([page.waitForEvent('download'), pickItem(page, 'JSON Lines')]);
     assert.equal(download.suggestedFilename(), 'payment-orders.jsonl');
     const lines = readFileSync(await download.path(), 'utf8')

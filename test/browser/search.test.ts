@@ -74,6 +74,7 @@ describe('the search of the Messages view', function () {
     await bar.getByText('The list is full.').waitFor();
     await page.setViewportSize({ width: 760, height: 800 });
     await capture(page, 'search-full');
+    await button(page, 'List options').click();
     await button(page, 'Export…').click();
     const download = page.waitForEvent('download');
     await pickItem(page, /^All matches.*JSON Lines/);

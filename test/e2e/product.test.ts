@@ -109,7 +109,7 @@ describe('packaged extension', function () {
     await filter.fill('has(value.orderId)');
     await dashboard.getByText('11 of 11 messages shown').waitFor();
     await rows.first().click();
-    await dashboard.getByRole('heading', { name: /Partition \d offset \d/ }).waitFor();
+    await dashboard.getByRole('heading', { name: /partition \d, offset \d/ }).waitFor();
     await dashboard.locator('.detail .code').getByText('"orderId"').waitFor();
     const goToLatest = dashboard.getByRole('button', { name: 'Go to latest' });
     await goToLatest.waitFor();
@@ -117,7 +117,7 @@ describe('packaged extension', function () {
     await page.keyboard.press('End');
     await goToLatest.waitFor({ state: 'detached' });
     await page.keyboard.press('Space');
-    await dashboard.getByRole('button', { name: 'Resume (Space)' }).waitFor();
+    await goToLatest.waitFor();
     await page.keyboard.press('Space');
     await goToLatest.waitFor({ state: 'detached' });
     await rows.first().click();

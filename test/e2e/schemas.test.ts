@@ -186,14 +186,21 @@ describe('schemas in the workbench', function () {
     await dashboard.getByText('1 of 2 messages shown').waitFor();
     await dashboard.locator('.records .rows .tr', { hasText: 'order 42' }).click();
     const detail = dashboard.locator('.detail');
-    await detail.getByText('long, detected').waitFor();
+    // The size of the dashboard determines which sections are open at first.
+    const openSection = async (name: string): Promise<void> => {
+      const toggle = detail.getByRole('button', { name });
+      if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
+    };
+    await openSection('Headers');
     await detail.getByText('1234').click();
     await detail.getByText('00 00 00 00 00 00 04 d2').waitFor();
+    await openSection('Details');
+    await detail.getByText('long, detected').waitFor();
     await assertAccessible(dashboard, 'Messages');
     for (const item of ['double', 'Save the current selection']) {
       await detail.locator('#key-schema-line').getByRole('button', { name: 'Decode as…' }).click();
       await pickItem(page, 'Decode Keys of', item);
-      if (item === 'double') await detail.getByText('2.08e-322').waitFor();
+      if (item === 'double') await detail.locator('.key').getByText('2.08e-322').waitFor();
     }
     await page.locator('.tab', { hasText: 'schemas.json' }).waitFor();
     const saved = readFileSync(join(workbench.workspace, '.eddy/schemas.json'), 'utf8');

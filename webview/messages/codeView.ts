@@ -9,6 +9,9 @@ import { inlineStyle } from '../inlineStyle.ts';
 
 const lineHeight = 18;
 const overscanLines = 10;
+/** The characters that the line number and the right margin take. */
+const reservedColumns = 8;
+const minColumns = 20;
 /** The time spent generating lines before yielding to the browser. */
 const timeSliceMs = 8;
 
@@ -49,6 +52,10 @@ interface CodeInput {
 }
 
 export class CodeView {
+  /** The number of characters that fit in a line. */
+  readonly columns: Signal<number> = signal(80);
+  /** An element that is one character wide. */
+  readonly #ruler: Ref<HTMLElement> = createRef();
   readonly #firstVisibleIndex: Signal<number> = signal(0);
   readonly #visibleCount: Signal<number> = signal(40);
   readonly #element: Ref<HTMLElement> = createRef();
@@ -69,6 +76,7 @@ export class CodeView {
       ${ref((element) => this.#observe(element))}
       @scroll=${() => this.#measure()}
     >
+      <div class="ruler" ${ref(this.#ruler)}></div>
       <div class="all" ${inlineStyle({ height: `${count * lineHeight}px` })}>
         <div class="part" ${inlineStyle({ transform: `translateY(${first * lineHeight}px)` })}>${renderedLines}</div>
       </div>
@@ -95,9 +103,13 @@ export class CodeView {
 
   #measure(): void {
     const element = this.#element.value;
-    if (element !== undefined) {
-      this.#firstVisibleIndex.value = Math.floor(element.scrollTop / lineHeight);
-      this.#visibleCount.value = Math.ceil(element.clientHeight / lineHeight) + 1;
-    }
+    const characterWidth = this.#ruler.value?.getBoundingClientRect().width ?? 0;
+    if (element === undefined || characterWidth === 0) return;
+    this.#firstVisibleIndex.value = Math.floor(element.scrollTop / lineHeight);
+    this.#visibleCount.value = Math.ceil(element.clientHeight / lineHeight) + 1;
+    this.columns.value = Math.max(
+      minColumns,
+      Math.floor(element.clientWidth / characterWidth) - reservedColumns,
+    );
   }
 }

@@ -30,6 +30,9 @@ const customColumnSize = 9;
 const characterSize = 0.61;
 /** Enough for the column's title and the placeholder for a missing key. */
 const minKeyCharacters = 6;
+const minPartitionCharacters = 2;
+/** Enough for the column's title and its sort arrow. */
+const minOffsetCharacters = 7;
 const maxTypeCharacters = 36;
 const maxShortValueCharacters = 12;
 
@@ -41,8 +44,8 @@ function getDefaultSizes(showsDate: boolean): Readonly<Record<FixedColumn, numbe
   return {
     time: showsDate ? 11.4 : 7.7,
     topic: getTopicSize(),
-    partition: 2,
-    offset: 5,
+    partition: Math.max(minPartitionCharacters, longestCells.value.partition) * characterSize,
+    offset: Math.max(minOffsetCharacters, longestCells.value.offset) * characterSize,
     key: getKeySize(),
     type: Math.max(minKeyCharacters, Math.min(longestCells.value.type, maxTypeCharacters)) * characterSize,
     size: 5,
@@ -144,7 +147,7 @@ export function renderTableHeader(order: MessagesOrder, columns: readonly string
   >${icon('add')}</button>`;
   const offsetCell = hasTopicList.value
     ? cell(l10n.t('Offset'), 'num position', 'offset')
-    : sortableCell('offset', l10n.t('Offset'), 'num', l10n.t('Sort by offset'));
+    : sortableCell('offset', l10n.t('Offset'), 'num position', l10n.t('Sort by offset'));
   const time = isUtc.value ? `${l10n.t('Time')} UTC` : l10n.t('Time');
   return html`<div class="tr head" role="row" aria-rowindex="1">
     ${sortableCell('time', time, '', l10n.t('Sort by time'))}${hasTopicList.value ? cell(l10n.t('Topic'), '', 'topic') : nothing}${cell(l10n.t('P'), 'num position', 'partition', l10n.t('Partition'))}${offsetCell}${cell(l10n.t('Key'), '', 'key')}${records.value?.hasTypes ? cell(l10n.t('Type'), '', 'type') : nothing}${columns.map(customCell)}<span role="columnheader">${l10n.t('Value')} ${addButton}</span>${cell(l10n.t('H'), 'num', undefined, l10n.t('Headers'))}${cell(l10n.t('Size'), 'num', 'size')}

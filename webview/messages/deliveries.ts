@@ -23,11 +23,21 @@ const localizer = { t: l10n.t, count: (value: number) => numbers.value.count(val
 
 export function renderDeliveries(): TemplateResult {
   const history = selectedHistory.value;
-  const publisher = history?.publisher ? l10n.t('publisher: {0}', history.publisher) : nothing;
-  return html`<div class="sec"><h3 class="grow cut" title=${publisher}>${l10n.t('Deliveries')} <span class="muted thin">${publisher}</span></h3></div>
-    <div class="deliveries" role="group" aria-label=${l10n.t('Deliveries')} tabindex="0">
-      ${history === undefined ? renderPlaceholder() : renderGroups(history)}
-    </div>`;
+  if (history === undefined) return html`<p>${describeDeliveriesError()}</p>`;
+  return html`${renderGroups(history)}
+    ${history.hasDeadLetterGap ? html`<p>${l10n.t('Not all dead letters were searched for this message.')}</p>` : nothing}`;
+}
+
+/** Renders the state of the group that needs the most attention, and counts the other groups. */
+export function renderDeliverySummary(): TemplateResult | undefined {
+  const history = selectedHistory.value;
+  if (history === undefined) return undefined;
+  const [first, ...others] = history.deliveries;
+  if (first === undefined) return html`<span class="cut">${l10n.t('No known consumer group')}</span>`;
+  const otherCount = others.length + (deliveries.value.selected?.omittedGroups ?? 0);
+  const text = l10n.t('{0}: {1}', first.group, describeDeliveryState(first, localizer));
+  return html`${first.isExceptional ? icon('warning', 'warn') : nothing}<span class="cut delivery-summary" title=${text}>${text}</span>
+    ${otherCount > 0 ? html`<span>${l10n.t('+{0} more', localizer.count(otherCount))}</span>` : nothing}`;
 }
 
 export function describeDeliveriesError(): string | undefined {
@@ -67,13 +77,6 @@ function listLeadingGroups({ history, omittedGroups }: ShownHistory): string {
     .map(({ group }) => group);
   if (omittedGroups > 0 && names.length === states.length) names.push('…');
   return names.join(', ');
-}
-
-/** Keeps the height of the previous message's groups, so that the value stays still while these load. */
-function renderPlaceholder(): TemplateResult {
-  const previous = deliveries.value.selected;
-  if (previous === null) return html`<p>${describeDeliveriesError()}</p>`;
-  return html`<div class="outdated">${renderGroups(previous.history)}</div>`;
 }
 
 function renderGroups(history: MessageHistory): TemplateResult {

@@ -27,7 +27,7 @@ export function describeEmptySubset({ query, phase, problems, subsetGap }: Messa
   if (query.from.kind === 'pending')
     return { message: l10n.t('{0} has no messages left to commit.', query.from.group) };
   return {
-    message: l10n.t('No exceptional messages.'),
+    message: l10n.t('No messages with delivery problems.'),
     detail: l10n.t(
       'A message appears here if a group receives it repeatedly, skips it, or publishes it as a dead letter.',
     ),

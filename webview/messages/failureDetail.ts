@@ -10,12 +10,9 @@ import { openMessage } from './openMessage.ts';
 type Part = TemplateResult | typeof nothing;
 
 export function renderFailure({ failure }: RecordDetail, links: DeadLetterLinks = {}): Part {
-  const { deadLetters = [], original, hasDeadLetterGap } = links;
+  const { deadLetters = [], original } = links;
   const ambiguity = renderAmbiguity(links);
-  if (failure === undefined && original === undefined && deadLetters.length === 0) {
-    if (!hasDeadLetterGap) return ambiguity;
-    return html`${ambiguity}<p class="muted">${l10n.t('Not all dead letters were searched for this message.')}</p>`;
-  }
+  if (failure === undefined && original === undefined && deadLetters.length === 0) return ambiguity;
   const copies = deadLetters.map((link, index) => {
     const isNewReason = link.reason !== deadLetters[index - 1]?.reason;
     return html`${isNewReason ? renderReason(link.reason) : nothing}

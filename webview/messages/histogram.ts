@@ -17,7 +17,7 @@ import { inlineStyle } from '../inlineStyle.ts';
 import { type Brush, brushBetween, brushToRange, moveEdge, rangeToBrush, roundUpAxisMax } from './brush.ts';
 import { readTimeRange, setHistogramRange } from './messagesActions.ts';
 import { pendingRange } from './messagesState.ts';
-import { formatBucketWidth, formatRangeLength, formatShortDate, isSameDay } from './timeFormat.ts';
+import { formatBucketWidth, formatShortDate, isSameDay } from './timeFormat.ts';
 
 export interface HistogramInput {
   readonly numbers: NumberFormatter;
@@ -34,7 +34,7 @@ const bucketsPerLargeStep = 5;
 let keyTimer: ReturnType<typeof setTimeout> | undefined;
 
 export function renderHistogram(input: HistogramInput): TemplateResult {
-  const { numbers, histogram, records, pendingRange } = input;
+  const { numbers, histogram, pendingRange } = input;
   const { counts, stepMs } = histogram;
   const brush = getShownBrush(input);
   const top = roundUpAxisMax(counts.reduce((max, count) => Math.max(max, count), 0));
@@ -49,12 +49,12 @@ export function renderHistogram(input: HistogramInput): TemplateResult {
   const selectedCount = brush === undefined ? 0 : sum(counts.slice(brush.from, brush.until));
   return html`<div class="histo" role="group" aria-label=${label} data-region tabindex="-1">
     <div class="cap">
-      <b>${l10n.t('messages / {0}', formatBucketWidth(stepMs))}</b>
+      <b>${l10n.t('Messages per {0}', formatBucketWidth(stepMs))}</b>
       ${
         brush === undefined
           ? nothing
           : html`<span>${formatBrushLength(input, brush)}</span>
-        <span>${pendingRange === null ? l10n.t('messages: {0}', numbers.count(records.retained)) : l10n.t('about {0}', numbers.count(selectedCount))}</span>`
+        <span>${pendingRange === null ? nothing : l10n.t('about {0}', numbers.count(selectedCount))}</span>`
       }
     </div>
     <div class="plot" @pointerdown=${(event: PointerEvent) => startDrag(event, histogram)}>
@@ -91,13 +91,16 @@ function getShownBrush({ histogram, records, pendingRange, query }: HistogramInp
   return rangeToBrush(histogram, { from: records.span.from, until });
 }
 
-function formatBrushLength({ histogram, pendingRange, records }: HistogramInput, brush: Brush): string {
+function formatBrushLength(
+  { histogram, pendingRange, records, numbers }: HistogramInput,
+  brush: Brush,
+): string {
   const { from, until } = pendingRange ?? records.span ?? brushToRange(histogram, brush);
   const end = histogram.from + histogram.counts.length * histogram.stepMs;
-  const length = formatRangeLength(Math.min(until, end) - Math.max(from, histogram.from));
+  const length = numbers.age(Math.min(until, end) - Math.max(from, histogram.from));
   return brush.until === histogram.counts.length && histogram.live
-    ? l10n.t('selected: last {0}', length)
-    : l10n.t('selected: {0}', length);
+    ? l10n.t('List: last {0}', length)
+    : l10n.t('List spans {0}', length);
 }
 
 function renderBrush(

@@ -53,10 +53,9 @@ export const trace = signal<TraceState | null>(null);
 /** The last state from the host, or null before the first. */
 export const records = signal<MessagesState | null>(null);
 export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
-/**
- * The longest key and value among the topic's rows so far. They only grow, so that the columns stay still.
- */
-export const longestCells = signal({ topic: '', key: 0, type: 0, value: 0 });
+const emptyCells = { topic: '', partition: 0, offset: 0, key: 0, type: 0, value: 0 };
+/** The longest cells among the topic's rows so far. They only grow, so that the columns stay still. */
+export const longestCells = signal(emptyCells);
 export const detail = signal<RecordDetail | null>(null);
 export const deliveries = signal<DeliveriesState>({ selected: null, rows: [], groups: [], error: null });
 /** The history of the message in the details. undefined until it has been read. */
@@ -81,7 +80,7 @@ export const startInputError = signal<'offset' | 'time' | null>(null);
 
 /**
  * True while the user edits the start time in its input field. Otherwise, the time is shown as a chip (a
- * small badge) in the filter box.
+ * small badge) in the toolbar.
  */
 export const isEditingTime = signal(false);
 
@@ -129,15 +128,22 @@ export function isSubset({ kind }: MessagesFrom): boolean {
   return kind === 'exceptional' || kind === 'pending';
 }
 
+/** Returns true if the list can include the messages of aborted and open transactions. */
+export function supportsUncommitted(from: MessagesFrom): boolean {
+  return from.kind !== 'latestPerKey' && !isSubset(from);
+}
+
 export function rowAt(index: number): RecordRow | undefined {
   return rows.value.items[index - rows.value.first];
 }
 
 function measureCells(items: readonly RecordRow[]): void {
   const { topic } = query.value;
-  const previous = longestCells.value.topic === topic ? longestCells.value : { key: 0, type: 0, value: 0 };
+  const previous = longestCells.value.topic === topic ? longestCells.value : emptyCells;
   longestCells.value = {
     topic,
+    partition: Math.max(previous.partition, ...items.map(({ partition }) => String(partition).length)),
+    offset: Math.max(previous.offset, ...items.map(({ offset }) => String(offset).length)),
     key: Math.max(previous.key, ...items.map(({ key }) => key?.length ?? 0)),
     type: Math.max(previous.type, ...items.map(({ typeName }) => typeName?.length ?? 0)),
     value: Math.max(previous.value, ...items.map(({ value }) => value.length)),

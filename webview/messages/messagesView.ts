@@ -68,9 +68,10 @@ function renderHistogramArea(input: MessagesInput): TemplateResult | typeof noth
   if (histogram !== null && records !== null && histogram.topic === input.query.topic) {
     return renderHistogram({ ...input, histogram, records });
   }
-  return histogramError === null || input.query.topic === ''
-    ? nothing
-    : html`<p class="histo-error muted">${l10n.t('Cannot show the histogram: {0}', histogramError.name)}</p>`;
+  if (input.query.topic === '' || isTopicList(input.query.topic)) return nothing;
+  // The placeholder has the histogram's height, so the rows stay in place when it arrives.
+  const error = histogramError && l10n.t('Cannot show the histogram: {0}', histogramError.name);
+  return html`<p class="histo-placeholder muted">${error}</p>`;
 }
 
 function renderList(input: MessagesInput, loading: boolean): TemplateResult | typeof nothing {

@@ -40,8 +40,9 @@ export function renderRecordTable(input: RecordTableInput): TemplateResult {
   const last = Math.min(total, state.firstVisible.value + state.visibleCount.value + overscanRows);
   const selected = records.selected?.index ?? -1;
   const showsDate = spansDays(records);
+  const isCustomized = records.columns.length > 0 || state.effectiveOrder.value === 'offset';
   return html`<div
-    class="grid records ${loading ? 'old' : ''} ${state.hasTopicList.value ? 'with-topic' : ''}"
+    class="grid records ${loading ? 'old' : ''} ${state.hasTopicList.value ? 'with-topic' : ''} ${isCustomized ? '' : 'default-columns'}"
     id="records"
     role="grid"
     aria-label=${l10n.t('Messages')}
@@ -157,7 +158,7 @@ export function renderRowTime(at: number, showsDate: boolean): TemplateResult {
 export function renderUncommittedTag(uncommitted: UncommittedStatus | null): TemplateResult | typeof nothing {
   return uncommitted === null
     ? nothing
-    : html`<span class="tag">${uncommitted === 'open' ? l10n.t('open') : l10n.t('aborted')}</span> `;
+    : html`<span class="tag">${uncommitted === 'open' ? l10n.t('open transaction') : l10n.t('aborted')}</span> `;
 }
 
 /** Renders the warning icon that precedes data that could not be decoded. */
@@ -184,6 +185,14 @@ function onScroll(): void {
   measure();
 }
 
+/** The details can take the space of the selected row. */
+function onResize(): void {
+  const position = state.selectedIndex.value - state.firstVisible.value;
+  const wasVisible = position >= 0 && position < state.visibleCount.value;
+  if (wasVisible) scrollToRow(state.selectedIndex.value);
+  measure();
+}
+
 function measure(): void {
   const element = body.value;
   if (element !== undefined) {
@@ -199,7 +208,7 @@ function measure(): void {
 function observeSize(element: Element | undefined): void {
   resizeObserver?.disconnect();
   if (element !== undefined) {
-    resizeObserver = new ResizeObserver(measure);
+    resizeObserver = new ResizeObserver(onResize);
     resizeObserver.observe(element);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Renders the status line of the Messages view: how many of the records read are shown, and why the list is
+ * Renders the status line of the Messages view: how many of the records read are shown, and whether the list is
  * paused.
  */
 import * as l10n from '@vscode/l10n';
@@ -11,8 +11,7 @@ import { post } from '../host.ts';
 import { icon } from '../icons.ts';
 import { describeDeliveriesError } from './deliveries.ts';
 import { describeSubsetGap } from './describeSubset.ts';
-import { cancelReading, resumeFollowing } from './messagesActions.ts';
-import type { PauseReason } from './messagesState.ts';
+import { cancelReading, resumeFollowing, togglePause } from './messagesActions.ts';
 import { describeProblem } from './problems.ts';
 import { scrollToRow } from './recordTable.ts';
 import { renderUnevaluated } from './unevaluated.ts';
@@ -21,23 +20,20 @@ export interface StatusInput {
   readonly numbers: NumberFormatter;
   readonly records: MessagesState | null;
   readonly result: MessagesActionResult | null;
-  readonly reason: PauseReason;
   readonly startInputError: 'offset' | 'time' | null;
 }
 
 export function renderStatusLine(input: StatusInput): TemplateResult {
   const { records, startInputError } = input;
   if (records === null || records.query.topic === '') {
-    return html`<span>${l10n.t('Select a topic to see its messages.')}</span><span class="grow"></span><span class="spare">${l10n.t('Does not join a group or commit offsets')}</span>`;
+    return html``;
   }
   const error =
     startInputError === null ? describeFilterError(records) : describeStartInputError(startInputError);
   return html`${renderCounts(input, records)}${renderTopics(input, records)}
     ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="cut">${error}</span></span>`}
     ${error === undefined ? html`${renderPartitionProblem(records)}${renderUnevaluated(records, input.numbers)}${renderDeliveriesError()}${renderLimit(input, records)}` : nothing}
-    ${renderPaused(input, records)}
-    <span class="grow"></span>
-    ${renderResult(input)}`;
+    ${renderResult(input)}${renderPause(input, records)}`;
 }
 
 function renderCounts({ numbers: numberFormatter }: StatusInput, records: MessagesState): TemplateResult {
@@ -104,7 +100,6 @@ function renderLimit(
 ): TemplateResult | typeof nothing {
   const { phase, limit, limitBytes, isLimitedByBytes, read, query, unsearched } = records;
   if (records.search !== null) return nothing;
-  const formattedLimit = numberFormatter.count(limit);
   // An empty list explains its gap itself.
   if (records.subsetGap !== null && read > 0) return renderWarning(describeSubsetGap(records.subsetGap));
   if (query.from.kind === 'latestPerKey') {
@@ -131,31 +126,25 @@ function renderLimit(
   if (isLimitedByBytes) {
     return html`<span class="spare">${l10n.t('Keeps the latest {0} of messages', formatSize(limitBytes, numberFormatter))}</span>`;
   }
-  const isTail = query.from.kind === 'tail' || query.from.kind === 'latest';
-  return isTail || read > limit
-    ? html`<span class="spare">${l10n.t('Keeps the latest {0} messages', formattedLimit)}</span>`
-    : nothing;
+  if (read < limit) return nothing;
+  return html`<span class="spare">${l10n.t('Keeps the latest {0} messages', numberFormatter.count(limit))}</span>`;
 }
 
-function renderPaused(
-  { numbers: numberFormatter, reason }: StatusInput,
-  records: MessagesState,
+/** One button pauses and resumes the list, so that it keeps the focus. */
+function renderPause(
+  { numbers }: StatusInput,
+  { isPaused, newer, search }: MessagesState,
 ): TemplateResult | typeof nothing {
-  if (!records.isPaused) {
-    return nothing;
-  }
-  const reasonText =
-    reason === 'pause'
-      ? l10n.t('paused')
-      : records.selected === null && reason === 'scroll'
-        ? l10n.t('paused where you scrolled')
-        : l10n.t('paused at your selection');
+  if (search !== null && !isPaused) return nothing;
   const resume = (): void => {
     resumeFollowing();
     scrollToRow(0);
   };
-  return html`<span>${icon('debug-pause')}<span class="spare">${reasonText}, </span>${renderWithBoldValues(l10n.t('{0} new'), numberFormatter.count(records.newer))}
-    <button type="button" class="mini" @click=${resume}>${l10n.t('Go to latest')} <kbd aria-hidden="true">End</kbd></button></span>`;
+  const action = isPaused
+    ? { label: l10n.t('Go to latest'), key: 'End', onPress: resume }
+    : { label: l10n.t('Pause'), key: 'Space', onPress: togglePause };
+  return html`<span class="list-pause">${isPaused ? renderWithBoldValues(l10n.t('Paused, {0} new'), numbers.count(newer)) : nothing}
+    <button type="button" class="link" title="${action.label} (${action.key})" @click=${action.onPress}>${action.label}</button></span>`;
 }
 
 function renderPartitionProblem(records: MessagesState): TemplateResult | typeof nothing {
@@ -184,13 +173,15 @@ function describeStartInputError(error: 'offset' | 'time'): string {
     : l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
 }
 
-export function renderResult({ result, numbers: numberFormatter }: StatusInput): TemplateResult {
-  if (result?.kind === 'exportingMatches')
+export function renderResult({
+  result,
+  numbers: numberFormatter,
+}: StatusInput): TemplateResult | typeof nothing {
+  if (result === null) return nothing;
+  if (result.kind === 'exportingMatches')
     return html`<span>${describeActionResult(result, numberFormatter)}
       <button type="button" class="mini" @click=${() => post({ type: 'cancelExport' })}>${l10n.t('Cancel')}</button></span>`;
-  return result === null
-    ? html`<span class="spare">${l10n.t('Does not join a group or commit offsets')}</span>`
-    : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, numberFormatter)}</span>`;
+  return html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, numberFormatter)}</span>`;
 }
 
 export function describeActionResult(result: MessagesActionResult, numberFormatter: NumberFormatter): string {

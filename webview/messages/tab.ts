@@ -51,7 +51,6 @@ export const messagesTab: View = {
       numbers: frame.numbers.value,
       records: state.records.value,
       result: state.result.value,
-      reason: state.pauseReason.value,
       startInputError: state.startInputError.value,
     };
     const trace = state.trace.value;
@@ -79,9 +78,7 @@ function onKey(event: KeyboardEvent): boolean {
       if (trace === null) togglePause();
       return true;
     case 'enter':
-      document
-        .querySelector<HTMLElement>('#record-detail [role="radio"][tabindex="0"], #record-detail .code')
-        ?.focus();
+      document.querySelector<HTMLElement>('#record-detail .code, #record-detail .section-toggle')?.focus();
       return hasSelection;
     case 'e':
       editAndResend();

@@ -76,18 +76,6 @@ export function formatBucketWidth(milliseconds: number): string {
       : `${seconds / 86_400} d`;
 }
 
-/** Formats a duration as `0:52`, `12:04` or `3:00:00`, and as `5 d` if it is two days or more. */
-export function formatRangeLength(milliseconds: number): string {
-  const seconds = Math.round(milliseconds / 1_000);
-  if (seconds >= 172_800) {
-    return `${Math.round(seconds / 86_400)} d`;
-  }
-  const hours = Math.floor(seconds / 3_600);
-  const minutes = Math.floor((seconds % 3_600) / 60);
-  const rest = padTwoDigits(seconds % 60);
-  return hours === 0 ? `${minutes}:${rest}` : `${hours}:${padTwoDigits(minutes)}:${rest}`;
-}
-
 /** Formats a delay as `40 ms`, `1.7 s`, `2 min 5 s`, `3.5 h` or `4.0 d`. */
 export function formatDelay(milliseconds: number, numbers: NumberFormatter): string {
   const hours = milliseconds / 3_600_000;

@@ -1,7 +1,4 @@
-/**
- * Renders the toolbar of the Messages view: topic, start position, partitions, filter, and the pause and
- * export buttons.
- */
+/** Renders the toolbar of the Messages view: topic, filter, start position, and the options that are set. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
@@ -14,23 +11,19 @@ import type {
   MessagesState,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../combobox.ts';
-import { checkbox, dropdown, iconButton, textField } from '../controls.ts';
+import { dropdown, textField } from '../controls.ts';
 import { formatClock, formatTimestamp } from '../format.ts';
 import { icon } from '../icons.ts';
+import { renderListMenu } from './listMenu.ts';
 import {
   changeFilter,
   changeQuery,
-  chooseFilter,
-  exportRecords,
   rememberFilter,
-  sendAllBack,
   setEditingTime,
   startFrom,
   submitStartPosition,
-  togglePause,
 } from './messagesActions.ts';
-import { deliveries, isSubset } from './messagesState.ts';
-import { PartitionPicker } from './partitionPicker.ts';
+import { deliveries, supportsUncommitted } from './messagesState.ts';
 import { formatShortDate, isSameDay } from './timeFormat.ts';
 
 export interface ToolbarInput {
@@ -44,14 +37,12 @@ export interface ToolbarInput {
 
 const topicCombobox = new Combobox('records-topic');
 const groupCombobox = new Combobox('records-group');
-const partitionPicker = new PartitionPicker('records-partitions');
 
 export function renderToolbar(input: ToolbarInput): TemplateResult {
-  const { cluster, query, records } = input;
-  const isPaused = records?.isPaused === true;
+  const { cluster, query } = input;
   const partitions = cluster.topics.find((topic) => topic.name === query.topic)?.partitions ?? 0;
   return html`<div class="bar records-bar" role="toolbar" aria-label=${l10n.t('Messages to read')} data-region>
-    <span class="pick topic">${topicCombobox.template({
+    <span class="topic">${topicCombobox.template({
       label: l10n.t('Topic'),
       icon: 'list-flat',
       value: query.topic,
@@ -63,6 +54,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
       listHint: l10n.t('For several topics, enter a list or a pattern: orders, *-events'),
       onChoose: (text) => changeQuery({ topic: splitTopicList(text).join(', ') }),
     })}</span>
+    ${renderFilterField(input)}
     <span class="from">${dropdown({
       label: l10n.t('Start position'),
       value: query.from.kind,
@@ -71,44 +63,37 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
         startFrom(kind as MessagesFrom['kind']);
         focusStartField();
       },
-    })}${renderStartField(input)}${renderGroupField(query.from)}</span>
-    ${
-      partitions > 1
-        ? partitionPicker.template({
-            partitions,
-            selected: query.partitions,
-            onChoose: (selected) => changeQuery({ partitions: selected }),
-          })
-        : nothing
-    }
-    ${query.from.kind === 'latestPerKey' || isSubset(query.from) ? nothing : renderUncommittedOption(input)}
-    <span class="last">${renderFilterField(input)}<span class="acts">${iconButton({
-      icon: isPaused ? 'play' : 'debug-pause',
-      label: isPaused ? l10n.t('Resume (Space)') : l10n.t('Pause (Space)'),
-      onPress: togglePause,
-      disabled: query.topic === '' || records?.search != null,
-    })}${iconButton({
-      icon: 'export',
-      label: l10n.t('Export…'),
-      onPress: exportRecords,
-      disabled: (records?.retained ?? 0) === 0,
-    })}${iconButton({
-      icon: 'reply',
-      label: l10n.t('Send the shown messages back to their original topics…'),
-      onPress: sendAllBack,
-      disabled: (records?.shown ?? 0) === 0,
-    })}</span></span>
+    })}</span>
+    ${renderListMenu(partitions)}
+    <span class="set-options">${renderStartField(input)}${renderGroupField(query.from)}${renderTimeChip(input)}${renderPartitionChip(query)}${renderTransactionChip(query)}</span>
   </div>`;
 }
 
-function renderUncommittedOption({ query }: ToolbarInput): TemplateResult {
-  return html`<span class="uncommitted" title=${l10n.t('Also show messages of aborted and open transactions')}>${checkbox(
-    {
-      label: l10n.t('Show uncommitted'),
-      checked: query.uncommitted,
-      onChange: (uncommitted) => changeQuery({ uncommitted }),
-    },
-  )}</span>`;
+function renderPartitionChip({ partitions }: MessagesQuery): TemplateResult | typeof nothing {
+  if (partitions === null) return nothing;
+  const list = partitions.join(', ');
+  const text = partitions.length === 1 ? l10n.t('Partition {0}', list) : l10n.t('Partitions {0}', list);
+  return renderChip(html`<span class="cut" title=${text}>${text}</span>`, l10n.t('Read all partitions'), () =>
+    changeQuery({ partitions: null }),
+  );
+}
+
+function renderTransactionChip({ from, uncommitted }: MessagesQuery): TemplateResult | typeof nothing {
+  if (!uncommitted || !supportsUncommitted(from)) return nothing;
+  return renderChip(
+    html`<span class="cut">${l10n.t('With aborted and open transactions')}</span>`,
+    l10n.t('Hide aborted and open transactions'),
+    () => changeQuery({ uncommitted: false }),
+  );
+}
+
+/** Renders a small badge for an option that is set, with a button that resets the option. */
+function renderChip(content: TemplateResult, resetLabel: string, reset: () => void): TemplateResult {
+  const onClick = (): void => {
+    reset();
+    document.getElementById('records-menu')?.focus();
+  };
+  return html`<span class="range">${content}<button type="button" aria-label=${resetLabel} title=${resetLabel} @click=${onClick}>${icon('close')}</button></span>`;
 }
 
 function startOptions(
@@ -121,8 +106,8 @@ function startOptions(
     { value: 'offset', label: l10n.t('From offset…'), disabled: hasTopicList },
     { value: 'time', label: l10n.t('From time…') },
     { value: 'latestPerKey', label: l10n.t('Latest per key') },
-    { value: 'exceptional', label: l10n.t('Only exceptional') },
-    { value: 'pending', label: l10n.t('Not committed…') },
+    { value: 'exceptional', label: l10n.t('Delivery problems') },
+    { value: 'pending', label: l10n.t('Not committed by…') },
   ];
 }
 
@@ -182,10 +167,6 @@ function formatIfSet(value: number, format: (value: number) => string): string {
   return value < 0 ? '' : format(value);
 }
 
-/**
- * Renders the selected time range as a removable chip (a small badge). The chip is in the filter box, because
- * the range limits the list, as a filter does.
- */
 function renderTimeChip({ query: { from }, isEditingTime }: ToolbarInput): TemplateResult | typeof nothing {
   if (from.kind !== 'time' || from.at < 0 || isEditingTime) {
     return nothing;
@@ -194,8 +175,11 @@ function renderTimeChip({ query: { from }, isEditingTime }: ToolbarInput): Templ
     setEditingTime(true);
     focusStartField();
   };
-  return html`<span class="range"><button type="button" title=${l10n.t('Change the start time')} @click=${edit}>${formatTimeRange(from)}</button
-    ><button type="button" aria-label=${l10n.t('Remove the time range')} title=${l10n.t('Remove the time range')} @click=${() => startFrom('tail')}>${icon('close')}</button></span>`;
+  return renderChip(
+    html`<button type="button" title=${l10n.t('Change the start time')} @click=${edit}>${formatTimeRange(from)}</button>`,
+    l10n.t('Remove the time range'),
+    () => startFrom('tail'),
+  );
 }
 
 function formatTimeRange({ at, until }: Extract<MessagesFrom, { kind: 'time' }>): string {
@@ -203,29 +187,21 @@ function formatTimeRange({ at, until }: Extract<MessagesFrom, { kind: 'time' }>)
   return until === null ? l10n.t('since {0}', format(at)) : `${format(at)} – ${format(until)}`;
 }
 
-function renderFilterField(input: ToolbarInput): TemplateResult {
-  const { filter, records, query } = input;
+function renderFilterField({ filter, records }: ToolbarInput): TemplateResult {
   const invalid = records?.filterError != null;
-  const toggle = (
-    label: string,
-    title: string,
-    isPressed: boolean,
-    onPress: () => void,
-    disabled = false,
-  ): TemplateResult =>
+  const toggle = (label: string, title: string, isPressed: boolean, onPress: () => void): TemplateResult =>
     html`<button
       type="button"
       class="option"
       aria-pressed=${isPressed ? 'true' : 'false'}
       title=${title}
-      ?disabled=${disabled}
       @click=${onPress}
     ><span aria-hidden="true">${label}</span><span class="vh">${title}</span></button>`;
   const toggleMode = (target: MessageFilter['mode']): void =>
     changeFilter({ mode: filter.mode === target ? 'text' : target });
   const isExpression = filter.mode === 'expression';
   return html`<span class="field filter ${invalid ? 'invalid' : ''}">
-    ${icon('filter')}${renderTimeChip(input)}
+    ${icon('filter')}
     <input
       id="records-filter"
       class="mono"
@@ -235,7 +211,7 @@ function renderFilterField(input: ToolbarInput): TemplateResult {
       autocomplete="off"
       spellcheck="false"
       maxlength="2000"
-      placeholder=${isExpression ? l10n.t('value.amount > 30000 && headers.source == "app"') : l10n.t('Filter by key, value, or header')}
+      placeholder=${isExpression ? l10n.t('value.amount > 30000 && headers.source == "app"') : l10n.t('Filter messages')}
       .value=${live(filter.text)}
       @input=${(event: Event) => changeFilter({ text: (event.target as HTMLInputElement).value })}
       @change=${rememberFilter}
@@ -246,9 +222,10 @@ function renderFilterField(input: ToolbarInput): TemplateResult {
         ? nothing
         : html`<button type="button" class="option" aria-label=${l10n.t('Clear filter')} title=${l10n.t('Clear filter')} @click=${() => changeFilter({ text: '' })}>${icon('close')}</button>`
     }
-    <button type="button" class="option" aria-label=${l10n.t('Saved and recent filters')} title=${l10n.t('Saved and recent filters')} ?disabled=${query.topic === ''} @click=${chooseFilter}>${icon('history')}</button>
-    ${toggle('Aa', l10n.t('Match case'), filter.matchCase && !isExpression, () => changeFilter({ matchCase: !filter.matchCase }), isExpression)}
-    ${toggle('.*', l10n.t('Regular expression (RE2)'), filter.mode === 'regex', () => toggleMode('regex'))}
+    <span class="text-options">
+      ${isExpression ? nothing : toggle('Aa', l10n.t('Match case'), filter.matchCase, () => changeFilter({ matchCase: !filter.matchCase }))}
+      ${toggle('.*', l10n.t('Regular expression (RE2)'), filter.mode === 'regex', () => toggleMode('regex'))}
+    </span>
     ${toggle('expr', l10n.t('Expression (CEL): key, value, headers, offset, partition, timestamp, size, tombstone'), isExpression, () => toggleMode('expression'))}
   </span>`;
 }

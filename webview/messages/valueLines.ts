@@ -10,8 +10,6 @@ export interface ValueLine {
   readonly tokens: readonly Token[];
 }
 
-/** Longer lines are wrapped. */
-const maxLineLength = 1_000;
 /**
  * An array or object stays on one line if it has at most this length and contains no other array or object.
  */
@@ -23,7 +21,7 @@ export function* rawLines(text: string): Generator<ValueLine> {
   for (let start = 0; start <= text.length; number++) {
     const newline = text.indexOf('\n', start);
     const end = newline === -1 ? text.length : newline;
-    yield* wrapLine(number, [{ kind: 'plain', text: text.slice(start, end).replace(/\r$/, '') }]);
+    yield { number, tokens: [{ kind: 'plain', text: text.slice(start, end).replace(/\r$/, '') }] };
     start = end + 1;
   }
 }
@@ -44,7 +42,7 @@ export function* prettyLines(text: string): Generator<ValueLine> {
     const inlineEnd = isOpeningBracket && depth > 0 ? findInlineEnd(text, lexer.at) : undefined;
     if (isClosingBracket) {
       if (line.length > 0) {
-        yield* wrapLine(number++, line);
+        yield { number: number++, tokens: line };
         line = [];
       }
       depth = Math.max(0, depth - 1);
@@ -60,12 +58,12 @@ export function* prettyLines(text: string): Generator<ValueLine> {
     pushToken(line, token);
     depth += isOpeningBracket ? 1 : 0;
     if (isOpeningBracket || tokenText === ',') {
-      yield* wrapLine(number++, line);
+      yield { number: number++, tokens: line };
       line = [];
     }
   }
   if (line.length > 0) {
-    yield* wrapLine(number, line);
+    yield { number, tokens: line };
   }
 }
 
@@ -163,26 +161,4 @@ function formatInline(group: string, start: number): readonly Token[] {
   const space = group.startsWith('{') && innerTokens.length > 0 ? ' ' : '';
   const open: Token = { kind: 'plain', text: `${group[0]}${space}` };
   return [open, ...innerTokens, { kind: 'plain', text: `${space}${group.at(-1)}` }];
-}
-
-/** Yields the line, wrapped into several if it is too long. */
-function* wrapLine(number: number, tokens: readonly Token[]): Generator<ValueLine> {
-  let line: Token[] = [];
-  let length = 0;
-  let lineNumber: number | undefined = number;
-  for (const token of tokens) {
-    for (let at = 0; at === 0 || at < token.text.length; ) {
-      if (length >= maxLineLength) {
-        yield { number: lineNumber, tokens: line };
-        lineNumber = undefined;
-        line = [];
-        length = 0;
-      }
-      const piece = token.text.slice(at, at + maxLineLength - length);
-      line.push({ ...token, text: piece });
-      length += piece.length;
-      at += Math.max(1, piece.length);
-    }
-  }
-  yield { number: lineNumber, tokens: line };
 }

@@ -10,6 +10,7 @@ import { addColumn } from './messagesActions.ts';
 import type { ValueFormat } from './messagesState.ts';
 import { renderTraceButton } from './traceButton.ts';
 import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
+import { wrapLines } from './wrapLines.ts';
 
 const codeView = new CodeView();
 
@@ -18,6 +19,7 @@ interface PreparedValue {
   readonly json: boolean;
   readonly text: string;
   format: ValueFormat | undefined;
+  columns: number;
   lineBuffer: LineBuffer<ValueLine> | undefined;
 }
 
@@ -48,14 +50,15 @@ export function renderValueView(
   format: ValueFormat,
 ): TemplateResult {
   const current = prepareValue(detail);
-  if (current.format !== format) {
+  const columns = codeView.columns.value;
+  if (current.format !== format) codeView.scrollToTop();
+  if (current.format !== format || current.columns !== columns) {
     current.lineBuffer?.stop();
     current.format = format;
+    current.columns = columns;
+    const split = format === 'raw' ? rawLines : prettyLines;
     current.lineBuffer =
-      format === 'hex'
-        ? undefined
-        : new LineBuffer((format === 'raw' ? rawLines : prettyLines)(current.text));
-    codeView.scrollToTop();
+      format === 'hex' ? undefined : new LineBuffer(wrapLines(split(current.text), columns));
   }
   if (current.lineBuffer === undefined) {
     const { bytes } = value;
@@ -78,7 +81,14 @@ function prepareValue(detail: RecordDetail): PreparedValue {
     prepared?.lineBuffer?.stop();
     const value = detail.value && getDisplayBytes(detail.value);
     const text = value === null ? '' : new TextDecoder().decode(value.bytes);
-    prepared = { detail, text, json: looksLikeJson(text, value), format: undefined, lineBuffer: undefined };
+    prepared = {
+      detail,
+      text,
+      json: looksLikeJson(text, value),
+      format: undefined,
+      columns: 0,
+      lineBuffer: undefined,
+    };
   }
   return prepared;
 }

@@ -14,12 +14,12 @@ import { renderRowTime } from '../../../../webview/messages/recordTable.ts';
 import { parseSavedState } from '../../../../webview/messages/savedState.ts';
 import {
   formatBucketWidth,
-  formatRangeLength,
   formatShortDate,
   formatTimeOfDay,
   parseTime,
 } from '../../../../webview/messages/timeFormat.ts';
 import { prettyLines, rawLines } from '../../../../webview/messages/valueLines.ts';
+import { wrapLines } from '../../../../webview/messages/wrapLines.ts';
 import { isUtc } from '../../../../webview/timeZone.ts';
 
 const toTexts = (
@@ -75,8 +75,13 @@ describe('value rendering', () => {
     );
   });
 
+  it('counts wide characters twice, and splits neither an emoji nor a number', () => {
+    assert.deepEqual(toTexts(wrapLines(rawLines('주문a😀bc'), 6)), ['주문a', '😀bc']);
+    assert.deepEqual(toTexts(wrapLines(prettyLines('{"a":123456}'), 10)), ['{', '  "a": ', '123456', '}']);
+  });
+
   it('wraps long lines and numbers only the original lines', () => {
-    const lines = [...rawLines(`a\r\n${'x'.repeat(2_500)}\n`)];
+    const lines = [...wrapLines(rawLines(`a\r\n${'x'.repeat(2_500)}\n`), 1_000)];
     assert.deepEqual(
       lines.map(({ number }) => number),
       [1, 2, undefined, undefined, 3],
@@ -176,12 +181,6 @@ describe('time parsing and formatting', () => {
       '2 min',
       '3 h',
       '7 d',
-    ]);
-    assert.deepEqual([52_000, 724_000, 10_800_000, 432_000_000].map(formatRangeLength), [
-      '0:52',
-      '12:04',
-      '3:00:00',
-      '5 d',
     ]);
   });
 });

@@ -1,0 +1,130 @@
+/** Tests that the Messages view shows the rows and the value first, also beside an editor. */
+import assert from 'node:assert/strict';
+import { assertAccessible } from '../e2e/accessibility.ts';
+import { button, capture, messageRows, selectTopic } from './controls.ts';
+import { assertInView, assertReadable, checkLayouts } from './layout.ts';
+import { type RunningCluster, TestBed } from './testBed.ts';
+
+const address = '#/messages?topic=orders';
+const note = 'Leave the parcel at the back door. 부재 시 경비실에 맡겨 주세요. '.repeat(2);
+
+function createOrder(id: number): Buffer {
+  const customer = { id: 'c-42', grade: 'GOLD' };
+  const order = {
+    orderId: `o-${id}`,
+    amount: 12_900,
+    currency: 'KRW',
+    status: 'NEW',
+    customer,
+    note,
+    isGift: false,
+  };
+  return Buffer.from(JSON.stringify(order));
+}
+
+describe('the layout of the Messages view', function () {
+  this.bail(true);
+  const bed = new TestBed();
+  let cluster: RunningCluster;
+
+  before('publish orders, and create a group', async () => {
+    cluster = await bed.startCluster('--topic', 'orders:3', '--topic', 'orders-dlt:1');
+    const position = { topic: 'orders', partition: 0 };
+    const headers = [{ key: 'source', value: Buffer.from('shop') }];
+    await cluster.client.produce([{ topic: 'orders', partition: 1, value: Buffer.from('{"customer":7}') }]);
+    await cluster.client.produce(
+      Array.from({ length: 30 }, (_, id) => ({
+        ...position,
+        key: Buffer.from(`o-${id}`),
+        value: createOrder(id),
+        headers,
+      })),
+    );
+    await cluster.client.admin.alterGroupOffsets('billing', [{ ...position, offset: 0 }]);
+    await cluster.page.setViewportSize({ width: 500, height: 420 });
+  });
+
+  it('shows five rows, eight wrapped lines of the value, and the deliveries in one line', async () => {
+    await checkLayouts(bed, cluster, {
+      name: 'messages',
+      address,
+      prepare: async (page) => {
+        await messageRows(page).filter({ hasText: 'o-21' }).click();
+        await page.locator('.delivery-summary', { hasText: 'billing' }).waitFor();
+      },
+      check: async (page, { size }) => {
+        await assertInView(messageRows(page), 5);
+        await assertInView(page.locator('.records .sel'));
+        await assertInView(page.locator('.ln-row:nth-child(-n + 8)'), 8);
+        await assertInView(page.locator('.delivery-summary'));
+        await page.locator('.histo').waitFor({ state: size === 'full' ? 'visible' : 'hidden' });
+      },
+    });
+  });
+
+  it('keeps the options of the menu visible while they are set', async () => {
+    const { page } = cluster;
+    await page.goto(new URL(address, page.url()).href);
+    await page.getByText('31 of 31 messages shown').waitFor();
+    await button(page, 'List options').press('Enter');
+    await button(page, 'Partitions to read').press('Enter');
+    for (const name of ['Partition 0', 'Include aborted', 'Match case'])
+      await page.getByRole('checkbox', { name }).press('Space');
+    await page.getByText(/^1 of 1 messages shown/).waitFor();
+    await capture(page, 'layout-messages-options');
+    await assertAccessible(page, 'List options');
+    await page.keyboard.press('Escape');
+    await assertInView(page.getByText('Partitions 1, 2'));
+    for (const name of ['Read all partitions', 'Hide aborted and open transactions', 'Match case'])
+      await button(page, name).press('Enter');
+    await page.getByText('31 of 31 messages shown').waitFor();
+    assert.equal(await page.locator('.range').count(), 0);
+  });
+
+  it('has room for a filter warning in the status line of a paused list', async () => {
+    const { page } = cluster;
+    await page.getByRole('button', { name: /^Expression/ }).click();
+    await page.getByRole('textbox', { name: 'Filter by key' }).fill('value.customer + 1 > 0');
+    await button(page, 'Show them').waitFor();
+    await messageRows(page).filter({ hasText: '"customer":7' }).click();
+    for (const width of [1010, 500]) {
+      await page.setViewportSize({ width, height: 420 });
+      await assertInView(button(page, 'Go to latest'));
+      await assertInView(button(page, 'Show them'));
+      await assertReadable(page);
+    }
+    await capture(page, 'layout-messages-warning');
+    await button(page, 'Clear filter').click();
+  });
+
+  it('shows the reason of a dead letter below its value, and opens the rest by keyboard', async () => {
+    const { page, client } = cluster;
+    const headers = Object.entries({
+      'original-topic': 'orders',
+      'original-partition': '0',
+      'original-offset': '3',
+      'exception-stacktrace': 'a.Wrapper\nCaused by: shop.CardException: expired\n\tat Billing.charge',
+    }).map(([name, text]) => ({ key: `kafka_dlt-${name}`, value: Buffer.from(text) }));
+    await client.produce([
+      { topic: 'orders-dlt', key: Buffer.from('failed-3'), value: createOrder(3), headers },
+    ]);
+    await selectTopic(page, 'orders-dlt');
+    await messageRows(page).filter({ hasText: 'failed-3' }).click();
+    await assertInView(page.locator('.message-failure strong'));
+    await assertInView(page.locator('.ln-row'), 4);
+    await capture(page, 'layout-messages-failure');
+    await page.getByText('Stack trace', { exact: true }).press('Enter');
+    await page.locator('.message-failure pre').waitFor();
+    for (const name of ['Headers (4)', 'Details']) {
+      await button(page, name).press('Enter');
+      await page.getByRole('group', { name }).waitFor();
+      assert.equal(await page.locator('.detail-sections > *').count(), 1);
+      await assertAccessible(page, name);
+    }
+    await capture(page, 'layout-messages-details');
+    await button(page, 'Message actions').press('Enter');
+    await page.getByRole('radio', { name: 'pretty' }).press('ArrowRight');
+    await page.locator('.ln-row .hex').first().waitFor();
+    await capture(page, 'layout-messages-actions');
+  });
+});

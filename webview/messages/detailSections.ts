@@ -1,0 +1,81 @@
+/** Renders the collapsible sections below a value: deliveries, headers and details. */
+import { signal } from '@preact/signals-core';
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
+import { icon } from '../icons.ts';
+import { numbers } from '../state.ts';
+import { renderDeliveries, renderDeliverySummary } from './deliveries.ts';
+import { selectedHistory } from './messagesState.ts';
+import { renderRecordFacts, renderRecordHeaders } from './recordFacts.ts';
+
+type SectionName = 'deliveries' | 'headers' | 'metadata';
+
+interface Section {
+  readonly name: SectionName;
+  readonly label: string;
+  /** Replaces the label while the section is collapsed. */
+  readonly summary?: TemplateResult | undefined;
+  readonly render: () => TemplateResult;
+}
+
+/** The sections that the user has opened or closed. The choices also apply to the next message. */
+const choices = signal<Partial<Readonly<Record<SectionName, boolean>>>>({});
+const largeWindow = matchMedia('(width > 800px) and (height >= 600px)');
+const isLarge = signal(largeWindow.matches);
+largeWindow.addEventListener('change', ({ matches }) => {
+  isLarge.value = matches;
+});
+
+export function renderDetailSections(detail: RecordDetail): TemplateResult {
+  const sections = listSections(detail);
+  return html`<div class="section-toggles">${sections.map(renderToggle)}</div>
+    <div class="detail-sections">${sections.map(renderSection)}</div>`;
+}
+
+function listSections(detail: RecordDetail): readonly Section[] {
+  const headerCount = detail.headers.length + detail.moreHeaders;
+  const sections: readonly Section[] = [
+    {
+      name: 'deliveries',
+      label: l10n.t('Deliveries'),
+      summary: renderDeliverySummary(),
+      render: renderDeliveries,
+    },
+    {
+      name: 'headers',
+      label: `${l10n.t('Headers')} (${headerCount})`,
+      render: () => renderRecordHeaders(detail),
+    },
+    { name: 'metadata', label: l10n.t('Details'), render: () => renderRecordFacts(detail, numbers.value) },
+  ];
+  return sections.filter(({ name }) => name !== 'headers' || headerCount > 0);
+}
+
+function isOpen(name: SectionName): boolean {
+  const choice = choices.value[name];
+  if (choice !== undefined) return choice;
+  if (name !== 'deliveries') return isLarge.value;
+  return selectedHistory.value?.deliveries.some(({ isExceptional }) => isExceptional) === true;
+}
+
+/** A small window has room for only one open section. */
+function toggle(name: SectionName): void {
+  const opens = !isOpen(name);
+  if (isLarge.value) choices.value = { ...choices.value, [name]: opens };
+  else if (opens) choices.value = { deliveries: false, [name]: true };
+  else choices.value = { [name]: false };
+}
+
+function renderToggle({ name, label, summary }: Section): TemplateResult {
+  const isExpanded = isOpen(name);
+  const text =
+    isExpanded || summary === undefined ? label : html`<span class="vh">${label}</span> ${summary}`;
+  return html`<button type="button" class="section-toggle" aria-expanded=${isExpanded} @click=${() => toggle(name)}
+    >${icon(isExpanded ? 'chevron-down' : 'chevron-right')}${text}</button>`;
+}
+
+function renderSection({ name, label, render }: Section): TemplateResult | typeof nothing {
+  if (!isOpen(name)) return nothing;
+  return html`<div class=${name} role="group" aria-label=${label} tabindex="0">${render()}</div>`;
+}

@@ -1,0 +1,93 @@
+/** Renders the key, the metadata and the headers of a record. */
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { HeaderDetail, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
+import { iconButton } from '../controls.ts';
+import { formatSize, formatTimestamp, type NumberFormatter } from '../format.ts';
+import { isUtc } from '../timeZone.ts';
+import { addColumn } from './messagesActions.ts';
+import { records, selectedHistory } from './messagesState.ts';
+import { renderUncommittedTag } from './recordTable.ts';
+import { renderDecodeAs, renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
+import { startTrace } from './traceActions.ts';
+import { renderTraceButton } from './traceButton.ts';
+import { isJson } from './valueView.ts';
+
+const maxKeyBytes = 4_000;
+/** Longer header values, such as stack traces, are collapsed. */
+const maxInlineHeaderLength = 200;
+const headerPreviewLength = 38;
+
+export function renderRecordFacts(detail: RecordDetail, numbers: NumberFormatter): TemplateResult {
+  const { key, value } = detail;
+  const codec = detail.codec === 'none' ? l10n.t('not compressed') : detail.codec;
+  return html`<dl>
+    <dt>${l10n.t('Key')}</dt>
+    <dd>${key === null ? l10n.t('no key') : renderKey(key, numbers)}</dd>
+    <dt>${l10n.t('Value')}</dt>
+    <dd>${value === null ? l10n.t('tombstone') : formatTypeAndSize(value, isJson(detail), numbers)}</dd>
+    <dt>${l10n.t('Timestamp')}</dt>
+    <dd>${detail.timestamp < 0 ? l10n.t('none') : formatTimestamp(detail.timestamp)} <span class="muted">${isUtc.value ? 'UTC ' : ''}${detail.timestampType}</span></dd>
+    <dt>${l10n.t('Published by')}</dt>
+    <dd>${selectedHistory.value?.publisher || '–'}</dd>
+    <dt>${l10n.t('Size')}</dt>
+    <dd>${formatSize(detail.size, numbers)} <span class="muted">${l10n.t('in a batch of {0}, {1}', numbers.count(detail.batchRecords), codec)}</span></dd>
+    <dt>${l10n.t('Leader epoch')}</dt>
+    <dd>${detail.leaderEpoch < 0 ? '–' : detail.leaderEpoch}</dd>
+    ${detail.transactional ? html`<dt>${l10n.t('Transaction')}</dt><dd>${renderUncommittedTag(records.value?.selected?.uncommitted ?? null)}${l10n.t('written in a transaction')}</dd>` : nothing}
+  </dl>`;
+}
+
+function renderKey(key: RecordBytes, numbers: NumberFormatter): TemplateResult {
+  const decoded = key.decoding?.json;
+  const text = decoded
+    ? renderExpandable(formatKey(decoded), formatKey({ ...key, text: false }), l10n.t('Show the bytes'))
+    : formatKey(key);
+  return html`<div class="key-line">
+      <div class="mono key">${text}</div><span class="muted">${formatTypeAndSize(key, false, numbers)}</span>
+      ${iconButton({ icon: 'git-merge', label: l10n.t('Trace {0} in all topics', 'key'), onPress: () => startTrace(['key']) })}
+    </div>
+    ${renderSchemaLine('key', key)}`;
+}
+
+export function renderRecordHeaders({ headers, moreHeaders }: RecordDetail): TemplateResult {
+  return html`<table class="mono"><tbody>
+      ${headers.map((header, index) => html`<tr><th scope="row"><button type="button" title=${l10n.t('Add as a column')} @click=${() => addColumn(['headers', header.key])}>${header.key}</button></th><td>${renderHeaderValue(header)}${header.value ? renderTraceButton(header.key, () => ['headers', header.key, index]) : nothing}</td></tr>`)}
+    </tbody></table>${moreHeaders > 0 ? html`<span class="muted">${l10n.t('{0} more not shown', moreHeaders)}</span>` : nothing}`;
+}
+
+/** Renders a text that reveals more, such as its bytes, when it is clicked. */
+function renderExpandable(text: string, more: string | TemplateResult, tooltip: string): TemplateResult {
+  return html`<details class="expandable"><summary title=${tooltip}>${text}</summary><span class="muted">${more}</span></details>`;
+}
+
+function renderHeaderValue({ key, value, hex }: HeaderDetail): TemplateResult | string {
+  if (value === null) return html`<span class="muted">null</span>`;
+  if (hex === undefined) {
+    const preview = `${value.slice(0, headerPreviewLength)}…`;
+    return value.length > maxInlineHeaderLength
+      ? renderExpandable(preview, value, l10n.t('Show all'))
+      : value;
+  }
+  const bytes = html`${hex} ${renderDecodeAs(`header:${key}`)}`;
+  return value === hex ? bytes : renderExpandable(value, bytes, l10n.t('Show the bytes'));
+}
+
+function formatTypeAndSize(
+  { text, size: sizeBytes, decoding }: RecordBytes,
+  json: boolean,
+  numbers: NumberFormatter,
+): string {
+  const size = formatSize(sizeBytes, numbers);
+  if (decoding?.json && decoding.format) return size;
+  if (decoding?.json && decoding.schema) return `${schemaTypeNames[decoding.schema.kind]}, ${size}`;
+  if (json) return l10n.t('JSON, {0}', size);
+  return text ? l10n.t('string, {0}', size) : l10n.t('binary, {0}', size);
+}
+
+export function formatKey({ bytes: content, text }: RecordBytes): string {
+  const prefix = content.subarray(0, maxKeyBytes);
+  return text
+    ? new TextDecoder().decode(prefix)
+    : [...prefix].map((byte) => byte.toString(16).padStart(2, '0')).join(' ');
+}
