@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { withDeadline } from '../conformance/deadline.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, messageRows, selectOption } from './controls.ts';
+import { assertInView, assertReadable } from './layout.ts';
 import { TestBed } from './testBed.ts';
 
 describe('the deliveries of messages', function () {
@@ -67,6 +68,8 @@ describe('the deliveries of messages', function () {
     await capture(page, 'deliveries-trace');
     await page.setViewportSize({ width: 500, height: 420 });
     await capture(page, 'deliveries-narrow');
+    await assertInView(page.locator('#step-1'));
+    await assertReadable(page);
     await page.setViewportSize({ width: 1280, height: 800 });
     await button(page, 'Back to messages').click();
   });

@@ -56,7 +56,7 @@ export const messagesTab: View = {
     const trace = state.trace.value;
     return trace === null
       ? renderStatusLine(input)
-      : html`${renderTraceStatus(trace, input)}<span class="grow"></span>${renderResult(input)}`;
+      : html`${renderTraceStatus(trace, input)}${renderResult(input)}`;
   },
   onKey,
 };

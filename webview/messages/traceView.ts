@@ -48,7 +48,7 @@ export function renderTrace(trace: TraceState, input: TraceInput): TemplateResul
   const notes = error !== null && steps.length > 0 ? [message, ...gaps] : gaps;
   return html`<div class="trace">
     ${steps.length > 0 || isRunning ? renderTimeline(steps, input) : renderEmptyState({ message, action })}
-    <div class="gaps muted" role="status">${isIncomplete ? icon('warning', 'warn') : nothing}<div>${notes.map((note) => html`<p>${note}</p>`)}</div></div>
+    <div class="gaps muted ${isIncomplete || error !== null ? '' : 'complete'}" role="status">${isIncomplete ? icon('warning', 'warn') : nothing}<div>${notes.map((note) => html`<p>${note}</p>`)}</div></div>
   </div>`;
 }
 
