@@ -124,7 +124,7 @@ describe('the page of eddy ui', function () {
     await selectedTab('흐름', korean).waitFor();
     await korean.goto(addressOf('#/messages?topic=payments'));
     await korean.getByText('메시지 2개 중 2개 표시').waitFor();
-    await button(page, '목록 옵션').click();
+    await button(korean, '목록 옵션').click();
     await button(korean, '내보내기…').click();
     await dialog(korean).getByText('payments의 메시지 내보내기').waitFor();
     assert.match((await korean.locator('html').getAttribute('lang')) ?? '', /^ko/);

@@ -26,7 +26,7 @@ export type ValueFormat = 'raw' | 'pretty' | 'hex';
  * The reason why the list is paused: the user pressed Pause, or scrolled away from the top. A selected record
  * also pauses the list, but is not tracked here.
  */
-export type PauseReason = 'pause' | 'scroll' | null;
+type PauseReason = 'pause' | 'scroll' | null;
 
 export type FixedColumn = 'time' | 'topic' | 'partition' | 'offset' | 'key' | 'type' | 'size';
 /** The name of a custom column is `=` followed by its expression. */

@@ -1,4 +1,4 @@
-/** Renders the selected record: one row with its key, position and actions, then its value and the sections. */
+/** Renders the selected record: a row with its key, position and actions, its value, and the sections. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { RecordDetail, SelectedRecord } from '../../src/dashboard/dashboardProtocol.ts';

@@ -1,6 +1,6 @@
 /**
- * Renders the status line of the Messages view: how many of the records read are shown, and whether the list is
- * paused.
+ * Renders the status line of the Messages view: how many of the records read are shown, and whether the
+ * list is paused.
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';

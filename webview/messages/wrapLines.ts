@@ -1,4 +1,4 @@
-/** Wraps the lines of a value. The browser cannot do this, because the virtual list has rows of one height. */
+/** Wraps the lines of a value. CSS cannot do this, because the virtual list has rows of one height. */
 import type { Token } from '../token.ts';
 import type { ValueLine } from './valueLines.ts';
 
