@@ -76,7 +76,7 @@ export class CodeView {
       ${ref((element) => this.#observe(element))}
       @scroll=${() => this.#measure()}
     >
-      <div class="ruler" ${ref(this.#ruler)}></div>
+      <div class="character-ruler" ${ref(this.#ruler)}></div>
       <div class="all" ${inlineStyle({ height: `${count * lineHeight}px` })}>
         <div class="part" ${inlineStyle({ transform: `translateY(${first * lineHeight}px)` })}>${renderedLines}</div>
       </div>

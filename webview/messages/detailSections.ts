@@ -71,8 +71,8 @@ function renderToggle({ name, label, summary }: Section): TemplateResult {
   const isExpanded = isOpen(name);
   const text =
     isExpanded || summary === undefined ? label : html`<span class="vh">${label}</span> ${summary}`;
-  return html`<button type="button" class="section-toggle" aria-expanded=${isExpanded} @click=${() => toggle(name)}
-    >${icon(isExpanded ? 'chevron-down' : 'chevron-right')}${text}</button>`;
+  return html`<button type="button" class="link section-toggle" aria-expanded=${isExpanded} @click=${() => toggle(name)}
+    >${icon('chevron-down')}${text}</button>`;
 }
 
 function renderSection({ name, label, render }: Section): TemplateResult | typeof nothing {
