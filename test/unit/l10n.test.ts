@@ -46,6 +46,21 @@ function listPlaceholders(text: string): string {
   return [...new Set(text.match(/\{\d+\}/g) ?? [])].toSorted().join();
 }
 
+/** Both forms of a particle, as in `이(가)`, `(으)로` or `을/를`. */
+const doubleParticle = /\([이가을를은는과와으]\)|\(으?로\)|이\/가|을\/를|은\/는|과\/와|와\/과/;
+
+/**
+ * A particle whose form depends on the final sound of a placeholder's value. `이지만`, `이고`, `이며` and
+ * `이어야` are correct after every sound.
+ */
+const particleAfterPlaceholder =
+  /\{\d+\}["'`”’)\]*]*(?:이(?!지만|고|며|어야)|가(?!지)|[을를은는과와으로라란랑나며면여였예])/;
+
+function findKoreanTexts(pattern: RegExp): readonly string[] {
+  const texts = [korean, readTable('package.nls.ko.json')].flatMap((table) => Object.values(table));
+  return texts.filter((text) => pattern.test(text));
+}
+
 describe('the Korean translation', () => {
   it('covers every string in the code', () => {
     assert.ok(
@@ -81,6 +96,20 @@ describe('the Korean translation', () => {
       ([text, translated]) => listPlaceholders(text) !== listPlaceholders(translated),
     );
     assert.deepEqual(wrong, []);
+  });
+
+  it('has no double particles', () => {
+    for (const text of ['값이(가)', '{0}을(를)', '{0}(으)로', '{0}(이)라는', '값은/는']) {
+      assert.match(text, doubleParticle);
+    }
+    assert.deepEqual(findKoreanTexts(doubleParticle), []);
+  });
+
+  it('attaches a particle with two forms to a noun, as in "{0} 토픽이", and never to a placeholder', () => {
+    for (const text of ['{0}이 없습니다', '"{0}"를', '스키마({0})로', '{0}이라는']) {
+      assert.match(text, particleAfterPlaceholder);
+    }
+    assert.deepEqual(findKoreanTexts(particleAfterPlaceholder), []);
   });
 
   it('covers every string in the manifest', () => {
