@@ -1,4 +1,5 @@
 /** Formats numbers, sizes and times for display. */
+import * as l10n from '@vscode/l10n';
 import type { LagFields } from '../src/dashboard/dashboardProtocol.ts';
 import { toTimeParts } from './timeZone.ts';
 
@@ -39,25 +40,25 @@ export class NumberFormatter {
     return value < 99.95 ? this.#decimalFormat.format(value) : this.#integerFormat.format(value);
   }
 
-  /**
-   * Formats a duration as `0.4 s`, `37.6 s` or `2 min 5 s`. The unit symbols are the same in every language.
-   */
+  /** Formats a duration as `0.4 s`, `37.6 s` or `2 min 5 s`, with translated units. */
   duration(milliseconds: number): string {
     const seconds = milliseconds / 1_000;
-    return seconds < 99.95 ? `${this.#decimalFormat.format(seconds)} s` : this.seconds(seconds);
+    return seconds < 99.95 ? l10n.t('{0} s', this.#decimalFormat.format(seconds)) : this.seconds(seconds);
   }
 
   /** Formats a short duration as `475 ms`, or as `1.7 s` if it is a second or more. */
   elapsed(milliseconds: number): string {
-    return milliseconds < 1_000 ? `${Math.round(milliseconds)} ms` : this.duration(milliseconds);
+    return milliseconds < 1_000 ? l10n.t('{0} ms', Math.round(milliseconds)) : this.duration(milliseconds);
   }
 
   /** Formats a duration compactly for a table column, as `37.6 s`, `2.1 min`, `5.0 h` or `3.2 d`. */
   age(milliseconds: number): string {
     if (milliseconds < 99_950) return this.duration(milliseconds);
     const minutes = milliseconds / 60_000;
-    if (minutes < 99.95) return `${this.rate(minutes)} min`;
-    return minutes < 48 * 60 ? `${this.rate(minutes / 60)} h` : `${this.rate(minutes / 1_440)} d`;
+    if (minutes < 99.95) return l10n.t('{0} min', this.rate(minutes));
+    return minutes < 48 * 60
+      ? l10n.t('{0} h', this.rate(minutes / 60))
+      : l10n.t('{0} d', this.rate(minutes / 1_440));
   }
 
   /** Formats a period with localized units, as `7 days`, `36 hours` or `90 minutes`. */
@@ -74,7 +75,9 @@ export class NumberFormatter {
   /** Formats whole seconds as `40 s` or `2 min 5 s`. */
   seconds(value: number): string {
     const rounded = Math.round(value);
-    return rounded < 100 ? `${rounded} s` : `${Math.floor(rounded / 60)} min ${rounded % 60} s`;
+    return rounded < 100
+      ? l10n.t('{0} s', rounded)
+      : l10n.t('{0} min {1} s', Math.floor(rounded / 60), rounded % 60);
   }
 }
 

@@ -101,6 +101,6 @@ export function countTests(results: readonly ActionResult[], state: ActionOutcom
   return results.filter((result) => isTestResult(result) && result.state === state).length;
 }
 
-export function formatSeconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return `${Math.round(ms) / 1000}s`;
 }

@@ -12,7 +12,7 @@ export function activityLabels(activity: Activity, l10n: Localizer): ActivityLab
   switch (activity.kind) {
     case 'schedule':
       return {
-        label: l10n.t('Publishing every {0}', formatInterval(activity.interval)),
+        label: l10n.t('Publishing every {0}', formatInterval(activity.interval, l10n)),
         description: activity.topic,
       };
     case 'practice':
@@ -36,13 +36,9 @@ export function activityIcon({ kind }: Activity): string {
 }
 
 /** Uses the largest unit that gives a whole number: `500 ms`, `90 s`, `5 min`. */
-function formatInterval(intervalMs: number): string {
-  const [unit, unitMs] = units.find(([, size]) => intervalMs % size === 0) ?? ['ms', 1];
-  return `${intervalMs / unitMs} ${unit}`;
+function formatInterval(intervalMs: number, l10n: Localizer): string {
+  if (intervalMs % 3_600_000 === 0) return l10n.t('{0} h', intervalMs / 3_600_000);
+  if (intervalMs % 60_000 === 0) return l10n.t('{0} min', intervalMs / 60_000);
+  if (intervalMs % 1_000 === 0) return l10n.t('{0} s', intervalMs / 1_000);
+  return l10n.t('{0} ms', intervalMs);
 }
-
-const units = [
-  ['h', 3_600_000],
-  ['min', 60_000],
-  ['s', 1_000],
-] as const;

@@ -36,7 +36,7 @@ export function progressIcon(progress: Progress | undefined): Pick<ItemView, 'ic
 export function progressTexts(progress: Progress | undefined, l10n: FormattingLocalizer): readonly string[] {
   const { oldestAgeMs = 0 } = progress ?? {};
   if (oldestAgeMs < minShownAgeMs) return shortProgressTexts(progress, l10n);
-  return [...shortProgressTexts(progress, l10n), l10n.t('oldest {0}', roundedAgeText(oldestAgeMs))];
+  return [...shortProgressTexts(progress, l10n), l10n.t('oldest {0}', roundedAgeText(oldestAgeMs, l10n))];
 }
 
 /** Returns the status if it is notable, and the lag. A narrow row has no room for more. */

@@ -64,7 +64,7 @@ function publisherNode(client: ClientSummary, writes: TopicWrites, l10n: Formatt
 
 function formatRate({ messagesPerSecond }: TopicWrites, l10n: FormattingLocalizer): string {
   if (messagesPerSecond === 0) return l10n.t('idle');
-  return `${messagesPerSecond < 0.5 ? '<1' : l10n.count(Math.round(messagesPerSecond))}/s`;
+  return l10n.t('{0}/s', messagesPerSecond < 0.5 ? '<1' : l10n.count(Math.round(messagesPerSecond)));
 }
 
 function moreNode(topic: string, omittedCount: number, l10n: FormattingLocalizer): TreeNode {

@@ -13,7 +13,7 @@ export function transactionWaitText(
     l10n.t(
       'blocked by transaction of {0}, open for {1}',
       blockedPartition.transactionalId,
-      roundedAgeText(blockedPartition.ageSeconds * 1_000),
+      roundedAgeText(blockedPartition.ageSeconds * 1_000, l10n),
     )
   );
 }

@@ -83,7 +83,7 @@ function renderRequestRow(trace: RequestTrace): TemplateResult {
     <span role="cell">${trace.api} <span class="muted">v${trace.version}</span></span>
     <span role="cell" class="cut" title=${trace.clientHost}>${trace.clientId} <span class="muted">${trace.clientHost}</span></span>
     <span role="cell" class="num">${trace.nodeId}</span>
-    <span role="cell" class="num">${frame.numbers.value.count(trace.waitedMs)} ms</span>
+    <span role="cell" class="num">${l10n.t('{0} ms', frame.numbers.value.count(trace.waitedMs))}</span>
     <span role="cell" class="cut ${trace.error === 'NONE' ? 'muted' : 'bad'}" title=${trace.error}>${trace.error === 'NONE' ? l10n.t('none') : trace.error}</span>
   </div>`;
 }

@@ -117,7 +117,7 @@ function describeTopic(node: TopicNode): string {
   if (node.state === 'unknown') return l10n.t('only in the code');
   const numbers = frame.numbers.value;
   const parts = isDeadLetter ? [l10n.t('dead letters: {0}', describeCount(node, numbers).text)] : [];
-  if (rate > 0) parts.push(`${numbers.rate(rate)}/s`);
+  if (rate > 0) parts.push(l10n.t('{0}/s', numbers.rate(rate)));
   return parts.join(' · ') || l10n.t('exists');
 }
 

@@ -1,5 +1,6 @@
 /** Parses and formats times for the Messages view. */
 
+import * as l10n from '@vscode/l10n';
 import { parseTimeAgo } from '../../src/base/duration.ts';
 import { parseDate } from '../../src/base/parseDate.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
@@ -67,20 +68,20 @@ export function isSameDay(a: number, b: number): boolean {
 export function formatBucketWidth(milliseconds: number): string {
   const seconds = milliseconds / 1_000;
   if (seconds < 60) {
-    return `${seconds} s`;
+    return l10n.t('{0} s', seconds);
   }
   return seconds < 3_600
-    ? `${seconds / 60} min`
+    ? l10n.t('{0} min', seconds / 60)
     : seconds < 86_400
-      ? `${seconds / 3_600} h`
-      : `${seconds / 86_400} d`;
+      ? l10n.t('{0} h', seconds / 3_600)
+      : l10n.t('{0} d', seconds / 86_400);
 }
 
 /** Formats a delay as `40 ms`, `1.7 s`, `2 min 5 s`, `3.5 h` or `4.0 d`. */
 export function formatDelay(milliseconds: number, numbers: NumberFormatter): string {
   const hours = milliseconds / 3_600_000;
   if (hours < 1) return numbers.elapsed(milliseconds);
-  return hours < 48 ? `${numbers.rate(hours)} h` : `${numbers.rate(hours / 24)} d`;
+  return hours < 48 ? l10n.t('{0} h', numbers.rate(hours)) : l10n.t('{0} d', numbers.rate(hours / 24));
 }
 
 function toDayKey(at: number): string {

@@ -128,7 +128,7 @@ function describeRetries({ retries }: PublishResult, numbers: NumberFormatter): 
 
 /** Formats the duration as `4 ms` or `1,342 ms`. */
 export function formatSendDuration(result: PublishResult, numbers: NumberFormatter): string {
-  return `${numbers.count(result.durationMs)} ms`;
+  return l10n.t('{0} ms', numbers.count(result.durationMs));
 }
 
 /** Returns one range per partition, such as `0: 18912–18914`. */

@@ -80,7 +80,7 @@ function describeProblem(
       return l10n.t(
         "The timestamp {0} is older than the topic's retention of {1}, so Kafka may delete such messages within minutes.",
         dateText,
-        retentionMs < 60_000 ? `${retentionMs} ms` : roundedAgeText(retentionMs),
+        retentionMs < 60_000 ? l10n.t('{0} ms', retentionMs) : roundedAgeText(retentionMs, l10n),
       );
   }
 }

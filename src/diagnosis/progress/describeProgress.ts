@@ -102,7 +102,7 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
       return l10n.t(
         'Has not committed offset {0}, whose timestamp is {1} old.',
         fact.offset,
-        roundedAgeText(fact.ageMs),
+        roundedAgeText(fact.ageMs, l10n),
       );
     case 'lagGrowing':
       return l10n.t('Commits, but its lag has been growing since {0} or longer.', l10n.time(fact.at));

@@ -5,7 +5,7 @@ import { type ExpressionCondition, formatFieldValue } from '../../messages/condi
 import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { maxJsonBytes } from '../../messages/recordFields.ts';
-import { formatSeconds, maxReportedMessages, recordLines } from '../outcome.ts';
+import { maxReportedMessages, recordLines } from '../outcome.ts';
 
 type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
 
@@ -112,16 +112,16 @@ export class MatchCounter {
     if (count === undefined)
       return {
         ...closestMismatch,
-        sentence: l10n.t('No message matched within {0}.', formatSeconds(withinMs)),
+        sentence: l10n.t('No message matched within {0}s.', withinMs / 1_000),
       };
     if (this.#matchCount < count) {
       return {
         ...closestMismatch,
         sentence: l10n.t(
-          '{0} of {1} expected messages arrived within {2}.',
+          '{0} of {1} expected messages arrived within {2}s.',
           this.#matchCount,
           count,
-          formatSeconds(withinMs),
+          withinMs / 1_000,
         ),
       };
     }
