@@ -120,7 +120,10 @@ function runningView(
   const isActiveController = isController && !isMissingFromMetadata;
   const unlistedStatus = hasNetworkFault ? l10n.t('fenced') : l10n.t('joining');
   const role = isMissingFromMetadata ? unlistedStatus : isActiveController ? l10n.t('controller') : undefined;
-  const leaderText = l10n.t('leader of {0}', l10n.count(leaderCount));
+  const leaderText =
+    leaderCount === 1
+      ? l10n.t('leader of 1 partition')
+      : l10n.t('leader of {0} partitions', l10n.count(leaderCount));
   const description = joinLabels([role, faultView?.status, leaderText]);
   return {
     label,

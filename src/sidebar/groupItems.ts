@@ -153,7 +153,9 @@ function groupTypeText({ type }: PolledGroup, l10n: FormattingLocalizer): string
 function groupTooltip(group: PolledGroup, summary: string, l10n: FormattingLocalizer): string {
   const idleCount = group.members.filter((member) => isIdle(group, member)).length;
   return [
-    group.state === '' ? group.groupId : l10n.t('Group {0}: {1}', group.groupId, group.state),
+    group.state === ''
+      ? group.groupId
+      : l10n.t('Group {0} (state in Kafka: {1})', group.groupId, group.state),
     summary,
     ...progressTooltipLines(group.progress ?? group.lastWarning, group.partitions, l10n),
     ...(group.lastKnown === true
@@ -242,7 +244,7 @@ function lagNode(group: GroupDetail, partition: GroupPartition, l10n: Formatting
   const descriptionParts =
     position === undefined || end === undefined
       ? offsetTexts.slice(0, 2)
-      : [l10n.t('{0} of {1}', String(position), String(end))];
+      : [l10n.t('at offset {0} of {1}', String(position), String(end))];
   const hasOtherTopics = group.partitions.some((other) => other.topic !== topic);
   const label = l10n.t('Partition {0}', partition.partition);
   return {

@@ -287,8 +287,9 @@ function partitionNode(
   const offsets =
     range === undefined ? undefined : l10n.t('offsets {0} to {1}', String(range.low), String(range.high));
   const messages = range === undefined ? undefined : messagesText(range, l10n);
-  const shortSize = range && joinLabels([shortMessagesText(range, l10n), `${range.low}–${range.high}`]);
+  const shortSize = range && shortMessagesText(range, l10n);
   const label = l10n.t('Partition {0}', partition.partition);
+  const endOffset = range && l10n.t('end offset {0}', String(range.high));
   const healthLabel = health?.label === leader ? undefined : health?.label;
   return {
     id: `partition ${topic}/${partition.partition}`,
@@ -297,7 +298,9 @@ function partitionNode(
       // The full word "Partition" would leave no room for the numbers in a narrow side bar. If the partition
       // has a problem, its leader is shown first.
       label: `P${partition.partition}`,
-      description: joinLabels(health === undefined ? [shortSize, leader] : [leader, healthLabel, shortSize]),
+      description: joinLabels(
+        health === undefined ? [shortSize, leader, endOffset] : [leader, healthLabel, shortSize, endOffset],
+      ),
       tooltip: [
         `${topic}, ${label}`,
         ...(offsets === undefined ? [] : [joinLabels([offsets, messages])]),

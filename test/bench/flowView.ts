@@ -24,7 +24,7 @@ const kafka = new kafkajs.Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: kafk
 const producer = kafka.producer();
 try {
   await runCommand(page, 'Eddy: Start Cluster');
-  await page.locator('.statusbar-item', { hasText: 'Kafka 3' }).waitFor();
+  await page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
   await createTopicsAndGroups();
   await producer.connect();
   await publish();

@@ -58,7 +58,7 @@ describe('a consumer in the debugger', function () {
     workbench = await openWorkbench(settings, 'billing.cjs', { files, hasDebugger: true });
     await openEddy(workbench.page);
     await runCommand(workbench.page, 'Eddy: Start Cluster');
-    await workbench.page.locator('.statusbar-item', { hasText: 'Kafka 3' }).waitFor();
+    await workbench.page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
     kafka = new Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: logLevel.NOTHING });
   });
 

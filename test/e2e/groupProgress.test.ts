@@ -58,7 +58,7 @@ describe('progress of groups in the workbench', function () {
     }
     await openEddy(page);
     await runCommand(page, 'Eddy: Start Cluster');
-    await page.locator('.statusbar-item', { hasText: 'Kafka 3' }).waitFor();
+    await page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
     const connect = (clientId: string) =>
       new Kafka({ clientId, brokers: [`127.0.0.1:${port}`], logLevel: logLevel.NOTHING });
     const producer = connect('packing').producer({

@@ -107,7 +107,7 @@ describe('topic name linter in the workbench', function () {
 
   it('makes the running cluster reject invalid names once naming.json enforces the convention', async () => {
     await runCommand(page, 'Eddy: Start Cluster');
-    await page.locator('.statusbar-item', { hasText: 'Kafka 3' }).waitFor();
+    await page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
     const admin = kafka().admin();
     try {
       await admin.connect();

@@ -197,7 +197,7 @@ describe('packaged extension', function () {
     await dashboard.getByRole('button', { name: 'Start', exact: true }).click();
     await dashboard.getByRole('button', { name: 'Clear all faults' }).click();
     await dashboard.getByText('Produce: response dropped').waitFor({ state: 'detached' });
-    await page.locator('.statusbar-item', { hasText: 'Kafka 3' }).waitFor();
+    await page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
     await dashboard.getByRole('tab', { name: 'Groups' }).click();
   });
 
@@ -213,7 +213,7 @@ describe('packaged extension', function () {
       name: /Partition \d · under-replicated · leader \d/,
     });
     await underReplicated.nth(2).waitFor();
-    await page.locator('.statusbar-item', { hasText: 'Kafka 2/3' }).waitFor();
+    await page.locator('.statusbar-item', { hasText: 'Kafka: 2 of 3 brokers' }).waitFor();
     await page.screenshot({ path: join(screenshotDir, 'controller-killed.png') });
     await startBroker(page, controller);
     await page

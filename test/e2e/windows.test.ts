@@ -107,7 +107,7 @@ describe('VS Code window', function () {
       await dashboard.getByRole('button', { name: 'Actions for broker 1' }).click();
       await dashboard.getByRole('menuitem', { name: /^Kill/ }).click();
       await dashboard.getByRole('article', { name: 'Broker 1' }).getByText('killed').waitFor();
-      await page.locator('.statusbar-item', { hasText: 'Kafka 2/3' }).waitFor();
+      await page.locator('.statusbar-item', { hasText: 'Kafka: 2 of 3 brokers' }).waitFor();
       await dashboard.getByText('Show clients of Eddy').click();
       await dashboard.getByRole('cell', { name: /^eddy connections/ }).waitFor();
       await startBroker(page, 1);

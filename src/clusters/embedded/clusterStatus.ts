@@ -157,8 +157,10 @@ function runningView(
     ...(isRegistryUnavailable ? [l10n.t('Schema registry made unavailable')] : []),
     ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
   ].join('\n');
-  if (runningCount < nodes.length)
-    return { text: `$(warning) Kafka ${runningCount}/${nodes.length}`, tooltip, severity: 'warning' };
+  if (runningCount < nodes.length) {
+    const text = l10n.t('Kafka: {0} of {1} brokers', runningCount, nodes.length);
+    return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
+  }
   if (memory?.refusing === true) {
     return { text: `$(warning) ${l10n.t('Kafka: memory full')}`, tooltip, severity: 'warning' };
   }
@@ -169,7 +171,8 @@ function runningView(
   }
   if (isRegistryUnavailable)
     return { text: `$(warning) ${l10n.t('Kafka: registry unavailable')}`, tooltip, severity: 'warning' };
-  return plainView(`$(server) Kafka ${runningCount}`, tooltip);
+  const text = runningCount === 1 ? l10n.t('Kafka: 1 broker') : l10n.t('Kafka: {0} brokers', runningCount);
+  return plainView(`$(server) ${text}`, tooltip);
 }
 
 /** Describes the memory usage, and whether messages are being deleted or rejected. */

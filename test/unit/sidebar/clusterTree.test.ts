@@ -62,9 +62,9 @@ describe('cluster tree', () => {
     const [hidden, shown] = [false, true].map(
       (showInternal) => node('broker 1', buildTree({ showInternal })).view,
     );
-    assert.equal(hidden?.description, 'controller · leader of 1');
+    assert.equal(hidden?.description, 'controller · leader of 1 partition');
     assert.match(hidden?.tooltip ?? '', /Leader of 1 of 3 partitions/);
-    assert.equal(shown?.description, 'controller · leader of 2');
+    assert.equal(shown?.description, 'controller · leader of 2 partitions');
     assert.match(shown?.tooltip ?? '', /Leader of 2 of 4 partitions/);
   });
 
@@ -197,17 +197,17 @@ describe('cluster tree', () => {
 
   it('does not label an isolated broker as the controller', () => {
     const { view } = node('broker 1', buildTree({ status: withFaults({ 1: { kind: 'isolated' } }) }));
-    assert.equal(view.description, 'isolated · leader of 1');
+    assert.equal(view.description, 'isolated · leader of 1 partition');
   });
 
   it('labels the only broker as the controller, even if it is isolated', () => {
     const nodes = withFaults({ 1: { kind: 'isolated' } }).nodes.slice(0, 1);
     const { view } = node('broker 1', buildTree({ status: { ...running, nodes } }));
-    assert.equal(view.description, 'controller · isolated · leader of 1');
+    assert.equal(view.description, 'controller · isolated · leader of 1 partition');
   });
 
   it('marks the controller with text and a distinct icon', () => {
-    assert.equal(node('broker 1').view.description, 'controller · leader of 1');
+    assert.equal(node('broker 1').view.description, 'controller · leader of 1 partition');
     assert.notEqual(node('broker 1').view.icon, node('broker 2').view.icon);
     assert.match(node('broker 1').view.accessibilityLabel, /controller/);
   });
@@ -262,8 +262,8 @@ describe('cluster tree', () => {
       status: withFaults({ 1: { kind: 'slow', delayMs: 1_500 }, 2: { kind: 'isolated' } }),
     });
     const [slow, isolated] = [node('broker 1', roots).view, node('broker 2', roots).view];
-    assert.equal(slow.description, 'controller · latency +1,500 ms · leader of 1');
-    assert.equal(isolated.description, 'isolated · leader of 1');
+    assert.equal(slow.description, 'controller · latency +1,500 ms · leader of 1 partition');
+    assert.equal(isolated.description, 'isolated · leader of 1 partition');
     assert.equal(slow.accessibilityLabel, `Broker 1 · ${slow.description}`);
     assert.equal(isolated.accessibilityLabel, `Broker 2 · ${isolated.description}`);
     assert.match(
@@ -287,7 +287,7 @@ describe('cluster tree', () => {
     const cluster = { ...base.cluster, brokers: base.cluster.brokers.slice(0, 2) };
     const status = withFaults({ 3: { kind: 'isolated' } });
     const view = node('broker 3', buildTree({ status, snapshot: createSnapshot({ cluster }) })).view;
-    assert.equal(view.description, 'fenced · isolated · leader of 1');
+    assert.equal(view.description, 'fenced · isolated · leader of 1 partition');
     assert.match(view.tooltip ?? '', /Fenced: /);
   });
 
@@ -312,13 +312,13 @@ describe('cluster tree', () => {
     }));
     const roots = buildTree({ status: { ...running, nodes } });
     const [broker2, broker3] = [node('broker 2', roots).view, node('broker 3', roots).view];
-    assert.equal(broker2.description, '2 faults · leader of 1');
+    assert.equal(broker2.description, '2 faults · leader of 1 partition');
     assert.match(
       broker2.tooltip ?? '',
       /Fault: Produce: NOT_ENOUGH_REPLICAS\nFault: Fetch: delayed 500 ms \(2 left\)/,
     );
     assert.equal(broker2.context, 'broker.running.own.faulty');
-    assert.equal(broker3.description, 'isolated · fault on Produce · leader of 1');
+    assert.equal(broker3.description, 'isolated · fault on Produce · leader of 1 partition');
     assert.equal(broker3.context, 'broker.running.own.isolated.faulty');
     assert.match(node('cluster', roots).view.description ?? '', /^2 faulty brokers/);
   });
@@ -360,7 +360,7 @@ describe('cluster tree', () => {
 
   it("shows a partition's messages, offsets and leader, with a full label for screen readers", () => {
     const { label, description, accessibilityLabel } = node(`partition ${orders}/1`).view;
-    assert.deepEqual([label, description], ['P1', '1,001 messages · 0–1001 · leader 2']);
+    assert.deepEqual([label, description], ['P1', '1,001 messages · leader 2 · end offset 1001']);
     assert.equal(
       accessibilityLabel,
       'Partition 1 · leader 2 · ISR 1, 2, 3 · offsets 0 to 1001 · 1,001 messages',

@@ -142,7 +142,7 @@ describe('groups tree', () => {
       ['member billing b', 'member billing a', `lag billing ${orders}/2`],
     );
     const { description, accessibilityLabel } = node(`lag billing ${orders}/2`).view;
-    assert.equal(description, 'lag 2 · 1000 of 1002');
+    assert.equal(description, 'lag 2 · at offset 1000 of 1002');
     assert.equal(
       accessibilityLabel,
       `Partition 2 · lag 2 · committed 1000 · end offset 1002 · no consumer · ${orders}`,
@@ -160,7 +160,7 @@ describe('groups tree', () => {
     assert.deepEqual([view.icon, view.description], ['pass', 'lag 2 · 1 idle']);
     assert.deepEqual(
       children.at(-1)?.children.map((child) => child.view.description),
-      ['not subscribed · lag 4 · 0 of 9 · legacy'],
+      ['not subscribed · lag 4 · at offset 0 of 9 · legacy'],
     );
   });
 

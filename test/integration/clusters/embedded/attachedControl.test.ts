@@ -45,7 +45,7 @@ describe('AttachedControl', function () {
     await control.changeNode({ type: 'killNode', nodeId: 1 });
     await control.changeNode({ type: 'killNode', nodeId: 2 });
     const status = { kind: 'attached', owner: 'eddy broker', bootstrapServers, services: control } as const;
-    assert.equal(statusBarView(status, englishLocalizer).text, '$(warning) Kafka 1/3');
+    assert.equal(statusBarView(status, englishLocalizer).text, '$(warning) Kafka: 1 of 3 brokers');
     await control.changeNode({ type: 'startNode', nodeId: 1 });
     assert.deepEqual(
       control.nodes.map(({ state }) => state),

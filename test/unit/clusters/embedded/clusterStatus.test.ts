@@ -27,13 +27,13 @@ function withMemory(memory: Partial<MemoryStatus>): ClusterStatus {
 describe('status bar', () => {
   it('shows the number of running brokers', () => {
     const view = statusBarView(running('running', 'running'), l10n);
-    assert.deepEqual([view.text, view.severity], ['$(server) Kafka 2', 'none']);
+    assert.deepEqual([view.text, view.severity], ['$(server) Kafka: 2 brokers', 'none']);
     assert.match(view.tooltip, /2 of 2 brokers running at 127\.0\.0\.1:9092,127\.0\.0\.1:9093/);
   });
 
   it('warns while a broker is down', () => {
     const view = statusBarView(running('running', 'killed', 'running'), l10n);
-    assert.deepEqual([view.text, view.severity], ['$(warning) Kafka 2/3', 'warning']);
+    assert.deepEqual([view.text, view.severity], ['$(warning) Kafka: 2 of 3 brokers', 'warning']);
   });
 
   it('warns while the registry is unavailable', () => {
@@ -73,7 +73,7 @@ describe('status bar', () => {
     assert.match(quiet.tooltip, /\nMemory: 812 of 1024 MiB$/);
     const dropping = statusBarView(withMemory({ droppedBytes: 1 }), l10n);
     assert.match(dropping.tooltip, /Memory: 812 of 1024 MiB\. The oldest messages were deleted/);
-    assert.deepEqual([dropping.text, dropping.severity], ['$(server) Kafka 2', 'none']);
+    assert.deepEqual([dropping.text, dropping.severity], ['$(server) Kafka: 2 brokers', 'none']);
   });
 
   it('warns while producers are rejected because memory is full', () => {
