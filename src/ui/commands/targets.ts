@@ -132,7 +132,7 @@ function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
   return block;
 }
 
-async function pickTopic(service: ClusterService): Promise<string | undefined> {
+export async function pickTopic(service: ClusterService): Promise<string | undefined> {
   const names = (await service.metadata()).topics.filter(({ internal }) => !internal).map(({ name }) => name);
   return await vscode.window.showQuickPick(names, { title: vscode.l10n.t('Select a topic') });
 }

@@ -10,7 +10,7 @@ import type { NameRules } from '../../sidebar/nameChoices.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import type { TargetOf } from '../commands/targets.ts';
+import { pickTopic, type TargetOf } from '../commands/targets.ts';
 import { createInputBox } from '../common/inputBox.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
@@ -46,7 +46,8 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
     'eddy.topic.unpin': (topics) => explorer.setPinned(topics, false),
     'eddy.topic.create': (target, name) =>
       createTopic(dependencies, target, typeof name === 'string' ? name : ''),
-    'eddy.topic.delete': (topics) => deleteTopics(dependencies, topics, l10n),
+    'eddy.topic.delete': (topics, row) =>
+      row === undefined ? pickAndDeleteTopic(dependencies, l10n) : deleteTopics(dependencies, topics, l10n),
     'eddy.topic.reveal': (name) => (typeof name === 'string' ? explorer.showTopic(name) : undefined),
     'eddy.topic.copyName': copyNames,
     'eddy.topic.messages': ({ topic }) => runCommand('eddy.panel.open', { view: 'messages', topic }),
@@ -92,6 +93,15 @@ async function createTopic(
   await explorer.refresh();
   await explorer.revealTopic(topic.name);
   return topic.name;
+}
+
+async function pickAndDeleteTopic(
+  dependencies: TopicCommandDependencies,
+  l10n: FormattingLocalizer,
+): Promise<void> {
+  const connection = dependencies.clusters.current;
+  const topic = connection && (await pickTopic(connection.service));
+  if (topic !== undefined) await deleteTopics(dependencies, [topic], l10n);
 }
 
 async function deleteTopics(

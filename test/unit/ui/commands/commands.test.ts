@@ -76,6 +76,15 @@ describe('commands of the extension', () => {
     assert.equal(refresh.mock.callCount(), 1);
   });
 
+  for (const id of ['eddy.topic.messages', 'eddy.topic.publish', 'eddy.topic.delete', 'eddy.group.watch']) {
+    it(`prompts for the target of ${id} in the palette`, async () => {
+      mock.method(Explorer.prototype, 'refresh', async () => {});
+      selectCluster({ groups: async () => [{ groupId: 'billing' }] });
+      await commands.executeCommand(id);
+      assert.deepEqual([user.quickPicks.length, user.messages], [1, []]);
+    });
+  }
+
   // VS Code calls a row's command with the row and the selection. During a redraw, it cannot resolve them.
   for (const [id, ...args] of [
     ['eddy.topic.messages', undefined, undefined],
