@@ -42,7 +42,7 @@ import { stoppedClusterRows } from './stoppedClusterRows.ts';
 import type { StreamsTopics } from './streamsTopics.ts';
 import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
-import { sortByFocus, type TreeViewOptions } from './viewOptions.ts';
+import type { TreeViewOptions } from './viewOptions.ts';
 
 export interface ExplorerState {
   /** The status of the embedded cluster, even if another cluster is selected. */
@@ -128,15 +128,14 @@ function connectedTree(
 
 /** Returns the rows for the last snapshot, preceded by an error row if a later read failed. */
 function snapshotTree(
-  { status, failure, snapshot, remote, diagnosis, viewOptions }: ExplorerState,
+  { status, failure, snapshot, remote, diagnosis }: ExplorerState,
   kind: ConnectedStatus['kind'] | 'remote',
   l10n: FormattingLocalizer,
   createNode: (snapshot: ClusterSnapshot) => TreeNode,
 ): readonly TreeNode[] {
   const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, l10n)];
   if (snapshot !== undefined) {
-    const groups = sortByFocus(snapshot.groups, viewOptions);
-    const node = markFolderProblems(withFindings(createNode(snapshot), diagnosis, groups, l10n));
+    const node = markFolderProblems(withFindings(createNode(snapshot), diagnosis, l10n));
     if (failure !== undefined) return [...rows, dimNode(node, asOfText(snapshot.at, l10n))];
     const nodes = kind === 'remote' ? [] : getServiceStatus(status).nodes;
     return snapshot.withoutMajority ? [noMajorityRow(nodes, l10n), node] : [node];

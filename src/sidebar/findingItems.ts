@@ -1,37 +1,22 @@
 /** Builds the Problems row of a cluster, and marks the group and topic rows that its findings concern. */
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
-import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
 import type { DisplayedFinding } from '../clusters/live/displayedFinding.ts';
 import type { FindingsState } from '../clusters/live/liveFindings.ts';
-import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
-import { groupNode } from './groupItems.ts';
-import { groupLinkNodes } from './groupLinks.ts';
 import { commaList, joinLabels } from './labels.ts';
 import { noticeNode } from './notices.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** The maximum number of findings that the tooltip of a group or topic explains. */
 const maxTooltipFindings = 3;
-/** The Consumer Groups view lists the others. */
-const maxGroupsToCheck = 5;
 
-/** Adds the findings, and the other groups that need attention, to the row of the selected cluster. */
-export function withFindings(
-  cluster: TreeNode,
-  state: FindingsState,
-  groups: readonly PolledGroup[],
-  l10n: FormattingLocalizer,
-): TreeNode {
+/** Adds the findings to the row of the selected cluster. They come last, so that they move no topic. */
+export function withFindings(cluster: TreeNode, state: FindingsState, l10n: FormattingLocalizer): TreeNode {
   const notes = statusNotes(state, l10n);
   return {
     ...cluster,
     view: { ...cluster.view, tooltip: [cluster.view.tooltip, ...notes].join('\n') },
-    children: [
-      ...problemsNodes(state, notes, l10n),
-      ...groupsToCheckNodes(state, groups, l10n),
-      ...markFindings(cluster.children, state.findings, l10n),
-    ],
+    children: [...markFindings(cluster.children, state.findings, l10n), ...problemsNodes(state, notes, l10n)],
   };
 }
 
@@ -127,32 +112,6 @@ function problemsNodes(
     accessibilityLabel: joinLabels([label, description]),
   };
   return [{ id: 'problems', target: {}, view, children: findings.map(findingNode) }];
-}
-
-/** A finding needs a certain cause. Without this row, a cluster with a failing group would look healthy. */
-function groupsToCheckNodes(
-  { findings, isPaused }: FindingsState,
-  groups: readonly PolledGroup[],
-  l10n: FormattingLocalizer,
-): readonly TreeNode[] {
-  const explainedIds = new Set(findings.map(({ subject }) => subject.groupId));
-  const unexplained = groups.filter(({ groupId, lastWarning, progress = lastWarning }) => {
-    // A leader election ends within the pause, and must not move the rows below.
-    const mayBeElection = isPaused && progress?.status === 'reading' && progress.fact?.type === 'noLeader';
-    return needsAttention(progress) && !mayBeElection && !explainedIds.has(groupId);
-  });
-  if (unexplained.length === 0) return [];
-  const row = noticeNode('groups to check', {
-    label: l10n.t('Groups to Check'),
-    description: l10n.count(unexplained.length),
-    tooltip: l10n.t('These groups may have a problem. Eddy has not found its cause.'),
-    icon: 'eye',
-    collapsible: 'expanded',
-  });
-  const children = unexplained
-    .slice(0, maxGroupsToCheck)
-    .map((group) => ({ ...groupNode(group, l10n), children: groupLinkNodes(group, l10n) }));
-  return [{ ...row, children }];
 }
 
 function findingNode(finding: DisplayedFinding): TreeNode {

@@ -23,6 +23,7 @@ import {
   progressTooltipLines,
   shortProgressTexts,
 } from './lagLabels.ts';
+import { markGroupWarning } from './markGroupWarning.ts';
 import {
   type CountedPartition,
   explainGaps,
@@ -80,7 +81,7 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
   const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
   const rows = visible.map((topic) =>
     markAge(
-      topicNode(topic, { ...input, offsets, groups, moves }, l10n),
+      markGroupWarning(topicNode(topic, { ...input, offsets, groups, moves }, l10n), groups, l10n),
       input.times,
       input.times.offsetsAt?.get(topic.name),
       l10n,

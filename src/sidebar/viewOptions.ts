@@ -2,7 +2,6 @@
 import type { TopicInfo } from '../client/model.ts';
 import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
 import { type FocusSelection, remotePageSize } from '../clusters/live/selectFocus.ts';
-import { compareProgress } from '../diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
 
 export type PagedList = 'topics' | 'groups';
@@ -107,19 +106,6 @@ export function arrangeGroups(
     groups.length,
     options,
   );
-}
-
-/** On a remote cluster, puts the focus first, so that other teams' problems do not displace the user's. */
-export function sortByFocus(
-  groups: readonly PolledGroup[],
-  { focus }: TreeViewOptions,
-): readonly PolledGroup[] {
-  if (focus === undefined) return groups;
-  const rank = ({ groupId }: PolledGroup): number =>
-    Number(focus.ownGroups.has(groupId)) + Number(focus.groups.has(groupId));
-  const bySeverity = ({ progress: a }: PolledGroup, { progress: b }: PolledGroup): number =>
-    a && b ? compareProgress(a, b) : Number(a === undefined) - Number(b === undefined);
-  return groups.toSorted((a, b) => rank(b) - rank(a) || bySeverity(a, b));
 }
 
 /** `sorted` starts with the preferred items. A filter searches the whole cluster, and not only the focus. */

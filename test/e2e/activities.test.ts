@@ -14,6 +14,7 @@ import {
   openWorkbench,
   repeatUntil,
   runCommand,
+  showAllRows,
   type Workbench,
 } from './workbench.ts';
 
@@ -165,6 +166,7 @@ describe('closing the dashboard', function () {
     const consumer = await startConsumer('invoices', () => Promise.reject(new Error('Unknown currency.')));
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
+    await showAllRows(page);
     const finding = row(/^stuck on a message · Group invoices/);
     await finding.click({ timeout: 60_000 });
     await row(/^group invoices.*stuck on a message/).waitFor();

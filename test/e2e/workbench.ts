@@ -122,6 +122,11 @@ export async function openEddy(page: Page): Promise<void> {
     .click({ timeout: 60_000 });
 }
 
+/** Makes the window tall, because a tree renders only the rows that fit into its section. */
+export async function showAllRows(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 1280, height: 2000 });
+}
+
 /** The link in the welcome view that starts a cluster without topics. */
 export function startEmptyButton(page: Page): Locator {
   return page.getByRole('button', { name: 'Start an Empty Cluster' });

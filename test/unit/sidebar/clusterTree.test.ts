@@ -4,7 +4,6 @@ import type { ConfigEntry } from '../../../src/client/adminService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
 import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus.ts';
 import { sanitizeSecuritySettings } from '../../../src/clusters/embedded/embeddedSecurity.ts';
-import { selectFocus } from '../../../src/clusters/live/selectFocus.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
 import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
@@ -40,16 +39,11 @@ describe('cluster tree', () => {
     assert.deepEqual(buildTree({ status: { kind: 'stopped' } }), []);
   });
 
-  it('lists the groups to check in the focus before those of other teams', () => {
-    const groups = [...'abcdez'].flatMap((groupId) =>
-      createGroups(retrying).map((group) => ({ ...group, groupId })),
-    );
-    const focus = selectFocus([], groups, { pinned: [], patterns: ['z'] }, { topics: [], groups: [] });
-    const tree = buildTree({
-      snapshot: createSnapshot({ groups }),
-      viewOptions: { ...defaultViewOptions, focus },
-    });
-    assert.equal(node('notice groups to check', tree).children[0]?.view.label, 'z');
+  it('marks the topic of a group that needs attention, and adds no row', () => {
+    const tree = buildTree({ snapshot: createSnapshot({ groups: createGroups(retrying) }) });
+    const { icon, problem } = node(`topic ${orders}`, tree).view;
+    assert.deepEqual([icon, problem], ['warning', 'billing: retrying']);
+    assert.equal(node('cluster', tree).children.length, node('cluster').children.length);
   });
 
   it('names the permission that hides topics of the focus', () => {

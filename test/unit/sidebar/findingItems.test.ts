@@ -20,20 +20,21 @@ const finding: DisplayedFinding = {
   actions: ['resetOffsets'],
 };
 
-function buildCluster(change: Partial<FindingsState>, groups = createGroups({})): TreeNode {
+function buildCluster(change: Partial<FindingsState>): TreeNode {
   const cluster = noticeNode('cluster', { label: 'Cluster', tooltip: 'Cluster' });
   const children = [orders, 'other'].map((label) => ({
     ...noticeNode(label, { label }),
     id: `topic ${label}`,
   }));
-  return withFindings({ ...cluster, children }, { ...noFindings, ...change }, groups, l10n);
+  return withFindings({ ...cluster, children }, { ...noFindings, ...change }, l10n);
 }
 
 const childLabels = ({ children }: TreeNode) => children.map(({ view }) => view.label);
 
 describe('findings in the tree', () => {
-  it('lists the findings under one row, and marks only their topic', () => {
-    const [problems, ...topics] = buildCluster({ findings: [finding] }).children;
+  it('lists the findings under the last row, and marks only their topic', () => {
+    const topics = [...buildCluster({ findings: [finding] }).children];
+    const problems = topics.pop();
     const { target, view } = problems?.children[0] ?? {};
     assert.deepEqual(target, { finding: finding.id, group: 'billing', topic: orders });
     assert.deepEqual(
@@ -46,17 +47,6 @@ describe('findings in the tree', () => {
     );
   });
 
-  it('lists a group that needs attention, unless a finding explains it', () => {
-    const groups = createGroups(retrying);
-    const [row] = buildCluster({}, groups).children;
-    assert.deepEqual([row?.view.label, row?.children[0]?.id], ['Groups to Check', 'group billing']);
-    assert.deepEqual(childLabels(buildCluster({ findings: [finding] }, groups)), [
-      'Problems',
-      orders,
-      'other',
-    ]);
-  });
-
   it('keeps the warning of a group during a broker failure, also without its coordinator', () => {
     const groups = createGroups(retrying);
     const stale = groups.map((group) => ({
@@ -66,16 +56,13 @@ describe('findings in the tree', () => {
       lastWarning: group.progress,
     }));
     for (const polled of [groups, stale]) {
-      const view = buildCluster({ isPaused: true }, polled).children[0]?.children[0]?.view;
+      const snapshot = createSnapshot({ groups: polled });
+      const diagnosis = { ...noFindings, isPaused: true };
+      const state = { snapshot, diagnosis, failure: undefined, viewOptions: defaultViewOptions };
+      const view = groupsTree(state, l10n).rows[0]?.view;
       assert.equal(view?.icon, 'warning');
       assert.match(view.description ?? '', /^retrying/);
     }
-  });
-
-  it('lists a group without a leader once the outage has outlasted the pause', () => {
-    const groups = createGroups({ status: 'reading', isFine: false, fact: { type: 'noLeader' } });
-    assert.equal(childLabels(buildCluster({ isPaused: true }, groups))[0], orders);
-    assert.equal(childLabels(buildCluster({}, groups))[0], 'Groups to Check');
   });
 
   it('mentions unavailable rules and a failure only in the tooltip of the cluster', () => {
@@ -96,7 +83,7 @@ describe('findings in the tree', () => {
 
   it('shows a row if a pause has removed findings', () => {
     const cluster = buildCluster({ isPaused: true, hasSuspendedFindings: true });
-    assert.equal(childLabels(cluster)[0], 'Diagnosis paused');
+    assert.equal(childLabels(cluster).at(-1), 'Diagnosis paused');
   });
 
   it('puts the finding of a group before its status and note', () => {
