@@ -11,6 +11,20 @@ import { brokerConfigOwner, type ConfigOwner } from './configOwner.ts';
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
+/** VS Code retains the collapsed state of an ID, so the row needs another ID to expand. */
+export const expandedBrokersId = 'brokers expanded';
+
+/**
+ * Expands the Brokers row if a broker is down or has a fault. The row stays expanded afterwards, so that the
+ * user sees the broker recover.
+ */
+export function expandOnProblem(brokers: TreeNode, hadProblem: boolean): TreeNode {
+  // Only the row of a broker with a problem has a color.
+  const hasProblem = brokers.children.some(({ view }) => view.color !== undefined);
+  if (!hasProblem && !hadProblem) return brokers;
+  return { ...brokers, id: expandedBrokersId, view: { ...brokers.view, collapsible: 'expanded' } };
+}
+
 /**
  * @param shownTopics The topics whose partitions are counted. Hidden internal topics would inflate the
  * counts.
@@ -35,10 +49,11 @@ export function brokersNode(
       : { ...node, children: [configsNode(owner, getConfigs(owner), l10n)] };
   });
   const reachableCount = cluster.brokers.filter(({ unreachable }) => unreachable !== true).length;
-  const description =
+  const countText =
     reachableCount === ids.length
       ? l10n.count(reachableCount)
       : l10n.t('{0} of {1}', reachableCount, ids.length);
+  const description = joinLabels([countText, controllerText(cluster, nodes, l10n)]);
   const label = l10n.t('Brokers');
   return {
     id: 'brokers',
@@ -48,11 +63,24 @@ export function brokersNode(
       description,
       icon: 'server-environment',
       context: 'brokers',
-      collapsible: 'expanded',
+      collapsible: 'collapsed',
       accessibilityLabel: joinLabels([label, description]),
     },
     children,
   };
+}
+
+/** Returns undefined if the broker that the metadata names cannot be the controller. */
+function controllerText(
+  { brokers, controllerId }: ClusterInfo,
+  nodes: readonly NodeStatus[],
+  l10n: FormattingLocalizer,
+): string | undefined {
+  const broker = brokers.find(({ id }) => id === controllerId);
+  if (broker === undefined || broker.unreachable) return undefined;
+  const { state = 'running', networkFault } = nodes.find(({ nodeId }) => nodeId === broker.id) ?? {};
+  if (state !== 'running' || isIsolatedFromQuorum(networkFault, nodes.length)) return undefined;
+  return l10n.t('controller: broker {0}', broker.id);
 }
 
 function brokerNode(

@@ -25,7 +25,7 @@ import type { ClientSummary } from '../diagnosis/clientList.ts';
 import type { NodeStatus } from '../server/control.ts';
 import { type AclsState, aclsNodes, deniedTopicNodes } from './aclItems.ts';
 import { activityRows } from './activityRows.ts';
-import { brokersNode } from './brokerItems.ts';
+import { brokersNode, expandOnProblem } from './brokerItems.ts';
 import type { ConfigsResult } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
 import { withFindings } from './findingItems.ts';
@@ -58,6 +58,8 @@ export interface ExplorerState {
   /** The error from the last read. Undefined if that read succeeded. */
   readonly failure: KafkaErrorFields | undefined;
   readonly diagnosis: FindingsState;
+  /** True if a problem has already expanded the Brokers row. */
+  readonly hadBrokerProblem?: boolean;
   readonly showInternal: boolean;
   readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
@@ -245,11 +247,8 @@ function clusterChildren(
     topicPublisherNodes(state.clients ?? [], l10n),
     topicSubjectNodes(state.registry, l10n),
   ];
+  const brokers = brokersNode(cluster, shownTopics, nodes, (owner) => state.configs(owner), l10n);
   return [
-    brokersNode(cluster, shownTopics, nodes, (owner) => state.configs(owner), l10n),
-    ...aclsNodes(state.acls, l10n),
-    ...registryNodes(state, l10n),
-    ...deniedTopicNodes(state.deniedTopics ?? [], l10n),
     topicsNode(
       {
         topics: shownTopics,
@@ -270,6 +269,10 @@ function clusterChildren(
       },
       l10n,
     ),
+    ...deniedTopicNodes(state.deniedTopics ?? [], l10n),
+    expandOnProblem(brokers, state.hadBrokerProblem === true),
+    ...aclsNodes(state.acls, l10n),
+    ...registryNodes(state, l10n),
   ];
 }
 
@@ -325,9 +328,9 @@ function clusterNode(
     },
     children: [
       ...(isEmbedded ? pendingChangeNodes(state.pendingChanges, l10n) : []),
-      ...(isEmbedded ? nextStepNodes(cluster.topics, status.bootstrapServers, isSecured, l10n) : []),
-      ...securityNodes(state.security, l10n),
       ...clusterChildren(state, snapshot, services.nodes, l10n),
+      ...securityNodes(state.security, l10n),
+      ...(isEmbedded ? nextStepNodes(cluster.topics, status.bootstrapServers, isSecured, l10n) : []),
     ],
   };
 }

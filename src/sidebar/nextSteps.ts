@@ -1,4 +1,4 @@
-/** Builds the getting-started rows that appear above the brokers of an empty cluster. */
+/** Builds the getting-started rows of a new cluster. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../client/model.ts';

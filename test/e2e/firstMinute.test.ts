@@ -112,7 +112,7 @@ describe('first-run experience', function () {
     await page.waitForTimeout(2_000);
     assert.equal(await notStarted.count(), 1);
     await openEddy(page);
-    await page.getByRole('treeitem', { name: 'Broker 3' }).waitFor();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
   });
 
   it('shows commands and lessons in Korean if that is the display language', async () => {

@@ -42,7 +42,7 @@ describe('leader elections and re-created topics', function () {
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers }, clientId: 'shop-1' });
     await openEddy(page);
     await runCommand(page, 'Eddy: Start Cluster');
-    await page.getByRole('treeitem', { name: 'Broker 3' }).waitFor();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
     await client.createTopic({ name: topic, partitions: 3, replicationFactor: 3 });
     await page.getByRole('treeitem', { name: topic }).waitFor();
   });

@@ -50,7 +50,7 @@ describe('lifecycle of the embedded cluster', function () {
     await page.setViewportSize({ width: 1366, height: 768 });
     await openEddy(page);
     await startEmptyButton(page).click();
-    await row(/^Broker 3/).waitFor();
+    await row(/^Brokers/).waitFor();
     await openRegistry().register(subject, { kind: 'AVRO', text: '"string"', references: [] });
     application = new BillingApplication(port, topic);
     await application.start();

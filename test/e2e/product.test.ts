@@ -14,6 +14,7 @@ import {
   captureTestEnd,
   createTopic,
   dashboardFrame,
+  expand,
   killBroker,
   openEddy,
   openWorkbench,
@@ -21,6 +22,7 @@ import {
   runCommand,
   runContextMenuItem,
   screenshotDir,
+  showBrokers,
   startBroker,
   startEmptyButton,
   type Workbench,
@@ -61,7 +63,8 @@ describe('packaged extension', function () {
   it('starts three brokers from the welcome view', async () => {
     await openEddy(page);
     await startEmptyButton(page).click({ timeout: 60_000 });
-    for (const id of [1, 2, 3]) await page.getByRole('treeitem', { name: `Broker ${id}` }).waitFor();
+    await expand(page, /^Brokers · 3 · controller/);
+    for (const id of [1, 2, 3]) await page.getByRole('treeitem', { name: `Broker ${id} ·` }).waitFor();
     assert.equal(await page.getByRole('treeitem', { name: /Broker \d.*controller/ }).count(), 1);
   });
 
@@ -332,6 +335,7 @@ async function toggleTheme(page: Page, theme: 'vs' | 'vs-dark'): Promise<void> {
 
 /** Returns the ID of the broker whose tree row contains `word`. */
 async function findBrokerId(page: Page, word: string): Promise<number> {
+  await showBrokers(page);
   const row = page.getByRole('treeitem', { name: new RegExp(`Broker \\d.*${word}`) });
   return Number(/Broker (\d)/.exec((await row.getAttribute('aria-label')) ?? '')?.[1]);
 }

@@ -190,7 +190,7 @@ describe('remote cluster', function () {
     await page.screenshot({ path: join(screenshotDir, 'gone.png') });
     await stoppedRow.click();
     await page.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
-    await page.getByRole('treeitem', { name: /^Broker 1/ }).waitFor();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
     assert.equal(await page.getByRole('treeitem', { name: topic }).count(), 0);
   });
 

@@ -18,6 +18,7 @@ import {
   pickItem,
   repeatUntil,
   runCommand,
+  showAllRows,
   startEmptyButton,
   type Workbench,
 } from './workbench.ts';
@@ -152,6 +153,7 @@ describe('schemas in the workbench', function () {
 
   it('opens a version from the tree and compares two versions', async () => {
     const row = (name: RegExp | string): Locator => page.getByRole('treeitem', { name });
+    await showAllRows(page);
     await row(/^Schemas/).click();
     await row(subject).click();
     await row(/^Version 1/).click();

@@ -20,6 +20,7 @@ import {
   runCommand,
   runContextMenuItem,
   screenshotDir,
+  showAllRows,
   startEmptyButton,
   type Workbench,
 } from './workbench.ts';
@@ -47,7 +48,7 @@ describe('embedded cluster security', function () {
     const { page, host, root } = workbench;
     await openEddy(page);
     await startEmptyButton(page).click();
-    await page.getByRole('treeitem', { name: /^Broker 1/ }).waitFor();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
     const servers = ['--bootstrap-servers', `127.0.0.1:${port}`];
     execFileSync(process.execPath, [cli, 'publish', topic, ...servers], { input: 'kept\n' });
     await page.getByRole('treeitem', { name: topic }).waitFor();
@@ -70,6 +71,7 @@ describe('embedded cluster security', function () {
     // one.
     await page.getByRole('treeitem', { name: /^ACLs · 0/ }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
+    await showAllRows(page);
     await expand(page, 'Security · SASL_SSL');
     await runCommand(page, 'Notifications: Clear All Notifications');
     await page.getByRole('treeitem', { name: 'user · app' }).click();

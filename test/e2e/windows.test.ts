@@ -44,7 +44,7 @@ describe('VS Code window', function () {
       const { page, browser, root } = workbench;
       await openEddy(page);
       await startEmptyButton(page).click();
-      await page.getByRole('treeitem', { name: /^Broker 1/ }).waitFor();
+      await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
       execFileSync(process.execPath, [cli, 'publish', topic, '--bootstrap-servers', `127.0.0.1:${port}`], {
         input: 'x\n',
       });
@@ -75,7 +75,7 @@ describe('VS Code window', function () {
     const { page } = workbench;
     await openEddy(page);
     await startEmptyButton(page).click();
-    await page.getByRole('treeitem', { name: /^Broker 3/ }).waitFor();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
     const wire = new RawClient(port);
     await wire.createTopic(topic, { 'retention.ms': '12345678' });
     await wire.produce(topic, ['a', 'b', 'c']);
@@ -138,7 +138,7 @@ describe('VS Code window', function () {
     await waitForFreePort(port);
     await start.click();
     await page.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
-    await page.getByRole('treeitem', { name: /^Broker 1.*/ }).waitFor();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
     await waitForFreePort(port + 1);
     await checkManual(workbench);
     const topic = page.locator('.sidebar .monaco-list-row', { hasText: 'declared' });

@@ -204,6 +204,14 @@ export async function expand(page: Page, name: string | RegExp): Promise<void> {
   );
 }
 
+/** Shows the rows of the brokers, which follow the topics and start collapsed. */
+export async function showBrokers(page: Page): Promise<void> {
+  await showAllRows(page);
+  const name = /^Brokers/;
+  const isExpanded = (await page.getByRole('treeitem', { name }).getAttribute('aria-expanded')) === 'true';
+  if (!isExpanded) await expand(page, name);
+}
+
 export async function killBroker(page: Page, id: number): Promise<void> {
   await runBrokerMenuItem(page, `Broker ${id} ·`, 'Kill Broker', new RegExp(`^Broker ${id} .*killed`));
 }
@@ -228,6 +236,7 @@ async function runBrokerMenuItem(
   entry: string,
   resultingRow: RegExp,
 ): Promise<void> {
+  await showBrokers(page);
   const result = page.getByRole('treeitem', { name: resultingRow });
   const prompt = page.locator('.notification-list-item', { hasText: 'the command did not run' });
   for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {

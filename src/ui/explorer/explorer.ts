@@ -17,6 +17,7 @@ import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { RegistryWatcher, schemasTopic } from '../../clusters/live/registryWatcher.ts';
 import { editFocus } from '../../dashboard/host/editFocus.ts';
 import type { AclsState } from '../../sidebar/aclItems.ts';
+import { expandedBrokersId } from '../../sidebar/brokerItems.ts';
 import { clusterTree, type ExplorerState } from '../../sidebar/clusterTree.ts';
 import { type ConfigsResult, configsNodeId } from '../../sidebar/configItems.ts';
 import { brokerConfigOwner, topicConfigOwner } from '../../sidebar/configOwner.ts';
@@ -362,6 +363,7 @@ export class Explorer implements vscode.Disposable {
       },
       activities: this.#activities.running,
       deniedTopics: this.#listDeniedTopics(),
+      hadBrokerProblem: this.#clusterPane.has(expandedBrokersId),
       acls: this.#acls.result,
       clients: this.#clients.list.clients,
       registry: this.registry.snapshot,

@@ -137,6 +137,15 @@ describe('cluster tree', () => {
     assert.deepEqual(steps(), []);
   });
 
+  it('lists the topics first, and collapses the brokers until one has a problem', () => {
+    assert.equal(node('cluster').children[0]?.id, 'topics');
+    const { collapsible, description } = node('brokers').view;
+    assert.deepEqual([collapsible, description], ['collapsed', '3 · controller: broker 1']);
+    const status = withFaults({ 2: { kind: 'slow', delayMs: 100 } });
+    for (const change of [{ status }, { hadBrokerProblem: true }])
+      assert.equal(node('brokers expanded', buildTree(change)).view.collapsible, 'expanded');
+  });
+
   it('shows a failed cluster with its reason and a restart command', () => {
     const [row] = buildTree({ status: { kind: 'failed', reason: 'assertion failed' } });
     assert.deepEqual(
@@ -223,7 +232,7 @@ describe('cluster tree', () => {
     assert.equal(killed.view.description, 'killed');
     assert.match(killed.view.tooltip ?? '', /^Broker 3: 127\.0\.0\.1:9094, killed\n/);
     assert.equal(killed.view.context, 'broker.killed.own');
-    assert.equal(node('brokers', roots).view.description, '2 of 3');
+    assert.match(node('brokers expanded', roots).view.description ?? '', /^2 of 3/);
   });
 
   const attached = {
@@ -240,7 +249,7 @@ describe('cluster tree', () => {
       status: attached,
       snapshot: createSnapshot({ cluster: { ...cluster, brokers } }),
     });
-    assert.equal(node('brokers', roots).view.description, '1 of 3');
+    assert.match(node('brokers expanded', roots).view.description ?? '', /^1 of 3/);
     assert.equal(node('broker 2', roots).view.description, 'unreachable');
     assert.match(node('broker 2', roots).view.tooltip ?? '', /Eddy cannot reach it/);
     assert.equal(node('broker 3', roots).view.description, 'unreachable');

@@ -51,7 +51,7 @@ describe('arrangeTopics', () => {
       },
       l10n,
     );
-    const rows = roots[0]?.children[1]?.children ?? [];
+    const rows = roots[0]?.children[0]?.children ?? [];
     assert.equal(rows.length, 1_001);
     assert.equal(rows.at(-1)?.view.label, 'More topics: 9,000');
     assert.equal(rows.at(-1)?.view.command, 'eddy.explorer.showMore');
