@@ -59,6 +59,8 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
         ? { icon: 'history', color: 'disabledForeground' }
         : progressIcon(progress)),
       context: groupContext(group),
+      command: 'eddy.panel.open',
+      argument: { view: 'groups', group: group.groupId, preserveFocus: true },
       collapsible: group.failure === undefined ? 'collapsed' : 'none',
       accessibilityLabel: joinLabels([
         l10n.t('group {0}', groupId),
@@ -86,6 +88,8 @@ function pendingGroupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
       description,
       ...progressIcon(undefined),
       context: groupContext(group),
+      command: 'eddy.panel.open',
+      argument: { view: 'groups', group: group.groupId, preserveFocus: true },
       collapsible: 'none',
       accessibilityLabel: joinLabels([l10n.t('group {0}', group.groupId), description]),
     },

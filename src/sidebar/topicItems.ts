@@ -173,6 +173,8 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
       context: topic.internal ? 'topic.internal' : isPinned ? 'topic.user.pinned' : 'topic.user',
       collapsible: 'collapsed',
       accessibilityLabel: joinLabels([name, ...accessibilityParts]),
+      command: 'eddy.panel.open',
+      argument: { view: 'messages', topic: name, preserveFocus: true },
     },
     children: [
       ...partitions.map((partition, index) =>
@@ -227,6 +229,8 @@ function topicGroupNode(topic: string, topicGroup: GroupOfTopic, l10n: Formattin
       context: groupContext(group),
       collapsible: 'none',
       accessibilityLabel: joinLabels([l10n.t('read by {0}', group.groupId), summary]),
+      command: 'eddy.panel.open',
+      argument: { view: 'groups', group: group.groupId, topic, preserveFocus: true },
     },
     children: [],
   };

@@ -97,7 +97,9 @@ describe('progress of groups in the workbench', function () {
 
   it('leads from a group that does not commit to its message and its listener', async () => {
     await row(/^group shipping.*not committing · lag 2 · oldest.*has committed nothing/).waitFor();
-    await row(/^group shipping/).click();
+    await row(/^group shipping/)
+      .locator('.monaco-tl-twistie')
+      .click();
     await row(/^Open Message · offset 0/).click();
     await dashboardFrame(page).getByLabel('Message at partition 0, offset 0').waitFor();
     await row(/^Go to Code/).click();

@@ -64,10 +64,9 @@ describe('leader elections and re-created topics', function () {
     for (const name of [topic, otherTopic, topic]) {
       const row = page.getByRole('treeitem', { name }).first();
       await row.click();
+      await dashboardFrame(page).getByRole('tab', { name: 'Messages', selected: true }).waitFor();
       await eventually(name, async () => (await topicBox.inputValue()) === name || undefined);
       await page.locator('.sidebar .monaco-list:focus').waitFor();
-      // Collapse the row again, so that both topics stay in view.
-      await page.keyboard.press('ArrowLeft');
     }
   });
 

@@ -84,7 +84,7 @@ describe('packaged extension', function () {
     // A click toggles the row, but it is lost if the row is being redrawn.
     await repeatUntil(
       page,
-      () => page.getByRole('treeitem', { name: topic }).click(),
+      () => page.getByRole('treeitem', { name: topic }).locator('.monaco-tl-twistie').click(),
       () => partition.waitFor({ timeout: 10_000 }),
     );
   });

@@ -61,14 +61,21 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   const show = async (argument: unknown): Promise<void> => {
     const options = await selectTopic(readOptions(argument));
     if (options === undefined) return;
+    // A selected tree row keeps the focus.
+    const preserveFocus = Object(argument).preserveFocus === true;
     let view = getRequestedView(options);
     // A panel that is already open stays on its view.
     if (view === undefined && openPanel === undefined && (await hasFlow(dependencies))) view = 'flow';
     if (openPanel === undefined) {
       const title = vscode.l10n.t('Eddy: Kafka');
-      attachPanel(vscode.window.createWebviewPanel(viewType, title, vscode.ViewColumn.Active));
+      attachPanel(
+        vscode.window.createWebviewPanel(viewType, title, {
+          viewColumn: vscode.ViewColumn.Active,
+          preserveFocus,
+        }),
+      );
     } else {
-      openPanel.panel.reveal();
+      openPanel.panel.reveal(undefined, preserveFocus);
     }
     if (view !== undefined) openPanel?.show({ ...options, view });
   };

@@ -62,6 +62,19 @@ describe('cluster tree', () => {
     assert.match(shown?.tooltip ?? '', /Leader of 2 of 4 partitions/);
   });
 
+  it('opens the messages of a selected topic and the lag of a selected group, without the focus', () => {
+    for (const [id, options] of [
+      [`topic ${orders}`, { view: 'messages' }],
+      [`reader ${orders} billing`, { view: 'groups', group: 'billing' }],
+    ] as const) {
+      const { command, argument } = node(id).view;
+      assert.deepEqual(
+        [command, argument],
+        ['eddy.panel.open', { ...options, topic: orders, preserveFocus: true }],
+      );
+    }
+  });
+
   describe('with Kafka Streams topics', () => {
     const [store, join] = ['shop-store-changelog', 'shop-join-repartition'];
     const topics = [
