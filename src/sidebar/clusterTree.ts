@@ -330,7 +330,9 @@ function clusterNode(
       ...(isEmbedded ? pendingChangeNodes(state.pendingChanges, l10n) : []),
       ...clusterChildren(state, snapshot, services.nodes, l10n),
       ...securityNodes(state.security, l10n),
-      ...(isEmbedded ? nextStepNodes(cluster.topics, status.bootstrapServers, isSecured, l10n) : []),
+      ...(isEmbedded
+        ? nextStepNodes(cluster.topics, state.clients ?? [], status.bootstrapServers, isSecured, l10n)
+        : []),
     ],
   };
 }

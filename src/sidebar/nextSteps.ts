@@ -3,35 +3,41 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { schemasTopic } from '../clusters/live/registryWatcher.ts';
+import type { ClientSummary } from '../diagnosis/clientList.ts';
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
-/** Returns no rows once the cluster has a user topic. */
+/** Once the cluster has a user topic, only the step to connect remains, until an application connects. */
 export function nextStepNodes(
   topics: readonly TopicInfo[],
+  clients: readonly ClientSummary[],
   bootstrapServers: readonly string[],
   isSecured: boolean,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) return [];
   const servers = bootstrapServers.join(',');
+  const connectStep = stepNode('connect', {
+    label: l10n.t('Connect your application'),
+    // Clients of a secured cluster need more settings than the bootstrap servers.
+    ...(isSecured
+      ? { icon: 'code', command: 'eddy.cluster.showClientSetup' }
+      : {
+          tooltip: l10n.t('Copies {0}. Use this value as bootstrap.servers in your application.', servers),
+          icon: 'copy',
+          command: 'eddy.cluster.copyBootstrapServers',
+        }),
+  });
+  if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) {
+    const hasApplication = clients.some(({ family }) => family !== 'eddy');
+    return hasApplication ? [] : [connectStep];
+  }
   return [
     stepNode('create', {
       label: l10n.t('Create a topic'),
       icon: 'add',
       command: 'eddy.topic.create',
     }),
-    stepNode('connect', {
-      label: l10n.t('Connect your application'),
-      // Clients of a secured cluster need more settings than the bootstrap servers.
-      ...(isSecured
-        ? { icon: 'code', command: 'eddy.cluster.showClientSetup' }
-        : {
-            tooltip: l10n.t('Copies {0}. Use this value as bootstrap.servers in your application.', servers),
-            icon: 'copy',
-            command: 'eddy.cluster.copyBootstrapServers',
-          }),
-    }),
+    connectStep,
     stepNode('example', {
       label: l10n.t('Start with an example'),
       tooltip: l10n.t('Creates a topic with 20 messages/s and a slow consumer.'),

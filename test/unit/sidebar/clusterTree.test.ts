@@ -134,7 +134,7 @@ describe('cluster tree', () => {
     assert.equal(buildTree({ snapshot: undefined })[0]?.view.label, 'Loading the cluster…');
   });
 
-  it('suggests next steps until a topic exists', () => {
+  it('suggests next steps until a topic exists and an application has connected', () => {
     const steps = (change: Partial<ExplorerState> = {}): readonly (string | undefined)[] =>
       node('cluster', buildTree(change))
         .children.filter(({ view }) => view.context === 'next')
@@ -147,7 +147,11 @@ describe('cluster tree', () => {
       'eddy.cluster.copyBootstrapServers',
       'eddy.example.start',
     ]);
-    assert.deepEqual(steps(), []);
+    const client = { clientId: '', library: '', version: '', connectionCount: 0, writes: [], reads: [] };
+    assert.deepEqual(steps({ clients: [{ ...client, family: 'eddy' }] }), [
+      'eddy.cluster.copyBootstrapServers',
+    ]);
+    assert.deepEqual(steps({ clients: [{ ...client, family: 'java' }] }), []);
   });
 
   it('lists the topics first, and collapses the brokers until one has a problem', () => {
