@@ -52,8 +52,8 @@ export async function createTopic(page: Page, topic: string): Promise<void> {
   const input = dialog(page).locator('input');
   await input.fill(topic);
   await dialog(page).getByText('follows the naming convention').waitFor();
-  for (const step of [1, 2, 3, 4]) {
-    await dialog(page).getByText(`${step}/4`).waitFor();
+  for (const step of [1, 2]) {
+    await dialog(page).getByText(`${step}/2`).waitFor();
     await input.press('Enter');
   }
   await dialog(page).waitFor({ state: 'detached' });

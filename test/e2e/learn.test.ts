@@ -156,7 +156,7 @@ describe('lessons', function () {
     await waitForSteps(1);
     await click(currentStep().getByRole('button'));
     // Typing replaces the selected part of the suggested name.
-    await page.locator('.quick-input-widget', { hasText: '1/4' }).waitFor();
+    await page.locator('.quick-input-widget', { hasText: '1/2' }).waitFor();
     await page.keyboard.type('accepted');
     await acceptTopic();
     await waitForSteps(2);
@@ -235,8 +235,8 @@ describe('lessons', function () {
 
   async function acceptTopic(): Promise<void> {
     const input = page.locator('.quick-input-widget input[type="text"]');
-    for (const wizardStep of [1, 2, 3, 4]) {
-      await page.locator('.quick-input-widget', { hasText: `${wizardStep}/4` }).waitFor();
+    for (const wizardStep of [1, 2]) {
+      await page.locator('.quick-input-widget', { hasText: `${wizardStep}/2` }).waitFor();
       await input.press('Enter');
     }
   }

@@ -175,7 +175,7 @@ describe('topic name linter in the workbench', function () {
     assert.equal(await input.inputValue(), 'ecommerce.orders.event.placed.v1');
     await page.screenshot({ path: join(screenshotDir, 'suggested-name.png') });
     await input.press('Enter');
-    await page.locator('.quick-input-widget', { hasText: '2/4' }).waitFor();
+    await page.locator('.quick-input-widget', { hasText: '2/2' }).waitFor();
     await input.press('Escape');
   });
 

@@ -138,8 +138,8 @@ export async function createTopic(page: Page, topic: string): Promise<void> {
   await input.fill(topic);
   // The wizard ignores Enter until it has validated the name.
   await page.locator('.quick-input-list', { hasText: 'follows the naming convention' }).waitFor();
-  for (const step of [1, 2, 3, 4]) {
-    await page.locator('.quick-input-widget', { hasText: `${step}/4` }).waitFor();
+  for (const step of [1, 2]) {
+    await page.locator('.quick-input-widget', { hasText: `${step}/2` }).waitFor();
     await input.press('Enter');
   }
   await page.getByRole('treeitem', { name: topic }).waitFor();

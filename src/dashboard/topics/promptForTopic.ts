@@ -1,6 +1,6 @@
 /**
- * The Create Topic wizard. It prompts for the name, partitions, replication factor and configs. The caller
- * creates the topic.
+ * The Create Topic wizard. It prompts for the name and the partitions, and on request for the replication
+ * factor and configs. The caller creates the topic.
  */
 
 import { formatConfigs, parseConfigs } from '../../client/admin/configText.ts';
@@ -29,6 +29,10 @@ export interface CreateTopicOptions {
   readonly name: string;
 }
 
+interface TopicDraft extends NewTopic {
+  readonly hasMoreOptions: boolean;
+}
+
 const maxPartitions = 1_000;
 
 /** Returns undefined if the user cancels. */
@@ -45,41 +49,62 @@ export async function promptForTopic(
     replicasStep(host, brokers.length),
     configsStep(host, service),
   ];
-  return await runWizard<NewTopic>(host.l10n.t('Create Topic'), steps, {
+  const draft = await runWizard<TopicDraft>(host.l10n.t('Create Topic'), steps, {
     name,
     partitions,
     replicationFactor,
+    hasMoreOptions: false,
   });
+  if (draft === undefined) return undefined;
+  const { hasMoreOptions: _, ...topic } = draft;
+  return topic;
 }
 
-function nameStep(host: HostDialogs, rules: NameRules): WizardStep<NewTopic> {
+function nameStep(host: HostDialogs, rules: NameRules): WizardStep<TopicDraft> {
   return {
     run: async ({ name }, position) =>
       mapStepResult(await promptForName(host, name, rules, position), (newName) => ({ name: newName })),
   };
 }
 
-function partitionsStep(host: HostDialogs): WizardStep<NewTopic> {
+function partitionsStep(host: HostDialogs): WizardStep<TopicDraft> {
   const prompt = host.l10n.t(
     'Number of partitions. This is the maximum number of consumers per group that can read at the same time.',
   );
+  const itemsForText = (text: string): readonly PickItem<Partial<TopicDraft>>[] => {
+    const error = validateNumber(host, text, maxPartitions);
+    if (error !== undefined) return [{ label: error, icon: 'error', alwaysShow: true, value: undefined }];
+    const partitions = Number(text);
+    return [
+      {
+        label: host.l10n.t('Create Topic'),
+        description: host.l10n.t('Partitions: {0}', partitions),
+        detail: prompt,
+        alwaysShow: true,
+        value: { partitions, hasMoreOptions: false },
+      },
+      {
+        label: host.l10n.t('Set Replication Factor and Configs…'),
+        alwaysShow: true,
+        value: { partitions, hasMoreOptions: true },
+      },
+    ];
+  };
   return {
-    run: async ({ partitions: value }, position) =>
-      mapStepResult(
-        await promptNumber(host, { prompt, value, max: maxPartitions }, position),
-        (partitions) => ({
-          partitions,
-        }),
+    run: ({ partitions }, position) =>
+      promptStep(position, (header) =>
+        host.pick([], { ...header, placeholder: prompt, value: String(partitions), itemsForText }),
       ),
   };
 }
 
-function replicasStep(host: HostDialogs, brokers: number): WizardStep<NewTopic> {
+function replicasStep(host: HostDialogs, brokers: number): WizardStep<TopicDraft> {
   const prompt = host.l10n.t(
     'Replication factor: copies of each partition, each on its own broker (brokers: {0})',
     brokers,
   );
   return {
+    isNeeded: ({ hasMoreOptions }) => hasMoreOptions,
     run: async ({ replicationFactor: value }, position) =>
       mapStepResult(
         await promptNumber(host, { prompt, value, max: brokers }, position),
@@ -91,7 +116,7 @@ function replicasStep(host: HostDialogs, brokers: number): WizardStep<NewTopic> 
 }
 
 /** The cluster validates the configs. If it rejects them, the input stays open and shows the error. */
-function configsStep(host: HostDialogs, service: CreateTopicOptions['service']): WizardStep<NewTopic> {
+function configsStep(host: HostDialogs, service: CreateTopicOptions['service']): WizardStep<TopicDraft> {
   const { l10n } = host;
   const validateOnCluster = (topic: NewTopic): Promise<string | undefined> =>
     service.createTopic(topic, { validateOnly: true }).then(
@@ -99,6 +124,7 @@ function configsStep(host: HostDialogs, service: CreateTopicOptions['service']):
       (error: unknown) => toKafkaError(error).message,
     );
   return {
+    isNeeded: ({ hasMoreOptions }) => hasMoreOptions,
     run: async (topic, position) => {
       const result = await promptText(
         host,
@@ -159,9 +185,12 @@ async function promptNumber(
   { prompt, value, max }: { readonly prompt: string; readonly value: number; readonly max: number },
   position: StepHeader,
 ): Promise<StepResult<number>> {
-  const validate = (text: string): string | undefined =>
-    /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= max
-      ? undefined
-      : host.l10n.t('Enter a whole number from 1 to {0}.', max);
+  const validate = (text: string): string | undefined => validateNumber(host, text, max);
   return mapStepResult(await promptText(host, { prompt, value: String(value), validate }, position), Number);
+}
+
+function validateNumber(host: HostDialogs, text: string, max: number): string | undefined {
+  return /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= max
+    ? undefined
+    : host.l10n.t('Enter a whole number from 1 to {0}.', max);
 }

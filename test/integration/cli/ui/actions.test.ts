@@ -75,13 +75,22 @@ describe("the dashboard's actions without an editor", () => {
     await assert.rejects(asUser().findingAction('skipMessage', 'ended'), /no longer reported/);
   });
 
+  it('creates a topic from a name and a partition count', async () => {
+    const { asUser, readTopic } = await start();
+    await asUser(
+      { types: 'invoices', label: 'invoices' },
+      { types: '2', label: 'Create Topic' },
+    ).promptForTopic();
+    assert.equal((await eventually('the topic', () => readTopic('invoices'))).partitions.length, 2);
+  });
+
   it('creates a topic, with a step back and with configs that the cluster validates', async () => {
     const { asUser, readTopic } = await start();
     const user = asUser(
       { types: 'invoices', label: 'invoices' },
-      '2',
+      { types: '2', label: 'Set Replication Factor and Configs…' },
       'Back',
-      '4',
+      { types: '4', label: 'Set Replication Factor and Configs…' },
       '1',
       'retention.ms=soon',
       'retention.ms=60000',
