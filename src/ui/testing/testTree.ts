@@ -17,14 +17,16 @@ const pattern = '**/*.kafka';
 const debounceMs = 300;
 
 export class TestTree implements vscode.Disposable {
-  readonly #controller: vscode.TestController;
+  readonly #getController: () => vscode.TestController;
+  /** Undefined until a file is listed. */
+  #controller: vscode.TestController | undefined;
   readonly #disposables = new DisposableStore();
   readonly #editedUris = new Set<vscode.Uri>();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(controller: vscode.TestController) {
+  constructor(getController: () => vscode.TestController) {
     const { workspace } = vscode;
-    this.#controller = controller;
+    this.#getController = getController;
     const watcher = workspace.createFileSystemWatcher(pattern);
     // Deleting or renaming a folder fires one event for the folder, and none for its files.
     const deletionWatcher = workspace.createFileSystemWatcher('**', true, true, false);
@@ -39,19 +41,18 @@ export class TestTree implements vscode.Disposable {
       workspace.onDidChangeTextDocument(({ document }) => this.#scheduleRead(document)),
       workspace.onDidChangeWorkspaceFolders(() => this.discover()),
     );
-    controller.resolveHandler = () => this.discover();
-    controller.refreshHandler = () => this.discover();
     for (const document of workspace.textDocuments) this.#scheduleRead(document);
   }
 
   async discover(): Promise<void> {
     const files = await vscode.workspace.findFiles(pattern, toFolderGlob(packageFolders));
-    const listedUris = [...this.#controller.items].flatMap(([, { uri }]) => uri ?? []);
+    const listedUris = [...(this.#controller?.items ?? [])].flatMap(([, { uri }]) => uri ?? []);
     for (const uri of [...listedUris, ...files]) await this.#read(uri);
   }
 
   /** Creates or updates the item of a file. The IDs of its children are the titles of their actions. */
   show(uri: vscode.Uri, file: KafkaFile): vscode.TestItem {
+    this.#controller ??= this.#getController();
     const controller = this.#controller;
     const item =
       controller.items.get(uri.toString()) ??
@@ -99,8 +100,8 @@ export class TestTree implements vscode.Disposable {
   }
 
   #removeItems(uri: vscode.Uri): void {
-    for (const [id] of [...this.#controller.items]) {
-      if (`${id}/`.startsWith(`${uri.toString()}/`)) this.#controller.items.delete(id);
+    for (const [id] of [...(this.#controller?.items ?? [])]) {
+      if (`${id}/`.startsWith(`${uri.toString()}/`)) this.#controller?.items.delete(id);
     }
   }
 }
