@@ -15,6 +15,7 @@ import type { Demand } from '../../clusters/live/demand.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { RegistryWatcher, schemasTopic } from '../../clusters/live/registryWatcher.ts';
+import { RisingLagTracker } from '../../dashboard/groups/risingLagTracker.ts';
 import { editFocus } from '../../dashboard/host/editFocus.ts';
 import type { AclsState } from '../../sidebar/aclItems.ts';
 import { expandedBrokersId } from '../../sidebar/brokerItems.ts';
@@ -51,6 +52,7 @@ const sortKey = 'eddy.explorer.sort';
 
 export class Explorer implements vscode.Disposable {
   readonly registry = new RegistryWatcher(() => this.#render());
+  readonly #risingLag = new RisingLagTracker();
   readonly #clients = new ClientWatcher();
   readonly #clusters: WindowClusters;
   readonly #live: LiveCluster;
@@ -355,6 +357,7 @@ export class Explorer implements vscode.Disposable {
       snapshot,
       failure: this.#live.failure,
       diagnosis: this.#findings.state,
+      risingLagGroups: this.#risingLag.update(snapshot),
       showInternal: this.#showInternal,
       streamsTopics: this.#streamsTopics,
       viewOptions: {

@@ -1,0 +1,35 @@
+/** Tests when the row of a group shows that it falls behind. */
+import assert from 'node:assert/strict';
+import { noFindings } from '../../../../src/clusters/live/liveFindings.ts';
+import { RisingLagTracker } from '../../../../src/dashboard/groups/risingLagTracker.ts';
+import { groupsTree } from '../../../../src/sidebar/groupsTree.ts';
+import { defaultViewOptions } from '../../../../src/sidebar/viewOptions.ts';
+import { createGroups, createSnapshot, l10n } from '../../sidebar/support.ts';
+
+/** Returns the group's row for each of 30 seconds, in which 20 messages arrive per second. */
+function watchRow(getCommitted: (second: number) => number) {
+  const tracker = new RisingLagTracker();
+  return Array.from({ length: 30 }, (_, second) => {
+    const offsets = { end: 20 * second + 5, committed: getCommitted(second) };
+    const groups = createGroups({}).map((group) => ({
+      ...group,
+      partitions: group.partitions.map((partition) => ({ ...partition, ...offsets })),
+    }));
+    const snapshot = createSnapshot({ at: second * 1_000, groups });
+    const state = { snapshot, failure: undefined, diagnosis: noFindings, viewOptions: defaultViewOptions };
+    return groupsTree({ ...state, risingLagGroups: tracker.update(snapshot) }, l10n).rows[0]?.view;
+  });
+}
+
+describe('rising lag in the side bar', () => {
+  it('replaces the check mark of a slow group until it catches up', () => {
+    const rows = watchRow((second) => Math.max(10 * second, 25 * second - 225));
+    assert.match(rows[10]?.description ?? '', /^falling behind · lag/);
+    assert.deepEqual([rows[10]?.icon, rows[29]?.icon], ['arrow-up', 'pass']);
+  });
+
+  it('ignores the lag between periodic commits', () => {
+    const rows = watchRow((second) => 100 * Math.floor(second / 5));
+    assert.ok(rows.every((row) => row?.icon === 'pass'));
+  });
+});
