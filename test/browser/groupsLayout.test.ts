@@ -13,7 +13,7 @@ const addressOf = (group: string): string => `#/groups?group=${group}&topic=${to
 
 async function assertLagInView(page: Page): Promise<void> {
   await assertInView(page.locator('.group-lag'));
-  await assertInView(page.locator('.group-headline .dir'));
+  await assertInView(page.locator('.group-headline'));
   await assertInView(page.locator('.prow .lag'), 3);
   await assertInView(page.locator('.prow .owner'), 3);
 }
@@ -72,6 +72,7 @@ describe('the layout of the Groups view', () => {
         await assertLagInView(page);
         await assertInView(page.locator('.findings'));
         await page.locator('.group-status').waitFor({ state: 'detached' });
+        await page.locator('.group-headline').getByText('steady').waitFor({ state: 'detached' });
         assert.equal(await page.locator('.plots').count(), 1);
       },
     });

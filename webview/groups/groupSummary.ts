@@ -21,11 +21,17 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
   return html`<div class="reading">
     <div class="group-headline">
       <h2 class="group-lag" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${l10n.t('Lag')} <b>${formatLagCount(snapshot, numbers)}</b></h2>
-      ${renderCoverage(snapshot)}${renderTrend(snapshot.trend, numbers)}
+      ${renderCoverage(snapshot)}${isTrendMisleading(snapshot) ? nothing : renderTrend(snapshot.trend, numbers)}
       ${isExplained ? nothing : renderStatus(snapshot, isStale)}${renderTimeLag(snapshot, numbers)}
     </div>
     <p class="muted">${isExplained ? describeGroup({ ...snapshot, pace: null }, numbers) : renderNote(snapshot, input)}</p>
   </div>`;
+}
+
+/** The total lag can be steady while a partition is stuck or falls behind. */
+function isTrendMisleading({ trend, partitions }: GroupTopicSnapshot): boolean {
+  if (trend.kind !== 'steady') return false;
+  return partitions.some((row) => row.progress?.isWarning || row.trend.kind === 'rising');
 }
 
 /** A finding about a message in the same partition replaces the status, so that the problem appears once. */
