@@ -127,4 +127,16 @@ describe('the layout of the Messages view', function () {
     await page.locator('.ln-row .hex').first().waitFor();
     await capture(page, 'layout-messages-actions');
   });
+
+  it('marks the collapsed details if the key cannot be decoded', async () => {
+    const { page, client } = cluster;
+    await page.keyboard.press('Escape');
+    await button(page, 'Details').click();
+    const keyWithUnknownSchema = Buffer.from([0, 0, 0, 0, 99, 2, 97]);
+    await client.produce([{ topic: 'orders', key: keyWithUnknownSchema, value: Buffer.from('odd key') }]);
+    await selectTopic(page, 'orders');
+    await messageRows(page).filter({ hasText: 'odd key' }).click();
+    await button(page, 'Details Key').click();
+    await page.locator('#key-schema-line .warn').waitFor();
+  });
 });

@@ -8,6 +8,7 @@ import { numbers } from '../state.ts';
 import { renderDeliveries, renderDeliverySummary } from './deliveries.ts';
 import { selectedHistory } from './messagesState.ts';
 import { renderRecordFacts, renderRecordHeaders } from './recordFacts.ts';
+import { describeDecodingWarning } from './schemaLine.ts';
 
 type SectionName = 'deliveries' | 'headers' | 'metadata';
 
@@ -47,9 +48,21 @@ function listSections(detail: RecordDetail): readonly Section[] {
       label: `${l10n.t('Headers')} (${headerCount})`,
       render: () => renderRecordHeaders(detail),
     },
-    { name: 'metadata', label: l10n.t('Details'), render: () => renderRecordFacts(detail, numbers.value) },
+    {
+      name: 'metadata',
+      label: l10n.t('Details'),
+      summary: renderKeyWarning(detail),
+      render: () => renderRecordFacts(detail, numbers.value),
+    },
   ];
   return sections.filter(({ name }) => name !== 'headers' || headerCount > 0);
+}
+
+/** A collapsed section must not hide a problem with the decoding of the key. */
+function renderKeyWarning({ key }: RecordDetail): TemplateResult | undefined {
+  const warning = describeDecodingWarning(key?.decoding);
+  if (!warning) return undefined;
+  return html`${icon('warning', 'warn')}<span title=${warning}>${l10n.t('Key')}</span>`;
 }
 
 function isOpen(name: SectionName): boolean {

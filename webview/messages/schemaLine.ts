@@ -30,9 +30,7 @@ export function renderSchemaLine(
   // Protobuf data can look like text, so also check the first byte. If the first Protobuf field is a string,
   // that byte is 0x0A, a line feed.
   if (decoding === undefined && text && (bytes[0] ?? 0x20) >= 0x20) return nothing;
-  const warning = decoding?.unknownFields
-    ? l10n.t('Fields that are not in the schema: {0}', decoding.unknownFields)
-    : decoding?.reason;
+  const warning = describeDecodingWarning(decoding);
   return html`<div class="schema-line" id="${side}-schema-line">
     ${renderDecodeAs(side)}
     ${decoding === undefined ? html`<span class="muted">${l10n.t('Not decoded')}</span>` : nothing}
@@ -40,6 +38,12 @@ export function renderSchemaLine(
     ${decoding?.schema ? renderSchemaName(side, decoding.schema) : nothing}
     ${warning ? html`<div>${icon('warning', 'warn')} ${warning}</div>` : nothing}
   </div>`;
+}
+
+export function describeDecodingWarning(decoding: RecordBytes['decoding']): string | undefined {
+  if (decoding?.unknownFields)
+    return l10n.t('Fields that are not in the schema: {0}', decoding.unknownFields);
+  return decoding?.reason ?? undefined;
 }
 
 export function renderDecodeAs(side: RecordSide | `header:${string}`): TemplateResult {
