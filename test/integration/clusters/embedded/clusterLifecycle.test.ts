@@ -5,6 +5,7 @@ import {
   existsSync,
   mkdirSync,
   renameSync,
+  rmSync,
   truncateSync,
   utimesSync,
   writeFileSync,
@@ -214,6 +215,14 @@ describe('ClusterLifecycle', () => {
     writeSaveSummary(window.paths.dataDirectory, { savedAtMs: 0, cause: 'close' });
     await window.open();
     assert.deepEqual([window.lifecycle.state, listPlaces()], ['stopped', ['disk']]);
+  });
+
+  it('does not resume a cluster on disk whose data has been deleted in the meantime', async () => {
+    await startWith('disk');
+    await window.run('close');
+    rmSync(window.paths.dataDirectory, { recursive: true });
+    await window.open();
+    assert.equal(window.lifecycle.state, 'stopped');
   });
 
   it('returns to the last stop after a crash, and reports that', async () => {
