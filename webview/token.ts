@@ -4,4 +4,6 @@ export interface Token {
   readonly text: string;
   /** The start offset in the value, for a JSON key or string. */
   readonly at?: number;
+  /** The key of the traceable field that this value or comma belongs to. */
+  readonly field?: { readonly name: string; readonly at: number };
 }

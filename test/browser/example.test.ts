@@ -1,8 +1,9 @@
 /** Tests the dashboard's views on the example cluster: filters, suggestions, lag and its explanation. */
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
-import { capture, openView, topicBox } from './controls.ts';
+import { button, capture, openView, topicBox } from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
+import { assertInView } from './layout.ts';
 import { TestBed } from './testBed.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
@@ -93,6 +94,20 @@ describe('dashboard views with the example', function () {
       tops.toSorted((top, other) => top - other),
     );
     await page.getByText('1 consumer in the group').waitFor();
+  });
+
+  it('leaves room for the chart beside an editor', async () => {
+    const size = page.viewportSize() ?? assert.fail();
+    await page.setViewportSize({ width: 500, height: 420 });
+    await button(page, 'Try next').waitFor();
+    await capture(page, 'layout-example');
+    const strip = await page.locator('.example').boundingBox();
+    assert.ok(strip !== null && strip.height < 30, 'the strip takes one line');
+    await assertInView(page.locator('.plots'));
+    await button(page, 'Try next').click();
+    await button(page, 'Kill a broker').click();
+    await assertInView(page.getByRole('article'), 3);
+    await page.setViewportSize(size);
   });
 
   it('shows three brokers side by side', async () => {

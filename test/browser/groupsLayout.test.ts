@@ -59,6 +59,28 @@ describe('the layout of the Groups view', () => {
     await page.getByRole('radio', { name: 'messages' }).waitFor({ state: 'hidden' });
   });
 
+  it('shows the time axis again when the chart loses the focus', async () => {
+    const { page } = cluster;
+    await page.mouse.move(0, 0);
+    await page.locator('.plots').press('ArrowLeft');
+    await page.locator('.readout').waitFor();
+    await page.keyboard.press('Tab');
+    await page
+      .getByTitle(/^Data since .+ 15 minutes/)
+      .locator('.lb.x')
+      .first()
+      .waitFor();
+  });
+
+  it('reports once that a stopped group has no consumers', async () => {
+    const { page, client } = cluster;
+    await client.admin.alterGroupOffsets('archive', [{ topic, partition: 0, offset: 0 }]);
+    await page.goto(new URL(addressOf('archive'), page.url()).href);
+    await page.locator('.group-status', { hasText: 'stopped' }).waitFor();
+    await capture(page, 'layout-groups-stopped');
+    assert.equal(await page.getByText(/(no|0) (consumers|members)/i).count(), 1);
+  });
+
   it('shows a problem once, above the partitions', async () => {
     const { brokers, client } = cluster;
     const fail = (): Promise<void> => Promise.reject(new Error('Unknown currency.'));

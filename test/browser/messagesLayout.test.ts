@@ -28,7 +28,7 @@ describe('the layout of the Messages view', function () {
   let cluster: RunningCluster;
 
   before('publish orders, and create a group', async () => {
-    cluster = await bed.startCluster('--topic', 'orders:3', '--topic', 'orders-dlt:1');
+    cluster = await bed.startCluster('--topic', 'orders:3', '--topic', 'orders-dlt:1', '--topic', 'notes:1');
     const position = { topic: 'orders', partition: 0 };
     const headers = [{ key: 'source', value: Buffer.from('shop') }];
     await cluster.client.produce([{ topic: 'orders', partition: 1, value: Buffer.from('{"customer":7}') }]);
@@ -85,6 +85,24 @@ describe('the layout of the Messages view', function () {
     assert.equal(await page.locator('.range').count(), 0);
   });
 
+  it('keeps the height of the value while open deliveries load', async () => {
+    const { page } = cluster;
+    await messageRows(page).filter({ hasText: 'o-29' }).click();
+    await page.locator('.delivery-summary').click();
+    const heights = await page.locator('.code').evaluateHandle((code) => {
+      const seen = new Set([code.clientHeight]);
+      const observer = new MutationObserver(() => seen.add(code.clientHeight));
+      observer.observe(document.body, { subtree: true, childList: true });
+      return seen;
+    });
+    await messageRows(page).filter({ hasText: 'o-28' }).click();
+    await page.getByRole('heading', { name: 'offset 28' }).waitFor();
+    await page.locator('.deliveries > ul').waitFor();
+    assert.equal(await heights.evaluate((seen) => seen.size), 1);
+    await button(page, 'Deliveries').click();
+    await button(page, 'Go to latest').click();
+  });
+
   it('has room for a filter warning in the status line of a paused list', async () => {
     const { page } = cluster;
     await page.getByRole('button', { name: /^Expression/ }).click();
@@ -99,6 +117,17 @@ describe('the layout of the Messages view', function () {
     }
     await capture(page, 'layout-messages-warning');
     await button(page, 'Clear filter').click();
+  });
+
+  it('offers to trace a field whose value has wrapped to the next row', async () => {
+    const { page, client } = cluster;
+    const value = Buffer.from(JSON.stringify({ ['long'.repeat(12)]: 'wrapped-order-id' }));
+    await client.produce([{ topic: 'notes', key: Buffer.from('wide'), value }]);
+    await selectTopic(page, 'notes');
+    await messageRows(page).filter({ hasText: 'wide' }).click();
+    const row = page.locator('.ln-row', { hasText: 'wrapped-order-id', hasNotText: 'long' });
+    await row.hover();
+    await row.getByRole('button', { name: /^Trace "long/ }).waitFor();
   });
 
   it('shows the reason of a dead letter below its value, and opens the rest by keyboard', async () => {
@@ -129,6 +158,7 @@ describe('the layout of the Messages view', function () {
     await button(page, 'Message actions').press('Enter');
     await page.getByRole('radio', { name: 'pretty' }).press('ArrowRight');
     await page.locator('.ln-row .hex').first().waitFor();
+    assert.equal(await page.locator('.code').evaluate((code) => code.scrollWidth - code.clientWidth), 0);
     await capture(page, 'layout-messages-actions');
   });
 

@@ -9,9 +9,17 @@ import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
+import { menuItem, moreMenu } from '../moreMenu.ts';
 import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { maxConsumers } from '../practice/practiceBar.ts';
+import { isNarrowWindow } from '../windowSize.ts';
 import { example } from './exampleState.ts';
+
+interface NextStep {
+  readonly label: string;
+  readonly tooltip: string;
+  readonly onPress: () => void;
+}
 
 export function renderExampleStrip(): TemplateResult | typeof nothing {
   const status = example.value;
@@ -24,10 +32,34 @@ export function renderExampleStrip(): TemplateResult | typeof nothing {
 function renderRunning(status: ExampleView): TemplateResult {
   return html`<span class="fact">${icon('play')}${l10n.t('Example traffic: {0} messages/s', status.messagesPerSecond)}</span>
     ${renderActionButton('stop', l10n.t('Stop'))}
-    <span class="next"><span class="muted">${l10n.t('Try next:')}</span>
-      ${renderLink(l10n.t('Add a consumer'), l10n.t('Consumers share the partitions, so lag falls.'), () => addConsumer(status))}
-      ${renderLink(l10n.t('Kill a broker'), l10n.t('Use the menu of a broker in the Cluster view. Other brokers take over its partitions.'), () => openView('cluster'))}
-      ${renderLink(l10n.t('Connect your application'), l10n.t('Copies the bootstrap servers.'), () => postAction('connect'))}</span>`;
+    ${renderNextSteps(status)}`;
+}
+
+/** A narrow window has the steps in a menu, so that the strip takes one line. */
+function renderNextSteps(status: ExampleView): TemplateResult {
+  const label = l10n.t('Try next');
+  const steps: readonly NextStep[] = [
+    {
+      label: l10n.t('Add a consumer'),
+      tooltip: l10n.t('Consumers share the partitions, so lag falls.'),
+      onPress: () => addConsumer(status),
+    },
+    {
+      label: l10n.t('Kill a broker'),
+      tooltip: l10n.t(
+        'Use the menu of a broker in the Cluster view. Other brokers take over its partitions.',
+      ),
+      onPress: () => openView('cluster'),
+    },
+    {
+      label: l10n.t('Connect your application'),
+      tooltip: l10n.t('Copies the bootstrap servers.'),
+      onPress: () => postAction('connect'),
+    },
+  ];
+  if (isNarrowWindow.value)
+    return moreMenu({ id: 'example-steps', label, text: label, content: html`${steps.map(menuItem)}` });
+  return html`<span class="next"><span class="muted">${label}:</span>${steps.map(renderLink)}</span>`;
 }
 
 function renderStopped(): TemplateResult {
@@ -49,6 +81,6 @@ function postAction(actionId: ExampleAction): void {
   post({ type: 'example', action: actionId });
 }
 
-function renderLink(label: string, tooltip: string, onPress: () => void): TemplateResult {
+function renderLink({ label, tooltip, onPress }: NextStep): TemplateResult {
   return html`<button type="button" class="link" title=${tooltip} @click=${onPress}>${label}</button>`;
 }

@@ -28,23 +28,8 @@ export interface ConsumersInput extends PracticeInput {
 }
 
 export function renderConsumerList(input: ConsumersInput): TemplateResult {
-  const { snapshot } = input;
-  const { consumers } = snapshot;
-  const { active, idle } = splitConsumers(consumers);
-  const title =
-    consumers.length === 1
-      ? l10n.t('1 consumer in the group')
-      : l10n.t('{0} consumers in the group', consumers.length);
   return html`<div class="consumers">
-    <div class="ahead"><span class="grow cut">${title}</span></div>
-    ${
-      consumers.length === 0
-        ? renderNoConsumers(input)
-        : html`<div role="table" aria-label=${l10n.t('Consumers')}>
-            ${active.map((consumer) => renderConsumerRow(consumer, input))}
-            ${idle.map((consumer) => renderConsumerRow(consumer, input))}
-          </div>`
-    }
+    ${input.snapshot.consumers.length === 0 ? renderNoConsumers(input) : renderConsumerTable(input)}
     ${groupPracticeFailures(input.running).map(
       ({ names, error }) => html`<div class="failed" role="alert">${icon('error', 'bad')}
         <span><b>${names.join(', ')}</b> ${error}</span></div>`,
@@ -52,6 +37,21 @@ export function renderConsumerList(input: ConsumersInput): TemplateResult {
   </div>`;
 }
 
+function renderConsumerTable(input: ConsumersInput): TemplateResult {
+  const { consumers } = input.snapshot;
+  const { active, idle } = splitConsumers(consumers);
+  const title =
+    consumers.length === 1
+      ? l10n.t('1 consumer in the group')
+      : l10n.t('{0} consumers in the group', consumers.length);
+  return html`<div class="ahead"><span class="grow cut">${title}</span></div>
+    <div role="table" aria-label=${l10n.t('Consumers')}>
+      ${active.map((consumer) => renderConsumerRow(consumer, input))}
+      ${idle.map((consumer) => renderConsumerRow(consumer, input))}
+    </div>`;
+}
+
+/** The status line already reports that the group has no consumers. */
 function renderNoConsumers({
   offersPractice,
   canAddConsumers,
@@ -62,9 +62,9 @@ function renderNoConsumers({
   const { state, retentionMinutes, kind } = snapshot;
   const text =
     retentionMinutes === null || kind === 'share'
-      ? l10n.t('No active consumers.')
+      ? ''
       : l10n.t(
-          'No consumers. Committed offsets are kept for {0} (offsets.retention.minutes).',
+          'Committed offsets are kept for {0} (offsets.retention.minutes).',
           numbers.span(retentionMinutes),
         );
   const addButton = button({

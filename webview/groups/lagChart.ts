@@ -78,6 +78,9 @@ export class LagChart {
     this.#draw(columns, frame, input.theme);
     const { width, lag: height } = this.#sizes.value;
     const ticks = height < minHeightForTicksPx ? [0, frame.lag.top] : listTicks(frame.lag);
+    const hideCursor = (): void => {
+      this.#cursor.value = undefined;
+    };
     return html`<div
         class="plots"
         tabindex="0"
@@ -85,9 +88,8 @@ export class LagChart {
         aria-label=${l10n.t('Lag chart. Use the arrow keys to move the cursor.')}
         @keydown=${(event: KeyboardEvent) => this.#onKeyDown(event, input.group.points)}
         @pointermove=${(event: PointerEvent) => this.#onPointerMove(event, frame)}
-        @pointerleave=${() => {
-          this.#cursor.value = undefined;
-        }}
+        @pointerleave=${hideCursor}
+        @blur=${hideCursor}
       >
       <div class="plot lag">
         ${renderGridlines(frame.lag)}${this.#lagPlot.element}
@@ -103,7 +105,7 @@ export class LagChart {
         ${this.#renderCursor(frame)}
         ${this.#renderRateLabels(input.group.points.at(-1), frame, input)}
       </div>
-      <div class="plot">${this.#renderTimeAxis(input, frame)}</div>
+      <div class="plot" title=${describeLagHistory(input.group)}>${this.#renderTimeAxis(input, frame)}</div>
     </div>`;
   }
 
@@ -241,6 +243,14 @@ function renderUnknownLag(
   const fraction = ((points[0]?.at ?? frame.to) - frame.from) / frame.span;
   if (snapshot.isLagRecorded || fraction < minUnknownFraction) return nothing;
   return html`<span class="lb unrecorded" title=${l10n.t('Lag is recorded while this tab is open. The last 15 minutes are kept.')} ${inlineStyle({ width: toPercent(fraction) })}>${l10n.t('Earlier lag is unknown')}</span>`;
+}
+
+function describeLagHistory({ snapshot, points }: LiveGroup): string {
+  const start = l10n.t('Data since {0}.', formatClock(points[0]?.at ?? snapshot.at));
+  const retention = snapshot.isLagRecorded
+    ? l10n.t('The cluster keeps the last 15 minutes of lag while it runs.')
+    : l10n.t('Lag is recorded while this tab is open. The last 15 minutes are kept.');
+  return `${start} ${retention}`;
 }
 
 /** Omits the points before the time axis, so that an old peak does not set the scale. */

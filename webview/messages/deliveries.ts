@@ -23,7 +23,14 @@ const localizer = { t: l10n.t, count: (value: number) => numbers.value.count(val
 
 export function renderDeliveries(): TemplateResult {
   const history = selectedHistory.value;
-  if (history === undefined) return html`<p>${describeDeliveriesError()}</p>`;
+  if (history !== undefined) return renderHistory(history);
+  const previous = deliveries.value.selected;
+  if (previous === null) return html`<p>${describeDeliveriesError()}</p>`;
+  // The section keeps the height of the previous message, so that nothing moves while this one loads.
+  return html`<div class="outdated">${renderHistory(previous.history)}</div>`;
+}
+
+function renderHistory(history: MessageHistory): TemplateResult {
   return html`${renderGroups(history)}
     ${history.hasDeadLetterGap ? html`<p>${l10n.t('Not all dead letters were searched for this message.')}</p>` : nothing}`;
 }

@@ -6,7 +6,7 @@ import type { RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { numbers } from '../state.ts';
 import { renderDeliveries, renderDeliverySummary } from './deliveries.ts';
-import { selectedHistory } from './messagesState.ts';
+import { deliveries } from './messagesState.ts';
 import { renderRecordFacts, renderRecordHeaders } from './recordFacts.ts';
 import { describeDecodingWarning } from './schemaLine.ts';
 
@@ -69,7 +69,8 @@ function isOpen(name: SectionName): boolean {
   const choice = choices.value[name];
   if (choice !== undefined) return choice;
   if (name !== 'deliveries') return isLarge.value;
-  return selectedHistory.value?.deliveries.some(({ isExceptional }) => isExceptional) === true;
+  // While a history loads, this is the previous one, so the section stays open between two failed messages.
+  return deliveries.value.selected?.history.deliveries.some(({ isExceptional }) => isExceptional) === true;
 }
 
 /** A small window has room for only one open section. */

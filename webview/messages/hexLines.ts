@@ -1,6 +1,7 @@
-/** Formats bytes as a hex dump with 16 bytes per line. */
+/** Formats bytes as a hex dump. */
 
-export const bytesPerLine = 16;
+/** Two hex digits, a space and the ASCII character. */
+const columnsPerByte = 4;
 
 export interface HexLine {
   /** The offset of the line's first byte, in hex. */
@@ -10,11 +11,16 @@ export interface HexLine {
   readonly text: string;
 }
 
-export function countHexLines(bytes: Uint8Array): number {
+/** Returns 16, 8 or 4, so that the offsets stay round numbers. */
+export function fitBytesPerLine(columns: number): number {
+  return [16, 8].find((count) => count * columnsPerByte < columns) ?? 4;
+}
+
+export function countHexLines(bytes: Uint8Array, bytesPerLine: number): number {
   return Math.ceil(bytes.length / bytesPerLine);
 }
 
-export function formatHexLine(bytes: Uint8Array, index: number): HexLine {
+export function formatHexLine(bytes: Uint8Array, index: number, bytesPerLine: number): HexLine {
   const start = index * bytesPerLine;
   const lineBytes = [...bytes.subarray(start, start + bytesPerLine)];
   return {

@@ -5,7 +5,8 @@ import type { RecordBytes, RecordDetail } from '../../src/dashboard/dashboardPro
 import type { Token } from '../token.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
 import { findFieldPath } from './findFieldPath.ts';
-import { countHexLines, formatHexLine } from './hexLines.ts';
+import { countHexLines, fitBytesPerLine, formatHexLine } from './hexLines.ts';
+import { markFields } from './markFields.ts';
 import { addColumn } from './messagesActions.ts';
 import type { ValueFormat } from './messagesState.ts';
 import { renderTraceButton } from './traceButton.ts';
@@ -58,14 +59,15 @@ export function renderValueView(
     current.columns = columns;
     const split = format === 'raw' ? rawLines : prettyLines;
     current.lineBuffer =
-      format === 'hex' ? undefined : new LineBuffer(wrapLines(split(current.text), columns));
+      format === 'hex' ? undefined : new LineBuffer(wrapLines(markFields(split(current.text)), columns));
   }
   if (current.lineBuffer === undefined) {
     const { bytes } = value;
+    const bytesPerLine = fitBytesPerLine(columns);
     return codeView.template({
       label: l10n.t('Value'),
-      count: countHexLines(bytes),
-      line: (index) => renderHexLine(bytes, index),
+      count: countHexLines(bytes, bytesPerLine),
+      line: (index) => renderHexLine(bytes, index, bytesPerLine),
     });
   }
   const { lines, count } = current.lineBuffer;
@@ -117,24 +119,15 @@ function renderLine(line: ValueLine | undefined, text: string): TemplateResult {
   )}</span></div>`;
 }
 
-/** Renders the trace button if the token ends a field such as `"id": 13,`. The comma is optional. */
+/** Renders the trace button after the last token that a field has in this row. */
 function renderFieldTrace(
   tokens: readonly Token[],
   index: number,
   text: string,
 ): TemplateResult | typeof nothing {
-  if (tokens[index + 1]?.text.startsWith(',')) return nothing;
-  const valueIndex = tokens[index]?.text.startsWith(',') ? index - 1 : index;
-  const { kind, text: name, at } = tokens[valueIndex - 2] ?? {};
-  const valueKind = tokens[valueIndex]?.kind;
-  if (
-    kind !== 'key' ||
-    name === undefined ||
-    at === undefined ||
-    (valueKind !== 'string' && valueKind !== 'number')
-  )
-    return nothing;
-  return renderTraceButton(name, () => ['value', ...findFieldPath(text, at)]);
+  const field = tokens[index]?.field;
+  if (field === undefined || tokens[index + 1]?.field === field) return nothing;
+  return renderTraceButton(field.name, () => ['value', ...findFieldPath(text, field.at)]);
 }
 
 /**
@@ -149,7 +142,7 @@ function renderToken({ kind, text: tokenText, at }: Token, text: string): Templa
   return kind === 'plain' ? tokenText : html`<span class="t-${kind}">${tokenText}</span>`;
 }
 
-function renderHexLine(bytes: Uint8Array, index: number): TemplateResult {
-  const line = formatHexLine(bytes, index);
-  return html`<div class="ln-row"><span class="ln wide" aria-hidden="true">${line.offset}</span><span class="hex">${line.hex}</span><span class="muted">${line.text}</span></div>`;
+function renderHexLine(bytes: Uint8Array, index: number, bytesPerLine: number): TemplateResult {
+  const line = formatHexLine(bytes, index, bytesPerLine);
+  return html`<div class="ln-row"><span class="ln wide" aria-hidden="true">${line.offset}</span><span class="hex">${line.hex.padEnd(bytesPerLine * 3)}</span><span class="muted">${line.text}</span></div>`;
 }

@@ -10,8 +10,7 @@ export function toStatusText(
   l10n: FormattingLocalizer,
 ): StatusText {
   const { status, isFine } = progress;
-  // The view counts the idle consumers in its status line.
-  const note = progress.fact?.type === 'idleMembers' ? undefined : describeNote(progress, l10n);
+  const note = isInStatusLine(progress) ? undefined : describeNote(progress, l10n);
   return {
     status,
     label: describeStatus(progress, l10n),
@@ -19,4 +18,10 @@ export function toStatusText(
     isFine,
     isWarning: needsAttention(progress),
   };
+}
+
+/** The view counts the consumers, and the idle ones, in its status line. */
+function isInStatusLine({ fact }: GroupProgress | PartitionProgress): boolean {
+  if (fact?.type === 'noMembers') return fact.at === undefined;
+  return fact?.type === 'idleMembers';
 }

@@ -9,7 +9,7 @@ import {
   roundUpAxisMax,
 } from '../../../../webview/messages/brush.ts';
 import { findFieldPath } from '../../../../webview/messages/findFieldPath.ts';
-import { countHexLines, formatHexLine } from '../../../../webview/messages/hexLines.ts';
+import { countHexLines, fitBytesPerLine, formatHexLine } from '../../../../webview/messages/hexLines.ts';
 import { renderRowTime } from '../../../../webview/messages/recordTable.ts';
 import { parseSavedState } from '../../../../webview/messages/savedState.ts';
 import {
@@ -98,10 +98,11 @@ describe('value rendering', () => {
     );
   });
 
-  it('shows sixteen bytes per hex line', () => {
+  it('shows as many bytes per hex line as fit', () => {
+    assert.deepEqual([65, 64, 33, 32].map(fitBytesPerLine), [16, 8, 8, 4]);
     const bytes = new Uint8Array(18).fill(0x41).fill(0, 17);
-    assert.equal(countHexLines(bytes), 2);
-    assert.deepEqual(formatHexLine(bytes, 1), { offset: '000010', hex: '41 00', text: 'A.' });
+    assert.equal(countHexLines(bytes, 16), 2);
+    assert.deepEqual(formatHexLine(bytes, 1, 16), { offset: '000010', hex: '41 00', text: 'A.' });
   });
 });
 
