@@ -108,7 +108,7 @@ describe('VS Code window', function () {
       await dashboard.getByRole('menuitem', { name: /^Kill/ }).click();
       await dashboard.getByRole('article', { name: 'Broker 1' }).getByText('killed').waitFor();
       await page.locator('.statusbar-item', { hasText: 'Kafka: 2 of 3 brokers' }).waitFor();
-      await dashboard.getByText('Show clients of Eddy').click();
+      await dashboard.getByText('Show internal clients').click();
       await dashboard.getByRole('cell', { name: /^eddy connections/ }).waitFor();
       await startBroker(page, 1);
     } finally {

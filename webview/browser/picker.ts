@@ -160,6 +160,6 @@ export class Picker {
 
 function describeList(isBusy: boolean, hasNoMatch: boolean, more: number): string {
   if (isBusy) return l10n.t('Loading…');
-  if (more > 0) return l10n.t('{0} more. Type to narrow the list.', more);
+  if (more > 0) return l10n.t('{0} more. Type to filter.', more);
   return hasNoMatch ? l10n.t('No matches') : '';
 }

@@ -40,7 +40,7 @@ function renderClient(client: ClientSummary): TemplateResult {
       <b class="cut ${connectionCount === 0 ? 'muted' : ''}" title=${clientId}>${clientId || l10n.t('(no client ID)')}</b>
       ${renderDetail(details)}
     </span>
-    <span role="cell">${renderTopics(l10n.t('writes'), writtenTopics)}${renderTopics(l10n.t('reads'), reads)}${renderLateStart(client)}</span>
+    <span role="cell">${renderTopics(l10n.t('publishes'), writtenTopics)}${renderTopics(l10n.t('reads'), reads)}${renderLateStart(client)}</span>
     ${renderPublishing(client)}
     ${renderError(client)}
   </div>`;

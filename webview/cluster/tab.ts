@@ -130,7 +130,7 @@ function renderFilter(placeholder: string): TemplateResult {
 function renderClientTools(): TemplateResult {
   return html`${renderFilter(l10n.t('Filter by client or topic'))}
     ${checkbox({
-      label: l10n.t('Show clients of Eddy'),
+      label: l10n.t('Show internal clients'),
       checked: state.showsEddyClients.value,
       onChange: (checked) => {
         state.showsEddyClients.value = checked;

@@ -50,8 +50,8 @@ function renderFocus({ focus }: state.FlowSnapshot): TemplateResult | typeof not
   );
   const text =
     topics.length + groups.length === 0
-      ? l10n.t('The focus is empty. Topics outside: {0}, groups: {1}.', ...counts.slice(2))
-      : l10n.t('Topics in the focus: {0}, groups: {1}. Topics outside: {2}, groups: {3}.', ...counts);
+      ? l10n.t('The focus is empty. Other topics: {0}. Other groups: {1}.', ...counts.slice(2))
+      : l10n.t('Topics in the focus: {0} ({2} outside). Groups in the focus: {1} ({3} outside).', ...counts);
   return html`<p class="flow-focus"><span class="muted">${text}</span> ${renderLink(l10n.t('Edit Focus'), editFocus)}</p>`;
 }
 

@@ -47,7 +47,7 @@ function renderChartOptions({ unit, span }: ControlsInput): TemplateResult {
     value: span,
     options: spans.map((value) => ({
       value,
-      label: value === 'auto' ? l10n.t('all samples') : l10n.t('last {0} min', value),
+      label: value === 'auto' ? l10n.t('all data') : l10n.t('last {0} min', value),
     })),
     onChoose: setSpan,
   });

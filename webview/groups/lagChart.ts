@@ -185,8 +185,8 @@ export class LagChart {
     { numbers }: ChartInput,
   ): readonly TemplateResult[] {
     const labels = [
-      { label: l10n.t('produced'), line: 'produced', value: last?.produced ?? null },
-      { label: l10n.t('consumed'), line: 'consumed', value: last?.consumed ?? null },
+      { label: l10n.t('published'), line: 'produced', value: last?.produced ?? null },
+      { label: l10n.t('processed'), line: 'consumed', value: last?.consumed ?? null },
     ];
     const height = this.#sizes.value.rate;
     const tops = spreadLabels(

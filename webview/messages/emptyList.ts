@@ -76,7 +76,7 @@ function explainQuery(records: MessagesState): EmptyStateOptions | undefined {
       detail: l10n.t('The messages have no key, or tombstones have deleted all keys.'),
     };
   if (partitions !== null) {
-    const action = resetAction(l10n.t('Show all partitions'), () => changeQuery({ partitions: null }));
+    const action = resetAction(l10n.t('Read all partitions'), () => changeQuery({ partitions: null }));
     return { message: l10n.t('No messages in the selected partitions.'), action };
   }
   return from.kind === 'latest' || from.kind === 'offset'
@@ -95,7 +95,7 @@ function explainEmptyTopic({ phase, query, topics }: MessagesState): EmptyStateO
   return phase === 'live'
     ? {
         message: l10n.t('No messages yet.'),
-        detail: l10n.t('New messages appear here as soon as they are written.'),
+        detail: l10n.t('New messages appear here as soon as they are published.'),
         action: { label: l10n.t('Publish message'), icon: 'send', onPress: publish },
       }
     : { message: l10n.t('No messages yet.') };

@@ -31,7 +31,7 @@ export function renderRecordFacts(detail: RecordDetail, numbers: NumberFormatter
     <dt>${l10n.t('Published by')}</dt>
     <dd>${selectedHistory.value?.publisher || '–'}</dd>
     <dt>${l10n.t('Size')}</dt>
-    <dd>${formatSize(detail.size, numbers)} <span class="muted">${l10n.t('in a batch of {0}, {1}', numbers.count(detail.batchRecords), codec)}</span></dd>
+    <dd>${formatSize(detail.size, numbers)} <span class="muted">${l10n.t('(messages in its batch: {0}, {1})', numbers.count(detail.batchRecords), codec)}</span></dd>
     <dt>${l10n.t('Leader epoch')}</dt>
     <dd>${detail.leaderEpoch < 0 ? '–' : detail.leaderEpoch}</dd>
     ${detail.transactional ? html`<dt>${l10n.t('Transaction')}</dt><dd>${renderUncommittedTag(records.value?.selected?.uncommitted ?? null)}${l10n.t('written in a transaction')}</dd>` : nothing}

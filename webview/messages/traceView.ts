@@ -57,7 +57,7 @@ export function renderTraceStatus(trace: TraceState, { numbers }: TraceInput): T
   const times = steps.map(({ record }) => record.timestamp).filter((time) => time >= 0);
   const duration = formatDelay((times.at(-1) ?? 0) - (times[0] ?? 0), numbers);
   return html`${renderWithBoldValues(l10n.t('steps: {0}'), numbers.count(steps.length))}
-    ${times.length > 1 ? renderWithBoldValues(l10n.t('first to last: {0}'), duration) : nothing}
+    ${times.length > 1 ? renderWithBoldValues(l10n.t('total time: {0}'), duration) : nothing}
     ${
       isRunning
         ? html`<span>${icon('loading')}${renderWithBoldValues(l10n.t('searching: {0} of up to {1} messages'), numbers.count(scanned), numbers.count(total))}

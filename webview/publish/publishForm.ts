@@ -105,7 +105,7 @@ function renderNaming(
 function renderTopicNotes(input: FormInput): TemplateResult {
   const info = getTopicInfo(input);
   return html`<div class="hint topic">${renderSuggestionSource()}
-      ${info?.exists ? html`<span class="spare">${l10n.t('partitions: {0}, replicas: {1}', info.partitions, info.replicas)}</span>` : nothing}
+      ${info?.exists ? html`<span class="spare">${l10n.t('partitions: {0}, replication factor: {1}', info.partitions, info.replicas)}</span>` : nothing}
     </div>
     ${renderSuggestionNotes()}${info?.exists ? renderNaming(info, input) : nothing}`;
 }

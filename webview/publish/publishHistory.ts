@@ -90,7 +90,7 @@ function describeContent({ file, copies, key }: PublishResult, numbers: NumberFo
 
 function getEditLabel({ file, draft }: PublishResult): string {
   if (file !== undefined) return l10n.t('A file cannot be edited in the form');
-  return draft === null ? l10n.t('Too large to edit again') : l10n.t('Edit and publish again');
+  return draft === null ? l10n.t('Too large to edit again') : l10n.t('Edit and resend');
 }
 
 function renderFileCounts(send: PublishResult, numbers: NumberFormatter): TemplateResult | typeof nothing {

@@ -174,7 +174,7 @@ export interface PublishResult {
   readonly error: PublishError | null;
   /** The localized differences from the topic's recent messages at the time of the send. */
   readonly warnings?: readonly string[];
-  /** The draft for "Edit and publish again". null for a file, or if it was too large to retain. */
+  /** The draft for "Edit and resend". null for a file, or if it was too large to retain. */
   readonly draft: Draft | null;
 }
 
