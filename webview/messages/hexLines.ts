@@ -2,6 +2,8 @@
 
 /** Two hex digits, a space and the ASCII character. */
 const columnsPerByte = 4;
+/** The offset is wider than the line number of a text. */
+const extraOffsetColumns = 3;
 
 export interface HexLine {
   /** The offset of the line's first byte, in hex. */
@@ -13,7 +15,7 @@ export interface HexLine {
 
 /** Returns 16, 8 or 4, so that the offsets stay round numbers. */
 export function fitBytesPerLine(columns: number): number {
-  return [16, 8].find((count) => count * columnsPerByte < columns) ?? 4;
+  return [16, 8].find((count) => count * columnsPerByte + extraOffsetColumns <= columns) ?? 4;
 }
 
 export function countHexLines(bytes: Uint8Array, bytesPerLine: number): number {

@@ -99,7 +99,7 @@ describe('value rendering', () => {
   });
 
   it('shows as many bytes per hex line as fit', () => {
-    assert.deepEqual([65, 64, 33, 32].map(fitBytesPerLine), [16, 8, 8, 4]);
+    assert.deepEqual([67, 66, 35, 34].map(fitBytesPerLine), [16, 8, 8, 4]);
     const bytes = new Uint8Array(18).fill(0x41).fill(0, 17);
     assert.equal(countHexLines(bytes, 16), 2);
     assert.deepEqual(formatHexLine(bytes, 1, 16), { offset: '000010', hex: '41 00', text: 'A.' });
