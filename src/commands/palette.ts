@@ -6,9 +6,9 @@ import type { CommandEntry, TargetType } from './entry.ts';
 
 // Parts of `when` clauses.
 export const state = 'eddy.cluster.state';
-export const localIsUp = `${state} =~ /^(running|attached)$/`;
+const localIsUp = `${state} =~ /^(running|attached)$/`;
 export const connected = `(${localIsUp} || eddy.cluster.remote)`;
-export const hasRegistry = 'eddy.cluster.hasRegistry';
+const hasRegistry = 'eddy.cluster.hasRegistry';
 const hasSaved = 'eddy.cluster.hasSaved';
 export const kafkaEditor = 'editorLangId == kafka';
 

@@ -18,6 +18,7 @@ import {
   pickItem,
   runCommand,
   runContextMenuItem,
+  runSubmenuItem,
   screenshotDir,
   startBroker,
   type Workbench,
@@ -104,10 +105,7 @@ describe('leader elections and re-created topics', function () {
   });
 
   it("copies a topic's definition from the Copy As submenu", async () => {
-    await runContextMenuItem(page, topic, 'Copy As');
-    const item = page.getByRole('menuitem', { name: 'Copy as Terraform' });
-    await item.hover();
-    await item.press('Enter');
+    await runSubmenuItem(page, topic, 'Copy As', 'Copy as Terraform');
     await page.locator('.statusbar-item', { hasText: 'Copied resource "kafka_topic"' }).waitFor();
   });
 

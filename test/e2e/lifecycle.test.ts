@@ -19,6 +19,7 @@ import {
   openEddy,
   openWorkbench,
   runCommand,
+  runSubmenuItem,
   screenshotDir,
   startEmptyButton,
   stopCluster,
@@ -88,7 +89,7 @@ describe('lifecycle of the embedded cluster', function () {
   });
 
   it('keeps the data at Enter in the dialog of Delete In-Memory Data', async () => {
-    await runCommand(page, 'Eddy: Delete In-Memory Data and Stop');
+    await runSubmenuItem(page, 'Embedded cluster', 'Reset and Snapshots', 'Delete In-Memory Data and Stop');
     await pressEnter('Delete the data of the Kafka cluster?', 'delete-running');
     await assertContinues();
   });

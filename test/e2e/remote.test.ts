@@ -179,7 +179,7 @@ describe('remote cluster', function () {
   it('attaches to a cluster on the configured port and reports when it stops', async () => {
     await startBroker(String(port));
     const owner = children.at(-1);
-    await runCommand(page, 'Eddy: Switch to Cluster');
+    await runCommand(page, 'Eddy: Switch Cluster');
     await pickItem(page, 'Select a cluster', 'Embedded cluster');
     await runCommand(page, 'Eddy: Start Cluster');
     await page.getByRole('treeitem', { name: /^Attached cluster/ }).waitFor();

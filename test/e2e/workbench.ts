@@ -193,6 +193,14 @@ export async function runContextMenuItem(page: Page, row: string, entry: string)
   );
 }
 
+/** Runs an entry of a submenu in a tree row's context menu. */
+export async function runSubmenuItem(page: Page, row: string, submenu: string, entry: string): Promise<void> {
+  await runContextMenuItem(page, row, submenu);
+  const item = page.getByRole('menuitem', { name: entry });
+  await item.hover();
+  await item.press('Enter');
+}
+
 /** Expands a tree row. A click is lost if the tree redraws the row at the same time. */
 export async function expand(page: Page, name: string | RegExp): Promise<void> {
   const collapsed = page.getByRole('treeitem', { name, expanded: false });
