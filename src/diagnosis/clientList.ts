@@ -8,6 +8,8 @@ export interface ClientList {
   readonly clients: readonly ClientSummary[];
   /** The number of clients beyond the limit of the list. */
   readonly omittedCount: number;
+  /** True if a client other than Eddy has connected since the cluster started. Undefined if unknown. */
+  readonly hasSeenApplication?: boolean;
 }
 
 /** All connections with the same client ID, library and version. They may belong to several processes. */

@@ -71,6 +71,7 @@ export interface ExplorerState {
   readonly acls: AclsState;
   /** Only an Eddy cluster reports its clients. */
   readonly clients?: readonly ClientSummary[];
+  readonly hasSeenApplication?: boolean | undefined;
   /** Undefined if the cluster has no schema registry. */
   readonly registry?: RegistrySnapshot | undefined;
   /** The security settings of the embedded cluster. */
@@ -333,7 +334,7 @@ function clusterNode(
       ...clusterChildren(state, snapshot, services.nodes, l10n),
       ...securityNodes(state.security, l10n),
       ...(isEmbedded
-        ? nextStepNodes(cluster.topics, state.clients ?? [], status.bootstrapServers, isSecured, l10n)
+        ? nextStepNodes(cluster.topics, state.hasSeenApplication, status.bootstrapServers, isSecured, l10n)
         : []),
     ],
   };

@@ -64,7 +64,7 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
       collapsible: group.failure === undefined ? 'collapsed' : 'none',
       accessibilityLabel: joinLabels([
         l10n.t('group {0}', groupId),
-        stateText(group, l10n),
+        group.lastKnown === true ? lastKnownText(group, l10n) : notableState,
         ...details,
         noteText(progress, l10n),
       ]),
@@ -125,8 +125,8 @@ function oldOffsetNodes(
   ];
 }
 
-function stateText({ state, lastKnown }: PolledGroup, l10n: FormattingLocalizer): string {
-  return lastKnown === true ? l10n.t('last known: {0}', state) : state;
+function lastKnownText({ state }: PolledGroup, l10n: FormattingLocalizer): string {
+  return l10n.t('last known: {0}', state);
 }
 
 /**
@@ -135,7 +135,7 @@ function stateText({ state, lastKnown }: PolledGroup, l10n: FormattingLocalizer)
  */
 export function notableStateText(group: PolledGroup, l10n: FormattingLocalizer): string | undefined {
   const { state, lastKnown, at } = group;
-  if (lastKnown === true) return at === undefined ? stateText(group, l10n) : asOfText(at, l10n);
+  if (lastKnown === true) return at === undefined ? lastKnownText(group, l10n) : asOfText(at, l10n);
   return group.progress !== undefined || state === 'Stable' || state === 'Empty' ? undefined : state;
 }
 

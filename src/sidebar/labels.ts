@@ -26,3 +26,8 @@ export function membersText(count: number, l10n: FormattingLocalizer): string {
 export function commaList(values: readonly (number | string)[]): string {
   return values.join(', ');
 }
+
+/** Names both offsets, because no message has the end offset. */
+export function offsetRangeText(start: number, end: number, l10n: FormattingLocalizer): string {
+  return joinLabels([l10n.t('start offset {0}', String(start)), l10n.t('end offset {0}', String(end))]);
+}

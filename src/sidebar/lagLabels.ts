@@ -32,11 +32,11 @@ export function progressIcon(progress: Progress | undefined): Pick<ItemView, 'ic
   return { icon: progress?.waiting === undefined ? 'question' : 'circle-large-outline' };
 }
 
-/** Returns the most important part first, for example `not committing`, `lag 1`, `oldest 2 min`. */
+/** Returns the main part first, for example `not committing`, `lag 1`, `time lag 2 min`. */
 export function progressTexts(progress: Progress | undefined, l10n: FormattingLocalizer): readonly string[] {
   const { oldestAgeMs = 0 } = progress ?? {};
   if (oldestAgeMs < minShownAgeMs) return shortProgressTexts(progress, l10n);
-  return [...shortProgressTexts(progress, l10n), l10n.t('oldest {0}', roundedAgeText(oldestAgeMs, l10n))];
+  return [...shortProgressTexts(progress, l10n), l10n.t('time lag {0}', roundedAgeText(oldestAgeMs, l10n))];
 }
 
 /** Returns the status if it is notable, and the lag. A narrow row has no room for more. */
@@ -74,7 +74,7 @@ export function outsideLogTexts(
 ): readonly string[] {
   const removedCount = countRemoved(partitions);
   return [
-    removedCount === 0 ? undefined : l10n.t('{0} removed unread', l10n.count(removedCount)),
+    removedCount === 0 ? undefined : l10n.t('unread messages removed: {0}', l10n.count(removedCount)),
     partitions.some(isBeyondEnd) ? l10n.t('offset beyond the end') : undefined,
   ].filter((text) => text !== undefined);
 }

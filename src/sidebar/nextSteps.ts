@@ -3,14 +3,13 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { schemasTopic } from '../clusters/live/registryWatcher.ts';
-import type { ClientSummary } from '../diagnosis/clientList.ts';
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** Once the cluster has a user topic, only the step to connect remains, until an application connects. */
 export function nextStepNodes(
   topics: readonly TopicInfo[],
-  clients: readonly ClientSummary[],
+  hasSeenApplication: boolean | undefined,
   bootstrapServers: readonly string[],
   isSecured: boolean,
   l10n: FormattingLocalizer,
@@ -28,8 +27,8 @@ export function nextStepNodes(
         }),
   });
   if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) {
-    const hasApplication = clients.some(({ family }) => family !== 'eddy');
-    return hasApplication ? [] : [connectStep];
+    // The row must not flash while the clients are still unknown.
+    return hasSeenApplication === false ? [connectStep] : [];
   }
   return [
     stepNode('create', {

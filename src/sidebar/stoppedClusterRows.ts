@@ -13,14 +13,14 @@ export interface ConflictChoice {
   readonly command: CommandId;
 }
 
-/** Returns no rows if there is neither saved data nor a conflict, so that VS Code shows the welcome view. */
+/** Returns no rows if there is no saved topic and no conflict, so that VS Code shows the welcome view. */
 export function stoppedClusterRows(
   { savedData = [], conflict }: StoppedStatus,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   const savedRows = savedData.map((data) => savedDataRow(data, l10n));
   if (conflict !== undefined) return [...conflictRows(conflict, l10n), ...savedRows];
-  if (savedRows.length === 0) return [];
+  if (savedData.every(({ summary }) => summary?.counts?.topics === 0)) return [];
   return [
     noticeNode('start', { label: l10n.t('Start Cluster'), icon: 'play', command: 'eddy.cluster.start' }),
     ...savedRows,

@@ -15,7 +15,7 @@ import { type ConfigsResult, configsNode } from './configItems.ts';
 import { type ConfigOwner, topicConfigOwner } from './configOwner.ts';
 import { notableStateText } from './groupItems.ts';
 import { groupContext } from './groupTypeLabels.ts';
-import { commaList, joinLabels, membersText, partitionsText } from './labels.ts';
+import { commaList, joinLabels, membersText, offsetRangeText, partitionsText } from './labels.ts';
 import {
   outsideLogTexts,
   progressIcon,
@@ -289,12 +289,10 @@ function partitionNode(
   const leader = partition.leader < 0 ? l10n.t('no leader') : l10n.t('leader {0}', partition.leader);
   const isr = partition.isr.toSorted((a, b) => a - b);
   const isrText = isr.length === 0 ? undefined : l10n.t('ISR {0}', commaList(isr));
-  const offsets =
-    range === undefined ? undefined : l10n.t('offsets {0} to {1}', String(range.low), String(range.high));
+  const offsets = range && offsetRangeText(range.low, range.high, l10n);
   const messages = range === undefined ? undefined : messagesText(range, l10n);
   const shortSize = range && shortMessagesText(range, l10n);
   const label = l10n.t('Partition {0}', partition.partition);
-  const endOffset = range && l10n.t('end offset {0}', String(range.high));
   const healthLabel = health?.label === leader ? undefined : health?.label;
   return {
     id: `partition ${topic}/${partition.partition}`,
@@ -303,9 +301,7 @@ function partitionNode(
       // The full word "Partition" would leave no room for the numbers in a narrow side bar. If the partition
       // has a problem, its leader is shown first.
       label: `P${partition.partition}`,
-      description: joinLabels(
-        health === undefined ? [shortSize, leader, endOffset] : [leader, healthLabel, shortSize, endOffset],
-      ),
+      description: joinLabels(health === undefined ? [shortSize, leader] : [leader, healthLabel, shortSize]),
       tooltip: [
         `${topic}, ${label}`,
         ...(offsets === undefined ? [] : [joinLabels([offsets, messages])]),
@@ -379,7 +375,7 @@ function findHealthProblem(
       return {
         label: l10n.t('waiting to move to broker {0}', commaList(brokers)),
         explanation: l10n.t(
-          'The new replica is on a broker that is down. Start the broker, or cancel the move.',
+          'The new replica is on a broker that is down. Start the broker, or cancel the reassignment.',
         ),
         icon: 'arrow-swap',
         color: 'list.warningForeground',

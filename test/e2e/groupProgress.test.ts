@@ -96,7 +96,7 @@ describe('progress of groups in the workbench', function () {
   });
 
   it('leads from a group that does not commit to its message and its listener', async () => {
-    await row(/^group shipping.*not committing · lag 2 · oldest.*has committed nothing/).waitFor();
+    await row(/^group shipping.*not committing · lag 2 · time lag.*has committed nothing/).waitFor();
     await row(/^group shipping/)
       .locator('.monaco-tl-twistie')
       .click();

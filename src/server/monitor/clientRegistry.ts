@@ -83,6 +83,7 @@ export class ClientRegistry {
   readonly #byConnection = new Map<ObservedClient, ClientEntry>();
   readonly #connected = new Map<string, ClientEntry>();
   readonly #disconnected = new BoundedMap<string, ClientEntry>(maxDisconnectedClients);
+  #hasSeenApplication = false;
 
   constructor(sources: RegistrySources) {
     this.#sources = sources;
@@ -109,6 +110,7 @@ export class ClientRegistry {
     this.#disconnected.delete(key);
     this.#connected.set(key, entry);
     this.#byConnection.set(client, entry);
+    if (client.family !== 'eddy') this.#hasSeenApplication = true;
   }
 
   observe(activity: ClientActivity): void {
@@ -127,6 +129,7 @@ export class ClientRegistry {
     return {
       clients: clients.slice(0, maxListedClients),
       omittedCount: Math.max(0, clients.length - maxListedClients),
+      hasSeenApplication: this.#hasSeenApplication,
     };
   }
 

@@ -21,7 +21,11 @@ export function registerActivities({ subscriptions }: vscode.ExtensionContext, a
       const { label, description } = activityLabels(activity, vscode.l10n);
       return joinLabels([label, description]);
     });
-    item.text = `$(pulse) ${vscode.l10n.t('{0} running', running.length)}`;
+    const countText =
+      running.length === 1
+        ? vscode.l10n.t('1 running activity')
+        : vscode.l10n.t('{0} running activities', running.length);
+    item.text = `$(pulse) ${countText}`;
     item.tooltip = [...texts, vscode.l10n.t('Select to stop.')].join('\n');
     item.accessibilityInformation = { label: item.tooltip };
     if (running.length === 0) item.hide();

@@ -127,12 +127,14 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
     menuItem('debug-restart', vscode.l10n.t('Restart Cluster'), 'eddy.cluster.saveAndRestart'),
     menuItem('debug-stop', vscode.l10n.t('Stop Cluster'), 'eddy.cluster.saveAndStop'),
   ];
-  const attachedItems = [menuItem('debug-disconnect', vscode.l10n.t('Detach'), 'eddy.cluster.detach')];
+  const attachedItems = [
+    menuItem('debug-disconnect', vscode.l10n.t('Detach from Cluster'), 'eddy.cluster.detach'),
+  ];
   const stopItems = kind === 'attached' ? attachedItems : embeddedItems;
   const commonItems = [
     menuItem('output', vscode.l10n.t('Show Log'), 'eddy.cluster.showLog'),
     menuItem('arrow-swap', vscode.l10n.t('Switch Cluster…'), 'eddy.cluster.use'),
-    menuItem('gear', vscode.l10n.t('Open Settings'), 'eddy.cluster.openSettings'),
+    menuItem('gear', vscode.l10n.t('Open Cluster Settings'), 'eddy.cluster.openSettings'),
   ];
   const items =
     kind === 'failed'

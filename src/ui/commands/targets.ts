@@ -134,18 +134,27 @@ function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
 
 export async function pickTopic(service: ClusterService): Promise<string | undefined> {
   const names = (await service.metadata()).topics.filter(({ internal }) => !internal).map(({ name }) => name);
-  return await vscode.window.showQuickPick(names, { title: vscode.l10n.t('Select a topic') });
+  const hint = vscode.l10n.t('Eddy found no topics in this cluster. Create a topic first.');
+  return await pickName(names, vscode.l10n.t('Select a topic'), hint);
 }
 
 async function pickGroup(service: ClusterService): Promise<string | undefined> {
   const names = (await service.groups()).map(({ groupId }) => groupId);
-  return await vscode.window.showQuickPick(names, { title: vscode.l10n.t('Select a consumer group') });
+  const hint = vscode.l10n.t('Eddy found no consumer groups in this cluster. Start a consumer first.');
+  return await pickName(names, vscode.l10n.t('Select a consumer group'), hint);
 }
 
 async function pickSubject(registry: RegistryAdmin): Promise<string | undefined> {
   const subjects = (await registry.subjects()).toSorted();
-  const title = vscode.l10n.t('Select a subject');
-  if (subjects.length > 0) return await vscode.window.showQuickPick(subjects, { title });
   const hint = vscode.l10n.t('The schema registry has no subjects. Register a schema first.');
-  return void showNotice('info', hint);
+  return await pickName(subjects, vscode.l10n.t('Select a subject'), hint);
+}
+
+async function pickName(
+  names: readonly string[],
+  title: string,
+  emptyHint: string,
+): Promise<string | undefined> {
+  if (names.length === 0) return void showNotice('info', emptyHint);
+  return await vscode.window.showQuickPick(names, { title });
 }

@@ -369,6 +369,7 @@ export class Explorer implements vscode.Disposable {
       hadBrokerProblem: this.#clusterPane.has(expandedBrokersId),
       acls: this.#acls.result,
       clients: this.#clients.list.clients,
+      hasSeenApplication: this.#clients.list.hasSeenApplication,
       registry: this.registry.snapshot,
       security: this.#clusters.local.security.settings,
       pendingChanges: this.#clusters.local.project.pending,

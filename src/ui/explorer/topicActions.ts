@@ -17,6 +17,7 @@ import type { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
 import { publishFile } from '../../dashboard/publish/publishFile.ts';
 import { topicConfigOwner } from '../../sidebar/configOwner.ts';
 import { electionSummary } from '../../sidebar/electionSummary.ts';
+import { offsetRangeText } from '../../sidebar/labels.ts';
 import { messagesText, upperBound } from '../../sidebar/messageCounts.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -115,7 +116,7 @@ async function deleteRecords({
       { label: l10n.t('All partitions: {0}', messagesText(messageCount, l10n)), value: 'all' as const },
       ...ranges.map(({ partition, low, high }) => ({
         label: l10n.t('Partition {0}', partition),
-        description: l10n.t('offsets {0} to {1}', String(low), String(high)),
+        description: offsetRangeText(low, high, l10n),
         value: partition,
       })),
     ],

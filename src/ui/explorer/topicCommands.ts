@@ -99,7 +99,7 @@ async function pickAndDeleteTopic(
   dependencies: TopicCommandDependencies,
   l10n: FormattingLocalizer,
 ): Promise<void> {
-  const connection = dependencies.clusters.current;
+  const connection = await dependencies.clusters.ensureConnection();
   const topic = connection && (await pickTopic(connection.service));
   if (topic !== undefined) await deleteTopics(dependencies, [topic], l10n);
 }
@@ -117,7 +117,7 @@ async function deleteTopics(
     others.length === 0 ? l10n.t('Delete topic {0}?', first) : l10n.t('Delete {0} topics?', names.length);
   const detail = [
     ...(others.length === 0 ? [] : [names.join('\n')]),
-    l10n.t('All messages are deleted as well. You cannot undo this action.'),
+    l10n.t('All messages are deleted as well. This cannot be undone.'),
   ].join('\n\n');
   const isConfirmed =
     clusters.choices.selected === 'embedded'

@@ -92,11 +92,13 @@ export class TestTree implements vscode.Disposable {
     const openDocument = vscode.workspace.textDocuments.find(
       (document) => document.uri.toString() === uri.toString(),
     );
-    const file =
-      openDocument === undefined ? parseKafkaFile(await readSavedText(uri)) : parseDocument(openDocument);
+    const text = openDocument?.getText() ?? (await readSavedText(uri));
     // Also matches a misplaced `@expect`, so that the file is listed and running it reports the problem.
-    if (/^--\s*@expect/m.test(file.text)) this.show(uri, file);
-    else this.#removeItems(uri);
+    if (!/^--\s*@expect/m.test(text)) {
+      this.#removeItems(uri);
+      return;
+    }
+    this.show(uri, openDocument === undefined ? parseKafkaFile(text) : parseDocument(openDocument));
   }
 
   #removeItems(uri: vscode.Uri): void {

@@ -56,6 +56,14 @@ describe('ClientRegistry', () => {
     assert.deepEqual([second?.family, second?.writes], ['java', []]);
   });
 
+  it('records that an application has connected, even after it has left the list', () => {
+    const { registry, connect } = createRegistry();
+    connect('eddy', 'eddy');
+    assert.equal(registry.list(0).hasSeenApplication, false);
+    connect('reader').close();
+    assert.equal(registry.list(2 * hourMs).hasSeenApplication, true);
+  });
+
   it('reports a consumer without a group that started late, until it receives a message', () => {
     const { connect, list } = createRegistry();
     const [late, member] = [connect('a-late'), connect('b-member')];

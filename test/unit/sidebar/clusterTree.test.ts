@@ -147,11 +147,9 @@ describe('cluster tree', () => {
       'eddy.cluster.copyBootstrapServers',
       'eddy.example.start',
     ]);
-    const client = { clientId: '', library: '', version: '', connectionCount: 0, writes: [], reads: [] };
-    assert.deepEqual(steps({ clients: [{ ...client, family: 'eddy' }] }), [
-      'eddy.cluster.copyBootstrapServers',
-    ]);
-    assert.deepEqual(steps({ clients: [{ ...client, family: 'java' }] }), []);
+    assert.deepEqual(steps({ hasSeenApplication: false }), ['eddy.cluster.copyBootstrapServers']);
+    assert.deepEqual(steps({ hasSeenApplication: true }), []);
+    assert.deepEqual(steps({ hasSeenApplication: undefined }), []);
   });
 
   it('lists the topics first, and collapses the brokers until one has a problem', () => {
@@ -380,10 +378,10 @@ describe('cluster tree', () => {
 
   it("shows a partition's messages, offsets and leader, with a full label for screen readers", () => {
     const { label, description, accessibilityLabel } = node(`partition ${orders}/1`).view;
-    assert.deepEqual([label, description], ['P1', '1,001 messages · leader 2 · end offset 1001']);
+    assert.deepEqual([label, description], ['P1', '1,001 messages · leader 2']);
     assert.equal(
       accessibilityLabel,
-      'Partition 1 · leader 2 · ISR 1, 2, 3 · offsets 0 to 1001 · 1,001 messages',
+      'Partition 1 · leader 2 · ISR 1, 2, 3 · start offset 0 · end offset 1001 · 1,001 messages',
     );
   });
 

@@ -164,6 +164,10 @@ describe('groups tree', () => {
     );
   });
 
+  it("omits Kafka's state from the screen reader label if the status is known", () => {
+    assert.doesNotMatch(node('group billing').view.accessibilityLabel, /Stable/);
+  });
+
   it('shows the last known state of a group whose coordinator is unavailable', () => {
     const groups = (overrides: object = {}) =>
       createSnapshot().groups.map((group) => ({

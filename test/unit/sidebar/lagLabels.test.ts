@@ -28,7 +28,7 @@ describe('lag labels', () => {
   it('rounds the age of the oldest message and the number of retries', () => {
     assert.deepEqual(
       [9_999, 47_000, 135_000, 3 * 3_600_000, 80 * 3_600_000].map(
-        (oldestAgeMs) => /oldest (\d+ \w+)/.exec(rowText({ oldestAgeMs }))?.[1],
+        (oldestAgeMs) => /time lag (\d+ \w+)/.exec(rowText({ oldestAgeMs }))?.[1],
       ),
       [undefined, '40 s', '2 min', '3 h', '3 d'],
     );
@@ -74,7 +74,10 @@ describe('lag labels', () => {
 
   it('explains removed messages and offsets beyond the end', () => {
     const partitions = [...offsets({ removed: 50 }), ...offsets({ committed: 5000, lag: undefined })];
-    assert.equal(rowText({}, partitions), 'lag 3 · 50 removed unread · offset beyond the end · reading');
+    assert.equal(
+      rowText({}, partitions),
+      'lag 3 · unread messages removed: 50 · offset beyond the end · reading',
+    );
     assert.deepEqual(tooltip({}, partitions).split('\n'), [
       'Messages removed before they were read: 50.',
       'Partition 1: committed offset 5000 is beyond the end, 1001.',

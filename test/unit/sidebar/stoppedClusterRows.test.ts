@@ -22,6 +22,12 @@ describe('stoppedClusterRows', () => {
     assert.deepEqual(listRows({ savedData: [] }), []);
   });
 
+  it('leaves room for the welcome view if the saved cluster is known to have no topic', () => {
+    const empty = { ...inMemory, summary: { ...summary, counts: { topics: 0, messages: 0 } } };
+    assert.deepEqual(listRows({ savedData: [empty] }), []);
+    assert.equal(listRows({ savedData: [empty, onDisk] }).length, 4);
+  });
+
   it('shows the saved data between the commands that start and delete it', () => {
     assert.deepEqual(listRows({ savedData: [inMemory, onDisk] }), [
       ['Start Cluster', 'eddy.cluster.start'],

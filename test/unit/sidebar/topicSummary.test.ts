@@ -55,7 +55,7 @@ describe('topic summary', () => {
     );
     assert.equal(
       lensText(orderGroups({ ...summary, groups }, 'own'), l10n),
-      '$(check) own: lag 3 · $(warning) failing: retrying, lag 3, oldest 2 min · $(check) a: lag 3 · 1 more group',
+      '$(check) own: lag 3 · $(warning) failing: retrying, lag 3, time lag 2 min · $(check) a: lag 3 · 1 more group',
     );
   });
 

@@ -111,6 +111,8 @@ export const workspace = withStubs({
   workspaceFolders: undefined,
   textDocuments: [],
   findFiles: async () => [],
+  asRelativePath: (): string => stub,
+  fs: stub as object,
   openTextDocument: async (): Promise<object> => stub,
   getConfiguration: (section: string) =>
     withStubs({ get: (key: string, fallback: unknown) => user.settings[`${section}.${key}`] ?? fallback }),
@@ -132,6 +134,7 @@ export const env = withStubs({ language: 'en', remoteName: undefined, clipboard 
 export const debug = withStubs({
   registerDebugConfigurationProvider: (_type: string, _provider: object): Disposable => stub,
 });
+export const tests = withStubs({ createTestController: (): object => stub });
 export const extensions = withStubs({ getExtension: () => undefined });
 
 export const Uri = withStubs({
@@ -190,9 +193,9 @@ export {
   stub as ProgressLocation,
   stub as QuickInputButtons,
   stub as QuickPickItemKind,
+  stub as Range,
   stub as StatusBarAlignment,
   stub as TestRunProfileKind,
-  stub as tests,
   stub as ThemeColor,
   stub as ThemeIcon,
 };

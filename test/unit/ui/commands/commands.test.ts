@@ -83,6 +83,14 @@ describe('commands of the extension', () => {
       await commands.executeCommand(id);
       assert.deepEqual([user.quickPicks.length, user.messages], [1, []]);
     });
+
+    it(`shows a hint instead of an empty list for ${id}`, async () => {
+      mock.method(Explorer.prototype, 'refresh', async () => {});
+      selectCluster({ metadata: async () => ({ topics: [] }), groups: async () => [] });
+      await commands.executeCommand(id);
+      assert.deepEqual(user.quickPicks, []);
+      assert.match(user.messages.join(), /^information: Eddy found no (topics|consumer groups)/);
+    });
   }
 
   // VS Code calls a row's command with the row and the selection. During a redraw, it cannot resolve them.
