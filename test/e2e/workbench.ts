@@ -116,10 +116,15 @@ export async function captureTestEnd(
   if (test?.state === 'failed') process.stdout.write(`${workbench?.host.log().slice(-2_000)}\n`);
 }
 
+/** Opens the side bar. A click can miss, because the Testing icon appears late and moves Eddy's icon. */
 export async function openEddy(page: Page): Promise<void> {
-  await page
-    .locator('.activitybar .action-item:has(.action-label[aria-label="Eddy"])')
-    .click({ timeout: 60_000 });
+  const icon = '.activitybar .action-item:has(.action-label[aria-label^="Eddy"])';
+  await page.locator(icon).waitFor({ timeout: 60_000 });
+  await repeatUntil(
+    page,
+    () => page.locator(`${icon}:not(.checked)`).click({ timeout: 5_000 }),
+    () => page.locator(`${icon}.checked`).waitFor({ timeout: 5_000 }),
+  );
 }
 
 /** Makes the window tall, because a tree renders only the rows that fit into its section. */
