@@ -2,7 +2,12 @@
  * The webview's only channel to its host, the extension or `eddy ui`. It posts typed requests, validates
  * incoming messages, and stores the page's state. It does not interpret the messages.
  */
-import type { DashboardRequest, DashboardUpdate } from '../src/dashboard/dashboardProtocol.ts';
+import type {
+  BatchAcknowledgement,
+  DashboardRequest,
+  DashboardUpdate,
+  UpdateBatch,
+} from '../src/dashboard/dashboardProtocol.ts';
 
 /** The transport and the storage of the page. VS Code provides them, or `browser/browserChannel.ts`. */
 export interface HostChannel {
@@ -12,7 +17,9 @@ export interface HostChannel {
   listen(listener: (message: unknown) => void): void;
 }
 
-declare function acquireVsCodeApi(): Omit<HostChannel, 'listen'>;
+declare function acquireVsCodeApi(): Pick<HostChannel, 'getState' | 'setState'> & {
+  postMessage(message: DashboardRequest | BatchAcknowledgement): void;
+};
 
 let channel: HostChannel | undefined;
 
@@ -28,12 +35,28 @@ function getChannel(): HostChannel {
 
 function createVsCodeChannel(): HostChannel {
   const api = acquireVsCodeApi();
+  const unpack = (data: unknown, listener: (message: unknown) => void): void => {
+    const updates = isBatch(data) ? data.updates : [data];
+    for (const update of updates) {
+      try {
+        listener(update);
+      } catch (error) {
+        reportError(error); // The other updates and the acknowledgement must not be lost.
+      }
+    }
+    if (isBatch(data)) api.postMessage({ type: 'batchApplied' });
+  };
   return {
     postMessage: (message) => api.postMessage(message),
     getState: () => api.getState(),
     setState: (state) => api.setState(state),
-    listen: (listener) => window.addEventListener('message', (event) => listener(event.data)),
+    listen: (listener) => window.addEventListener('message', (event) => unpack(event.data, listener)),
   };
+}
+
+function isBatch(data: unknown): data is UpdateBatch {
+  const { type, updates } = Object(data);
+  return type === 'batch' && Array.isArray(updates);
 }
 
 export function post(message: DashboardRequest): void {

@@ -186,6 +186,8 @@ export interface ReadOptions extends IsolationOption {
    * but a partition that moves to this broker does not. It must be below the response timeout of 10 s.
    */
   readonly idleWaitMs?: number | undefined;
+  /** If set, a steady stream of new records is fetched once per interval. A backlog is not delayed. */
+  readonly batchIntervalMs?: number | undefined;
   /** Returns the filter for a batch. Records that it rejects are not delivered. */
   readonly selectFilter?:
     | ((topic: string, batch: StoredBatch, partition: number, bytes: Buffer) => RecordFilter | undefined)

@@ -70,6 +70,16 @@ export type DashboardUpdate =
   | ComparisonUpdate
   | ExampleUpdate;
 
+/** The envelope of the updates in VS Code. The page acknowledges each batch after it has applied it. */
+export interface UpdateBatch {
+  readonly type: 'batch';
+  readonly updates: readonly DashboardUpdate[];
+}
+
+export interface BatchAcknowledgement {
+  readonly type: 'batchApplied';
+}
+
 /** The language's bundle, which maps English texts to translated texts. It is empty for English. */
 export type Translations = Readonly<Record<string, string>>;
 

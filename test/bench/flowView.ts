@@ -92,7 +92,8 @@ async function measureUpdates(): Promise<readonly number[]> {
         const durationsMs: number[] = [];
         // This listener runs after the page's own. The event's time stamp precedes both.
         window.addEventListener('message', ({ data, timeStamp }) => {
-          if (data?.type !== 'flow' || durationsMs.length === count) return;
+          const hasFlow = data?.updates?.some(({ type }: { readonly type: string }) => type === 'flow');
+          if (!hasFlow || durationsMs.length === count) return;
           body.getBoundingClientRect();
           if (durationsMs.push(performance.now() - timeStamp) === count) resolve(durationsMs);
         });

@@ -90,6 +90,8 @@ export const visibleCount = signal(30);
 
 /** The rows to request from the host: the visible ones and some around them. */
 export const requestedWindow = computed(() => {
+  // At the top of a live list, each update replaces all rows. One more page is enough to start scrolling.
+  if (firstVisible.value === 0) return { first: 0, count: 2 * visibleCount.value };
   const first = Math.max(0, Math.floor((firstVisible.value - prefetchRows) / prefetchRows) * prefetchRows);
   return { first, count: Math.ceil((visibleCount.value + 3 * prefetchRows) / prefetchRows) * prefetchRows };
 });

@@ -17,6 +17,8 @@ export interface FetchPosition {
   /** The sequence number of the last response that had records for this partition. */
   lastServed: number;
   servedCount: number;
+  /** The end of the readable records, according to the last response. */
+  readableEnd?: number;
   /** True from a reported error until the next successful fetch. */
   failing?: boolean;
 }

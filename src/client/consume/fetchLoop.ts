@@ -17,6 +17,7 @@ import { brokerError, KafkaError, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, TopicPartition } from '../model.ts';
 import { BrokerFetcher, type CompletedFetch } from './brokerFetcher.ts';
 import { deliverSlice, type RecordHandlers } from './deliverSlice.ts';
+import { FetchBatcher } from './fetchBatcher.ts';
 import type { FetchBuffer, FetchedPart, FetchPosition } from './fetchBuffer.ts';
 import { listOffsets } from './offsets.ts';
 import { readFetchedRecords } from './recordReader.ts';
@@ -47,6 +48,7 @@ export class FetchLoop {
   readonly #pool: ConnectionPool;
   readonly #handlers: FetchHandlers;
   readonly #options: FetchOptions;
+  readonly #batcher: FetchBatcher | undefined;
   readonly #brokerLoops = new Map<number, Promise<void>>();
   #positions: ReadonlyMap<string, FetchPosition> = new Map();
   #cluster: ClusterInfo | undefined;
@@ -64,6 +66,7 @@ export class FetchLoop {
     this.#pool = pool;
     this.#options = options;
     this.#handlers = handlers;
+    if (options.batchIntervalMs !== undefined) this.#batcher = new FetchBatcher(options.batchIntervalMs);
   }
 
   /** Starts reading these partitions, each from its offset. */
@@ -91,6 +94,7 @@ export class FetchLoop {
     this.#closed = true;
     this.#positions = new Map();
     this.#wake();
+    this.#batcher?.dispose();
     await this.#pool.close();
     await Promise.all([...this.#brokerLoops.values(), this.#refreshing]);
   }
@@ -180,6 +184,7 @@ export class FetchLoop {
         continue;
       }
       try {
+        const offsetsBefore = sumOffsets(fetchable);
         const isBuffered = fetchable.some((position) => fetcher.buffer.has(position));
         const leadersValid = isBuffered || (await this.#receive(fetcher, cluster, fetchable));
         await this.#deliver(fetcher.buffer, this.#options.isPipelined ? positions : fetchable);
@@ -188,6 +193,8 @@ export class FetchLoop {
           await this.#pause(retryDelayMs);
           return;
         }
+        if (this.#batcher !== undefined && !this.#closed)
+          await this.#batcher.waitAfter(sumOffsets(fetchable) - offsetsBefore, fetchable.some(hasBacklog));
       } catch (error) {
         this.#fail(error, fetchable);
         await this.#pause(retryDelayMs);
@@ -238,11 +245,13 @@ export class FetchLoop {
           continue;
         }
         if (error === undefined) {
+          const { isolation, transactions, selectFilter } = this.#options;
+          position.readableEnd =
+            isolation === 'read_committed' ? result.lastStableOffset : result.highWatermark;
           const batches = result.records ?? emptyBuffer;
           if (batches.length === 0) continue;
           position.lastServed = this.#responseCount;
           position.servedCount++;
-          const { isolation, transactions, selectFilter } = this.#options;
           const records = readFetchedRecords(position, batches, {
             aborted: result.abortedTransactions ?? [],
             open: transactions,
@@ -341,6 +350,14 @@ export class FetchLoop {
   async #pause(delayMs: number): Promise<void> {
     if (!this.#closed) await new Promise((resolve) => setTimeout(resolve, delayMs));
   }
+}
+
+function sumOffsets(positions: readonly FetchPosition[]): number {
+  return positions.reduce((sum, { offset }) => sum + offset, 0);
+}
+
+function hasBacklog({ offset, readableEnd }: FetchPosition): boolean {
+  return readableEnd !== undefined && offset < readableEnd;
 }
 
 function hasEnded({ offset, until }: FetchPosition): boolean {

@@ -40,6 +40,9 @@ export interface MessagesReaderOptions {
 export const maxResponseBytes = 512 * 1024;
 export const maxPartitionBytes = 128 * 1024;
 
+/** The interval at which a steady stream of new records is fetched, and therefore drawn. */
+export const streamIntervalMs = 1_000;
+
 /** The interval at which leaderless partitions are checked for a new leader. */
 const leaderPollIntervalMs = 500;
 
@@ -274,7 +277,9 @@ export class MessagesReader {
     const { service, query, idleWaitMs, onChange } = this.#options;
     const isCurrent = (): boolean => runId === this.#runId;
     let isEnough = false;
-    const options = { ...step, maxBytes: maxResponseBytes, maxPartitionBytes, idleWaitMs };
+    const isLive = step.ranges.every(({ until }) => until === undefined);
+    const batchIntervalMs = isLive ? streamIntervalMs : undefined;
+    const options = { ...step, maxBytes: maxResponseBytes, maxPartitionBytes, idleWaitMs, batchIntervalMs };
     const activeRead = await service.read(query.uncommitted ? { ...options, transactions } : options, {
       onRecords: async (records) => {
         if (!isCurrent() || isEnough) return;

@@ -23,6 +23,7 @@ import { type DeliveryDependencies, DeliveryWatcher } from './deliveries/deliver
 import { HistogramUpdater } from './histogramUpdater.ts';
 import { hasBinaryField, type InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesState } from './messagesProtocol.ts';
+import { streamIntervalMs } from './messagesReader.ts';
 import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './messagesRequests.ts';
 import { messagesRequest } from './messagesRequests.ts';
 import { MessagesSource } from './messagesSource.ts';
@@ -47,7 +48,7 @@ export interface MessagesDependencies
 }
 
 /** The minimum interval between updates that the user did not trigger. */
-const postIntervalMs = 100;
+const postIntervalMs = 50;
 
 const orders: Readonly<Record<MessagesOrder, RecordOrder>> = { time: byTime, offset: byOffset };
 
@@ -72,8 +73,8 @@ export class MessagesSession implements ViewSession {
   /** The record of the list from which the trace started. It is selected again when the trace closes. */
   #selectedBeforeTrace: StoredRecord | undefined;
   #window = { first: 0, count: 0 };
-  /** True if a visible row is marked as new. The rows must be posted again when the mark expires. */
-  #hasNewRows = false;
+  /** The time from which a poll posts the rows again, to remove the expired marks of new rows. */
+  #rowsDueAt = Number.POSITIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(frame: DashboardFrame, dependencies: MessagesDependencies) {
@@ -153,7 +154,7 @@ export class MessagesSession implements ViewSession {
     if (isActive) this.#deliveries.refresh();
     if (isActive && query.uncommitted) {
       this.#postAll(); // Post even if no record arrived, because the status of a transaction can change without a new record.
-    } else if (this.#hasNewRows) {
+    } else if (this.#frame.now() > this.#rowsDueAt) {
       this.#postRows();
     }
     refreshHistogram(this.#histogram, this.#source);
@@ -331,9 +332,7 @@ export class MessagesSession implements ViewSession {
 
   #select(position: RecordPosition | null, all: boolean): void {
     this.#selected = position === null ? undefined : this.#find(position);
-    if (this.#selected !== undefined) {
-      this.#source.store.pause();
-    }
+    if (this.#selected !== undefined) this.#source.store.pause();
     this.#deliveries.refresh();
     this.#postDetail(all);
     this.#postAll();
@@ -353,7 +352,6 @@ export class MessagesSession implements ViewSession {
     return this.#search.current?.options.list ?? this.#source.visibleStore.list;
   }
 
-  /** Schedules an update of the webview. */
   #schedulePost(): void {
     this.#timer ??= setTimeout(() => this.#postAll(), postIntervalMs);
   }
@@ -375,7 +373,8 @@ export class MessagesSession implements ViewSession {
       ...toRecordRow(record, visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
       typeName: this.#typeColumn.getName(record),
     }));
-    this.#hasNewRows = items.some(({ isNew }) => isNew);
+    const hasNewRows = items.some(({ isNew }) => isNew);
+    this.#rowsDueAt = hasNewRows ? this.#frame.now() + streamIntervalMs : Number.POSITIVE_INFINITY;
     this.#frame.postIfChanged({ type: 'recordRows', rows: { first, total: list.shown.length, items } });
   }
 

@@ -15,6 +15,7 @@ import { assignToService } from '../../dashboard/flow/assignToService.ts';
 import { dashboardViewId } from '../../dashboard/frameRequests.ts';
 import { createLargeValueStore } from '../../dashboard/publish/largeValueStore.ts';
 import { type ListenerLocation, listenerLocation } from '../../dashboard/publish/publishRequests.ts';
+import { UpdateBatcher } from '../../dashboard/updateBatcher.ts';
 import type { Target } from '../../sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -44,7 +45,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   let openPanel: DashboardPanel | undefined;
   // The session outlives the panel, so its activities continue after the panel is closed.
   let session: DashboardSession | undefined;
-  const post = (message: DashboardUpdate) => void openPanel?.panel.webview.postMessage(message);
+  const post = (message: DashboardUpdate) => openPanel?.post(message);
   const attachPanel = (panel: vscode.WebviewPanel): void => {
     session ??= createSession(dependencies, {
       host: createVsCodeHost(workspaceState),
@@ -112,6 +113,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
 class DashboardPanel {
   readonly panel: vscode.WebviewPanel;
   readonly #session: DashboardSession;
+  readonly #updates = new UpdateBatcher((batch) => void this.panel.webview.postMessage(batch));
   #isReady = false;
   #pendingShowRequest: Extract<DashboardUpdate, { readonly type: 'show' }> | undefined;
   #pendingSelection: DashboardUpdate | undefined;
@@ -122,14 +124,22 @@ class DashboardPanel {
     const poller = new DashboardPoller(session, clusters);
     const listeners = vscode.Disposable.from(
       poller,
+      this.#updates,
       panel.webview.onDidReceiveMessage((message: unknown) => this.#receive(message)),
       panel.onDidChangeViewState(() => {
         if (!panel.visible) this.#isReady = false;
+        this.#updates.flush();
         poller.setVisible(panel.visible);
       }),
     );
     panel.onDidDispose(() => listeners.dispose());
     poller.setVisible(panel.visible);
+  }
+
+  post(update: DashboardUpdate): void {
+    this.#updates.post(update);
+    // A hidden panel has no page that could acknowledge a batch.
+    if (!this.panel.visible) this.#updates.flush();
   }
 
   /** Switches to a view. If the webview is still loading, the request is sent once it is ready. */
@@ -157,6 +167,10 @@ class DashboardPanel {
   }
 
   #receive(message: unknown): void {
+    const { type } = Object(message);
+    // A new page may never have received the last batch.
+    if (type === 'batchApplied' || type === 'ready') this.#updates.flush();
+    if (type === 'batchApplied') return;
     void this.#session.receive(message);
     // A hidden webview reloads when it is shown again. The new page cannot receive messages until it has sent
     // its first message to the extension. The old page can still send messages while the panel is hidden, so

@@ -380,7 +380,8 @@ export class Explorer implements vscode.Disposable {
     this.#clusterPane.show(clusterTree(state, this.#l10n));
     const { rows, description } = groupsTree(state, this.#l10n);
     this.#groupPane.show(rows);
-    this.#groupPane.view.description = description;
+    // Each assignment redraws the view's header.
+    if (this.#groupPane.view.description !== description) this.#groupPane.view.description = description;
     const { length: value } = state.diagnosis.findings;
     this.#clusterPane.view.badge =
       value === 0 ? undefined : { value, tooltip: problemsText(value, this.#l10n) };

@@ -2,6 +2,7 @@
  * A tree view that renders plain `TreeNode` data. On each update, it refreshes only the rows that changed.
  */
 import * as vscode from 'vscode';
+import { PendingRefreshes } from '../../sidebar/pendingRefreshes.ts';
 import { diffTrees, indexTree, type Target, type TreeNode } from '../../sidebar/tree.ts';
 import { RowCommands } from './rowCommands.ts';
 
@@ -15,7 +16,8 @@ export interface RowHandle extends Target {
 
 export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disposable {
   readonly view: vscode.TreeView<RowHandle>;
-  readonly #changed = new vscode.EventEmitter<RowHandle | undefined>();
+  readonly #changed = new vscode.EventEmitter<RowHandle[] | undefined>();
+  readonly #pending = new PendingRefreshes();
   readonly #childrenRequested = new vscode.EventEmitter<RowHandle>();
   readonly #handles = new Map<string, RowHandle>();
   readonly #commands: RowCommands;
@@ -40,6 +42,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   }
 
   getTreeItem(handle: RowHandle): vscode.TreeItem {
+    this.#pending.markRead(handle);
     const node = this.#nodes.get(handle.id);
     return node === undefined ? new vscode.TreeItem('') : toTreeItem(node, this.#commands.get(node));
   }
@@ -75,10 +78,10 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     }
     const { root, ids } = diffTrees(previousRoots, roots);
     if (root) this.#changed.fire(undefined);
-    for (const id of ids) {
-      const handle = this.#handles.get(id);
-      if (handle !== undefined) this.#changed.fire(handle);
-    }
+    const changed = ids.flatMap((id) => this.#handles.get(id) ?? []);
+    const due = this.#pending.request(changed, performance.now());
+    // VS Code would handle separate events in two refreshes.
+    if (due.length > 0) this.#changed.fire(due);
   }
 
   /** Selects a row. Returns false if the view does not have it yet. */

@@ -70,6 +70,22 @@ describe('the fetch loop', () => {
     await assert.rejects(search(client.read.bind(client)), /too small/);
   });
 
+  it('fetches a backlog immediately, then batches the stream, and closes during the wait', async () => {
+    responses = Array.from({ length: 20 }, (_, offset) => createBatch(offset));
+    const offsets: number[] = [];
+    const reading = await client.read(
+      { ranges: [start], batchIntervalMs: 3_600_000 },
+      {
+        onRecords: (records) => void offsets.push(...records.map(({ offset }) => offset)),
+        onError: assert.ifError,
+      },
+    );
+    // Two responses end before the high watermark, and five more start a stream.
+    await eventually('the seventh record', async () => offsets[6]);
+    await reading.close();
+    assert.equal(waitsMs.length, 7);
+  });
+
   it('uses the idle wait only after an empty response', async () => {
     responses = [Buffer.alloc(0), createBatch(0)];
     await client.read({ ranges: [start], idleWaitMs: 5_000 }, { onRecords() {}, onError: assert.ifError });
