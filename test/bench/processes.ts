@@ -2,7 +2,7 @@
  * Runs servers as separate processes, so that their CPU time and memory can be measured apart from the
  * client's.
  */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -117,4 +117,16 @@ export function peakResidentBytes(processIds: readonly number[]): number {
 
 function sum(ids: readonly number[], measure: (id: number) => number): number {
   return ids.reduce((total, id) => total + measure(id), 0);
+}
+
+/** Returns the IDs of the processes that a process has started, directly or indirectly. Linux only. */
+export function listDescendants(processId: number): readonly number[] {
+  const table = execFileSync('ps', ['-eo', 'pid=,ppid=,comm='], { encoding: 'utf8' });
+  const rows = table.split('\n').map((line) => line.trim().split(/\s+/));
+  const descendants = [processId];
+  for (const parent of descendants) {
+    const children = rows.filter(([, parentId, name]) => Number(parentId) === parent && name !== 'ps');
+    descendants.push(...children.map(([id]) => Number(id)));
+  }
+  return descendants.slice(1);
 }

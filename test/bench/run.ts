@@ -28,6 +28,7 @@ const otherTables = [
   'publish',
   'trace',
   'flowView',
+  'liveViews',
 ];
 const allTables = [...javaTables, ...otherTables];
 
