@@ -5,10 +5,11 @@
  * fails against it is wrong. Requires Java 17, Maven and kcat. Uses Python and Go if they are installed.
  */
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { join } from 'node:path';
 import { isInstalled } from './clients/command.ts';
 import { resolveJars } from './mavenJars.ts';
+import { pythonWithClients, pythonWithFrameworks } from './pythonEnvironment.ts';
 
 const root = join(import.meta.dirname, '../..');
 const mocha = join(root, 'node_modules/mocha/bin/mocha.js');
@@ -45,56 +46,67 @@ interface StepResult {
 /** Each step is a title and a function that runs it. */
 type Step = readonly [title: string, run: () => Promise<StepResult>];
 
-/**
- * Most steps wait for timeouts of the protocol, so two queues run at the same time. The client tests record
- * their results in one file, and must stay in one queue.
- */
-const queues: readonly (readonly Step[])[] = [
+/** Most steps wait for timeouts of the protocol, so two steps would leave a core idle. */
+const maxConcurrentSteps = 3;
+
+/** The steps are independent of each other. The longest ones start first. */
+const steps: readonly Step[] = [
+  ['Apache Kafka 4.4: conformance tests', () => runTests('apache-kafka', conformance, explorer)],
+  ['Diagnosis of faulty programs', () => runTests(eddyCluster(), diagnosis)],
+  [`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)],
+  ['Apache Kafka 4.4: clients', () => runTests('apache-kafka', clients)],
   [
-    ['Apache Kafka 4.4: conformance tests', () => runTests('apache-kafka', conformance, explorer)],
-    [
-      'Apache Kafka 2.8 with ZooKeeper: the explorer',
-      () => runTests('apache-kafka-2.8', ...externalClusterTests, practiceConsumers),
-    ],
-    [
-      'Apache Kafka 3.9 with a dedicated controller: the explorer',
-      () => runTests('apache-kafka-3.9', ...externalClusterTests),
-    ],
-    ['Apache Kafka 4.4 with authentication and ACLs: the explorer', () => runTests(eddyCluster(), logins)],
-    ['The dashboard of the npm package in a browser', () => runTests(eddyCluster(), browser)],
-    ['Apache Kafka 4.4: the traffic of untouched views', () => runTests(eddyCluster(), sharedCluster)],
+    'Apache Kafka 2.8 with ZooKeeper: the explorer',
+    () => runTests('apache-kafka-2.8', ...externalClusterTests, practiceConsumers),
   ],
+  ['Clients in a separate network namespace', () => runTests(eddyCluster(), containers)],
+  ['Apache Kafka 4.4: the traffic of untouched views', () => runTests(eddyCluster(), sharedCluster)],
+  ['Apache Kafka 4.4 with authentication and ACLs: the explorer', () => runTests(eddyCluster(), logins)],
+  ['Schemas against third-party libraries', () => runTests(eddyCluster(), schemas)],
   [
-    ['Eddy’s messages against the definitions of Kafka 4.4', checkProtocol],
-    ['SARIF and JUnit output against third-party tools', () => runTests(eddyCluster(), linter, runner)],
-    ['Schemas against third-party libraries', () => runTests(eddyCluster(), schemas)],
-    ['Eddy’s metadata snapshots in Kafka 4.4', () => runTests(eddyCluster(), snapshots)],
-    [`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)],
-    ['Clients in a separate network namespace', () => runTests(eddyCluster(), containers)],
-    ['Diagnosis of faulty programs', () => runTests(eddyCluster(), diagnosis)],
-    ['Samples in real consumers', () => runTests(eddyCluster(), samples)],
-    ['Apache Kafka 4.4: clients', () => runTests('apache-kafka', clients)],
+    'Apache Kafka 3.9 with a dedicated controller: the explorer',
+    () => runTests('apache-kafka-3.9', ...externalClusterTests),
   ],
+  ['Samples in real consumers', () => runTests(eddyCluster(), samples)],
+  ['The dashboard of the npm package in a browser', () => runTests(eddyCluster(), browser)],
+  ['Eddy’s metadata snapshots in Kafka 4.4', () => runTests(eddyCluster(), snapshots)],
+  ['Eddy’s messages against the definitions of Kafka 4.4', checkProtocol],
+  ['SARIF and JUnit output against third-party tools', () => runTests(eddyCluster(), linter, runner)],
 ];
 
+// Maven ends before the optimising compiler pays off.
+process.env.MAVEN_OPTS ??= '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 await requireCommands();
-// The first queue then needs no Maven, whose local repository is not safe for concurrent downloads.
-for (const folder of ['apache-kafka', 'apache-kafka-2.8', 'apache-kafka-3.9'])
-  await resolveJars(join(import.meta.dirname, folder, 'pom.xml'));
+await Promise.all([installJars(), installSharedPythonEnvironments()]);
+const queue = steps.values();
 const outcomes = [
   // The examples install and build Eddy, which needs both cores.
   ...(await runSteps([['Examples of tests that start a cluster', () => runTests(eddyCluster(), examples)]])),
-  ...(await Promise.all(queues.map(runSteps))).flat(),
+  ...(await Promise.all(Array.from({ length: maxConcurrentSteps }, () => runSteps(queue)))).flat(),
 ];
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
 const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
 
-/** Prints the output of each step when it has ended, so that the queues do not mix their lines. */
-async function runSteps(steps: readonly Step[]): Promise<readonly StepResult[]> {
+/** Runs before the steps, because Maven's local repository is not safe for concurrent downloads. */
+async function installJars(): Promise<void> {
+  const benchmarkOnly = ['java-embedded/pom.xml'];
+  for (const pom of globSync('*/pom.xml', { cwd: import.meta.dirname, exclude: benchmarkOnly }))
+    await resolveJars(join(import.meta.dirname, pom));
+}
+
+/** Runs before the steps, because two of them would otherwise install into the same folder. */
+async function installSharedPythonEnvironments(): Promise<void> {
+  if (!(await isInstalled('python3', '--version'))) return;
+  await pythonWithClients();
+  await pythonWithFrameworks();
+}
+
+/** Prints the output of each step when it has ended, so that concurrent steps do not mix their lines. */
+async function runSteps(selected: Iterable<Step>): Promise<readonly StepResult[]> {
   const results: StepResult[] = [];
-  for (const [title, run] of steps) {
+  for (const [title, run] of selected) {
     const startMs = Date.now();
     const result = await run();
     const seconds = Math.round((Date.now() - startMs) / 1000);
