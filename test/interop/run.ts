@@ -13,7 +13,13 @@ import { pythonWithClients, pythonWithFrameworks } from './pythonEnvironment.ts'
 
 const root = join(import.meta.dirname, '../..');
 const mocha = join(root, 'node_modules/mocha/bin/mocha.js');
-const conformance = 'test/conformance/**/*.test.ts';
+/** These files start their own Eddy cluster, so a run against Apache Kafka would only repeat them. */
+const ownClusterTests =
+  '{acls,crashes,holdPausedClients,namingPolicy,oauthBearer,scramUsers,security,typeHeaderFindings}';
+const conformance = [
+  'test/conformance/**/*.test.ts',
+  `--ignore=test/conformance/eddy/${ownClusterTests}.test.ts`,
+];
 const clients = 'test/interop/clients/*.test.ts';
 const snapshots = 'test/interop/snapshots/*.test.ts';
 const examples = 'test/interop/examples/*.test.ts';
@@ -51,7 +57,7 @@ const maxConcurrentSteps = 3;
 
 /** The steps are independent of each other. The longest ones start first. */
 const steps: readonly Step[] = [
-  ['Apache Kafka 4.4: conformance tests', () => runTests('apache-kafka', conformance, explorer)],
+  ['Apache Kafka 4.4: conformance tests', () => runTests('apache-kafka', ...conformance, explorer)],
   ['Diagnosis of faulty programs', () => runTests(eddyCluster(), diagnosis)],
   [`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)],
   ['Apache Kafka 4.4: clients', () => runTests('apache-kafka', clients)],
@@ -76,6 +82,7 @@ const steps: readonly Step[] = [
 
 // Maven ends before the optimising compiler pays off.
 process.env.MAVEN_OPTS ??= '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
+process.env.NODE_COMPILE_CACHE ??= join(root, 'node_modules/.cache/node');
 await requireCommands();
 await Promise.all([installJars(), installSharedPythonEnvironments()]);
 const queue = steps.values();
@@ -130,6 +137,7 @@ async function checkProtocol(): Promise<StepResult> {
 async function runTests(cluster: string, ...files: readonly string[]): Promise<StepResult> {
   const { code, output } = await runNode([mocha, '--exit', '--retries', '2', ...files], {
     EDDY_CLUSTER: cluster,
+    EDDY_CLI: eddyCluster(),
     EDDY_BOOTSTRAP: '',
   });
   const passed = Number(/^ {2}(\d+) passing/m.exec(output)?.[1] ?? 0);

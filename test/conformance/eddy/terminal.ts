@@ -8,8 +8,10 @@ import { waitForProcess } from '../deadline.ts';
 import { type CliResult, describeExit, waitForResult } from './waitForResult.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
-/** The CLI's entry point. Like the cluster, it runs from either the bundle or the sources. */
-export const cli = join(root, process.env.EDDY_CLUSTER === 'dist' ? 'dist/cli.cjs' : 'src/cli/cli.ts');
+/** With Apache Kafka as the cluster, `EDDY_CLI` selects the bundle. It starts much faster than the sources. */
+const usesBundle = (process.env.EDDY_CLI ?? process.env.EDDY_CLUSTER) === 'dist';
+/** The CLI's entry point. */
+export const cli = join(root, usesBundle ? 'dist/cli.cjs' : 'src/cli/cli.ts');
 
 export function start(...args: readonly string[]): ChildProcess {
   const [command = '', ...rest] = args;

@@ -1,17 +1,11 @@
 /** Tests Debian's build of kcat, a popular tool for inspecting Kafka clusters. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { bootstrapServers } from '../../conformance/cluster.ts';
+import { cli } from '../../conformance/eddy/terminal.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { isInstalled, run, splitLines } from './command.ts';
 import { createFeatureRecorder } from './featureRecorder.ts';
-
-const cli = join(
-  import.meta.dirname,
-  '../../..',
-  process.env.EDDY_CLUSTER === 'dist' ? 'dist/cli.cjs' : 'src/cli/cli.ts',
-);
 
 describe('kcat', function () {
   this.timeout(120_000);
