@@ -29,7 +29,8 @@ const counters: Partial<Record<View, { readonly selector: string; readonly patte
   tree: { selector: '.sidebar', pattern: /(?:\.v1|\s)([\d,]+) messages/ },
   messages: { selector: '#record-0', pattern: /"number": ?(\d+)/ },
   groups: { selector: '#view', pattern: /lag\s+([\d,]+)/i },
-  flow: { selector: '#view', pattern: /lag\s+([\d,]+)/i },
+  // The lag in the table. The picture rounds large numbers.
+  flow: { selector: '#view', pattern: /\.v1\n([\d,]+)\n/ },
 };
 
 const checkouts = [
@@ -97,6 +98,7 @@ async function measureEachView(page: Page, traffic: NumberedTraffic): Promise<vo
   await toggleSideBar(page);
   await measure('tree');
   await toggleSideBar(page);
+  await sleep(cpuWindowMs); // The browser first collects the garbage of the closed views.
   const hidden = await measureCpuPercent();
   printRow('Eddy hidden', `${hidden.toFixed(1)} %`);
   for (const { view, percent, delay } of results)
