@@ -63,7 +63,7 @@ export class Combobox {
         ${icon(options.icon)}
         <input
           id=${this.#id}
-          class="mono"
+          class="mono ${canCutStart(text) ? 'cut-start' : ''}"
           role="combobox"
           aria-label=${options.label}
           aria-autocomplete="list"
@@ -250,4 +250,9 @@ function isListRedundant(open: OpenState | undefined, { options, onInput }: Comb
   }
   const { shown } = filterOptions(options, open.typedText);
   return shown.length === 0 || (shown.length === 1 && shown[0] === open.typedText);
+}
+
+/** The cut uses right-to-left layout, which would move a leading `__` or a trailing `.*` to the other end. */
+function canCutStart(name: string): boolean {
+  return /^[a-z].*[a-z\d]$/i.test(name);
 }

@@ -65,7 +65,7 @@ export function groupsTree(
 
 function markFallingBehind(row: TreeNode, l10n: FormattingLocalizer): TreeNode {
   const status = l10n.t('falling behind');
-  const description = joinLabels([status, row.view.description]);
+  const description = joinLabels([row.view.description, status]);
   const accessibilityLabel = joinLabels([row.view.accessibilityLabel, status]);
   return { ...row, view: { ...row.view, icon: 'arrow-up', description, accessibilityLabel } };
 }

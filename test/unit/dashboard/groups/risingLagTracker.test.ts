@@ -24,7 +24,7 @@ function watchRow(getCommitted: (second: number) => number) {
 describe('rising lag in the side bar', () => {
   it('replaces the check mark of a slow group until it catches up', () => {
     const rows = watchRow((second) => Math.max(10 * second, 25 * second - 225));
-    assert.match(rows[10]?.description ?? '', /^falling behind · lag/);
+    assert.match(rows[10]?.description ?? '', /^lag .* · falling behind$/);
     assert.deepEqual([rows[10]?.icon, rows[29]?.icon], ['arrow-up', 'pass']);
   });
 
