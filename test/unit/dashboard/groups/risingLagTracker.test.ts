@@ -28,6 +28,15 @@ describe('rising lag in the side bar', () => {
     assert.deepEqual([rows[10]?.icon, rows[29]?.icon], ['arrow-up', 'pass']);
   });
 
+  it('ignores single slow seconds of a group that keeps up', () => {
+    const rows = watchRow((second) => 20 * second - 18 * (second % 2));
+    assert.ok(rows.every((row) => row?.icon === 'pass'));
+  });
+
+  it('reports no group without a snapshot', () => {
+    assert.equal(new RisingLagTracker().update(undefined).size, 0);
+  });
+
   it('ignores the lag between periodic commits', () => {
     const rows = watchRow((second) => 100 * Math.floor(second / 5));
     assert.ok(rows.every((row) => row?.icon === 'pass'));
