@@ -1,51 +1,13 @@
 /** Parses and formats times for the Messages view. */
 
 import * as l10n from '@vscode/l10n';
-import { parseTimeAgo } from '../../src/base/duration.ts';
-import { parseDate } from '../../src/base/parseDate.ts';
+import { parseTimeInput } from '../../src/base/parseTimeInput.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
-import { fromTimeParts, toTimeParts } from '../timeZone.ts';
+import { isUtc, toTimeParts } from '../timeZone.ts';
 
-/**
- * Parses `14:05`, `14:05:30`, `2026-11-22 14:05`, `10m` (ten minutes ago), or milliseconds since the epoch.
- * Returns undefined for anything else.
- */
+/** Parses the text of a time field in the dashboard's time zone. */
 export function parseTime(text: string, now: number): number | undefined {
-  const trimmed = text.trim();
-  const past = parseTimeAgo(trimmed, now);
-  if (past !== undefined) return past;
-  if (/^\d{11,14}$/.test(trimmed)) {
-    return Number(trimmed);
-  }
-  const hasZone = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d)$/.test(trimmed);
-  if (hasZone) {
-    const time = parseDate(trimmed);
-    return Number.isNaN(time) ? undefined : time;
-  }
-  return parseLocalTime(trimmed, now);
-}
-
-const datePattern = String.raw`(\d{4})-(\d{1,2})-(\d{1,2})`;
-const timePattern = String.raw`(\d{1,2}):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?`;
-const localTimePattern = new RegExp(String.raw`^(?:${datePattern})?(?:[T ]|^|$)\s*(?:${timePattern})?$`);
-
-function parseLocalTime(text: string, now: number): number | undefined {
-  const match = localTimePattern.exec(text);
-  if (match === null || text === '') {
-    return undefined;
-  }
-  const [, year, month, day, hour = '0', minute = '0', second = '0', fraction = '0'] = match;
-  const date =
-    year === undefined ? toTimeParts(now) : { year: Number(year), month: Number(month), day: Number(day) };
-  return fromTimeParts({
-    year: date.year,
-    month: date.month,
-    day: date.day,
-    hour: Number(hour),
-    minute: Number(minute),
-    second: Number(second),
-    millisecond: Number(fraction.padEnd(3, '0')),
-  });
+  return parseTimeInput(text, now, isUtc.value);
 }
 
 /** Formats a time as `14:07:21.047`. */

@@ -11,6 +11,7 @@ import type { FormInput } from './publishForm.ts';
 import { showsOptions } from './publishState.ts';
 import { createFormatChange } from './schemaState.ts';
 import { hasTemplate } from './templates.ts';
+import { renderTimestampField } from './timestampField.ts';
 
 const maxCopies = 10_000;
 const maxSends = 1_000_000;
@@ -33,12 +34,7 @@ export function renderOptions(input: FormInput, fullValue: string): TemplateResu
         ],
         onChoose: (value) => changeDraft({ partition: value === '' ? null : Number(value) }),
       })}</div>
-      <div class="opt"><span>${l10n.t('Timestamp')}</span>${textField({
-        label: l10n.t('Timestamp'),
-        value: draft.timestamp,
-        placeholder: l10n.t('now'),
-        onInput: (timestamp) => changeDraft({ timestamp: timestamp.trim() }),
-      })}</div>
+      ${renderTimestampField(draft.timestamp)}
       <div class="opt"><span>${l10n.t('Acks')}</span>${renderAcksPicker(draft)}</div>
       <div class="opt"><span>${l10n.t('Count')}</span>${textField({
         id: 'publish-count',

@@ -1,0 +1,48 @@
+/** Converts between timestamps and calendar fields, in local time or UTC. */
+
+export interface TimeParts {
+  readonly year: number;
+  /** 1-based. */
+  readonly month: number;
+  readonly day: number;
+  readonly hour: number;
+  readonly minute: number;
+  readonly second: number;
+  readonly millisecond: number;
+}
+
+export function splitTime(at: number, isUtc: boolean): TimeParts {
+  const time = new Date(at);
+  const millisecond = time.getUTCMilliseconds();
+  return isUtc
+    ? {
+        year: time.getUTCFullYear(),
+        month: time.getUTCMonth() + 1,
+        day: time.getUTCDate(),
+        hour: time.getUTCHours(),
+        minute: time.getUTCMinutes(),
+        second: time.getUTCSeconds(),
+        millisecond,
+      }
+    : {
+        year: time.getFullYear(),
+        month: time.getMonth() + 1,
+        day: time.getDate(),
+        hour: time.getHours(),
+        minute: time.getMinutes(),
+        second: time.getSeconds(),
+        millisecond,
+      };
+}
+
+/** Returns the timestamp for these fields, or undefined for an invalid date such as 30 February. */
+export function joinTime(parts: TimeParts, isUtc: boolean): number | undefined {
+  const { year, month, day, hour, minute, second, millisecond } = parts;
+  const at = isUtc
+    ? Date.UTC(year, month - 1, day, hour, minute, second, millisecond)
+    : new Date(year, month - 1, day, hour, minute, second, millisecond).getTime();
+  const actual = splitTime(at, isUtc);
+  return (Object.keys(parts) as (keyof TimeParts)[]).every((name) => actual[name] === parts[name])
+    ? at
+    : undefined;
+}

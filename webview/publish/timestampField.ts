@@ -1,0 +1,45 @@
+/** Renders the form's Timestamp field, and the time that results from its text. */
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { parseTimeInput } from '../../src/base/parseTimeInput.ts';
+import { readTimestamp } from '../../src/kafkaFile/values.ts';
+import { textField } from '../controls.ts';
+import { formatTimestamp } from '../format.ts';
+import { isUtc } from '../timeZone.ts';
+import { changeDraft } from './publishActions.ts';
+
+/** The last input. The draft stores an absolute time, so that it remains a valid PRODUCER block. */
+let typed = { text: '', timestamp: '' };
+
+export function renderTimestampField(timestamp: string): TemplateResult {
+  const field = textField({
+    label: l10n.t('Timestamp'),
+    value: typed.timestamp === timestamp ? typed.text : timestamp,
+    placeholder: l10n.t('now'),
+    onInput(text) {
+      typed = { text, timestamp: toDraftTimestamp(text.trim()) };
+      changeDraft({ timestamp: typed.timestamp });
+    },
+  });
+  return html`<div class="opt"><span>${l10n.t('Timestamp')}</span>${field}${renderResult(timestamp)}</div>`;
+}
+
+/** A text that is valid for `@timestamp` has the same meaning as in a `.kafka` file. */
+function toDraftTimestamp(text: string): string {
+  if ('value' in readTimestamp(text)) return text;
+  const at = parseTimeInput(text, Date.now(), isUtc.value);
+  return at === undefined || at < 0 ? text : new Date(at).toISOString();
+}
+
+function renderResult(timestamp: string): TemplateResult | typeof nothing {
+  if (timestamp === '') return nothing;
+  return html`<span></span><span class="muted">${describeTimestamp(timestamp)}</span>`;
+}
+
+function describeTimestamp(timestamp: string): string {
+  const result = readTimestamp(timestamp);
+  if (!('value' in result) || Number.isNaN(new Date(result.value).getTime()))
+    return l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
+  const time = formatTimestamp(result.value);
+  return isUtc.value ? `${time} UTC` : time;
+}
