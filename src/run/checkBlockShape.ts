@@ -9,7 +9,7 @@ import { findPragma, findProperty, type ProducerBlock, type Span } from '../kafk
 import { renderMessage } from '../kafkaFile/variables/renderMessage.ts';
 import type { VariableScope } from '../kafkaFile/variables/scope.ts';
 import { checkMessage } from '../messages/shape/checkMessage.ts';
-import type { ShapeWarning } from '../messages/shape/compareShape.ts';
+import { type ShapeWarning, withoutGeneratedKey } from '../messages/shape/compareShape.ts';
 import type { DeclaredPayload } from '../messages/shape/declaredPayload.ts';
 import type { TopicShape } from '../messages/shape/topicShape.ts';
 import { withEncoders } from './planEncoders.ts';
@@ -49,7 +49,7 @@ export async function checkBlockShape(
   const rendered = renderMessage(loaded.plan, scope, template && { template }, 0, Date.now());
   if ('problem' in rendered) return [];
   return checkMessage(rendered.value.record, shape, payloads).map((warning) => ({
-    ...warning,
+    ...withoutGeneratedKey(warning, block.value?.text ?? ''),
     span: findSpan(block, warning),
   }));
 }

@@ -9,8 +9,7 @@ import { emptyText, literalKey, type ProducerText, planProducerText } from '../k
 import { renderRecord } from '../kafkaFile/render.ts';
 import { decodeUtf8, isReadableText } from '../messages/bytes.ts';
 import type { MessageToSend } from '../messages/message.ts';
-import { compareShape, minSampleSize, type ShapeWarning } from '../messages/shape/compareShape.ts';
-import { selectTypeShape } from '../messages/shape/selectTypeShape.ts';
+import { compareShape, type ShapeWarning } from '../messages/shape/compareShape.ts';
 import type { TopicShape } from '../messages/shape/topicShape.ts';
 import type { RecordSide } from '../schema/wire.ts';
 
@@ -46,9 +45,6 @@ export async function fixMessages(
   const encoders = await loadExampleEncoders(shape.example, loadEncoder);
   const fixed: MessageToSend[] = [];
   for (const message of messages) {
-    // With the example's key, all messages would go to one partition, and compaction would retain only one.
-    const lacksKey = message.key === undefined && selectTypeShape(message, shape, minSampleSize).requiresKey;
-    if (lacksKey && messages.length > 1) return undefined;
     const result = fixMessage(message, shape, encoders);
     if (result === undefined) return undefined;
     if (fixed.push(result) % batchSize === 0) await pause();
@@ -112,8 +108,8 @@ function fixSide(
   const [bytes, encoder] = [message[side], encoders.get(side)];
   if (encoder === undefined || bytes === null || (bytes && !isReadableText(bytes))) return undefined;
   const text = apply({ ...emptyText, [side]: bytes ? decodeUtf8(bytes) : '' });
-  const exampleKey = bytes === undefined ? literalKey(text) : undefined;
-  if (exampleKey !== undefined) return { ...message, key: exampleKey };
+  const addedKey = bytes === undefined ? literalKey(text) : undefined;
+  if (addedKey !== undefined) return { ...message, key: addedKey };
   try {
     const [key, value] = side === 'key' ? [text.key, ''] : ['', text.value];
     return { ...message, [side]: encodeTexts(key, [value], new Map([[side, encoder]]))[0]?.[side] };

@@ -1,8 +1,10 @@
 /** Tests the Publish view: a new topic, schedules, the groups' progress, and suggestions from the code. */
+
 import assert from 'node:assert/strict';
 import kafkajs from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
 import type { ClusterClient } from '../../src/client/clusterClient.ts';
+import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { cleanUp, eventually } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { parcelFiles, parcelLabel, parcelTopic } from '../e2e/parcelListener.ts';
@@ -125,6 +127,32 @@ describe('the Publish view', function () {
     await note.waitFor({ state: 'hidden' });
     await button(page, 'Reset to suggestion').click();
     await note.waitFor();
+  });
+
+  it('publishes varied copies by default, and identical copies on request', async () => {
+    await field('Value').fill('{"id":900,"days":2}');
+    await button(page, 'Publish many messages').click();
+    await page.getByText('New in each copy: key, id').waitFor();
+    await capture(page, 'publish-many');
+    await button(page, 'Publish 10 messages').click();
+    await page.locator('.result').getByText('Published 10 messages').waitFor();
+    await button(page, 'Publish many messages').click();
+    await page.getByRole('checkbox', { name: 'Identical copies' }).click();
+    await button(page, 'Publish 10 messages').click();
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: '10 messages' })
+      .filter({ hasText: 'loans' })
+      .nth(1)
+      .waitFor();
+    const records = await sampleTopic(client, 'loans');
+    const keys = records.map(({ key }) => Buffer.from(key ?? []).toString());
+    assert.deepEqual(
+      keys,
+      records.map(({ value }) => String(JSON.parse(Buffer.from(value ?? []).toString()).id)),
+    );
+    assert.deepEqual(keys.slice(0, 10), new Array(10).fill('900'));
+    assert.equal(new Set(keys.slice(10, 20)).size, 10);
   });
 
   it('warns about a message that does not fit the class, and publishes it anyway', async () => {

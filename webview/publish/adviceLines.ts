@@ -20,7 +20,9 @@ import {
   openSuggestionSource,
   selectType,
 } from './adviceState.ts';
-import { changeDraft } from './publishActions.ts';
+import { applyFix, editCopy, focusValue } from './publishActions.ts';
+import * as state from './publishState.ts';
+import { canUndo, undoReplacement } from './replacedDrafts.ts';
 import { hasStoredEdits } from './typeEdits.ts';
 
 export function renderTypePicker(topic: string): TemplateResult | typeof nothing {
@@ -57,6 +59,21 @@ export function renderSuggestionSource(): TemplateResult | typeof nothing {
     ${differsFromSuggestion() ? link : nothing}`;
 }
 
+/** Renders the link to input that the form no longer shows. */
+export function renderEarlierInput(): TemplateResult | typeof nothing {
+  if (canUndo()) {
+    const undo = (): void => {
+      undoReplacement();
+      focusValue();
+    };
+    return html`<button type="button" class="link" @click=${undo}>${l10n.t('Restore replaced text')}</button>`;
+  }
+  const left = state.leftDraft.value;
+  const { topic } = state.draft.value;
+  if (left === null || left.topic === topic || state.editedFields.value.size > 0) return nothing;
+  return html`<button type="button" class="link" title=${left.topic} @click=${() => editCopy({ ...left, topic })}>${l10n.t('Use the previous draft here')}</button>`;
+}
+
 export function renderSuggestionNotes(): TemplateResult | typeof nothing {
   const notes = getSuggestionNotes();
   if (notes.length === 0) return nothing;
@@ -67,7 +84,7 @@ export function renderWarnings(field: DraftWarning['field']): TemplateResult {
   return html`<div class="differences" aria-live="polite">${getWarnings(field).map(
     ({ message, fix }) => html`<div>
       <span class="fact">${icon('warning', 'warn')}<span>${message}</span></span>
-      ${fix === null ? nothing : button({ label: fix.label, disabled: !isFixCurrent(fix.change), onPress: () => changeDraft(fix.change) })}
+      ${fix === null ? nothing : button({ label: fix.label, disabled: !isFixCurrent(fix.change), onPress: () => applyFix(fix.change) })}
     </div>`,
   )}</div>`;
 }

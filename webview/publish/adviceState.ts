@@ -1,4 +1,5 @@
 /** The suggestion for the form's topic, the warnings about its message, and the requests that update them. */
+
 import { batch, computed, effect, signal, untracked } from '@preact/signals-core';
 import type {
   DashboardUpdate,
@@ -13,16 +14,18 @@ import * as frame from '../state.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, mergeSuggestion } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
+import { readKeyField } from './readKeyField.ts';
+import { rememberInput } from './replacedDrafts.ts';
 import { formType, loadTopicEdits, pickedType, switchType } from './typeEdits.ts';
 
 const checkDebounceMs = 250;
 
 const response = signal<Extract<DashboardUpdate, { readonly type: 'suggestion' }> | undefined>(undefined);
-const checked = signal<{ readonly draft: Draft; readonly warnings: readonly DraftWarning[] } | null>(null);
-/**
- * True if the user had edited the message before the suggestion arrived, for example for another listener.
- */
-const hadEdits = signal(false);
+const checked = signal<{
+  readonly draft: Draft;
+  readonly warnings: readonly DraftWarning[];
+  readonly variedNames?: readonly string[] | undefined;
+} | null>(null);
 let lastCheck = { id: 0, draft: state.initialDraft };
 
 /**
@@ -87,11 +90,12 @@ export function differsFromSuggestion(): boolean {
 
 /** Returns true if the form shows older input in place of the suggestion. */
 export function hasEarlierEdits(): boolean {
-  return hadEdits.value && differsFromSuggestion();
+  return state.hadEdits.value && differsFromSuggestion();
 }
 
 /** Replaces the key, the value and the headers, including the user's input. */
 export function acceptSuggestion(): void {
+  rememberInput();
   state.editedFields.value = new Set();
   applySuggestion();
 }
@@ -104,6 +108,31 @@ export function getWarnings(field: DraftWarning['field']): readonly DraftWarning
   return last.warnings.filter((warning) => warning.field === field);
 }
 
+/** Returns the IDs that get a new value in each copy, or undefined until the message has been checked. */
+export function getVariedNames(): readonly string[] | undefined {
+  return checked.value?.draft === state.draft.value ? checked.value.variedNames : undefined;
+}
+
+/** Returns the field from which the key is taken, until the user edits the key. */
+export function getFollowedField(): DraftSuggestion['keyField'] {
+  const keyField = getSuggestion()?.keyField;
+  const { key, value, tombstone } = state.draft.value;
+  const edited = state.editedFields.value;
+  if (keyField === undefined || tombstone) return undefined;
+  if (edited.has('key') && !state.isKeyCopied.value) return undefined;
+  if (!edited.has('key') && (edited.has('value') || key === '')) return keyField;
+  // A saved or copied message can have another key on purpose.
+  return !isLarge(value) && readKeyField(value, keyField) === key ? keyField : undefined;
+}
+
+/** Sets the key from the value. */
+export function followField(keyField: DraftSuggestion['keyField']): void {
+  if (keyField === undefined) return;
+  const draft = state.draft.value;
+  state.editedFields.value = new Set([...state.editedFields.value].filter((name) => name !== 'key'));
+  state.draft.value = { ...draft, key: readKeyField(draft.value, keyField) ?? draft.key };
+}
+
 /** Returns false if the fix would overwrite input that is newer than the last check. */
 export function isFixCurrent(change: Partial<Draft>): boolean {
   const names = Object.keys(change) as (keyof Draft)[];
@@ -112,7 +141,7 @@ export function isFixCurrent(change: Partial<Draft>): boolean {
 
 export function handleAdviceMessage(message: DashboardUpdate): void {
   if (message.type === 'draftWarnings' && message.id === lastCheck.id)
-    checked.value = { draft: lastCheck.draft, warnings: message.warnings };
+    checked.value = { draft: lastCheck.draft, warnings: message.warnings, variedNames: message.variedNames };
   if (message.type !== 'suggestion' || message.topic !== state.draft.value.topic) return;
   const { types = [], typeName = '' } = message.suggestion;
   response.value = message;
@@ -173,7 +202,7 @@ function applySuggestion(): void {
   const draft = state.draft.value;
   state.suggestedTopic.value = draft.topic;
   const edited = state.editedFields.value;
-  hadEdits.value = edited.size > 0;
+  state.hadEdits.value = edited.size > 0;
   state.appliedSuggestion.value = edited.size === 0 ? getSuggestion() : null;
   state.problems.value = [];
   // An edited value, or a text with a selected format, retains IDs that the sample's other fields repeat.
@@ -182,4 +211,5 @@ function applySuggestion(): void {
   const suggested = getSuggestedFields();
   state.sampleTopic.value = suggested.value === state.initialDraft.value ? '' : draft.topic;
   state.draft.value = mergeSuggestion(draft, suggested, edited);
+  if (edited.has('value') && !edited.has('key')) followField(getFollowedField());
 }

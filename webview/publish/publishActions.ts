@@ -1,5 +1,6 @@
 /** The user's actions in the Publish view. Each function updates the state and notifies the host. */
-import { computed, effect } from '@preact/signals-core';
+
+import { batch, computed, effect } from '@preact/signals-core';
 import { nanoid } from 'nanoid';
 import type { DashboardUpdate, Draft, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
@@ -8,6 +9,9 @@ import { asFields, stringOr } from '../saved.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
 import {
+  followField,
+  getFollowedField,
+  getSuggestion,
   handleAdviceMessage,
   isAwaitingSuggestion,
   suggestForListener,
@@ -17,10 +21,11 @@ import {
 import { isLarge } from './largeValue.ts';
 import { findDifferences, type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
+import { rememberInput, restoreReplacedDrafts, saveReplacedDrafts } from './replacedDrafts.ts';
 import { parseDraft, parseListener } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
-import { leaveTopic, restoreTypeEdits, saveTypeEdits } from './typeEdits.ts';
+import { enterTopic, formType, leaveTopic, restoreTypeEdits, saveTypeEdits } from './typeEdits.ts';
 
 const inspectDebounceMs = 120;
 /** The content of the value field before a large value replaced it. */
@@ -57,6 +62,7 @@ export const publishModel: ViewModel = {
       existingTopic: state.existingTopic.value,
       lastListener: state.lastListener.value,
       types: saveTypeEdits(),
+      replaced: saveReplacedDrafts(),
     };
   }),
   debouncesSave: true,
@@ -66,6 +72,7 @@ export const publishModel: ViewModel = {
       asFields(saved);
     state.lastListener.value = parseListener(lastListener);
     restoreTypeEdits(asFields(saved).types);
+    restoreReplacedDrafts(asFields(saved).replaced);
     // Older versions did not track edits.
     const edited = Array.isArray(editedFields)
       ? editedFields
@@ -83,13 +90,37 @@ export function changeDraft(change: Partial<Draft>): void {
   const { value } = state.draft.value;
   if (change.value !== undefined && isLarge(change.value) && !isLarge(value)) smallValue = value;
   const changed = { ...state.draft.value, ...change };
-  const edited = findDifferences(state.draft.value, changed);
-  state.editedFields.value = new Set([...state.editedFields.value, ...edited]);
-  state.draft.value = changed;
+  const edited = [...findDifferences(state.draft.value, changed)];
+  const keyField = edited.includes('value') && !edited.includes('key') ? getFollowedField() : undefined;
+  // A saved or copied key that differs from its field counts as input.
+  if (edited.includes('value') && getSuggestion()?.keyField && keyField === undefined) edited.push('key');
+  if (edited.includes('key')) state.isKeyCopied.value = false;
+  batch(() => {
+    state.editedFields.value = new Set([...state.editedFields.value, ...edited]);
+    state.draft.value = changed;
+    followField(keyField);
+  });
   state.problems.value = [];
   if (change.topic !== undefined) {
     state.result.value = null;
   }
+}
+
+/** A draft stays with its topic. If that topic does not exist, the user may be correcting its name. */
+export function changeTopic(topic: string): void {
+  const previous = state.draft.value.topic;
+  batch(() => {
+    if (frame.hasTopic(previous) || state.listener.value !== undefined) leaveTopic(topic);
+    changeDraft({ topic });
+    if (topic !== previous) enterTopic(topic);
+  });
+}
+
+export function applyFix(change: Partial<Draft>): void {
+  if (change.value !== undefined) rememberInput();
+  changeDraft(change);
+  if (change.value !== undefined) state.copiedDraft.value = state.draft.value;
+  if (change.key !== undefined) state.isKeyCopied.value = true;
 }
 
 /** Follows the topic of the other views, unless the form has a draft for a topic that was not deleted. */
@@ -99,11 +130,12 @@ function openOnTopic(selected: string | undefined): void {
   const hasDraft = state.editedFields.value.size > 0 || state.schedule.value !== null;
   const fallback = isDeleted ? '' : topic;
   const next = hasDraft && fallback !== '' ? topic : (selected ?? fallback);
-  if (next !== topic) changeDraft({ topic: next });
+  if (next !== topic) changeTopic(next);
 }
 
 /** Removes the large value and restores the previous one. */
 export function removeLargeValue(): void {
+  rememberInput();
   changeDraft({ value: smallValue });
 }
 
@@ -119,7 +151,15 @@ export function publish(copies = state.draft.value.copies): void {
   state.sending.value = { id, sent: 0, total: copies };
   state.result.value = null;
   state.problems.value = [];
-  post({ type: 'publish', id, draft: withoutEmptyHeaders(draft), ...(getSetUpStep() && { setsUp: true }) });
+  const varies = copies > 1 && !state.sendsIdentical.value;
+  post({
+    type: 'publish',
+    id,
+    draft: withoutEmptyHeaders(draft),
+    varies,
+    keyField: getFollowedField(),
+    ...(getSetUpStep() && { setsUp: true }),
+  });
 }
 
 export function cancelPublish(): void {
@@ -137,7 +177,12 @@ export function runPrimaryAction(): void {
   else if (canPublish()) {
     state.problems.value = [];
     state.result.value = null;
-    post({ type: 'schedule', id: nanoid(), draft: withoutEmptyHeaders(state.draft.value) });
+    post({
+      type: 'schedule',
+      id: nanoid(),
+      draft: withoutEmptyHeaders(state.draft.value),
+      keyField: getFollowedField(),
+    });
   }
 }
 
@@ -191,7 +236,7 @@ export function canPublish(): boolean {
 /** Loads an earlier record into the form, without sending it. */
 export function editAgain(send: PublishResult): void {
   if (send.draft !== null) {
-    fillForm(send.draft);
+    editCopy(send.draft);
   }
 }
 
@@ -199,14 +244,29 @@ export function clearForm(): void {
   fillForm({ ...state.initialDraft, topic: state.draft.value.topic, value: '' }, []);
 }
 
-function fillForm(draft: Draft, edited: readonly TrackedField[] = trackedFields): void {
-  state.editedFields.value = new Set(edited);
-  state.sampleTopic.value = '';
-  state.appliedSuggestion.value = null;
+/** Opens a message in the form of its topic. */
+export function editCopy(draft: Draft): void {
+  batch(() => {
+    leaveTopic(draft.topic);
+    changeTopic(draft.topic);
+    fillForm(draft, trackedFields);
+    formType.value = null;
+    state.suggestedTopic.value = draft.topic;
+  });
+  focusValue();
+}
+
+/** Waits for the next frame, because the form may not be rendered yet. */
+export function focusValue(): void {
+  globalThis.requestAnimationFrame?.(() =>
+    document.getElementById(state.draft.value.tombstone ? 'key' : 'value')?.focus(),
+  );
+}
+
+function fillForm(draft: Draft, edited: readonly TrackedField[]): void {
+  rememberInput();
   smallValue = '';
-  state.draft.value = draft;
-  state.result.value = null;
-  state.problems.value = [];
+  state.fill(draft, edited);
 }
 
 export function clearSends(): void {
@@ -237,18 +297,21 @@ function handleMessage(message: DashboardUpdate): void {
   }
   if (message.type === 'draft') {
     const { topic } = state.draft.value;
-    fillForm(message.draft.topic === '' ? { ...message.draft, topic } : message.draft);
+    editCopy(message.draft.topic === '' ? { ...message.draft, topic } : message.draft);
     openView('publish');
   }
   if (message.type === 'show' && message.view === 'publish' && message.topic !== undefined) {
-    if (message.listener !== undefined) leaveTopic(message.topic);
-    changeDraft({ topic: message.topic });
-    if (message.listener !== undefined) suggestForListener(message.topic, message.listener);
+    if (message.listener === undefined) changeTopic(message.topic);
+    else {
+      leaveTopic(message.topic);
+      changeDraft({ topic: message.topic });
+      suggestForListener(message.topic, message.listener);
+    }
   }
   if (message.type === 'cluster') {
     const [first, ...others] = message.cluster.topics;
     if (state.draft.value.topic === '' && first !== undefined && others.length === 0) {
-      changeDraft({ topic: first.name });
+      changeTopic(first.name);
     }
   }
 }

@@ -1,4 +1,5 @@
 /** Renders the form's buttons, and the last result or the reason why publishing is disabled. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
@@ -8,6 +9,7 @@ import { describeReadOnly } from '../describeReadOnly.ts';
 import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { menuItem, moreMenu } from '../moreMenu.ts';
+import { renderCopyChoice } from './copyChoice.ts';
 import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { cancelPublish, canPublish, getSetUpStep, publish, runPrimaryAction } from './publishActions.ts';
@@ -52,7 +54,7 @@ function renderManyMenu({ numbers }: FormInput, disabled: boolean): TemplateResu
     id: 'publish-many',
     label: l10n.t('Publish many messages'),
     text: l10n.t('Many'),
-    content: html`${items}${menuItem({ label: l10n.t('Set a count or schedule…'), onPress: editCount })}`,
+    content: html`${items}${renderCopyChoice()}<hr />${menuItem({ label: l10n.t('Set a count or schedule…'), onPress: editCount })}`,
   });
 }
 

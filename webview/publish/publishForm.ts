@@ -19,18 +19,20 @@ import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { sectionToggle } from '../sectionToggle.ts';
 import {
+  renderEarlierInput,
   renderSuggestionNotes,
   renderSuggestionSource,
   renderTypePicker,
   renderWarnings,
 } from './adviceLines.ts';
+import { getFollowedField } from './adviceState.ts';
 import { describeOptions } from './describeOptions.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { emptyFormat } from './formats.ts';
 import { renderHeaders, renderLiteralHint } from './headerLines.ts';
 import { truncateForDisplay } from './largeValue.ts';
 import { renderNameHint, renderNameProblem } from './nameProblem.ts';
-import { changeDraft, createTopic, getSetUpStep, runPrimaryAction } from './publishActions.ts';
+import { changeDraft, changeTopic, createTopic, getSetUpStep, runPrimaryAction } from './publishActions.ts';
 import { renderFooter } from './publishFooter.ts';
 import { renderPublishMenu } from './publishMenu.ts';
 import { renderOptions } from './publishOptions.ts';
@@ -104,7 +106,7 @@ function renderNaming(
 /** These notes arrive late. They are below the value, so that they move no field. */
 function renderTopicNotes(input: FormInput): TemplateResult {
   const info = getTopicInfo(input);
-  return html`<div class="hint topic">${renderSuggestionSource()}
+  return html`<div class="hint topic">${renderSuggestionSource()}${renderEarlierInput()}
       ${info?.exists ? html`<span class="spare">${l10n.t('partitions: {0}, replication factor: {1}', info.partitions, info.replicas)}</span>` : nothing}
     </div>
     ${renderSuggestionNotes()}${info?.exists ? renderNaming(info, input) : nothing}`;
@@ -123,8 +125,8 @@ function renderTopicField(input: FormInput): TemplateResult {
       noMatch: l10n.t('No matches'),
       more: (count) => l10n.t('{0} more. Type to filter.', count),
       invalid: currentInfo?.exists === false && getSetUpStep() === undefined,
-      onInput: (topic) => changeDraft({ topic: topic.trim() }),
-      onChoose: (topic) => changeDraft({ topic: topic.trim() }),
+      onInput: (topic) => changeTopic(topic.trim()),
+      onChoose: (topic) => changeTopic(topic.trim()),
     })}
     ${renderTypePicker(draft.topic)}${renderPublishMenu(input)}
   </div>
@@ -157,6 +159,7 @@ function renderMissingTopic(info: DraftInfo): TemplateResult {
 
 function renderKeyField(input: FormInput): TemplateResult {
   const { draft, draftInfo, problems } = input;
+  const followed = getFollowedField()?.path;
   return html`<div class="line"><label for="key">${l10n.t('Key')}</label>
       ${textField({
         id: 'key',
@@ -166,6 +169,7 @@ function renderKeyField(input: FormInput): TemplateResult {
         disabled: draft.keyFormat === emptyFormat,
         onInput: (key) => changeDraft({ key }),
       })}
+      ${followed === undefined ? nothing : html`<span class="muted cut" title=${l10n.t('The key follows this field until you edit the key.')}>= ${followed}</span>`}
       <span class="keyTo muted" title=${l10n.t('Messages with the same key go to the same partition until partitions are added.')}>${formatKeyPartition(draft, draftInfo)}</span>
     </div>
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'key')}

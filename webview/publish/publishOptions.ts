@@ -1,14 +1,17 @@
 /** Renders the form's options: formats, partition, timestamp, acks, count, schedule and tombstone. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
+import { getVariedNames } from './adviceState.ts';
+import { renderCopyChoice } from './copyChoice.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
 import { emptyFormat, schemaFormats } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { showsOptions } from './publishState.ts';
+import { sendsIdentical, showsOptions } from './publishState.ts';
 import { createFormatChange } from './schemaState.ts';
 import { hasTemplate } from './templates.ts';
 import { renderTimestampField } from './timestampField.ts';
@@ -49,9 +52,15 @@ export function renderOptions(input: FormInput, fullValue: string): TemplateResu
         checked: draft.tombstone,
         onChange: (tombstone) => changeDraft({ tombstone }),
       })}</div>
+      ${hasCopyChoice(draft) ? html`<div class="hint">${renderCopyChoice()}</div>` : nothing}
       <div class="hint">${getOptionHint(input)}</div>
     </div>
     ${renderFieldProblems(problems, 'partition', 'timestamp', 'acks', 'every')}`;
+}
+
+/** A schedule repeats the message as it is. */
+function hasCopyChoice({ copies, every }: Draft): boolean {
+  return copies > 1 && every === '';
 }
 
 function renderFormats(draft: Draft, fullValue: string): TemplateResult {
@@ -144,6 +153,8 @@ function getOptionHint({ draft, draftInfo }: FormInput): string {
       'Without a key, copies go to all partitions in turn. A Java producer sends each batch to one partition.',
     );
   }
+  const mayVaryKey = getVariedNames()?.includes('key') ?? true;
+  if (hasCopyChoice(draft) && !sendsIdentical.value && mayVaryKey) return '';
   if (hasTemplate(draft.key))
     return l10n.t('The key contains a template, so each message can go to a different partition.');
   return l10n.t('All messages have the same key, so they go to the same partition, in order.');

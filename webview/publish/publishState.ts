@@ -38,6 +38,15 @@ export const suggestedTopic = signal('');
 export const sampleTopic = signal('');
 /** The suggestion that has filled all fields. null if the form kept or received other content. */
 export const appliedSuggestion = signal<DraftSuggestion | null>(null);
+/** True if the user had edited the message before the suggestion arrived, for example for another listener. */
+export const hadEdits = signal(false);
+/** The content that an action such as "Edit and resend" has put into the form. */
+export const copiedDraft = signal<Draft | null>(null);
+/** True if the key was filled in by an action, and the user has not changed it. */
+export const isKeyCopied = signal(false);
+/** The input of the topic that the user has just left. */
+export const leftDraft = signal<Draft | null>(null);
+export const sendsIdentical = signal(false);
 /** The listener whose lens opened the form last. */
 export const lastListener = signal<{ readonly topic: string; readonly location: ListenerLocation } | null>(
   null,
@@ -69,6 +78,19 @@ export const schedule = signal<ScheduleStatus | null>(null);
 export const onlyThisTopic = signal(false);
 /** The topic names that the user chose to keep although they violate the naming convention. */
 export const keptNames = signal<ReadonlySet<string>>(new Set());
+
+/** Replaces the whole form. */
+export function fill(content: Draft, edited: readonly TrackedField[]): void {
+  editedFields.value = new Set(edited);
+  sampleTopic.value = '';
+  appliedSuggestion.value = null;
+  hadEdits.value = false;
+  copiedDraft.value = content;
+  isKeyCopied.value = true;
+  draft.value = content;
+  result.value = null;
+  problems.value = [];
+}
 
 /** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {

@@ -1,10 +1,12 @@
 /** Stores the user's input for each topic and message type, so that selecting another one loses nothing. */
+
 import { signal } from '@preact/signals-core';
 import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
 import { asFields, stringOr } from '../saved.ts';
 import { isLarge } from './largeValue.ts';
 import { type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
+import { rememberInput } from './replacedDrafts.ts';
 import { parseDraft } from './savedDraft.ts';
 
 interface TopicType {
@@ -20,7 +22,8 @@ interface TypeEdits extends TopicType {
 }
 
 /** Limits the size of the saved state. Older input stays in memory until the page closes. */
-const maxSavedTypes = 10;
+const maxSavedTypes = 20;
+const maxStoredTypes = 100;
 
 /** The type of the form's content. null if the topic has no choice of types. */
 export const formType = signal<TopicType | null>(null);
@@ -46,13 +49,28 @@ export function switchType(next: TopicType | null, isRequested: boolean): boolea
   return true;
 }
 
-/** Stores the input before a lens opens another topic. A large value stays, or a reload would lose it. */
+/** Stores the input before another topic opens. A large value stays, or a reload would lose it. */
 export function leaveTopic(nextTopic: string): void {
   const { topic, value } = state.draft.value;
   if (topic === '' || topic === nextTopic || isLarge(value)) return;
+  const hasInput = state.editedFields.value.size > 0;
   storeEdits(formType.value?.topic === topic ? formType.value : { topic, name: '' });
   formType.value = null;
   state.draft.value = { ...state.draft.value, tombstone: false };
+  if (!hasInput) return;
+  state.leftDraft.value = state.draft.value;
+  state.suggestedTopic.value = '';
+  state.sampleTopic.value = '';
+  setMessage(state.initialDraft);
+}
+
+/** Fills the form with the topic's latest input, and selects its type. */
+export function enterTopic(topic: string): void {
+  const found = storedEdits.value.findLast((edits) => edits.topic === topic);
+  if (found === undefined) return;
+  rememberInput();
+  formType.value = found.name === '' ? null : { topic, name: found.name };
+  loadEdits((edits) => edits === found);
 }
 
 /** Fills an unedited form with the topic's stored input that the type picker cannot select. */
@@ -85,7 +103,7 @@ function storeEdits(type: TopicType): void {
   storedEdits.value = [
     ...storedEdits.value,
     { ...type, draft: state.draft.value, edited, sampleTopic: state.sampleTopic.value },
-  ];
+  ].slice(-maxStoredTypes);
   state.editedFields.value = new Set();
 }
 
@@ -93,11 +111,15 @@ function loadEdits(matches: (type: TopicType) => boolean): void {
   const found = storedEdits.value.findLast(matches);
   if (found === undefined) return;
   storedEdits.value = storedEdits.value.filter((edits) => edits !== found);
-  const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers } = found.draft;
-  const fields = { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers };
-  state.draft.value = { ...state.draft.value, ...fields };
+  setMessage(found.draft);
+  state.isKeyCopied.value = false;
   state.editedFields.value = new Set(found.edited);
   state.sampleTopic.value = found.sampleTopic;
+}
+
+function setMessage({ key, keyFormat, keySchema, value, valueFormat, valueSchema, headers }: Draft): void {
+  const fields = { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers };
+  state.draft.value = { ...state.draft.value, ...fields };
 }
 
 function isSameType(left: TopicType | null, right: TopicType | null): boolean {

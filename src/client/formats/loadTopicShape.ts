@@ -1,11 +1,13 @@
 /**
  * Reads the newest messages of a topic's applications, and derives the shape that a new message should have.
  */
+
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { isJsonFormat } from '../../messages/formats/readFormats.ts';
 import type { ReceivedRecord, StoredRecord } from '../../messages/message.ts';
 import { pickExampleRecord, toFreshExample } from '../../messages/shape/freshExample.ts';
+import { inferKeyField } from '../../messages/shape/keyField.ts';
 import { summarizeShape, type TopicShape, type TypeShape } from '../../messages/shape/topicShape.ts';
 import { groupByTrafficType } from '../../messages/shape/trafficTypes.ts';
 import type { PublishedRange } from '../../protocol/publishedRange.ts';
@@ -88,10 +90,11 @@ async function summarizeTopic(
       key: await decoder.inspect(record, 'key'),
       value: await decoder.inspect(record, 'value'),
     });
-    const { example, renewedIds } = toFreshExample(text, record, { records, peers, typeName }, randomHex);
+    const { example, ...ids } = toFreshExample(text, record, { records, peers, typeName }, randomHex);
     return {
       ...summarizeShape(peers, example),
-      renewedIds,
+      ...ids,
+      keyField: inferKeyField(peers, example.key),
       copiesFailed: failed.has(record),
       copiesUnchecked,
     };
@@ -113,7 +116,7 @@ async function summarizeTopic(
   return { ...own, ...summarizeShape(records, own.example), types };
 }
 
-function randomHex(length: number): string {
+export function randomHex(length: number): string {
   return randomBytes(length).toString('hex').slice(length);
 }
 

@@ -1,7 +1,9 @@
 /** Warns if the messages to publish differ from the topic's recent messages, or else from its subject. */
+
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { compareShape, minSampleSize, type ShapeWarning } from '../../messages/shape/compareShape.ts';
+import { selectTypeShape } from '../../messages/shape/selectTypeShape.ts';
 import type { TopicShape } from '../../messages/shape/topicShape.ts';
 import { type RecordSide, readFrame } from '../../schema/wire.ts';
 import type { ClusterService } from '../clusterService.ts';
@@ -41,7 +43,8 @@ export async function createShapeWarner(
     if (remaining <= 0) return;
     for (const message of batch.slice(0, remaining)) {
       for (const warning of compareShape(message, shape)) {
-        const text = englishLocalizer.t(warning.template, ...warning.values) + formatHint(warning, shape);
+        const text =
+          englishLocalizer.t(warning.template, ...warning.values) + formatHint(warning, message, shape);
         if (reported.has(text) || reported.add(text).size > maxWarnings) continue;
         onWarning(message.line, escapeUnprintable(text));
       }
@@ -80,11 +83,13 @@ async function createSubjectWarner(
 }
 
 /** Expresses the fix in the terms of the command line. */
-function formatHint({ field, fix }: ShapeWarning, { example }: TopicShape): string {
+function formatHint({ field, values, fix }: ShapeWarning, message: LineMessage, shape: TopicShape): string {
+  const { example } = selectTypeShape(message, shape, minSampleSize);
+  const lacksKey = field === 'key' && message.key === undefined;
   const blank = { ...example, key: '', keyFormat: '', valueFormat: '', headers: [] };
-  const fixed = fix?.apply(blank) ?? blank;
+  const fixed = lacksKey ? example : (fix?.apply(blank) ?? blank);
   if (field === 'headers') {
-    const [header] = fixed.headers;
+    const header = example.headers.findLast(({ key }) => key === values[1]);
     return header === undefined || header.format
       ? ''
       : ` Add "headers":${JSON.stringify({ [header.key]: header.value })}.`;

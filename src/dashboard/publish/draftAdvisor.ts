@@ -2,6 +2,7 @@
  * Suggests a message for the topic of the Publish form, and warns if the form's message differs from the
  * topic's recent messages or from the types in the code.
  */
+
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Disposable } from '../../base/disposable.ts';
@@ -10,11 +11,11 @@ import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import type { ProducerPlan } from '../../kafkaFile/plan.ts';
-import { isTemplate, type ProducerText, planProducerText } from '../../kafkaFile/producerText.ts';
+import { emptyText, isTemplate, type ProducerText, planProducerText } from '../../kafkaFile/producerText.ts';
 import { renderRecord } from '../../kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { checkMessage } from '../../messages/shape/checkMessage.ts';
-import type { ShapeWarning } from '../../messages/shape/compareShape.ts';
+import { type ShapeWarning, withoutGeneratedKey } from '../../messages/shape/compareShape.ts';
 import { createTypeSample } from '../../messages/shape/createTypeSample.ts';
 import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
 import type { TopicShape } from '../../messages/shape/topicShape.ts';
@@ -22,9 +23,10 @@ import { withEncoders } from '../../run/planEncoders.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
+import { CopyVariation, type Variation, withKeyFromField } from './copyVariation.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import type { DraftWarning } from './publishProtocol.ts';
-import type { Draft } from './publishRequests.ts';
+import type { Draft, SendRequest } from './publishRequests.ts';
 import {
   describeType,
   type SourcedSuggestion,
@@ -68,6 +70,7 @@ export class DraftAdvisor {
   readonly #frame: Frame;
   readonly #deps: AdvisorDependencies;
   readonly #encoderCache = new RecentEncoders();
+  readonly #variation = new CopyVariation();
   #sample: { connection: SessionConnection; topic: string; shape: TopicShape | undefined } | undefined;
   /** The types in the code do not depend on the connection. `loaded` resolves when `payloads` is set. */
   #declared: { topic: string; payloads: readonly DeclaredPayload[]; loaded: Promise<unknown> } | undefined;
@@ -78,6 +81,8 @@ export class DraftAdvisor {
         count: number;
         fields: SourcedSuggestion['fields'];
         noted: readonly DeclaredPayload[];
+        /** The warnings that the suggestion's notes already contain. */
+        differences: readonly string[];
       })
     | undefined;
   /** Identifies the latest `suggest` call. Results of earlier calls are discarded. */
@@ -104,17 +109,35 @@ export class DraftAdvisor {
     const request = { topic, listener, typeName };
     const post = async (code: TopicPayloads | undefined): Promise<void> => {
       const { origin, noted, ...suggestion } = await this.#createSuggestion(request, shape, code);
+      const isSaved = code?.saved?.some(({ text }) => text.value === suggestion.fields.value);
+      const { fields, differences } = isSaved
+        ? { fields: suggestion.fields, differences: [] }
+        : await this.#checkSample(topic, suggestion.fields, noted);
       if (!isLatest()) return;
       if (connection !== this.#frame.connection) return await this.suggest(topic, listener, typeName);
-      this.#suggested = { ...request, origin, saved: code?.saved, count, fields: suggestion.fields, noted };
+      this.#suggested = {
+        ...request,
+        origin,
+        saved: code?.saved,
+        count,
+        fields,
+        noted,
+        differences,
+      };
       const { l10n } = this.#deps.formSchemas;
       const savedNotes = code?.savedNotes?.map(({ template, values }) => l10n.t(template, ...values)) ?? [];
+      const copyNotes = [
+        ...(suggestion.copyNotes ?? []),
+        ...differences.map((text) => l10n.t('In the suggestion: {0}', text)),
+      ];
       this.#frame.post({
         type: 'suggestion',
         topic,
         suggestion: {
           ...suggestion,
           notes: [...suggestion.notes, ...savedNotes],
+          fields,
+          copyNotes,
           canOpen: origin !== undefined,
         },
       });
@@ -152,36 +175,69 @@ export class DraftAdvisor {
   /** Posts the warnings for a draft. An invalid draft has none, because publishing reports its errors. */
   async check(id: number, draft: Draft): Promise<void> {
     await this.#declared?.loaded;
-    const planned = this.#hasModel(draft.topic) ? await this.#plan(draft) : undefined;
-    this.#frame.post({ type: 'draftWarnings', id, warnings: planned ? this.findWarnings(planned) : [] });
+    const planned = await this.#plan(draft);
+    const warnings = planned ? this.findWarnings(planned) : [];
+    const variedNames = planned && this.#variation.plan(planned, this.#getShape(draft.topic))?.names;
+    this.#frame.post({ type: 'draftWarnings', id, warnings, variedNames: planned && (variedNames ?? []) });
+  }
+
+  /** Returns the function that sets the IDs and the key of each copy. */
+  createAdjuster(planned: PlannedDraft, { varies, keyField }: SendRequest): Variation['apply'] {
+    const variation = varies ? this.#variation.plan(planned, this.#getShape(planned.draft.topic)) : undefined;
+    const templateField = isTemplate(planned.draft.key) ? keyField : undefined;
+    return (text) => withKeyFromField(variation?.apply(text) ?? text, templateField);
   }
 
   /** Compares a draft with what `suggest` has read. It sends no request, so it never delays publishing. */
-  findWarnings({ draft, plan, functions }: PlannedDraft): readonly DraftWarning[] {
+  findWarnings(planned: PlannedDraft): readonly DraftWarning[] {
+    if (this.#suggested === undefined || !this.#isSuggested(planned.draft)) return this.#compare(planned, []);
+    const { noted, differences } = this.#suggested;
+    return this.#compare(planned, noted).filter(({ message }) => !differences.includes(message));
+  }
+
+  /**
+   * Gives a sample the formats of the traffic, and returns the remaining differences. If the code and the
+   * traffic disagree, no sample satisfies both, which is not a mistake of the user.
+   */
+  async #checkSample(
+    topic: string,
+    fields: SourcedSuggestion['fields'],
+    noted: readonly DeclaredPayload[],
+  ): Promise<{ readonly fields: SourcedSuggestion['fields']; readonly differences: readonly string[] }> {
+    const draft = { ...emptyText, tombstone: false, copies: 1, stopAfter: null, topic, ...fields };
+    const planned = this.#hasModel(topic) ? await this.#plan(draft) : undefined;
+    const warnings = planned ? this.#compare(planned, noted) : [];
+    const formatChanges = warnings
+      .flatMap(({ fix }) => fix?.change ?? [])
+      .filter((change) => 'keyFormat' in change || 'valueFormat' in change);
+    const fixedFields: SourcedSuggestion['fields'] = Object.assign({}, fields, ...formatChanges);
+    const fixed = formatChanges.length > 0 ? await this.#plan({ ...draft, ...fixedFields }) : undefined;
+    if (fixed === undefined || 'problem' in renderRecord(fixed.plan, 0, this.#frame.now(), fixed.functions))
+      return { fields, differences: warnings.map(({ message }) => message) };
+    return { fields: fixedFields, differences: this.#compare(fixed, noted).map(({ message }) => message) };
+  }
+
+  #compare(
+    { draft, plan, functions }: PlannedDraft,
+    noted: readonly DeclaredPayload[],
+  ): readonly DraftWarning[] {
     const { topic } = draft;
     if (!this.#hasModel(topic)) return [];
     const rendered = renderRecord(plan, 0, this.#frame.now(), functions);
     if ('problem' in rendered) return [];
-    const warnings = checkMessage(
-      rendered.value,
-      this.#getShape(topic),
-      this.#getPayloads(topic),
-      this.#getNoted(draft),
-    );
-    return warnings.map((warning) => this.#localize(warning, draft));
+    const warnings = checkMessage(rendered.value, this.#getShape(topic), this.#getPayloads(topic), noted);
+    return warnings.map((warning) => this.#localize(withoutGeneratedKey(warning, draft.value), draft));
   }
 
   /** The notes describe only the unchanged suggestion. After an edit, every listener can cause a warning. */
-  #getNoted(draft: Draft): readonly DeclaredPayload[] {
-    if (this.#suggested === undefined) return [];
-    const { fields, noted } = this.#suggested;
+  #isSuggested(draft: Draft): boolean {
     const printContent = ({ key, value, headers = [] }: SourcedSuggestion['fields']): string =>
       JSON.stringify([
         key,
         value,
         headers.flatMap((header) => (header.key ? [header.key, header.value] : [])),
       ]);
-    return printContent(draft) === printContent(fields) ? noted : [];
+    return printContent(draft) === printContent(this.#suggested?.fields ?? {});
   }
 
   #hasModel(topic: string): boolean {
@@ -233,7 +289,11 @@ export class DraftAdvisor {
       noted: selected.noted,
     };
     if (selected.origin === 'user')
-      return { ...suggestFromSaved(selected.saved, selected.label, l10n), ...choices };
+      return {
+        ...suggestFromSaved(selected.saved, selected.label, l10n),
+        keyField: topicShape?.keyField,
+        ...choices,
+      };
     const shape = selected.origin === 'traffic' ? selected.shape : topicShape;
     const loadDefault = async (side: RecordSide) => {
       if (shape !== undefined && !shape.example[`${side}Schema`]) return undefined;

@@ -1,6 +1,8 @@
 /** The messages that the host sends to the Publish view. The view's requests are in `publishRequests.ts`. */
+
 import type { Acks } from '../../client/model.ts';
 import type { ProducerField } from '../../kafkaFile/producerFields.ts';
+import type { KeyField } from '../../messages/shape/topicShape.ts';
 import type { SchemaProblem } from '../../schema/schema.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft, SchemaField } from './publishRequests.ts';
@@ -23,7 +25,13 @@ export type PublishUpdate =
     }
   | { readonly type: 'schemaExample'; readonly side: RecordSide; readonly text: string }
   | { readonly type: 'suggestion'; readonly topic: string; readonly suggestion: DraftSuggestion }
-  | { readonly type: 'draftWarnings'; readonly id: number; readonly warnings: readonly DraftWarning[] }
+  | {
+      readonly type: 'draftWarnings';
+      readonly id: number;
+      readonly warnings: readonly DraftWarning[];
+      /** The IDs that get a new value in each copy. */
+      readonly variedNames?: readonly string[] | undefined;
+    }
   /** Restores the form's large value after the webview has loaded again. */
   | { readonly type: 'largeValue'; readonly value: string }
   /** The validation problems that prevented publishing. */
@@ -61,6 +69,7 @@ export interface DraftSuggestion {
   readonly copyNotes?: readonly string[];
   /** Omitted fields get the form's initial content. */
   readonly fields: Partial<MessageFields>;
+  readonly keyField?: KeyField | undefined;
   /** The topic's message types, with localized labels. */
   readonly types?: readonly { readonly name: string; readonly label: string }[];
   /** The name of the type that `fields` has. */

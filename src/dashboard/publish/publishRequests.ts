@@ -78,9 +78,14 @@ const schemaAction = z.enum(['pick', 'open', 'example', 'random', 'register', 'r
 export type ListenerLocation = Infer<typeof listenerLocation>;
 export const listenerLocation = z.object({ path: text(4096), line: integer(0) });
 
+export type SendRequest = Extract<PublishRequest, { readonly type: 'publish' | 'schedule' }>;
 const send = {
   id: sendId.check(z.minLength(1)),
   draft: draft.check(z.refine(({ topic }) => topic !== '')),
+  /** Set while the key follows this field of the value. */
+  keyField: z.optional(z.object({ path: key, isQuoted: z.boolean() })),
+  /** If true, each copy gets new IDs and a new key. */
+  varies: z.optional(z.boolean()),
 };
 
 export type PublishRequest = Infer<typeof publishRequest>;

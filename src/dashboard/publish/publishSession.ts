@@ -24,9 +24,9 @@ import { withIsrShortage } from './isrShortage.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
 import type { PublishedFiles } from './publishedFiles.ts';
 import { PublishHistory } from './publishHistory.ts';
-import { mergePublishResults, publish } from './publishing.ts';
+import { mergePublishResults, type PublishOutcome, publish } from './publishing.ts';
 import type { DraftInfo } from './publishProtocol.ts';
-import { type PublishRequest, publishRequest } from './publishRequests.ts';
+import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
 
 export interface PublishDependencies extends AdvisorDependencies {
   readonly rules: TopicNameRules;
@@ -50,8 +50,6 @@ export interface PublishDependencies extends AdvisorDependencies {
   /** Persists a large form value across restarts. */
   readonly largeValueStore: LargeValueStore;
 }
-
-type SendRequest = Extract<PublishRequest, { readonly type: 'publish' | 'schedule' }>;
 
 interface PreparedSend extends PlannedDraft {
   readonly id: string;
@@ -219,9 +217,10 @@ export class PublishSession implements ViewSession {
     return false;
   }
 
-  async #publish({ id, draft }: SendRequest): Promise<void> {
+  async #publish(request: SendRequest): Promise<void> {
+    const { id, draft } = request;
     const prepared = await this.#prepare(id, draft);
-    const result = prepared && (await this.#send(prepared));
+    const result = prepared && (await this.#send(prepared, request));
     if (result !== undefined && 'problem' in result) {
       return this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);
     }
@@ -278,7 +277,7 @@ export class PublishSession implements ViewSession {
     return connection !== undefined && cluster?.topics.some(({ name }) => name === topic) === true;
   }
 
-  async #send(prepared: PreparedSend): Promise<Awaited<ReturnType<typeof publish>> | undefined> {
+  async #send(prepared: PreparedSend, request: SendRequest): Promise<PublishOutcome | undefined> {
     const { id, connection, draft } = prepared;
     const topic = this.#frame.cluster?.topics.find(({ name }) => name === draft.topic);
     if (topic === undefined || !this.#isCurrent(prepared)) return undefined;
@@ -287,6 +286,7 @@ export class PublishSession implements ViewSession {
     return await publish(connection.service, {
       ...prepared,
       warnings: this.#advisor.findWarnings(prepared).map(({ message }) => message),
+      adjust: this.#advisor.createAdjuster(prepared, request),
       partitions: topic.partitions.length,
       signal: controller.signal,
       now: () => this.#frame.now(),
@@ -304,7 +304,8 @@ export class PublishSession implements ViewSession {
     return !this.#isClosed && this.#frame.connection === connection;
   }
 
-  async #startSchedule({ id, draft }: SendRequest): Promise<void> {
+  async #startSchedule(request: SendRequest): Promise<void> {
+    const { id, draft } = request;
     const prepared = await this.#prepare(id, draft);
     const intervalMs = prepared?.plan.intervalMs;
     if (prepared === undefined || intervalMs === undefined || this.#schedule !== undefined) return;
@@ -314,7 +315,7 @@ export class PublishSession implements ViewSession {
       intervalMs,
       stopAfter: draft.stopAfter,
       send: async () => {
-        const result = await this.#send(prepared);
+        const result = await this.#send(prepared, request);
         if (result === undefined) return undefined;
         if ('problem' in result) {
           this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);

@@ -2,6 +2,7 @@
  * Builds records from the form, publishes them, and summarizes the responses as one history entry. Records
  * are sent in sequential batches, so that 10,000 copies are never all in memory or all in one request.
  */
+
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { SentRecord } from '../../client/model.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
@@ -10,6 +11,7 @@ import { emptyFormat } from '../../kafkaFile/producerText.ts';
 import { encodeRecord, renderSeededText } from '../../kafkaFile/render.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import type { MessageText } from '../../kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../../messages/message.ts';
 import type { Draft, PublishResult } from '../dashboardProtocol.ts';
 
@@ -27,6 +29,8 @@ export interface PublishOptions {
   readonly partitions: number;
   /** The localized differences from the topic's recent messages, for the history entry. */
   readonly warnings?: readonly string[];
+  /** Changes the rendered text of each copy. */
+  readonly adjust?: (text: MessageText) => MessageText;
   /** Aborts publishing with the error `CANCELLED`. */
   readonly signal: AbortSignal;
   readonly now: () => number;
@@ -37,6 +41,8 @@ export interface PublishOptions {
   readonly onProgress: (sent: number) => void;
 }
 
+export type PublishOutcome = { readonly send: PublishResult } | { readonly problem: KafkaFileProblem };
+
 /**
  * Publishes all copies. A failure stops publishing and is returned in the result, not thrown. Returns a
  * problem if the first record cannot be rendered.
@@ -44,7 +50,7 @@ export interface PublishOptions {
 export async function publish(
   service: Pick<ClusterService, 'produce'>,
   options: PublishOptions,
-): Promise<{ readonly send: PublishResult } | { readonly problem: KafkaFileProblem }> {
+): Promise<PublishOutcome> {
   const { draft, now, signal, warnings = [] } = options;
   const startMs = now();
   const sent: SentRecord[] = [];
@@ -106,6 +112,7 @@ export function* renderCopies(
     partitions,
     seed,
     now,
+    adjust,
   }: Omit<PublishOptions, 'id' | 'signal' | 'onProgress' | 'problemText'>,
   onKey?: (text: string) => void,
 ): Generator<RecordToSend> {
@@ -114,8 +121,9 @@ export function* renderCopies(
   for (let index = 0; index < draft.copies; index++) {
     const text = renderSeededText(plan, seed(), now(), functions);
     if ('problem' in text) throw new RenderError(text.problem);
-    onKey?.(text.value.key ?? '');
-    const rendered = encodeRecord(plan, text.value);
+    const copy = adjust?.(text.value) ?? text.value;
+    onKey?.(copy.key ?? '');
+    const rendered = encodeRecord(plan, copy);
     if ('problem' in rendered) throw new RenderError(rendered.problem);
     yield isRoundRobin ? { ...rendered.value, partition: index % partitions } : rendered.value;
   }

@@ -57,7 +57,7 @@ export function suggestFromSaved(
 }
 
 export function suggestFromMessages(
-  { example, sampleSize }: TopicShape,
+  { example, sampleSize, keyField }: TopicShape,
   encoders: TopicEncoders,
   l10n: Localizer,
 ): SourcedSuggestion {
@@ -75,6 +75,7 @@ export function suggestFromMessages(
         ? l10n.t('Suggested from the last message')
         : l10n.t('Suggested from the last {0} messages', sampleSize),
     origin: 'messages',
+    keyField,
     notes: [],
     fields: {
       key: getText('key'),

@@ -38,12 +38,19 @@ export function checkMessage(
   const declared = fromCode
     .filter((warning) => !isSentNotation(warning))
     .filter(({ template, values: [path = ''] }) => template !== unknownFieldTemplate || !sentPaths.has(path));
-  const isRepeated = ({ field, values }: ShapeWarning): boolean =>
-    declared.some((other) => {
-      const [subject = ''] = other.values;
-      return other.field === field && (field === 'key' || values.includes(subject));
-    });
-  return [...declared, ...compareShape(message, shape).filter((warning) => !isRepeated(warning))];
+  const fromTraffic = compareShape(message, shape);
+  return [
+    ...declared.map((warning) => ({
+      ...warning,
+      fix: warning.fix ?? fromTraffic.find((other) => repeats(other, warning))?.fix,
+    })),
+    ...fromTraffic.filter((warning) => !declared.some((other) => repeats(warning, other))),
+  ];
+}
+
+function repeats({ field, values }: ShapeWarning, declared: ShapeWarning): boolean {
+  const [subject = ''] = declared.values;
+  return declared.field === field && (field === 'key' || values.includes(subject));
 }
 
 /** Returns true if the code declares the message's type, and all recent messages have other types. */

@@ -6,7 +6,7 @@ import type { MessageToSend } from '../message.ts';
 import { checkValue, isFormatWarning, unknownFieldTemplate } from './checkValue.ts';
 import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import type { ShapeFix, ShapeWarning } from './compareShape.ts';
-import type { DeclaredPart, DeclaredPayload } from './declaredPayload.ts';
+import type { DeclaredPayload } from './declaredPayload.ts';
 import {
   acceptsTypeId,
   getDistinctFileName,
@@ -19,8 +19,6 @@ import { createPartText } from './sampleKey.ts';
 import { describeMissingHandler } from './sampleNotes.ts';
 
 const maxWarnings = 8;
-/** The time in a fix for a header or key whose format has no template. */
-const exampleTime = Date.UTC(2025, 0, 31, 12);
 
 /**
  * Compares the message with its own type, or else with each listener's closest type. A publisher's type is
@@ -94,7 +92,7 @@ function checkParts(
   const listener = getFileName(payload);
   if (key === undefined && payload.key?.isRequired) {
     const template = 'The message has no key, but {0} requires one.';
-    warnings.push({ field: 'key', template, values: [listener], fix: createKeyFix(payload.key) });
+    warnings.push({ field: 'key', template, values: [listener] });
   }
   const findHeader = (name: string) => headers.findLast((header) => header.key === name)?.value ?? undefined;
   const reportMissing = (name: string, fix: ShapeFix | undefined): void => {
@@ -103,11 +101,13 @@ function checkParts(
   };
   for (const header of payload.headers) {
     const { name, isRequired, format } = header;
-    if (isRequired && findHeader(name) === undefined)
-      reportMissing(
-        name,
-        createHeaderFix({ key: name, value: createPartText(header, name, exampleTime), format }),
-      );
+    if (!isRequired || findHeader(name) !== undefined) continue;
+    // A fix never invents a value.
+    const isConstant = header.schema.enum?.length === 1;
+    reportMissing(
+      name,
+      isConstant ? createHeaderFix({ key: name, value: createPartText(header, name, 0), format }) : undefined,
+    );
   }
   const typeId = findHeader(typeIdHeader);
   const [needed] = payload.typeId?.values ?? [];
@@ -126,15 +126,6 @@ function checkParts(
     });
   }
   return warnings;
-}
-
-function createKeyFix(part: DeclaredPart): ShapeFix {
-  const key = createPartText(part, 'id', exampleTime);
-  return {
-    template: 'Use the key {0}',
-    values: [key],
-    apply: (text) => ({ ...text, key: text.key || key, keyFormat: part.format ?? text.keyFormat }),
-  };
 }
 
 function createHeaderFix(header: HeaderText): ShapeFix {

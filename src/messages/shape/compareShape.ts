@@ -2,7 +2,9 @@
  * Compares a new message with the recent messages of its type. A difference often makes the topic's
  * consumers fail, so each one is reported, with a fix where one is known.
  */
+
 import { decodeWithFormat } from '../../kafkaFile/formats.ts';
+import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { ProducerText } from '../../kafkaFile/producerText.ts';
 import type { JsonNode } from '../../schema/exactJson.ts';
 import { type RecordSide, readFrame } from '../../schema/wire.ts';
@@ -11,6 +13,7 @@ import { decodeToJson, isPlainFormat } from '../formats/decodeToJson.ts';
 import { parseReadFormat } from '../formats/readFormats.ts';
 import { splitWindowedKey } from '../formats/windowedKey.ts';
 import type { MessageToSend } from '../message.ts';
+import { readKey } from './keyField.ts';
 import { selectTypeShape } from './selectTypeShape.ts';
 import {
   isJsonText,
@@ -43,6 +46,7 @@ export interface ShapeFix extends ShapeText {
 /** A single message is no evidence of what the topic's consumers need. */
 export const minSampleSize = 2;
 const maxFieldWarnings = 5;
+const keyFixTemplate = 'Use the key {0}';
 
 const encodingTemplates = {
   key: {
@@ -67,7 +71,7 @@ export function compareShape(message: MessageToSend, topic: TopicShape): readonl
   const shape = selectTypeShape(message, topic, minSampleSize);
   if (shape.sampleSize < minSampleSize) return [];
   const keyWarnings =
-    message.key === undefined ? checkMissingKey(shape) : checkEncoding(message, 'key', shape);
+    message.key === undefined ? checkMissingKey(message, shape) : checkEncoding(message, 'key', shape);
   if (message.value === null) return keyWarnings;
   const valueWarnings = checkEncoding(message, 'value', shape);
   return [
@@ -77,18 +81,29 @@ export function compareShape(message: MessageToSend, topic: TopicShape): readonl
   ];
 }
 
-function checkMissingKey({ requiresKey, sampleSize, example }: TopicShape): readonly ShapeWarning[] {
-  if (!requiresKey) return [];
-  const { key, keyFormat, keySchema } = example;
-  const apply = (text: ProducerText): ProducerText => ({
-    ...text,
-    key: text.key || key,
-    keyFormat,
-    keySchema,
-  });
+function checkMissingKey(message: MessageToSend, shape: TopicShape): readonly ShapeWarning[] {
+  if (!shape.requiresKey) return [];
   const template = 'The message has no key, but the last {0} messages have one.';
-  const fix = { template: 'Use the key {0}', values: [key.slice(0, 40)], apply };
-  return [{ field: 'key', template, values: [String(sampleSize)], fix }];
+  return [{ field: 'key', template, values: [String(shape.sampleSize)], fix: createKeyFix(message, shape) }];
+}
+
+/** The key comes from the message's own value. Any other key would assign it to a different entity. */
+function createKeyFix(message: MessageToSend, { keyField, example }: TopicShape): ShapeFix | undefined {
+  const key = keyField && readKey(listValueFields(message), keyField);
+  if (key === undefined) return undefined;
+  const { keyFormat, keySchema } = example;
+  return {
+    template: keyFixTemplate,
+    values: [key.slice(0, 40)],
+    apply: (text) => ({ ...text, key: text.key || escapeTemplate(key), keyFormat, keySchema }),
+  };
+}
+
+/** Removes the fix if a template generated its key, because the published value will have another one. */
+export function withoutGeneratedKey(warning: ShapeWarning, typedValue: string): ShapeWarning {
+  if (warning.fix?.template !== keyFixTemplate) return warning;
+  const [key = ''] = warning.fix.values;
+  return typedValue.includes(key) ? warning : { ...warning, fix: undefined };
 }
 
 function checkEncoding(message: MessageToSend, side: RecordSide, shape: TopicShape): readonly ShapeWarning[] {
@@ -148,7 +163,9 @@ function checkHeaders({ headers = [] }: MessageToSend, shape: TopicShape): reado
   return shape.requiredHeaders
     .filter((name) => !headers.some(({ key }) => key === name))
     .map((name) => {
-      const header = shape.example.headers.findLast(({ key }) => key === name);
+      // A value that varies belongs to another message.
+      const isConstant = !shape.varyingHeaders?.includes(name);
+      const header = shape.example.headers.findLast(({ key }) => isConstant && key === name);
       const fix: ShapeFix | undefined = header && {
         template: 'Add the header {0}',
         values: [name],

@@ -55,7 +55,12 @@ export function createTypeSample(
   return { types, type, noted: sample.noted, origin: 'code', sample };
 }
 
-function describeCopy({ renewedIds = [], copiesFailed, copiesUnchecked }: TopicShape): readonly ShapeText[] {
+function describeCopy({
+  renewedIds = [],
+  copiedIds = [],
+  copiesFailed,
+  copiesUnchecked,
+}: TopicShape): readonly ShapeText[] {
   const notes: ShapeText[] = [];
   if (copiesFailed) notes.push({ template: 'A consumer may have failed on the copied message.', values: [] });
   else if (copiesUnchecked)
@@ -65,6 +70,11 @@ function describeCopy({ renewedIds = [], copiesFailed, copiesUnchecked }: TopicS
     });
   if (renewedIds.length > 0)
     notes.push({ template: 'These IDs have new values: {0}.', values: [renewedIds.join(', ')] });
+  if (copiedIds.length > 0)
+    notes.push({
+      template: 'These IDs were copied, so a consumer may skip the message as a duplicate: {0}.',
+      values: [copiedIds.join(', ')],
+    });
   return notes;
 }
 

@@ -2,20 +2,25 @@
  * Turns a recent message into a new one. Its own IDs and its trace get fresh values, so that consumers do not
  * treat it as a duplicate. References such as `customerId` stay, because a consumer may look them up.
  */
-import { isUuid } from '../../base/isUuid.ts';
+
 import { addTo } from '../../base/multimap.ts';
 import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { HeaderText, ProducerText } from '../../kafkaFile/producerText.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
 import { asBuffer, decodeUtf8 } from '../bytes.ts';
 import { isErrorHeader } from '../deadLetter.ts';
-import { decodedText, headerText } from '../decoded.ts';
+import { headerText } from '../decoded.ts';
 import type { ReceivedRecord } from '../message.ts';
+import { createId, type RandomHex } from './createId.ts';
 import { isSchemaHeader, isTracingHeader } from './headerKinds.ts';
-import { getEncoding, type JsonField, listJsonFields, listValueFields } from './topicShape.ts';
-
-/** Returns this many random hexadecimal digits. */
-export type RandomHex = (length: number) => string;
+import { hasIdName, keyText, scalarText } from './keyField.ts';
+import {
+  getEncoding,
+  type JsonField,
+  listJsonFields,
+  listValueFields,
+  type TopicShape,
+} from './topicShape.ts';
 
 /** Words that, followed by "id", identify a message instead of referring to something. */
 const messageIdWords =
@@ -65,7 +70,7 @@ export function toFreshExample(
   record: ReceivedRecord,
   sample: ExampleSample,
   randomHex: RandomHex,
-): { readonly example: ProducerText; readonly renewedIds: readonly string[] } {
+): Pick<TopicShape, 'example' | 'renewedIds' | 'copiedIds'> {
   const { records } = sample;
   const isEditable = (format: string | undefined): boolean =>
     format !== 'string(base64)' && format !== 'empty';
@@ -88,10 +93,13 @@ export function toFreshExample(
       ...(id === key ? keys : []),
     ]);
   }
-  const isReference = fields.some((field) => /id$/i.test(field.name) && scalarText(field) === key);
+  const isReference = fields.some((field) => hasIdName(field) && scalarText(field) === key);
   if (!isReference && new Set(keys).size === keys.length) renew(key, keys);
   const isRenewed = (id = ''): boolean => (replacements.get(id) ?? id) !== id;
   const renewedIds = ownIds.filter((field) => isRenewed(scalarText(field))).map(({ path }) => path);
+  const copiedIds = ownIds
+    .filter((field) => scalarText(field) && !isRenewed(scalarText(field)))
+    .map(({ path }) => path);
   const headers = text.headers.flatMap((header, index): readonly HeaderText[] => {
     // The encoder puts the schema ID in front of the payload.
     if (isErrorHeader(header.key) || (isSchemaHeader(header.key) && isEditable(text.valueFormat))) return [];
@@ -110,6 +118,7 @@ export function toFreshExample(
       ),
     );
     if (isRenewed(id)) renewedIds.push(header.key);
+    else copiedIds.push(header.key);
     return [{ ...header, value: escapeTemplate(replacements.get(id) ?? id) }];
   });
   const newKey = key === undefined || !isEditable(text.keyFormat) ? undefined : replacements.get(key);
@@ -123,7 +132,7 @@ export function toFreshExample(
     value: pretty === undefined ? text.value : escapeTemplate(replaceFields(pretty, ownIds, replacements)),
     headers,
   };
-  return { example, renewedIds: [...new Set(renewedIds)] };
+  return { example, renewedIds: [...new Set(renewedIds)], copiedIds };
 }
 
 /** Returns true if the ID identifies something that existed before the message, such as a product. */
@@ -150,7 +159,7 @@ function refersToExisting(
  * topic counts too: `orderId`, but not `customerId`, in `customer-orders`. A nested `id` belongs to a part of
  * the message, such as its customer.
  */
-function findOwnIds(fields: readonly JsonField[], topic: string): readonly JsonField[] {
+export function findOwnIds(fields: readonly JsonField[], topic: string): readonly JsonField[] {
   const candidates = fields.filter(
     ({ name, path }) => !path.includes('[]') && (getIdWord(name) !== '' || path === name),
   );
@@ -165,7 +174,7 @@ function findOwnIds(fields: readonly JsonField[], topic: string): readonly JsonF
   );
 }
 
-function isMessageId(name: string): boolean {
+export function isMessageId(name: string): boolean {
   return messageIdWords.test(getIdWord(name) ?? '-');
 }
 
@@ -178,36 +187,12 @@ function toLetters(text: string): string {
   return text.toLowerCase().replace(/[^a-z]/g, '');
 }
 
-function keyText({ key, decoded }: ReceivedRecord): string | undefined {
-  const json = decoded?.key?.json;
-  if (json?.startsWith('"')) return JSON.parse(json);
-  return decodedText(decoded?.key) ?? (key === null ? undefined : decodeUtf8(key));
-}
-
-function scalarText({ node }: JsonField): string | undefined {
-  return node.type === 'number' ? node.text : node.type === 'string' ? node.value : undefined;
-}
-
-/** Returns a new ID of the same style, or the same ID if its style is unknown. */
-function createId(id: string, others: readonly (string | undefined)[], randomHex: RandomHex): string {
-  if (isUuid(id)) return `${randomHex(8)}-${randomHex(4)}-4${randomHex(3)}-8${randomHex(3)}-${randomHex(12)}`;
-  if (/^(?=.*[a-f])[\da-f]{16,64}$/.test(id)) return randomHex(id.length);
-  const split = (text = ''): readonly string[] => /^([^\d]{0,64})(\d{1,18})$/.exec(text)?.slice(1) ?? [];
-  const [prefix, digits] = split(id);
-  if (digits === undefined) return id;
-  const counters = [id, ...others]
-    .map(split)
-    .flatMap(([otherPrefix, other = '0']) => (otherPrefix === prefix ? BigInt(other) : []));
-  const next = counters.reduce((max, counter) => (counter > max ? counter : max)) + 1n;
-  return prefix + String(next).padStart(digits.length, '0');
-}
-
 /** Replaces the trace ID and the span ID, and keeps the version and the flags. */
 function renewTrace(header: string, randomHex: RandomHex): string {
   return header.replace(/\b(?:[\da-f]{32}|[\da-f]{16})\b/g, (id) => randomHex(id.length));
 }
 
-function replaceFields(
+export function replaceFields(
   json: string,
   fields: readonly JsonField[],
   replacements: ReadonlyMap<string, string>,

@@ -15,8 +15,10 @@ export function selectTypeShape(
   if (first === undefined) return topic;
   const value = readTypeValue(message, first.discriminator) ?? findSchemaName(message, types);
   // The fixes come from the example, so it must be of the type that the user probably means.
-  if (value === undefined)
-    return { ...topic, example: (findSimilarType(message, types) ?? first).shape.example };
+  if (value === undefined) {
+    const { example, keyField, varyingHeaders = [] } = (findSimilarType(message, types) ?? first).shape;
+    return { ...topic, example, keyField, varyingHeaders };
+  }
   const own = types.find(({ discriminator }) => discriminator.value === value)?.shape;
   if (own !== undefined && own.sampleSize >= minSampleSize) return own;
   // All types of a topic pass through the same deserializers, so the encodings still apply.

@@ -2,7 +2,7 @@
 import type { ProducerText } from '../../kafkaFile/producerText.ts';
 import { type JsonNode, parseJson } from '../../schema/exactJson.ts';
 import { type RecordSide, readFrame } from '../../schema/wire.ts';
-import { decodeUtf8, isReadableText } from '../bytes.ts';
+import { asBuffer, decodeUtf8, isReadableText } from '../bytes.ts';
 import type { ReceivedRecord } from '../message.ts';
 import { isIncidentalHeader } from './headerKinds.ts';
 
@@ -31,12 +31,24 @@ export interface TopicShape {
   readonly fieldTypes: ReadonlyMap<string, JsonType>;
   /** The fields and headers of the example that have new values. `key` is the message's key. */
   readonly renewedIds?: readonly string[];
+  /** The example's own IDs that were not renewed, because their style is unknown. */
+  readonly copiedIds?: readonly string[];
+  readonly keyField?: KeyField | undefined;
+  /** The headers whose values differ between the messages. */
+  readonly varyingHeaders?: readonly string[];
   /** True if a consumer failed on the message that the example copies, and there was no other. */
   readonly copiesFailed?: boolean;
   /** True if the groups or the dead letters could not be read in time. */
   readonly copiesUnchecked?: boolean;
   /** The shape of each type, with the example's type first. Only the shape of a whole topic has it. */
   readonly types?: readonly TypeShape[];
+}
+
+/** The field of the value that equals the key. */
+export interface KeyField {
+  readonly path: string;
+  /** True if the key is written as a JSON string, as it is with a schema. */
+  readonly isQuoted: boolean;
 }
 
 /** The part of a message that contains its type. */
@@ -89,8 +101,14 @@ export function summarizeShape(records: readonly ReceivedRecord[], example: Prod
         !isIncidentalHeader(name) &&
         withValue.every(({ headers }) => headers.some(({ key }) => key === name)),
     ),
+    varyingHeaders: [...headerNames].filter((name) => countHeaderValues(withValue, name) > 1),
     fieldTypes: findCommonFieldTypes(withValue),
   };
+}
+
+function countHeaderValues(records: readonly ReceivedRecord[], name: string): number {
+  const values = records.map(({ headers }) => headers.findLast(({ key }) => key === name)?.value);
+  return new Set(values.map((value) => value && asBuffer(value).toString('latin1'))).size;
 }
 
 /** Returns undefined for a null key or value. */

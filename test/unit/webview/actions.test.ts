@@ -33,6 +33,8 @@ import {
   sending,
   sends,
 } from '../../../webview/publish/publishState.ts';
+import { restoreReplacedDrafts, undoReplacement } from '../../../webview/publish/replacedDrafts.ts';
+import { restoreTypeEdits } from '../../../webview/publish/typeEdits.ts';
 import { cluster, view } from '../../../webview/state.ts';
 import { useFakeClock } from '../fakeClock.ts';
 import { sampleGroupTopicSnapshot, sampleHostMessages, topicName } from './fixtures/sampleData.ts';
@@ -117,6 +119,8 @@ describe('dashboard actions', () => {
     }
     publishing.changeDraft({ ...initialDraft, topic: topicName });
     editedFields.value = new Set();
+    restoreTypeEdits({ edits: [] });
+    restoreReplacedDrafts([]);
     draftInfo.value = {
       topic: topicName,
       key: '',
@@ -205,6 +209,7 @@ describe('dashboard actions', () => {
       existingTopic: topicName,
       lastListener: null,
       types: { form: null, picked: null, edits: [] },
+      replaced: [],
     });
     publishing.publishModel.restore(page.savedState.publish);
     assert.deepEqual([draft.value, keptNames.value], [typed, new Set(['orderCreated'])]);
@@ -476,6 +481,63 @@ describe('dashboard actions', () => {
         assert.deepEqual(ids(), ['4', '4', 'typed']);
       });
     }
+
+    it('takes the key from its field until the user edits the key', () => {
+      const suggestion = {
+        ...label,
+        fields: { key: '1', value: '{"id":1}' },
+        keyField: { path: 'id', isQuoted: false },
+      };
+      page.receive({ type: 'suggestion', topic: 'orders', suggestion });
+      const type = (value: string): string => {
+        publishing.changeDraft({ value });
+        return draft.value.key;
+      };
+      assert.deepEqual(['{"id":', '{}', '{"n":{{number.int}},"id":9007199254740993}'].map(type), [
+        '1',
+        '',
+        '9007199254740993',
+      ]);
+      publishing.changeDraft({ key: 'mine' });
+      assert.equal(type('{"id":2}'), 'mine');
+    });
+
+    it('keeps a draft with its topic when a message of another topic is edited', () => {
+      publishing.changeDraft({ value: 'typed' });
+      page.receive({ type: 'draft', draft: { ...initialDraft, topic: topicName, value: 'copy' } });
+      suggest('2', '', topicName);
+      assert.deepEqual([draft.value.value, hasEarlierEdits()], ['copy', false]);
+      publishing.changeTopic('orders');
+      suggest('14');
+      assert.equal(draft.value.value, 'typed');
+    });
+
+    it('restores replaced text, also after a reload', () => {
+      const resend = (): void => page.receive({ type: 'draft', draft: { ...initialDraft, topic: 'orders' } });
+      for (const replace of [resend, acceptSuggestion, publishing.clearForm]) {
+        publishing.changeDraft({ value: replace.name });
+        replace();
+        replace();
+        publishing.publishModel.restore(page.savedState.publish);
+        undoReplacement();
+        assert.equal(draft.value.value, replace.name);
+      }
+    });
+
+    it('opens the drafts that version 0.4.0 saved', () => {
+      const stored = {
+        topic: topicName,
+        name: '',
+        draft: { topic: topicName, value: 'stored' },
+        edited: ['value'],
+        sampleTopic: '',
+      };
+      const types = { form: null, picked: null, edits: [stored] };
+      publishing.publishModel.restore({ topic: 'orders', value: 'shown', editedFields: ['value'], types });
+      assert.equal(draft.value.value, 'shown');
+      publishing.changeTopic(topicName);
+      assert.equal(draft.value.value, 'stored');
+    });
 
     it('keeps a selected format', () => {
       publishing.changeDraft({ keyFormat: 'integer' });

@@ -131,6 +131,7 @@ describe('DraftAdvisor', () => {
       typeName: undefined,
       source: 'The fields are unknown, because no listener or publisher was found',
       canOpen: false,
+      copyNotes: [],
       notes: ['Formats and headers are from application.yml.'],
       fields: { key: '', keyFormat: 'long', value: '{}', valueFormat: '', headers: [typeHeader] },
     });
@@ -184,6 +185,39 @@ describe('DraftAdvisor', () => {
     const suggestion = await suggest('logs');
     assert.deepEqual(await check({ ...initialDraft, topic: 'logs', ...suggestion?.fields }), []);
   });
+
+  it('never warns about its own sample, even if the code and the traffic disagree', async () => {
+    for (const value of [{ id: 1, price: 'free' }, { price: [] }, 'text']) {
+      const { cluster, suggest, check } = setup(undefined, parcelPayloads);
+      await cluster.add([0, 1].map((offset) => record(offset, { topic: 'logs', key: null, value })));
+      const suggestion = await suggest('logs');
+      assert.deepEqual(await check({ ...initialDraft, topic: 'logs', ...suggestion?.fields }), []);
+      assert.match(suggestion?.copyNotes?.join() ?? '', /In the suggestion: The message has no key/);
+    }
+  });
+
+  it('takes a missing key only from the message itself', async () => {
+    const { suggest, check, addPayments } = setup(undefined, parcelPayloads);
+    await addPayments();
+    await suggest('payments');
+    const findFix = async (value: string) =>
+      (await check({ ...initialDraft, topic: 'payments', value }))[0]?.fix;
+    assert.equal((await findFix('{"id":9001}'))?.change.key, '9001');
+    assert.equal(await findFix('{}'), null);
+  });
+
+  for (const [id, note] of [
+    ['parcel_9f3a1c7e', /new values: id/],
+    ['ORD-2025-0007', /new values: id/],
+    ['01ARZ3NDEKTSV4RRFFQ69G5FAV', /new values: id/],
+    ['blue fox', /were copied.*: id/],
+  ] as const) {
+    it(`renews the ID ${id}, or notes that it was copied`, async () => {
+      const { cluster, suggest } = setup();
+      await cluster.add([record(0, { topic: 'logs', key: null, value: { id } })]);
+      assert.match((await suggest('logs'))?.copyNotes?.join() ?? '', note);
+    });
+  }
 
   it('responds only to the latest request', async () => {
     const { advisor, posted } = setup();

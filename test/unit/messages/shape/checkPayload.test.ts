@@ -87,7 +87,7 @@ describe('checkPayload', () => {
     });
   });
 
-  it('reports a missing key and missing headers, and its fixes add them', () => {
+  it('reports a missing key and missing headers, and its fixes invent no value', () => {
     const payload = listener('src/Billing.java', text, {
       key: { isRequired: true, schema: text },
       headers: [{ name: 'tenant', isRequired: true, schema: text }],
@@ -95,10 +95,7 @@ describe('checkPayload', () => {
     });
     const warnings = checkPayload({ value: Buffer.from('a') }, [payload]);
     const { key, headers } = warnings.reduce((draft, { fix }) => fix?.apply(draft) ?? draft, emptyText);
-    assert.deepEqual(
-      [key, ...headers.map(({ value }) => value)],
-      ['{{string.uuid}}', 'test-tenant', 'shop.Order'],
-    );
+    assert.deepEqual([key, ...headers.map(({ value }) => value)], ['', 'shop.Order']);
   });
 
   it('fixes a misspelt field and a quoted number', () => {

@@ -108,8 +108,8 @@ describe('the shape warnings of a PRODUCER block', () => {
   it('replaces a format, adds a missing key, and retains the other headers and the variables', async () => {
     const start = 'PRODUCER\n-- @var n = 5\ntopic: orders\nheaders: a=b\n';
     assert.equal(
-      await fixAll(`${start}key-format: integer\n{"price": {{n}} }`),
-      `${start}key-format: long\n-- @header: ["__TypeId__", "shop.Order"]\nkey: 13\n{"price": {{n}} }`,
+      await fixAll(`${start}key-format: integer\n{"id": 90, "price": {{n}} }`),
+      `${start}key-format: long\n-- @header: ["__TypeId__", "shop.Order"]\nkey: 90\n{"id": 90, "price": {{n}} }`,
     );
   });
 
@@ -160,9 +160,12 @@ describe('the shape warning for a selection or a file', () => {
     assert.equal(await confirm('', message('13')), undefined);
   });
 
-  it('offers no fix that would leave a message unreadable or give many messages one key', async () => {
+  it('offers no fix that would leave a message unreadable or invent a key', async () => {
     assert.equal(await confirm('Fix and Publish', message('13'), message('14th')), undefined);
-    assert.equal(await confirm('Fix and Publish', message(undefined), message(undefined)), undefined);
-    assert.equal(hex((await confirm('Fix and Publish', message(undefined)))?.[0]?.key), '000000000000000d');
+    assert.equal(await confirm('Fix and Publish', message(undefined), message(undefined, '{}')), undefined);
+    assert.equal(
+      hex((await confirm('Fix and Publish', message(undefined, '{"id":255}')))?.[0]?.key),
+      '00000000000000ff',
+    );
   });
 });

@@ -1,0 +1,132 @@
+/** Gives each copy of the form's message new IDs and a new key. */
+import { randomHex } from '../../client/formats/loadTopicShape.ts';
+import type { ProducerPlan } from '../../kafkaFile/plan.ts';
+import { renderSeededText } from '../../kafkaFile/render.ts';
+import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import type { MessageText } from '../../kafkaFile/variables/scope.ts';
+import { createId } from '../../messages/shape/createId.ts';
+import { findOwnIds, isMessageId, replaceFields } from '../../messages/shape/freshExample.ts';
+import { hasIdName, listEqualFields, readKey, scalarText } from '../../messages/shape/keyField.ts';
+import {
+  type JsonField,
+  type KeyField,
+  listValueFields,
+  type TopicShape,
+} from '../../messages/shape/topicShape.ts';
+import type { Draft } from './publishRequests.ts';
+
+interface Original {
+  readonly draft: Draft;
+  readonly plan: ProducerPlan;
+  readonly functions: TemplateFunctions | undefined;
+}
+
+/** The constant IDs of a message. */
+interface MessageIds {
+  readonly key: string | undefined;
+  readonly fields: readonly JsonField[];
+  readonly headers: MessageText['headers'];
+}
+
+export interface Variation {
+  /** The paths and header names that get new values. `key` is the message's key. */
+  readonly names: readonly string[];
+  apply(text: MessageText): MessageText;
+}
+
+const maxCounters = 1_000;
+
+export class CopyVariation {
+  /** The last ID of each topic and prefix, so that a second send does not repeat the IDs of the first. */
+  readonly #lastIds = new Map<string, string>();
+
+  /** Returns undefined for a tombstone, because new keys would delete other messages. */
+  plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
+    const found = original.draft.tombstone ? undefined : findIds(original, shape);
+    if (found === undefined) return undefined;
+    if (this.#lastIds.size > maxCounters) this.#lastIds.clear();
+    const { key, fields, headers } = found;
+    const paths = fields.map(({ path }) => path);
+    const headerNames = headers.map((header) => header.key);
+    const ids = [key, ...fields.map(scalarText), ...headers.map(({ value }) => value)];
+    const distinctIds = [...new Set(ids.flatMap((id) => id ?? []))];
+    const listVaried = (value: string | null): readonly JsonField[] =>
+      paths.length === 0 ? [] : listFields(value).filter(({ path }) => paths.includes(path));
+    const recentIds = [shape?.example.key, ...listVaried(shape?.example.value ?? null).map(scalarText)];
+    const apply = (text: MessageText): MessageText => {
+      const next = new Map(
+        distinctIds.map((id) => [id, this.#createId(original.draft.topic, id, recentIds)]),
+      );
+      const renew = (id: string | null): string => next.get(id ?? '') ?? '';
+      return {
+        key: key === undefined ? text.key : (text.key ?? '').replace(key, () => renew(key)),
+        value: text.value && replaceFields(text.value, listVaried(text.value), next),
+        headers: text.headers.map((header) =>
+          headerNames.includes(header.key)
+            ? { ...header, value: renew(header.value) || header.value }
+            : header,
+        ),
+      };
+    };
+    const names = [...paths, ...headerNames];
+    if (key !== undefined) names.unshift('key');
+    return { names, apply };
+  }
+
+  #createId(topic: string, id: string, recentIds: readonly (string | undefined)[]): string {
+    // A key such as `anna` gets a counter.
+    const model = isRenewable(id) ? id : `${id}-0`;
+    const counter = `${topic} ${model.replace(/\d{1,18}$/, '')}`;
+    const next = createId(model, [...recentIds, this.#lastIds.get(counter)], randomHex);
+    this.#lastIds.set(counter, next);
+    return next;
+  }
+}
+
+/** Takes the key from the rendered value, because a template can give each of them a different text. */
+export function withKeyFromField(text: MessageText, keyField: KeyField | undefined): MessageText {
+  const key = keyField && readKey(listFields(text.value), keyField);
+  return key === undefined ? text : { ...text, key };
+}
+
+function findIds(
+  { draft, plan, functions }: Original,
+  shape: TopicShape | undefined,
+): MessageIds | undefined {
+  // A text that differs between two renderings comes from a template, and stays as the template renders it.
+  const first = renderSeededText(plan, 1, 0, functions);
+  const second = renderSeededText(plan, 2, Date.UTC(2001, 1, 2), functions);
+  if ('problem' in first || 'problem' in second) return undefined;
+  const secondTexts = listFields(second.value.value).map(scalarText);
+  const fields = listFields(first.value.value).filter(
+    (field, index) => scalarText(field) === secondTexts[index],
+  );
+  const keyId = plan.keyFormat.name === 'schema' ? draft.key.replace(/^"(.*)"$/, '$1') : draft.key;
+  const isWord = plan.keyFormat.name === 'string' && /^[A-Za-z][\w-]{0,60}$/.test(keyId);
+  const variesKey = !isBytes(draft.keyFormat) && (isRenewable(keyId) || isWord) && !keyId.includes('{{');
+  const key = variesKey ? keyId : undefined;
+  const ownIds = findOwnIds(fields, draft.topic).filter((field) => isRenewable(scalarText(field) ?? ''));
+  const equalFields = listEqualFields(fields, key);
+  const keyField =
+    equalFields.find(({ path }) => path === shape?.keyField?.path) ??
+    equalFields.find((field) => ownIds.includes(field)) ??
+    equalFields.find((field) => hasIdName(field) || field.node.type === 'string');
+  const headers = draft.headers.filter(({ key: name, value, format }) => {
+    if (isBytes(format) || value.includes('{{')) return false;
+    const repeatsKey = value === key && /(?:id|key)$/i.test(name);
+    return repeatsKey || (isMessageId(name) && isRenewable(value));
+  });
+  return { key, fields: fields.filter((field) => field === keyField || ownIds.includes(field)), headers };
+}
+
+function isRenewable(id: string): boolean {
+  return createId(id, [], (length) => '?'.repeat(length)) !== id;
+}
+
+function isBytes(format = ''): boolean {
+  return ['string(base64)', 'string(hex)', 'empty', 'null'].includes(format);
+}
+
+function listFields(value: string | null): readonly JsonField[] {
+  return listValueFields({ value: Buffer.from(value ?? '') });
+}

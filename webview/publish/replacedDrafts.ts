@@ -1,0 +1,54 @@
+/** Stores the input that an action has replaced, so that the user can undo the action. */
+import { batch, signal } from '@preact/signals-core';
+import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import { isLarge } from './largeValue.ts';
+import { findDifferences, trackedFields } from './mergeSuggestion.ts';
+import * as state from './publishState.ts';
+import { parseDraft } from './savedDraft.ts';
+
+const maxDrafts = 10;
+
+/** Oldest first. */
+const replaced = signal<readonly Draft[]>([]);
+
+/** Call it before an action replaces the form's content. */
+export function rememberInput(): void {
+  replaced.value = [...replaced.value, ...listInput()].slice(-maxDrafts);
+}
+
+export function canUndo(): boolean {
+  return findReplaced() !== undefined;
+}
+
+/** Text that was typed after the replacement becomes the oldest entry, so Undo discards nothing. */
+export function undoReplacement(): void {
+  const draft = findReplaced();
+  if (draft === undefined) return;
+  batch(() => {
+    replaced.value = [...listInput(), ...replaced.value.filter((other) => other !== draft)];
+    state.fill(draft, trackedFields);
+    state.copiedDraft.value = null;
+  });
+}
+
+export function saveReplacedDrafts(): readonly Draft[] {
+  return replaced.value.filter(({ value }) => !isLarge(value));
+}
+
+export function restoreReplacedDrafts(saved: unknown): void {
+  const drafts: readonly unknown[] = Array.isArray(saved) ? saved : [];
+  replaced.value = drafts.slice(-maxDrafts).map((draft) => parseDraft(draft, state.initialDraft));
+}
+
+function findReplaced(): Draft | undefined {
+  const current = state.draft.value;
+  return replaced.value.findLast(
+    (draft) => draft.topic === current.topic && findDifferences(draft, current).length > 0,
+  );
+}
+
+/** An unchanged suggestion or copy is not input. */
+function listInput(): readonly Draft[] {
+  const draft = state.draft.value;
+  return state.editedFields.value.size === 0 || draft === state.copiedDraft.value ? [] : [draft];
+}
