@@ -38,7 +38,7 @@ export const suggestedTopic = signal('');
 export const sampleTopic = signal('');
 /** The suggestion that has filled all fields. null if the form kept or received other content. */
 export const appliedSuggestion = signal<DraftSuggestion | null>(null);
-/** True if the user had edited the message before the suggestion arrived, for example for another listener. */
+/** True if the user edited the message before the suggestion came, for example for another listener. */
 export const hadEdits = signal(false);
 /** The content that an action such as "Edit and resend" has put into the form. */
 export const copiedDraft = signal<Draft | null>(null);
