@@ -8,6 +8,8 @@ export interface FormattingLocalizer extends Localizer {
   time(timestampMs: number): string;
   /** Formats a timestamp with its date, such as `2026-03-01 14:02:10`. */
   dateTime(timestampMs: number): string;
+  /** Returns true if times are formatted in UTC. */
+  showsUtc(): boolean;
 }
 
 /**
@@ -29,6 +31,7 @@ export function createFormattingLocalizer(
     },
     time: (timestampMs) => new Date(timestampMs).toLocaleTimeString('en-GB', getTimeZone()),
     dateTime: (timestampMs) => new Date(timestampMs).toLocaleString('sv-SE', getTimeZone()),
+    showsUtc: () => getTimeZone().timeZone === 'UTC',
   };
 }
 

@@ -13,3 +13,10 @@ export function parseDate(text: string): number {
   date.setUTCDate(day);
   return date.getUTCDate() === day ? Date.parse(text) : Number.NaN;
 }
+
+/** Parses a time that is the same on every machine: epoch milliseconds, a UTC day, or a time with a zone. */
+export function parseAbsoluteTime(text: string): number | undefined {
+  const isDate = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d))?$/.test(text);
+  const timestamp = /^\d+$/.test(text) ? Number(text) : isDate ? parseDate(text) : Number.NaN;
+  return Number.isSafeInteger(timestamp) ? timestamp : undefined;
+}

@@ -5,7 +5,7 @@
 
 import { parseDuration } from '../base/duration.ts';
 import { findSimilarName } from '../base/findSimilarName.ts';
-import { parseDate } from '../base/parseDate.ts';
+import { parseAbsoluteTime } from '../base/parseDate.ts';
 import {
   createProblem,
   type KafkaFileProblem,
@@ -149,9 +149,8 @@ export function readPartition(text: string): ValueOrProblem<number> {
  * 2026-11-02T10:00:00Z.
  */
 export function readTimestamp(text: string): ValueOrProblem<number> {
-  const isDate = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d))?$/.test(text);
-  const timestamp = /^\d+$/.test(text) ? Number(text) : isDate ? parseDate(text) : Number.NaN;
-  if (Number.isSafeInteger(timestamp)) {
+  const timestamp = parseAbsoluteTime(text);
+  if (timestamp !== undefined) {
     return { value: timestamp };
   }
   const template =

@@ -15,6 +15,8 @@ export async function handleClusterRequest(
   switch (request.type) {
     case 'checkGroup':
       return { type: 'groupChecked', obstacle: server.monitor.groups.findObstacle(request.condition) };
+    case 'listStoppedMembers':
+      return { type: 'stoppedMembers', memberIds: server.monitor.groups.listStoppedMembers(request.groupId) };
     case 'readProgress':
       return { type: 'progress', groups: server.monitor.groups.readProgress(request.groupId) };
     case 'readLag': {

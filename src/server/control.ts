@@ -295,6 +295,7 @@ export type ClusterRequest =
   /** Removes the messages of all user topics, and moves committed offsets past them. It does not seed. */
   | { readonly type: 'reset' }
   | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
+  | { readonly type: 'listStoppedMembers'; readonly groupId: string }
   /** Without `groupId`, it reads all groups. Share groups are omitted. */
   | { readonly type: 'readProgress'; readonly groupId?: string | undefined }
   /** Reads the lag of the last `spanMs`, up to 15 minutes. A share group has no recorded lag. */
@@ -317,6 +318,7 @@ export type ClusterResponse =
   /** `obstacle` describes the state of a group that does not meet the condition. */
   | { readonly type: 'groupChecked'; readonly obstacle: string | undefined }
   | { readonly type: 'progress'; readonly groups: readonly GroupProgress[] }
+  | { readonly type: 'stoppedMembers'; readonly memberIds: readonly string[] }
   | { readonly type: 'lag'; readonly periods: readonly LagPeriod[] }
   | { readonly type: 'messageCounts'; readonly counts: readonly PartitionMessageCount[] }
   | { readonly type: 'ownRanges'; readonly ranges: readonly PublishedRange[] }

@@ -35,6 +35,7 @@ const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<stri
   findPublishers: { positions: (value) => Array.isArray(value) && value.every(position) },
   checkGroup: { condition },
   readProgress: { groupId: (value) => value === undefined || typeof value === 'string' },
+  listStoppedMembers: { groupId: (value) => typeof value === 'string' },
   readLag: {
     groupId: (value) => typeof value === 'string',
     topic: (value) => typeof value === 'string',

@@ -59,6 +59,19 @@ describe('the layout of the Groups view', () => {
     await page.getByRole('radio', { name: 'messages' }).waitFor({ state: 'hidden' });
   });
 
+  it('shows the rates in a short window on request, and reports idle consumers once', async () => {
+    const { page } = cluster;
+    for (const [label, state] of [
+      ['Show rates plot', 'visible'],
+      ['Hide rates plot', 'hidden'],
+    ] as const) {
+      await button(page, 'More group actions').click();
+      await button(page, label).click();
+      await page.locator('.plot.rates').waitFor({ state });
+    }
+    assert.doesNotMatch((await page.locator('.optional-hint').textContent()) ?? '', /idle/);
+  });
+
   it('shows the time axis again when the chart loses the focus', async () => {
     const { page } = cluster;
     await page.mouse.move(0, 0);

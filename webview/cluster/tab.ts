@@ -83,7 +83,7 @@ function renderMajority({ voters, unresponsiveVoters }: ClusterView): TemplateRe
   const responsiveCount = voters.length - unresponsiveVoters.length;
   const majoritySize = Math.floor(voters.length / 2) + 1;
   if (responsiveCount < majoritySize) {
-    return html`<span class="fact bad">${icon('error')}${l10n.t('No quorum: {0} of {1} voters running', responsiveCount, voters.length)}</span>`;
+    return html`<span class="fact bad">${icon('error')}${l10n.t('No majority: {0} of {1} voters running', responsiveCount, voters.length)}</span>`;
   }
   return responsiveCount === majoritySize && voters.length > 1
     ? html`<span class="fact warn">${icon('warning')}${l10n.t('{0} of {1} voters running, quorum at risk', responsiveCount, voters.length)}</span>`

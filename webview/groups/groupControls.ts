@@ -5,9 +5,9 @@ import type { GroupTopicSnapshot, PracticeStatus } from '../../src/dashboard/das
 import { dropdown, iconButton, radioGroup } from '../controls.ts';
 import { menuItem, moreMenu } from '../moreMenu.ts';
 import { isUnsupportedGroupType } from '../practice/practiceBar.ts';
-import { isNarrowWindow } from '../windowSize.ts';
+import { isNarrowWindow, isShortWindow } from '../windowSize.ts';
 import { runGroupAction, setSpan, setUnit, spans, togglePause, togglePracticeBar } from './groupsActions.ts';
-import type { ChartSpan, LagUnit } from './groupsState.ts';
+import { type ChartSpan, type LagUnit, showsRates } from './groupsState.ts';
 import { isPracticeGroup } from './practiceVisibility.ts';
 
 interface ControlsInput {
@@ -21,7 +21,7 @@ interface ControlsInput {
 export function renderGroupControls(snapshot: GroupTopicSnapshot, input: ControlsInput): TemplateResult {
   const renderMenu = (content: TemplateResult): TemplateResult =>
     moreMenu({ id: 'group-menu', label: l10n.t('More group actions'), content });
-  const actions = renderActions(snapshot, input.practice);
+  const actions = html`${renderActions(snapshot, input.practice)}${isShortWindow.value ? renderRatesItem() : nothing}`;
   const options = renderChartOptions(input);
   const pause = iconButton({
     icon: input.paused ? 'play' : 'debug-pause',
@@ -30,6 +30,16 @@ export function renderGroupControls(snapshot: GroupTopicSnapshot, input: Control
   });
   if (isNarrowWindow.value) return html`${pause}${renderMenu(html`${actions}<hr>${options}`)}`;
   return html`<span class="grow"></span>${options}${pause}${renderMenu(actions)}`;
+}
+
+function renderRatesItem(): TemplateResult {
+  return menuItem({
+    label: showsRates.value ? l10n.t('Hide rates plot') : l10n.t('Show rates plot'),
+    icon: showsRates.value ? 'fold' : 'unfold',
+    onPress() {
+      showsRates.value = !showsRates.value;
+    },
+  });
 }
 
 function renderChartOptions({ unit, span }: ControlsInput): TemplateResult {

@@ -16,6 +16,8 @@ export type ChartSpan = 'auto' | '1' | '5' | '15';
 
 export const unit = signal<LagUnit>('messages');
 export const span = signal<ChartSpan>('auto');
+/** True if a short window also shows the plot of the rates. */
+export const showsRates = signal(false);
 /** The application's group for which the user has opened the practice consumer bar. */
 export const practiceOpenFor = signal<string | null>(null);
 const lastFindings = signal<GroupFindings | undefined>(undefined);

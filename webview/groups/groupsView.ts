@@ -33,7 +33,7 @@ import { renderFindings } from './findingList.ts';
 import { renderGroupControls } from './groupControls.ts';
 import { renderGroupState } from './groupState.ts';
 import { renderSummary } from './groupSummary.ts';
-import type { ChartSpan, LagUnit } from './groupsState.ts';
+import { type ChartSpan, type LagUnit, showsRates } from './groupsState.ts';
 import { LagChart } from './lagChart.ts';
 import { buildLinks, getRowHeight, splitConsumers } from './links.ts';
 import { renderPartitionTable } from './partitionTable.ts';
@@ -160,7 +160,7 @@ function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
 }
 
 function renderChart({ numbers, theme, unit, span }: GroupsInput, group: LiveGroup): TemplateResult {
-  return html`<section class="chart" aria-label=${l10n.t('Lag chart. Use the arrow keys to move the cursor.')} data-region tabindex="-1">
+  return html`<section class="chart ${showsRates.value ? 'with-rates' : ''}" aria-label=${l10n.t('Lag chart. Use the arrow keys to move the cursor.')} data-region tabindex="-1">
     ${chart.template({ group, numbers, theme, unit, span })}
   </section>`;
 }
@@ -179,6 +179,7 @@ function buildPracticeInput(input: GroupsInput, snapshot: GroupTopicSnapshot): P
     snapshot,
     protocol: getEffectiveProtocol(input.practice, running, input.protocol),
     support: input.support,
+    hasIdleStatus: true,
     elsewhere: running.length === 0 && input.practice.consumers.length > 0 ? input.practice : undefined,
   };
 }

@@ -54,6 +54,8 @@ export function getRunningConsumers(practice: PracticeStatus, target: WatchTarge
 }
 
 export interface PracticeBarInput extends PracticeInput {
+  /** True if the view's status line reports idle consumers, so that the hint omits them. */
+  readonly hasIdleStatus?: boolean;
   readonly target: WatchTarget;
   readonly partitions: number;
   /** The snapshot of the watched group, if that is also the group of the practice consumers. */
@@ -106,6 +108,7 @@ function renderControls(input: PracticeBarInput, otherMembers: number): Template
  */
 function renderHint(input: PracticeBarInput, otherMembers: number): TemplateResult {
   const { target, count, elsewhere, partitions, snapshot } = input;
+  const isIdleReported = input.hasIdleStatus === true && count + otherMembers > partitions;
   const [failure] = groupPracticeFailures(input.running);
   if (failure !== undefined) {
     const text = `${failure.names.join(', ')} ${failure.error}`;
@@ -122,7 +125,7 @@ function renderHint(input: PracticeBarInput, otherMembers: number): TemplateResu
               elsewhere.consumers.length,
               elsewhere.topic,
             )
-          : count === 0
+          : count === 0 || isIdleReported
             ? l10n.t('Real group members that show how lag builds up')
             : describeConsumerCount(count, otherMembers, partitions);
   const isOptional = input.canAddConsumers && elsewhere === undefined;

@@ -1,8 +1,8 @@
 /** Renders the form's Timestamp field, and the time that results from its text. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { parseAbsoluteTime } from '../../src/base/parseDate.ts';
 import { parseTimeInput } from '../../src/base/parseTimeInput.ts';
-import { readTimestamp } from '../../src/kafkaFile/values.ts';
 import { textField } from '../controls.ts';
 import { formatTimestamp } from '../format.ts';
 import { isUtc } from '../timeZone.ts';
@@ -26,7 +26,7 @@ export function renderTimestampField(timestamp: string): TemplateResult {
 
 /** A text that is valid for `@timestamp` has the same meaning as in a `.kafka` file. */
 function toDraftTimestamp(text: string): string {
-  if ('value' in readTimestamp(text)) return text;
+  if (parseAbsoluteTime(text) !== undefined) return text;
   const at = parseTimeInput(text, Date.now(), isUtc.value);
   return at === undefined || at < 0 ? text : new Date(at).toISOString();
 }
@@ -37,9 +37,9 @@ function renderResult(timestamp: string): TemplateResult | typeof nothing {
 }
 
 function describeTimestamp(timestamp: string): string {
-  const result = readTimestamp(timestamp);
-  if (!('value' in result) || Number.isNaN(new Date(result.value).getTime()))
+  const at = parseAbsoluteTime(timestamp);
+  if (at === undefined || Number.isNaN(new Date(at).getTime()))
     return l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
-  const time = formatTimestamp(result.value);
+  const time = formatTimestamp(at);
   return isUtc.value ? `${time} UTC` : time;
 }

@@ -2,26 +2,23 @@
  * Moves a group past one message. Kafka accepts a commit from a non-member only while the group is empty, so
  * the skip waits for the consumers to stop.
  */
-import { pollUntil } from '../../base/retry.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { localError, toKafkaError } from '../errors.ts';
+import { localError } from '../errors.ts';
 import type { GroupDetail, PartitionOffset } from '../model.ts';
+import {
+  changeEmptyGroup,
+  type EmptyGroupService,
+  type GroupChange,
+  type GroupWaitOptions,
+} from './changeEmptyGroup.ts';
 import { findNextMessage, type MessageLookup } from './nextMessage.ts';
 
 type SkipService = MessageLookup &
-  Pick<ClusterService, 'profile' | 'describeGroup'> & {
+  EmptyGroupService &
+  Pick<ClusterService, 'profile'> & {
     readonly admin: Pick<AdminService, 'alterGroupOffsets'>;
   };
-
-export interface SkipOptions {
-  readonly signal: AbortSignal;
-  readonly pollIntervalMs: number;
-  /** The maximum time to wait for the consumers to stop. */
-  readonly timeoutMs: number;
-  /** Called after each poll that finds active members. */
-  onWaiting?(members: number): void;
-}
 
 /** Only `skipped` changes the group. `moved` means that the message is not the group's next message. */
 export type SkipOutcome = 'skipped' | 'moved' | 'cancelled' | 'timedOut';
@@ -35,51 +32,37 @@ export async function skipMessage(
   service: SkipService,
   groupId: string,
   message: PartitionOffset,
-  options: SkipOptions,
+  options: GroupWaitOptions,
 ): Promise<SkipOutcome> {
   if (service.profile.readOnly === true) {
     throw localError('READ_ONLY', `Cannot skip the message, because "${service.profile.name}" is read-only.`);
   }
-  const { signal, timeoutMs, pollIntervalMs } = options;
-  let outcome: SkipOutcome | undefined;
-  let lastError: unknown;
-  await pollUntil(
-    async () => {
-      lastError = undefined;
-      try {
-        outcome = await trySkip(service, groupId, message, options);
-      } catch (error) {
-        if (!toKafkaError(error).retriable) throw error;
-        lastError = error;
-      }
-      return outcome !== undefined;
-    },
-    { signal, timeoutMs, delayMs: pollIntervalMs },
-  );
-  if (lastError !== undefined && !signal.aborted) throw lastError;
-  return outcome ?? (signal.aborted ? 'cancelled' : 'timedOut');
+  const change: GroupChange<SkipOutcome> = {
+    check: (group) => checkPosition(group, message),
+    apply: (group) => trySkip(service, group, message, options.signal),
+  };
+  return await changeEmptyGroup(service, groupId, change, options);
 }
 
-/** Returns undefined while the group has members. */
-async function trySkip(
-  service: SkipService,
-  groupId: string,
-  message: PartitionOffset,
-  { signal, onWaiting }: SkipOptions,
-): Promise<SkipOutcome | undefined> {
-  const group = await service.describeGroup(groupId);
+function checkPosition(group: GroupDetail, message: PartitionOffset): 'moved' | undefined {
   if (group.type === 'share') {
     throw localError(
       'UNSUPPORTED',
       'A share group skips a message itself when it reaches the delivery limit.',
     );
   }
+  return group.state === 'Dead' || getPosition(group, message) > message.offset ? 'moved' : undefined;
+}
+
+/** Returns undefined if the group has changed in the meantime. */
+async function trySkip(
+  service: SkipService,
+  group: GroupDetail,
+  message: PartitionOffset,
+  signal: AbortSignal,
+): Promise<SkipOutcome | undefined> {
+  const { groupId } = group;
   const position = getPosition(group, message);
-  if (group.state === 'Dead' || position > message.offset) return 'moved';
-  if (group.members.length > 0) {
-    onWaiting?.(group.members.length);
-    return undefined;
-  }
   const after = message.offset + 1;
   if (position < message.offset) {
     const next = await findNextMessage(service, { ...message, offset: position, until: after });
@@ -91,7 +74,6 @@ async function trySkip(
   const [failure] = (await service.admin.alterGroupOffsets(groupId, [{ ...message, offset: after }]))
     .failures;
   if (failure === undefined) return 'skipped';
-  if (failure.error.name === 'UNKNOWN_MEMBER_ID') return undefined; // A consumer has joined again.
   throw failure.error;
 }
 

@@ -25,7 +25,7 @@ export async function abortTransaction(
   const action = host.l10n.t('Abort');
   const question = host.l10n.t('Abort the transaction of {0}?', transactionalId);
   const detail = host.l10n.t(
-    'Consumers that read only committed messages skip its messages and continue. Its producer is fenced: to publish again, the application must create a new one.',
+    'Consumers with read_committed skip the messages of this transaction and continue. The producer is fenced, so the application must create a new producer to publish again.',
   );
   if ((await host.confirm({ severity: 'warning', message: question, detail, actions: [action] })) !== action)
     return;

@@ -1,10 +1,12 @@
 /** The Delete Offsets, Remove Member and Delete Group dialogs. */
 import { deleteTopicOffsets } from '../../client/admin/groupOffsets.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import { changeEmptyGroup, type GroupChange } from '../../client/groups/changeEmptyGroup.ts';
 import { isRemovable } from '../../client/groups/members.ts';
-import type { GroupPartition } from '../../client/model.ts';
+import type { GroupDetail, GroupPartition } from '../../client/model.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
+import { withGroupWait } from './withGroupWait.ts';
 
 /** Deletes the group's offsets for one topic. Its offsets for other topics remain. */
 export async function deleteOffsets(
@@ -39,10 +41,8 @@ export async function deleteOffsets(
     await deleteTopicOffsets(service, detail, topic);
   } catch (error) {
     const { name } = toKafkaError(error);
-    if (name === 'NON_EMPTY_GROUP') return await warnGroupInUse(host, group);
-    if (name !== 'GROUP_SUBSCRIBED_TO_TOPIC') throw error;
-    const message = l10n.t('Consumers of {0} still read {1}. Stop them first.', group, topic);
-    await host.confirm({ severity: 'warning', message, actions: [] });
+    if (name !== 'NON_EMPTY_GROUP' && name !== 'GROUP_SUBSCRIBED_TO_TOPIC') throw error;
+    await deleteWhenEmpty(host, { service, group }, (current) => deleteTopicOffsets(service, current, topic));
   }
 }
 
@@ -98,15 +98,24 @@ export async function deleteGroup(host: HostDialogs, { service, group }: GroupTa
         );
   if ((await host.confirm({ severity: 'warning', message: question, detail, actions: [action] })) !== action)
     return;
-  const error = (await service.admin.deleteGroups([group])).get(group);
-  if (error?.name === 'NON_EMPTY_GROUP') await warnGroupInUse(host, group);
-  else if (error !== undefined) throw error;
+  await deleteWhenEmpty(host, { service, group }, async () => {
+    const error = (await service.admin.deleteGroups([group])).get(group);
+    if (error !== undefined) throw error;
+  });
 }
 
-async function warnGroupInUse(host: HostDialogs, group: string): Promise<void> {
-  const { l10n } = host;
-  const message = l10n.t('{0} has active members. Stop its consumers first.', group);
-  await host.confirm({ severity: 'warning', message, actions: [] });
+async function deleteWhenEmpty(
+  host: HostDialogs,
+  { service, group }: GroupTarget,
+  runDeletion: (current: GroupDetail) => Promise<void>,
+): Promise<void> {
+  const change: GroupChange<'deleted'> = {
+    async apply(current) {
+      await runDeletion(current);
+      return 'deleted';
+    },
+  };
+  await withGroupWait(host, group, (options) => changeEmptyGroup(service, group, change, options));
 }
 
 /** Returns the committed offset, or the start offset for a share group. */

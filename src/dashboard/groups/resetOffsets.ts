@@ -1,10 +1,12 @@
 /** The Reset Offsets dialog. It prompts for the new position, shows a preview and applies it. */
-import { parseDate } from '../../base/parseDate.ts';
+import { changeEmptyGroup, type GroupChange } from '../../client/groups/changeEmptyGroup.ts';
 import type { ResetRow, ResetTarget } from '../../client/groups/offsetReset.ts';
 import { applyReset, previewReset } from '../../client/groups/previewReset.ts';
-import type { HostDialogs } from '../host/dashboardHost.ts';
-import { promptChoice, promptText, type StepResult } from '../host/wizard.ts';
+import type { GroupDetail } from '../../client/model.ts';
+import type { HostDialogs, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
+import { promptForResetTarget } from './promptForResetTarget.ts';
+import { withGroupWait } from './withGroupWait.ts';
 
 export async function resetOffsets(
   host: HostDialogs,
@@ -12,101 +14,56 @@ export async function resetOffsets(
 ): Promise<void> {
   const { l10n } = host;
   const detail = await service.describeGroup(group);
-  if (detail.members.length > 0) {
-    const message = l10n.t(
-      '{0} has active members ({1}). Stop its consumers before you reset offsets.',
-      group,
-      detail.members.length,
-    );
-    await host.confirm({ severity: 'warning', message, actions: [] });
-    return;
-  }
   const title = l10n.t('Reset Offsets of {0}', group);
   const topic = requestedTopic ?? (await pickGroupTopic(host, detail, title));
   if (topic === undefined) return;
   const target = await promptForResetTarget(host, title);
   if (target === undefined) return;
-  const rows = await previewReset(service, detail, topic, target);
-  const selected = await confirmReset(host, rows, title);
-  if (selected === undefined || selected.length === 0) return;
-  await applyReset(service, detail, selected);
-  void host.notify('info', l10n.t('Offsets were reset. Partitions affected: {0}.', selected.length));
-}
-
-async function promptForResetTarget(host: HostDialogs, title: string): Promise<ResetTarget | undefined> {
-  const { l10n } = host;
-  const kinds = [
-    {
-      label: l10n.t('Earliest'),
-      detail: l10n.t('Read all available messages again'),
-      value: 'earliest',
-    },
-    { label: l10n.t('Latest'), detail: l10n.t('Skip all messages not read yet'), value: 'latest' },
-    {
-      label: l10n.t('Date and time…'),
-      detail: l10n.t('Start at the first message at or after this time'),
-      value: 'time',
-    },
-    { label: l10n.t('Offset…'), detail: l10n.t('Use the same offset in all partitions'), value: 'offset' },
-    {
-      label: l10n.t('Move by…'),
-      detail: l10n.t('Move forward or back by a number of messages'),
-      value: 'shift',
-    },
-  ] as const;
-  const kind = await promptChoice<ResetTarget['kind']>(
-    host,
-    l10n.t('Select the new position of the group'),
-    kinds,
-    'earliest',
-    {
-      title,
-      step: 1,
-      total: 3,
-    },
-  );
-  if (kind.kind !== 'next') return undefined;
-  const position = { title, step: 2, total: 3 };
-  switch (kind.value) {
-    case 'earliest':
-    case 'latest':
-      return { kind: kind.value };
-    case 'time': {
-      const prompt = l10n.t('Date and time, for example {0}', new Date().toISOString());
-      const validate = (text: string) =>
-        Number.isNaN(parseDate(text)) ? l10n.t('Enter a valid date and time.') : undefined;
-      const result = await promptText(host, { prompt, value: new Date().toISOString(), validate }, position);
-      return toResetTarget(result, (text) => ({ kind: 'time', timestamp: parseDate(text) }));
-    }
-    case 'offset': {
-      const validate = integerValidator(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));
-      const result = await promptText(host, { prompt: l10n.t('Offset'), value: '0', validate }, position);
-      return toResetTarget(result, (text) => ({ kind: 'offset', offset: Number(text) }));
-    }
-    case 'shift': {
-      const validate = integerValidator(
-        /^[+-]?\d+$/,
-        l10n.t('Enter a whole number. Use a negative number to move back.'),
-      );
-      const result = await promptText(
-        host,
-        { prompt: l10n.t('Number of messages to move by'), value: '-10', validate },
-        position,
-      );
-      return toResetTarget(result, (text) => ({ kind: 'shift', by: Number(text) }));
-    }
+  let placeholder = l10n.t('Review the changes. Select OK to reset the selected partitions.');
+  while (
+    (await previewAndReset(host, { service, group, topic }, target, { title, placeholder })) === 'moved'
+  ) {
+    placeholder = l10n.t('The group has committed new offsets. Review the changes again, then select OK.');
   }
 }
 
-function integerValidator(pattern: RegExp, message: string): (text: string) => string | undefined {
-  return (text) => (pattern.test(text) && Number.isSafeInteger(Number(text)) ? undefined : message);
+/** Returns `moved` and changes nothing if a commit has made the preview outdated. */
+async function previewAndReset(
+  host: HostDialogs,
+  { service, group, topic }: GroupTarget & { readonly topic: string },
+  target: ResetTarget,
+  prompt: PromptOptions,
+): Promise<'reset' | 'moved' | 'cancelled' | 'timedOut'> {
+  const { l10n } = host;
+  const rows = await previewReset(service, await service.describeGroup(group), topic, target);
+  const selected = await confirmReset(host, rows, prompt);
+  if (selected === undefined) return 'cancelled';
+  if (selected.length === 0) {
+    void host.notify('info', l10n.t('No offsets were reset, because no partition was selected.'));
+    return 'cancelled';
+  }
+  const change: GroupChange<'reset' | 'moved'> = {
+    async apply(current) {
+      if (!hasSameOffsets(current, topic, rows)) return 'moved';
+      await applyReset(service, current, selected);
+      return 'reset';
+    },
+  };
+  const outcome = await withGroupWait(host, group, (options) =>
+    changeEmptyGroup(service, group, change, options),
+  );
+  if (outcome === 'reset')
+    void host.notify('info', l10n.t('Offsets were reset. Partitions affected: {0}.', selected.length));
+  return outcome;
 }
 
-function toResetTarget(
-  result: StepResult<string>,
-  convert: (text: string) => ResetTarget,
-): ResetTarget | undefined {
-  return result.kind === 'next' ? convert(result.value) : undefined;
+function hasSameOffsets({ partitions }: GroupDetail, topic: string, rows: readonly ResetRow[]): boolean {
+  const offsets = new Map(
+    partitions
+      .filter((item) => item.topic === topic)
+      .map(({ partition, committed, startOffset }) => [partition, committed ?? startOffset]),
+  );
+  return rows.every(({ partition, from }) => offsets.get(partition) === from);
 }
 
 /**
@@ -115,7 +72,7 @@ function toResetTarget(
 async function confirmReset(
   host: HostDialogs,
   rows: readonly ResetRow[],
-  title: string,
+  prompt: PromptOptions,
 ): Promise<readonly ResetRow[] | undefined> {
   const { l10n } = host;
   const items = rows.map((row) => {
@@ -133,6 +90,5 @@ async function confirmReset(
       value: row,
     };
   });
-  const placeholder = l10n.t('Review the changes. Select OK to reset the selected partitions.');
-  return await host.pickMany(items, { title, placeholder });
+  return await host.pickMany(items, prompt);
 }

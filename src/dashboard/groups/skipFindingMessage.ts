@@ -6,9 +6,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { skipMessage } from '../../client/groups/skipMessage.ts';
 import type { Subject } from '../../diagnosis/rule.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
-
-const timeoutMs = 5 * 60_000;
-const pollIntervalMs = 1_000;
+import { withGroupWait } from './withGroupWait.ts';
 
 export async function skipFindingMessage(
   host: HostDialogs,
@@ -29,30 +27,16 @@ export async function skipFindingMessage(
     (await host.confirm({ severity: 'warning', message: question, detail, actions: [confirm] })) === undefined
   )
     return;
-  // The notification has no title, because its message changes to an instruction.
-  const outcome = await host.withProgress('', (signal, progress) => {
-    progress.report({ increment: 0, message: l10n.t('Skipping…') });
-    const onWaiting = (members: number) =>
-      progress.report({
-        increment: 0,
-        message: l10n.t(
-          'Stop the consumers of {0} (running: {1}). Kafka changes offsets only for an empty group. Eddy then skips the message, and you can start them again.',
-          groupId,
-          members,
-        ),
-      });
-    const message = { topic, partition, offset };
-    return skipMessage(service, groupId, message, { signal, pollIntervalMs, timeoutMs, onWaiting });
-  });
+  const outcome = await withGroupWait(host, groupId, (options) =>
+    skipMessage(service, groupId, { topic, partition, offset }, options),
+  );
   if (outcome === 'skipped') {
     const text = l10n.t('The message was skipped. Start the consumers of {0} again.', groupId);
     void host.notify('info', text);
-  } else if (outcome !== 'cancelled') {
+  } else if (outcome === 'moved') {
     void host.notify(
       'warning',
-      outcome === 'moved'
-        ? l10n.t('Nothing was skipped, because the group is no longer at this message.')
-        : l10n.t('Nothing was skipped, because the consumers are still running. Stop them and try again.'),
+      l10n.t('Nothing was skipped, because the group is no longer at this message.'),
     );
   }
 }

@@ -15,6 +15,7 @@ const queryTypes: ReadonlySet<string> = new Set([
   'diagnose',
   'checkGroup',
   'readProgress',
+  'listStoppedMembers',
   'readLag',
   'countMessages',
   'listClients',

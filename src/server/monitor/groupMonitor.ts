@@ -115,6 +115,18 @@ export class GroupMonitor {
     );
   }
 
+  /** Returns the IDs of the members that have disconnected, or have not connected since a restart. */
+  listStoppedMembers(groupId: string): readonly string[] {
+    const index = this.#model.members;
+    const group = this.#listGroups().find((candidate) => candidate.groupId === groupId);
+    if (group === undefined || group.kind === 'share') return [];
+    const stopped = group.members.filter(({ memberId, assignment }) => {
+      if (index.isUnseen(memberId)) return assignment.length > 0;
+      return index.findLeave(memberId) !== undefined || index.hadStopped(memberId, this.#host.now());
+    });
+    return stopped.map(({ memberId }) => memberId);
+  }
+
   /** Returns the topics that the group subscribes to, owns partitions of, or has offsets for. */
   listTopics(groupId: string): readonly string[] {
     const { members = [], offsets = [] } =

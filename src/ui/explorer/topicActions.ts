@@ -13,6 +13,7 @@ import {
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import type { TopicPartition } from '../../client/model.ts';
 import type { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
 import { publishFile } from '../../dashboard/publish/publishFile.ts';
 import { topicConfigOwner } from '../../sidebar/configOwner.ts';
@@ -110,6 +111,14 @@ async function deleteRecords({
   // The exact count would understate the loss, because it omits the messages of open and aborted
   // transactions.
   const messageCount = upperBound(ranges.reduce((sum, { low, high }) => sum + high - low, 0));
+  const detail = l10n.t('No consumer can read them afterwards. This cannot be undone.');
+  if (clickedPartition === undefined) {
+    const [all, some] = [l10n.t('Delete All'), l10n.t('Select Partition and Offset…')];
+    const message = l10n.t('Delete {0} of {1}?', messagesText(messageCount, l10n), topic);
+    const choice = await vscode.window.showWarningMessage(message, { modal: true, detail }, all, some);
+    if (choice === all) await deleteBefore(service, ranges, -1);
+    if (choice !== some) return;
+  }
   const selection = await promptChoice<number | 'all'>(
     l10n.t('Select a partition. The oldest messages are deleted first.'),
     [
@@ -136,9 +145,17 @@ async function deleteRecords({
   );
   const action = l10n.t('Delete');
   const question = l10n.t('Delete {0} of {1}?', messagesText(upperBound(deletedCount), l10n), topic);
-  const detail = l10n.t('No consumer can read them afterwards. This cannot be undone.');
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
-  const offsets = selectedRanges.map(({ partition }) => ({ topic, partition, offset: beforeOffset }));
+  await deleteBefore(service, selectedRanges, beforeOffset);
+}
+
+/** The offset -1 deletes all messages. */
+async function deleteBefore(
+  service: ClusterService,
+  partitions: readonly TopicPartition[],
+  offset: number,
+): Promise<void> {
+  const offsets = partitions.map(({ topic, partition }) => ({ topic, partition, offset }));
   const { failures } = await service.admin.deleteRecords(offsets);
   if (failures[0] !== undefined) throw failures[0].error;
 }

@@ -53,7 +53,9 @@ async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Pr
   const existing = findSnapshot(snapshots, name);
   if (existing !== undefined) {
     const question = vscode.l10n.t('Replace snapshot "{0}"?', existing.name);
-    const detail = vscode.l10n.t('Its saved data is replaced with the current data of the cluster.');
+    const detail = vscode.l10n.t(
+      'The data in the snapshot is replaced with the current data of the cluster.',
+    );
     if (!(await confirmDeletion(question, detail, vscode.l10n.t('Replace')))) return;
   }
   await withViewProgress(() => store.save(name, (path) => local.saveSnapshot(path)));

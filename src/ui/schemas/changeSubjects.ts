@@ -61,9 +61,13 @@ function levelDetails(): Readonly<Record<string, string>> {
   const transitiveDetail = (level: string) =>
     vscode.l10n.t('Like {0}, but checked against all earlier versions.', level);
   return {
-    BACKWARD: vscode.l10n.t('A new version can read messages of the previous one. Update consumers first.'),
+    BACKWARD: vscode.l10n.t(
+      'A new schema can read messages written with the previous schema. Update consumers first.',
+    ),
     BACKWARD_TRANSITIVE: transitiveDetail('BACKWARD'),
-    FORWARD: vscode.l10n.t('The previous version can read messages of a new one. Update producers first.'),
+    FORWARD: vscode.l10n.t(
+      'The previous schema can read messages written with a new schema. Update producers first.',
+    ),
     FORWARD_TRANSITIVE: transitiveDetail('FORWARD'),
     FULL: vscode.l10n.t('Both BACKWARD and FORWARD. Update in any order.'),
     FULL_TRANSITIVE: transitiveDetail('FULL'),

@@ -2,8 +2,11 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { createActions } from '../../../../src/dashboard/createActions.ts';
 import type { Subject } from '../../../../src/diagnosis/rule.ts';
+import { heartbeatApi } from '../../../../src/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../../../src/protocol/messages/joinGroup.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { ScriptedHost, type UserInput } from '../../../unit/dashboard/host/scriptedHost.ts';
 import { onOtherMachine, useFolderFixture } from './folderFixture.ts';
@@ -58,7 +61,58 @@ describe("the dashboard's actions without an editor", () => {
     const { asUser, readOffset } = await start();
     const user = asUser('Date and time…', '2020-11-31T00:00:00Z', '2020-11-30T00:00:00Z', 'OK');
     await user.groupAction('resetOffsets', 'billing');
-    assert.equal(user.shown[0], 'error: Enter a valid date and time.');
+    assert.match(user.shown[0] ?? '', /^error: Enter a time such as/);
+    assert.equal(await readOffset(), 0);
+  });
+
+  it('resets offsets to a relative time', async () => {
+    const { asUser, readOffset } = await start();
+    for (const script of [['1 hour ago'], [{ types: '30m', label: '30m' }], ['Date and time…', '1h']]) {
+      await asUser('Latest', 'OK').groupAction('resetOffsets', 'billing');
+      await asUser(...script, 'OK').groupAction('resetOffsets', 'billing');
+      assert.equal(await readOffset(), 0);
+    }
+  });
+
+  it('shows the preview again if the group has committed since', async () => {
+    const { client, asUser, readOffset } = await start();
+    const { host, groupAction } = asUser('Move by…', '-1', 'OK', 'OK');
+    const { withProgress } = host;
+    host.withProgress = async (title, work) => {
+      await client.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 3 }]);
+      return await withProgress(title, work);
+    };
+    await groupAction('resetOffsets', 'billing');
+    assert.match(host.pickers.at(-1)?.[0] ?? '', /3 → 2/);
+    assert.equal(await readOffset(), 2);
+  });
+
+  it('waits for a running member, and removes it when it has disconnected', async () => {
+    const { client, asUser, readOffset } = await start();
+    const eddy = (await client.eddy()) ?? assert.fail('not an Eddy cluster');
+    const consumer = new ConnectionPool(client.profile, { clientId: 'billing-1' });
+    fixture.defer(() => consumer.close());
+    const request = {
+      groupId: 'billing',
+      memberId: '',
+      groupInstanceId: 'billing-1',
+      sessionTimeoutMs: 600_000,
+      rebalanceTimeoutMs: 600_000,
+      protocolType: 'consumer',
+      protocols: [{ name: 'range', metadata: Buffer.alloc(10) }],
+    };
+    const { memberId, generationId } = await consumer.request(joinGroupApi, 'any', request);
+    await consumer.request(heartbeatApi, 'any', { groupId: 'billing', memberId, generationId });
+    const { host, groupAction } = asUser('Earliest', 'OK');
+    const reports: string[] = [];
+    host.withProgress = (_title, work) =>
+      work(new AbortController().signal, { report: ({ message }) => reports.push(message) });
+    const reset = groupAction('resetOffsets', 'billing');
+    await eventually('the instruction', async () => reports.find((text) => text.includes('(running: 1)')));
+    assert.equal(await readOffset(), 1);
+    await consumer.close();
+    await eddy.request({ type: 'advance', by: '10s' }, 'done');
+    await reset;
     assert.equal(await readOffset(), 0);
   });
 

@@ -24,6 +24,7 @@ export class FakeGroupService {
   describes = 0;
 
   readonly admin = {
+    removeMembers: async () => [],
     alterGroupOffsets: async (_groupId: string, offsets: readonly PartitionOffset[]) => {
       const error = this.commitErrors.shift();
       if (error !== undefined) return { items: [], failures: offsets.map((item) => ({ ...item, error })) };

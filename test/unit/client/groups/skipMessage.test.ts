@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { KafkaError } from '../../../../src/client/errors.ts';
-import { type SkipOptions, skipMessage } from '../../../../src/client/groups/skipMessage.ts';
+import type { GroupWaitOptions } from '../../../../src/client/groups/changeEmptyGroup.ts';
+import { skipMessage } from '../../../../src/client/groups/skipMessage.ts';
 import { FakeGroupService, topic } from './fakeGroupService.ts';
 
 describe('skipMessage', () => {
@@ -10,7 +11,7 @@ describe('skipMessage', () => {
     service = new FakeGroupService();
   });
 
-  async function skip(options: Partial<SkipOptions> = {}) {
+  async function skip(options: Partial<GroupWaitOptions> = {}) {
     const defaults = { signal: new AbortController().signal, pollIntervalMs: 0, timeoutMs: 60_000 };
     const outcome = await skipMessage(
       service,
