@@ -7,7 +7,7 @@ export interface EmptyStateOptions {
   readonly message: string;
   readonly detail?: string;
   readonly action?:
-    | { readonly label: string; readonly icon: IconName; readonly onPress: () => void }
+    | { readonly label: string; readonly icon: IconName; readonly key?: string; readonly onPress: () => void }
     | undefined;
 }
 

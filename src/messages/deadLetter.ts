@@ -73,7 +73,7 @@ export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boole
 }
 
 /**
- * Creates a new message with the same key and value. The key determines the partition. The timestamp is
+ * Creates a new message with the same key and value. The timestamp is
  * reset, because retention could otherwise delete the message immediately.
  */
 export function toRedeliveryMessage({ key, value, headers }: DeadLetter, keepsError: boolean): MessageToSend {

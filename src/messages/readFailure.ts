@@ -22,6 +22,8 @@ const originPrefixes = [
 export const originalTopicHeaders: ReadonlySet<string> = new Set(
   originPrefixes.map((prefix) => `${prefix}topic`),
 );
+/** The names that applications without a framework choose, such as `original-topic` or `dlq.source.topic`. */
+const customTopicHeader = /^(?:x[._-])?(?:original|dl[qt][._-]?(?:original|source))[._-]?topic$/i;
 
 const springException = '(?:kafka_(?:dlt-)?(?:key-)?|x-)exception';
 const matchNames = (...names: readonly string[]): RegExp => new RegExp(`^(?:${names.join('|')})$`);
@@ -75,6 +77,24 @@ export function readFailureOrigin(
   });
   if (partition === undefined || offset === undefined) return undefined;
   return { topic, partition, offset, timestamp };
+}
+
+/** Returns the first header that names the original topic. A framework's header takes precedence. */
+export function findOriginHeader(headers: readonly RecordHeader[]): RecordHeader | undefined {
+  const filled = headers.filter(({ value }) => value?.length);
+  return (
+    filled.find(({ key }) => originalTopicHeaders.has(key)) ??
+    filled.find(({ key }) => customTopicHeader.test(key))
+  );
+}
+
+/** Reads the partition from the header that is named like the header of the original topic. */
+export function readOriginalPartition(
+  headers: readonly RecordHeader[],
+  topicHeader: string,
+): number | undefined {
+  const name = topicHeader.toLowerCase().replace(/topic$/, 'partition');
+  return readNumber(headers.find(({ key }) => key.toLowerCase() === name));
 }
 
 /** Returns the partition and offset from the result of `withEnvelopeHeaders`, which can lack the topic. */

@@ -92,8 +92,7 @@ describe('the Messages view', function () {
     await button(page.locator('#key-schema-line'), 'Decode as…').click();
     await pickItem(page, /^double/);
     await page.locator('.detail .key').getByText('6.097e-321').waitFor();
-    await button(page, 'Message actions').click();
-    await button(page.locator('.detail'), 'Send back…').click();
+    await button(page, 'Send back to pages').click();
     await button(dialog(page), 'Send Back').click();
     await page.getByText('Messages sent back: 1 to pages.').first().waitFor();
     assert.equal(Number((await client.offsets(['pages']))[0]?.high), 2);

@@ -1,7 +1,7 @@
 /** Tests that the Messages view shows the rows and the value first, also beside an editor. */
 import assert from 'node:assert/strict';
 import { assertAccessible } from '../e2e/accessibility.ts';
-import { button, capture, messageRows, selectTopic } from './controls.ts';
+import { button, capture, messageRows, pickItem, selectTopic } from './controls.ts';
 import { assertInView, assertReadable, checkLayouts } from './layout.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
@@ -145,6 +145,7 @@ describe('the layout of the Messages view', function () {
     await messageRows(page).filter({ hasText: 'failed-3' }).click();
     await assertInView(page.locator('.message-failure strong'));
     await assertInView(page.locator('.ln-row'), 4);
+    await assertInView(button(page, 'Send back to orders'));
     await capture(page, 'layout-messages-failure');
     await page.getByText('Stack trace', { exact: true }).press('Enter');
     await page.locator('.message-failure pre').waitFor();
@@ -172,5 +173,41 @@ describe('the layout of the Messages view', function () {
     await messageRows(page).filter({ hasText: 'odd key' }).click();
     await button(page, 'Details Key').click();
     await page.locator('#key-schema-line .warn').waitFor();
+  });
+
+  it('filters by a field, keeps the filter with its topic, and clears it to open a message', async () => {
+    const { page } = cluster;
+    const filter = page.getByRole('textbox', { name: 'Filter by key' });
+    await button(page, 'Details').click();
+    await button(page, 'Go to latest').click();
+    await filter.fill('customer.id = c-42');
+    await assertInView(button(page, 'Use expression'));
+    await filter.press('Enter');
+    await page.getByText('30 of 32 messages shown').waitFor();
+    await messageRows(page).filter({ hasText: 'o-29' }).click();
+    await page.locator('.ln-row', { hasText: 'orderId' }).hover();
+    await button(page, 'Filter by "orderId"').click();
+    await page.getByText(/^1 of 32 messages shown/).waitFor();
+    await page.locator('#records').press('f');
+    await pickItem(page, 'value.currency');
+    await page.getByText('30 of 32 messages shown').waitFor();
+    await selectTopic(page, 'notes');
+    await messageRows(page).filter({ hasText: 'wide' }).waitFor();
+    await selectTopic(page, 'orders');
+    await page.getByText('30 of 32 messages shown').waitFor();
+    await filter.fill('key == "o-29"');
+    await selectTopic(page, 'orders-dlt');
+    await messageRows(page).filter({ hasText: 'failed-3' }).click();
+    await button(page, 'orders, partition 0, offset 3').click();
+    await page.locator('.records .sel', { hasText: '"o-3"', hasNotText: 'failed' }).waitFor();
+    assert.equal(await filter.inputValue(), '');
+  });
+
+  it('shows the histogram in a short window on request', async () => {
+    const { page } = cluster;
+    await button(page, 'List options').press('Enter');
+    await page.getByRole('checkbox', { name: 'Always show the histogram' }).press('Space');
+    await page.keyboard.press('Escape');
+    await assertInView(page.locator('.histo'));
   });
 });

@@ -184,6 +184,8 @@ describe('schemas in the workbench', function () {
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
     await dashboard.getByRole('combobox', { name: 'Topic' }).fill('payments-dlt');
     await page.keyboard.press('Enter');
+    await dashboard.getByText('2 of 2 messages shown').waitFor();
+    await dashboard.getByRole('button', { name: /^Expression/ }).click();
     await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('key == 42');
     await dashboard.getByText('1 of 2 messages shown').waitFor();
     await dashboard.locator('.records .rows .tr', { hasText: 'order 42' }).click();

@@ -30,6 +30,7 @@ function explainFilter(records: MessagesState, numbers: NumberFormatter): EmptyS
     search === null
       ? l10n.t('Messages searched: {0}.', numbers.count(retained))
       : describeSearched(search, records, numbers);
+  if (records.suggestion !== undefined) return offerExpression(records.suggestion.expression);
   const warnings = describeWarnings(filterWarnings);
   if (warnings === '' && unevaluated !== null && !unevaluated.only) {
     return {
@@ -43,6 +44,18 @@ function explainFilter(records: MessagesState, numbers: NumberFormatter): EmptyS
   if (search === null ? isPartial : search.phase !== 'ended') return { message, detail };
   const onPress = (): void => changeFilter({ text: '' });
   return { message, detail, action: { label: l10n.t('Clear filter'), icon: 'close', onPress } };
+}
+
+function offerExpression(text: string): EmptyStateOptions {
+  const onPress = (): void => {
+    changeFilter({ text, mode: 'expression' });
+    document.getElementById('records-filter')?.focus();
+  };
+  return {
+    message: l10n.t('No loaded messages contain this text. To compare the field, use this expression:'),
+    detail: text,
+    action: { label: l10n.t('Use expression'), icon: 'filter', key: 'Enter', onPress },
+  };
 }
 
 function describeNoMatch({ search, isPartial }: MessagesState): string {

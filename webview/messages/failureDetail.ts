@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { DeadLetterLinks, RecordDetail, RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeDeadLetterLink, describeInference } from '../../src/diagnosis/history/describeDelivery.ts';
 import { icon } from '../icons.ts';
-import { changeFilter } from './messagesActions.ts';
 import { openMessage } from './openMessage.ts';
 
 type Part = TemplateResult | typeof nothing;
@@ -55,11 +54,7 @@ function renderStackTrace(trace: string | undefined): Part {
 }
 
 function renderLink(position: RecordPosition): TemplateResult {
-  const open = (): void => {
-    // The filter could hide the other message.
-    changeFilter({ text: '' });
-    openMessage(position.topic, position);
-  };
+  const open = (): void => openMessage(position.topic, position);
   return html`<button type="button" class="link" @click=${open}>${formatPosition(position)}</button>`;
 }
 

@@ -22,7 +22,7 @@ export function renderListMenu(partitionCount: number): TemplateResult {
     id: 'records-menu',
     label: l10n.t('List options'),
     content: html`${partitionCount > 1 ? renderPartitionPicker(partitionCount, partitions) : nothing}
-      ${renderTransactionOption()}${renderOrderOption()}
+      ${renderTransactionOption()}${renderOrderOption()}${renderHistogramOption()}
       ${menuItem({ label: l10n.t('Add a column…'), icon: 'add', onPress: chooseColumn, disabled: topic === '' })}
       <hr />
       ${renderFilterOptions()}
@@ -49,6 +49,17 @@ function renderOrderOption(): TemplateResult | typeof nothing {
     label: l10n.t('Sort by offset'),
     checked: state.order.value === 'offset',
     onChange: (checked) => sortBy(checked ? 'offset' : 'time'),
+  });
+}
+
+function renderHistogramOption(): TemplateResult | typeof nothing {
+  if (state.hasTopicList.value) return nothing;
+  return checkbox({
+    label: l10n.t('Always show the histogram'),
+    checked: state.isHistogramPinned.value,
+    onChange: (checked) => {
+      state.isHistogramPinned.value = checked;
+    },
   });
 }
 

@@ -1,4 +1,4 @@
-/** Marks the fields that can be traced. It runs before wrapping, which can separate a value from its key. */
+/** Marks the fields that have buttons. It runs before wrapping, which can separate a value from its key. */
 import type { Token } from '../token.ts';
 import type { ValueLine } from './valueLines.ts';
 
@@ -16,6 +16,7 @@ export function* markFields(lines: Iterable<ValueLine>): Generator<ValueLine> {
 
 function toField(key: Token | undefined, value: Token): Token['field'] {
   if (key?.kind !== 'key' || key.at === undefined) return undefined;
-  if (value.kind !== 'string' && value.kind !== 'number') return undefined;
+  const isBoolean = value.text === 'true' || value.text === 'false';
+  if (value.kind !== 'string' && value.kind !== 'number' && !isBoolean) return undefined;
   return { name: key.text, at: key.at };
 }

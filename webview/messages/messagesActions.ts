@@ -18,8 +18,7 @@ import type { ViewModel } from '../view.ts';
 import * as state from './messagesState.ts';
 import { parseSavedState } from './savedState.ts';
 import { parseTime } from './timeFormat.ts';
-
-const filterDebounceMs = 200;
+import { switchFilter, watchFilter } from './topicFilters.ts';
 
 export const messagesModel: ViewModel = {
   id: 'messages',
@@ -33,16 +32,20 @@ export const messagesModel: ViewModel = {
   saved: computed(() => ({
     query: state.query.value,
     filter: state.filter.value,
+    otherFilters: state.otherFilters.value,
+    isHistogramPinned: state.isHistogramPinned.value,
     order: state.order.value,
     formats: state.formats.value,
     widths: state.widths.value,
   })),
   debouncesSave: true,
   restore(saved) {
-    const { query, filter, order, formats, widths } = parseSavedState(saved);
+    const { query, filter, otherFilters, isHistogramPinned, order, formats, widths } = parseSavedState(saved);
     state.query.value = query ?? state.query.value;
     state.filter.value = filter ?? state.filter.value;
     state.order.value = order;
+    state.otherFilters.value = otherFilters;
+    state.isHistogramPinned.value = isHistogramPinned;
     state.formats.value = formats;
     state.widths.value = widths;
   },
@@ -50,7 +53,7 @@ export const messagesModel: ViewModel = {
 
 /**
  * Changes the query and reads again. Omitted fields keep their values, except that a new topic resets the
- * partitions and any start offset, time or group.
+ * partitions and any start offset, time or group, and has its own filter.
  */
 export function changeQuery(change: Partial<MessagesQuery>): void {
   const previous = state.query.value;
@@ -62,6 +65,7 @@ export function changeQuery(change: Partial<MessagesQuery>): void {
   if (query.from.kind === 'latestPerKey') query.uncommitted = false;
   if (state.isSubset(query.from)) query.uncommitted = false;
   if (isOtherTopic) {
+    switchFilter(query.topic);
     state.pendingRange.value = null;
   }
   state.isEditingTime.value = false;
@@ -251,6 +255,12 @@ export function editAndResend(): void {
   }
 }
 
+/** Filters the list by a field of the selected record. If `names` is null, the host prompts for the field. */
+export function filterByField(names: readonly (string | number)[] | null): void {
+  const position = getSelectedPosition();
+  if (position !== undefined) post({ type: 'filterByField', position, names });
+}
+
 /** Adds a column for a field path, such as `['value', 'customer', 'name']`. */
 export function addColumn(names: readonly (string | number)[]): void {
   post({ type: 'addColumn', names });
@@ -323,6 +333,7 @@ function handleMessage(message: DashboardUpdate): void {
     }
     case 'filterChosen':
       changeFilter(message.filter);
+      if (state.trace.value !== null) post({ type: 'closeTrace' });
       break;
     case 'recordRows':
       if (state.pendingSelection.value !== null && state.rowAt(state.pendingSelection.value) !== undefined) {
@@ -362,19 +373,7 @@ function start(): void {
   if (isComplete(state.query.value.from)) {
     post({ type: 'readRecords', query: state.query.value });
   }
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let lastFilterJson = '';
-  effect(() => {
-    const filter = state.filter.value;
-    const filterJson = JSON.stringify(filter);
-    if (filterJson === lastFilterJson) {
-      return;
-    }
-    const isTyping = lastFilterJson !== '' && JSON.parse(lastFilterJson).mode === filter.mode;
-    lastFilterJson = filterJson;
-    clearTimeout(timer);
-    timer = setTimeout(() => post({ type: 'filterRecords', filter }), isTyping ? filterDebounceMs : 0);
-  });
+  watchFilter();
   effect(() => post({ type: 'orderRecords', order: state.effectiveOrder.value }));
   effect(() => {
     const { first, count } = state.requestedWindow.value;

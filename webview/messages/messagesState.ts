@@ -32,6 +32,11 @@ export type FixedColumn = 'time' | 'topic' | 'partition' | 'offset' | 'key' | 't
 /** The name of a custom column is `=` followed by its expression. */
 export type ColumnName = FixedColumn | `=${string}`;
 
+export interface TopicFilter {
+  readonly topic: string;
+  readonly filter: MessageFilter;
+}
+
 export const rowHeight = 22;
 const prefetchRows = 100;
 
@@ -42,7 +47,13 @@ export const query = signal<MessagesQuery>({
   partitions: null,
   uncommitted: false,
 });
-export const filter = signal<MessageFilter>({ text: '', mode: 'text', matchCase: false });
+export const emptyFilter: MessageFilter = { text: '', mode: 'text', matchCase: false };
+/** The filter of the query's topic. */
+export const filter = signal(emptyFilter);
+/** The filters of the other topics, with the most recently shown topic last. */
+export const otherFilters = signal<readonly TopicFilter[]>([]);
+/** True if the histogram is shown even in a short window. */
+export const isHistogramPinned = signal(false);
 export const order = signal<MessagesOrder>('time');
 /** True if the query is a list of topics or a pattern. */
 export const hasTopicList = computed(() => isTopicList(query.value.topic));

@@ -49,7 +49,7 @@ export interface MessagesInput {
 export function renderMessagesView(input: MessagesInput): TemplateResult {
   const { records, query, trace } = input;
   const loading = trace?.isRunning ?? (query.topic !== '' && records?.phase === 'loading');
-  return html`<div class="above">
+  return html`<div class="above ${state.isHistogramPinned.value ? 'with-histogram' : ''}">
       ${trace === null ? renderToolbar(input) : renderTraceToolbar(trace)}
       <div class="progress ${loading ? 'busy' : ''}" aria-hidden="true"></div>
       ${trace === null ? renderHistogramArea(input) : nothing}

@@ -2,12 +2,14 @@
  * Opens a message in the Messages view by partition and offset, for example the next one that a group will
  * read.
  */
+
 import { effect } from '@preact/signals-core';
 import type { MessagesPhase, RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { changeQuery } from './messagesActions.ts';
-import { isSamePosition, query, records, rowHeight } from './messagesState.ts';
+import { isSamePosition, query, records, rowHeight, trace } from './messagesState.ts';
+import { dismissFilter } from './topicFilters.ts';
 
 const loadedPhases: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full']);
 
@@ -21,9 +23,14 @@ export function openMessage(topic: string, { partition, offset }: Omit<RecordPos
   selectWhenLoaded({ topic, partition, offset });
 }
 
-/** Selects a message of the current query, unless the query changes before it has been loaded. */
+/**
+ * Selects a message of the current query, unless the query changes before it has been loaded. Removes the
+ * filter and the trace, which could hide it.
+ */
 export function selectWhenLoaded(position: RecordPosition): void {
   stopWaiting();
+  dismissFilter();
+  if (trace.value !== null) post({ type: 'closeTrace' });
   const queryKey = JSON.stringify(query.value);
   let hasRequestedSelection = false;
   stopWaiting = effect(() => {
@@ -37,6 +44,7 @@ export function selectWhenLoaded(position: RecordPosition): void {
     } else if (
       isSameQuery &&
       hasRequestedSelection &&
+      !current.filtering &&
       current.selected &&
       isSamePosition(current.selected, position)
     ) {

@@ -13,6 +13,7 @@ import {
   copySelected,
   editAndResend,
   exportRecords,
+  filterByField,
   selectRow,
   sendBack,
   showAll,
@@ -42,7 +43,7 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
     tabindex="-1"
   >
     <div class="top">
-      ${renderTitle(detail)}
+      ${renderTitle(detail)}${renderSendBack(detail)}
       ${button({ label: l10n.t('Edit and resend'), onPress: editAndResend, tooltip: 'E' })}
       ${renderMenu(input)}
       ${iconButton({ icon: 'close', label: l10n.t('Close (Esc)'), onPress: clearSelection })}
@@ -56,16 +57,22 @@ function renderTitle({ topic, key, partition, offset }: RecordDetail): TemplateR
   const showsTopic = hasTopicList.value || trace.value !== null;
   const name = showsTopic ? topic : key && formatKey(getDisplayBytes(key));
   return html`<h2>${name ? html`<span class="mono cut" title=${name}>${name}</span>` : nothing}
-    <span class="muted">${l10n.t('partition {0}, offset {1}', partition, offset)}</span></h2>`;
+    <span class="muted record-position">${l10n.t('partition {0}, offset {1}', partition, offset)}</span></h2>`;
+}
+
+function renderSendBack({ originalTopic }: RecordDetail): TemplateResult | typeof nothing {
+  if (originalTopic === null) return nothing;
+  const label = l10n.t('Send back to {0}', originalTopic);
+  return html`<span class="send-back">${button({ label, appearance: 'primary', onPress: sendBack, tooltip: `${label} (B)` })}</span>`;
 }
 
 function renderMenu(input: DetailInput): TemplateResult {
-  const { key, value, originalTopic } = input.detail;
+  const { key, value } = input.detail;
   return moreMenu({
     id: 'record-menu',
     label: l10n.t('Message actions'),
     content: html`${renderFormatPicker(input)}
-      ${originalTopic === null ? nothing : menuItem({ label: l10n.t('Send back…'), icon: 'reply', onPress: sendBack, tooltip: l10n.t('Send back to the original topic: {0}', originalTopic) })}
+      ${menuItem({ label: l10n.t('Filter by a field…'), icon: 'filter', onPress: () => filterByField(null), tooltip: 'F' })}
       ${menuItem({ label: l10n.t('Trace…'), icon: 'git-merge', onPress: () => startTrace(null), tooltip: l10n.t('Find the key, a header, or a field of this message in all topics (T)') })}
       ${menuItem({ label: l10n.t('Copy value'), icon: 'copy', onPress: () => copySelected('value'), disabled: value === null })}
       ${menuItem({ label: l10n.t('Copy key'), icon: 'copy', onPress: () => copySelected('key'), disabled: key === null })}

@@ -5,12 +5,12 @@ import type { HeaderDetail, RecordBytes, RecordDetail } from '../../src/dashboar
 import { iconButton } from '../controls.ts';
 import { formatSize, formatTimestamp, type NumberFormatter } from '../format.ts';
 import { isUtc } from '../timeZone.ts';
-import { addColumn } from './messagesActions.ts';
+import { renderFieldButtons } from './fieldButtons.ts';
+import { addColumn, filterByField } from './messagesActions.ts';
 import { records, selectedHistory } from './messagesState.ts';
 import { renderUncommittedTag } from './recordTable.ts';
 import { renderDecodeAs, renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
 import { startTrace } from './traceActions.ts';
-import { renderTraceButton } from './traceButton.ts';
 import { isJson } from './valueView.ts';
 
 const maxKeyBytes = 4_000;
@@ -45,6 +45,7 @@ function renderKey(key: RecordBytes, numbers: NumberFormatter): TemplateResult {
     : formatKey(key);
   return html`<div class="key-line">
       <div class="mono key">${text}</div><span class="muted">${formatTypeAndSize(key, false, numbers)}</span>
+      ${iconButton({ icon: 'filter', label: l10n.t('Filter by {0}', 'key'), onPress: () => filterByField(['key']) })}
       ${iconButton({ icon: 'git-merge', label: l10n.t('Trace {0} in all topics', 'key'), onPress: () => startTrace(['key']) })}
     </div>
     ${renderSchemaLine('key', key)}`;
@@ -52,7 +53,7 @@ function renderKey(key: RecordBytes, numbers: NumberFormatter): TemplateResult {
 
 export function renderRecordHeaders({ headers, moreHeaders }: RecordDetail): TemplateResult {
   return html`<table class="mono"><tbody>
-      ${headers.map((header, index) => html`<tr><th scope="row"><button type="button" title=${l10n.t('Add as a column')} @click=${() => addColumn(['headers', header.key])}>${header.key}</button></th><td>${renderHeaderValue(header)}${header.value ? renderTraceButton(header.key, () => ['headers', header.key, index]) : nothing}</td></tr>`)}
+      ${headers.map((header, index) => html`<tr><th scope="row"><button type="button" title=${l10n.t('Add as a column')} @click=${() => addColumn(['headers', header.key])}>${header.key}</button></th><td>${renderHeaderValue(header)}${header.value ? renderFieldButtons(header.key, () => ['headers', header.key, index]) : nothing}</td></tr>`)}
     </tbody></table>${moreHeaders > 0 ? html`<span class="muted">${l10n.t('{0} more not shown', moreHeaders)}</span>` : nothing}`;
 }
 

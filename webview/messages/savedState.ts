@@ -6,21 +6,29 @@ import type {
   MessagesQuery,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { asFields, isCount, stringOr } from '../saved.ts';
-import type { ColumnName, ValueFormat } from './messagesState.ts';
+import type { ColumnName, TopicFilter, ValueFormat } from './messagesState.ts';
+
+export const maxStoredFilters = 50;
 
 interface SavedMessagesState {
   readonly query: MessagesQuery | undefined;
   readonly filter: MessageFilter | undefined;
+  readonly otherFilters: readonly TopicFilter[];
+  readonly isHistogramPinned: boolean;
   readonly order: MessagesOrder;
   readonly formats: Readonly<Record<string, ValueFormat>>;
   readonly widths: Partial<Readonly<Record<ColumnName, number>>>;
 }
 
 export function parseSavedState(saved: unknown): SavedMessagesState {
-  const { query, filter, order, formats, widths } = asFields(saved);
+  const { query, filter, otherFilters, isHistogramPinned, order, formats, widths } = asFields(saved);
   return {
     query: query === undefined ? undefined : parseQuery(query),
     filter: filter === undefined ? undefined : parseFilter(filter),
+    otherFilters: Array.isArray(otherFilters)
+      ? otherFilters.slice(-maxStoredFilters).map(parseTopicFilter)
+      : [],
+    isHistogramPinned: isHistogramPinned === true,
     order: order === 'offset' ? 'offset' : 'time',
     formats: Object.fromEntries(
       Object.entries(asFields(formats)).filter((entry): entry is [string, ValueFormat] => isFormat(entry[1])),
@@ -56,6 +64,11 @@ function parseFrom(value: unknown): MessagesFrom {
     return { kind, at, until: isCount(until, 0) ? until : null };
   }
   return kind === 'earliest' || kind === 'latest' || kind === 'latestPerKey' ? { kind } : { kind: 'tail' };
+}
+
+function parseTopicFilter(value: unknown): TopicFilter {
+  const { topic, filter } = asFields(value);
+  return { topic: stringOr(topic, ''), filter: parseFilter(filter) };
 }
 
 function parseFilter(value: unknown): MessageFilter {

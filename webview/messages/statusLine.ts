@@ -194,6 +194,10 @@ export function describeActionResult(result: MessagesActionResult, numberFormatt
       }[result.part];
     case 'gone':
       return l10n.t('This message is no longer in the list.');
+    case 'unfilterable':
+      return l10n.t(
+        'Cannot filter by this field. It is empty, binary, or too large. Enter a text filter instead.',
+      );
     case 'untraceable':
       return l10n.t('Nothing to trace. Select a text or a number with 1 to 1,000 characters.');
     case 'exporting':

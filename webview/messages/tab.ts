@@ -8,7 +8,9 @@ import {
   clearSelection,
   copySelected,
   editAndResend,
+  filterByField,
   messagesModel,
+  sendBack,
   togglePause,
 } from './messagesActions.ts';
 import * as state from './messagesState.ts';
@@ -82,6 +84,12 @@ function onKey(event: KeyboardEvent): boolean {
       return hasSelection;
     case 'e':
       editAndResend();
+      return hasSelection;
+    case 'b':
+      sendBack();
+      return hasSelection;
+    case 'f':
+      filterByField(null);
       return hasSelection;
     case 'c':
       copySelected('kafka');

@@ -215,7 +215,7 @@ function renderFilterField({ filter, records }: ToolbarInput): TemplateResult {
       .value=${live(filter.text)}
       @input=${(event: Event) => changeFilter({ text: (event.target as HTMLInputElement).value })}
       @change=${rememberFilter}
-      @keydown=${onFilterKey}
+      @keydown=${(event: KeyboardEvent) => onFilterKey(event, records?.suggestion)}
     />
     ${
       filter.text === ''
@@ -230,8 +230,11 @@ function renderFilterField({ filter, records }: ToolbarInput): TemplateResult {
   </span>`;
 }
 
-/** Moves the focus from the filter to the list. */
-function onFilterKey(event: KeyboardEvent): void {
+/** Accepts the suggested expression, or moves the focus from the filter to the list. */
+function onFilterKey(event: KeyboardEvent, suggestion: MessagesState['suggestion']): void {
+  // While the user types, the suggestion can belong to an earlier text.
+  if (event.key === 'Enter' && suggestion?.text === (event.target as HTMLInputElement).value)
+    changeFilter({ text: suggestion.expression, mode: 'expression' });
   if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
     event.preventDefault();
     rememberFilter(); // A change event normally adds the filter to the recent ones. If there is no list, the field keeps the focus and fires no such event.

@@ -4,12 +4,12 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
 import type { Token } from '../token.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
+import { renderFieldButtons } from './fieldButtons.ts';
 import { findFieldPath } from './findFieldPath.ts';
 import { countHexLines, fitBytesPerLine, formatHexLine } from './hexLines.ts';
 import { markFields } from './markFields.ts';
 import { addColumn } from './messagesActions.ts';
 import type { ValueFormat } from './messagesState.ts';
-import { renderTraceButton } from './traceButton.ts';
 import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 import { wrapLines } from './wrapLines.ts';
 
@@ -115,19 +115,19 @@ function looksLikeJson(text: string, value: RecordBytes | null): boolean {
 
 function renderLine(line: ValueLine | undefined, text: string): TemplateResult {
   return html`<div class="ln-row"><span class="ln" aria-hidden="true">${line?.number ?? ''}</span><span>${line?.tokens.map(
-    (token, index) => html`${renderToken(token, text)}${renderFieldTrace(line.tokens, index, text)}`,
+    (token, index) => html`${renderToken(token, text)}${renderFieldEnd(line.tokens, index, text)}`,
   )}</span></div>`;
 }
 
-/** Renders the trace button after the last token that a field has in this row. */
-function renderFieldTrace(
+/** Renders the buttons after the last token that a field has in this row. */
+function renderFieldEnd(
   tokens: readonly Token[],
   index: number,
   text: string,
 ): TemplateResult | typeof nothing {
   const field = tokens[index]?.field;
   if (field === undefined || tokens[index + 1]?.field === field) return nothing;
-  return renderTraceButton(field.name, () => ['value', ...findFieldPath(text, field.at)]);
+  return renderFieldButtons(field.name, () => ['value', ...findFieldPath(text, field.at)]);
 }
 
 /**

@@ -7,7 +7,8 @@ import type { EvaluationFailure, FilterWarning } from '../../messages/evaluation
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import { FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { FilterError, MessageFilter, UnevaluatedRecords } from './messagesProtocol.ts';
+import { suggestExpression } from './fieldExpressions.ts';
+import type { FilterError, MessageFilter, MessagesState, UnevaluatedRecords } from './messagesProtocol.ts';
 import { UnevaluatedTally } from './unevaluatedTally.ts';
 
 export class ActiveFilter {
@@ -19,6 +20,11 @@ export class ActiveFilter {
   /** The text of the filter, if it is an expression. */
   #expressions: readonly string[] = [];
   #warningCollector = new FilterWarningCollector([]);
+  /** The text of the filter, if it is a plain text. */
+  #text = '';
+  #cachedSuggestion:
+    | { readonly input: readonly StoredRecord[]; readonly expression: string | undefined }
+    | undefined;
   #onlyUnevaluated = false;
   #reasons = new WeakMap<StoredRecord, EvaluationFailure>();
   #hasUnevaluated = false;
@@ -71,8 +77,18 @@ export class ActiveFilter {
     if ('error' in compiled) return false;
     this.#test = compiled.test;
     this.#expressions = filter.mode === 'expression' && compiled.test !== undefined ? [filter.text] : [];
+    this.#text = filter.mode === 'text' ? filter.text : '';
+    this.#cachedSuggestion = undefined;
     this.#reset(false);
     return true;
+  }
+
+  /** Returns the expression for a text such as `customer.id = c-42`. */
+  suggestExpression(records: readonly StoredRecord[]): MessagesState['suggestion'] {
+    if (this.#cachedSuggestion?.input !== records)
+      this.#cachedSuggestion = { input: records, expression: suggestExpression(this.#text, records) };
+    const { expression } = this.#cachedSuggestion;
+    return expression === undefined ? undefined : { text: this.#text, expression };
   }
 
   showUnevaluated(onlyUnevaluated: boolean): void {

@@ -100,6 +100,8 @@ export interface MessagesState {
   /** null if the filter could evaluate all retained records. */
   readonly unevaluated: UnevaluatedRecords | null;
   readonly filterWarnings: readonly FilterWarning[];
+  /** The expression to offer for a text filter that matches nothing. */
+  readonly suggestion?: { readonly text: string; readonly expression: string } | undefined;
   /** The earliest and latest timestamps in the list. */
   readonly span: TimeRange | null;
   /** Read errors, at most one per partition. */
@@ -204,7 +206,7 @@ export interface RecordDetail extends RecordPosition {
   readonly transactional: boolean;
   readonly key: RecordBytes | null;
   readonly headers: readonly HeaderDetail[];
-  /** The original topic of a dead letter, if its headers contain one. */
+  /** The original topic of a dead letter, from its headers or the name of its topic. */
   readonly originalTopic: string | null;
   readonly failure?: FailureDetail | undefined;
   /** The number of headers that were omitted. */
@@ -269,6 +271,7 @@ export interface Histogram {
 export type MessagesActionResult =
   | { readonly kind: 'copied'; readonly part: RecordPart }
   | { readonly kind: 'gone' }
+  | { readonly kind: 'unfilterable' }
   | { readonly kind: 'untraceable' }
   | { readonly kind: 'exporting'; readonly done: number; readonly total: number }
   /** `fraction` is the searched part of the messages, from 0 to 1. */

@@ -2,6 +2,7 @@
 import * as z from 'zod/mini';
 import { type Infer, integer, request, resourceName, side, text } from '../requestSchema.ts';
 
+export const maxFilterLength = 2_000;
 const maxWindowRows = 1_000;
 const maxDateMs = 8_640_000_000_000_000;
 
@@ -19,7 +20,7 @@ export const columnPath = text(500);
  * The schema of a filter. It validates both requests and the filters that are stored in the workspace state.
  */
 export const messagesFilter = z.object({
-  text: text(2_000),
+  text: text(maxFilterLength),
   mode: z.enum(['text', 'regex', 'expression']),
   matchCase: z.boolean(),
 });
@@ -110,7 +111,7 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('copyRecord', { position, part }),
   request('resendRecord', { position }),
   request(['exportRecords', 'cancelExport'], {}),
-  // Sends a dead letter to the topic in its headers. If `position` is null, sends all records that are shown.
+  // Sends a dead letter to its original topic. If `position` is null, sends all records that are shown.
   request('sendBack', { position: z.nullable(position) }),
   // Prompts for another schema for the selected record's topic, or opens the current one. Without a
   // selection, `decodeAs` uses the newest record that has binary data on that side.
@@ -118,6 +119,8 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('openSchema', { side }),
   // Loads the schemas again.
   request('decodeAgain', {}),
+  // Builds a filter from a field of a record. If `names` is null, prompts for the field.
+  request('filterByField', { position, names: z.nullable(fieldNames) }),
   // Traces a field of a record through all topics. If `names` is null, prompts for the field.
   request('startTrace', { position, names: z.nullable(fieldNames) }),
   request(['restartTrace', 'cancelTrace', 'continueTrace', 'closeTrace'], {}),

@@ -22,7 +22,6 @@ import { type DeadLetterDependencies, DeadLetters } from './deadLetters.ts';
 import { type DeliveryDependencies, DeliveryWatcher } from './deliveries/deliveryWatcher.ts';
 import { HistogramUpdater } from './histogramUpdater.ts';
 import { hasBinaryField, type InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
-import type { MessagesState } from './messagesProtocol.ts';
 import { streamIntervalMs } from './messagesReader.ts';
 import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './messagesRequests.ts';
 import { messagesRequest } from './messagesRequests.ts';
@@ -202,7 +201,9 @@ export class MessagesSession implements ViewSession {
       case 'copyRecord':
         return await this.#actions.copy(this.#find(request.position), request.part);
       case 'resendRecord':
-        return this.#actions.resend(this.#find(request.position));
+        return this.#actions.resend(this.#find(request.position), this.#deadLetters);
+      case 'filterByField':
+        return await this.#actions.filterByField(this.#find(request.position), request.names);
       case 'exportRecords':
         return await this.#export();
       case 'cancelExport':
@@ -360,7 +361,16 @@ export class MessagesSession implements ViewSession {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#typeColumn.update(this.#list.all);
-    this.#frame.postIfChanged({ type: 'records', records: this.#buildState() });
+    const records = summarizeMessages({
+      source: this.#source,
+      search: this.#search.current,
+      selected: this.#selected,
+      filter: this.#filter,
+      columns: this.#columns.paths,
+      hasTypes: this.#typeColumn.isShownFor(this.#source.topics.names),
+      schemaProblem: this.#decoder.problem,
+    });
+    this.#frame.postIfChanged({ type: 'records', records });
     this.#postRows();
   }
 
@@ -381,22 +391,10 @@ export class MessagesSession implements ViewSession {
   #postDetail(all: boolean): void {
     const record = this.#selected;
     const post = (inspected?: InspectedSides): void => {
-      const detail = record === undefined ? null : toRecordDetail(record, all, inspected);
-      if (record === this.#selected) this.#frame.post({ type: 'recordDetail', detail });
+      const detail = record && toRecordDetail(record, all, inspected, this.#deadLetters.findTarget(record));
+      if (record === this.#selected) this.#frame.post({ type: 'recordDetail', detail: detail ?? null });
     };
     if (record?.decoded === undefined) post();
     else void this.#decoder.inspect(record).then(post);
-  }
-
-  #buildState(): MessagesState {
-    return summarizeMessages({
-      source: this.#source,
-      search: this.#search.current,
-      selected: this.#selected,
-      filter: this.#filter,
-      columns: this.#columns.paths,
-      hasTypes: this.#typeColumn.isShownFor(this.#source.topics.names),
-      schemaProblem: this.#decoder.problem,
-    });
   }
 }

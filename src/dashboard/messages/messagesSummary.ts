@@ -58,6 +58,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     filtering: filter.isFiltering,
     unevaluated: filter.summarizeUnevaluated(store.list.all),
     filterWarnings: reader?.phase === 'loading' ? [] : filter.warnings,
+    suggestion: list.shown.length === 0 ? filter.suggestExpression(store.list.all) : undefined,
     span: getTimeSpan(list),
     problems: reader?.problems ?? [],
     schemaProblem,

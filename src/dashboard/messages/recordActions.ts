@@ -1,18 +1,24 @@
-/** Actions on the records in the list: copy, edit and resend, and export. */
+/** Actions on the records in the list: copy, edit and resend, filter by a field, and export. */
+
 import { toEditableText } from '../../client/formats/editableText.ts';
 import { writeProducerText } from '../../kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../messages/bytes.ts';
+import { isErrorHeader } from '../../messages/deadLetter.ts';
 import { decodedText } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { toProducerText } from '../../messages/producerForm.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
+import type { DeadLetters } from './deadLetters.ts';
+import { createFieldExpression } from './fieldExpressions.ts';
 import type { InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';
 import type { RecordPart } from './messagesRequests.ts';
 import { type ExportChoices, type MatchSource, type OpenExport, runExport } from './runExport.ts';
+import type { TraceDependencies } from './trace/messageTrace.ts';
+import { findFields, type TraceField } from './trace/traceFields.ts';
 
-export interface RecordActionsDependencies {
+export interface RecordActionsDependencies extends Pick<TraceDependencies, 'traceDialogs'> {
   copyText(text: string): Promise<void>;
   /** Prompts for the scope and the target file. Returns undefined if the user cancels. */
   chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
@@ -42,13 +48,28 @@ export class RecordActions {
     this.#report({ kind: 'copied', part });
   }
 
-  async resend(record: StoredRecord | undefined): Promise<void> {
-    if (record === undefined) {
-      this.reportEvicted();
-    } else {
-      const text = toEditableText(record, await this.#decoder.inspect(record));
-      this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
+  /** A dead letter gets its original topic as the target, and loses the headers about its failure. */
+  async resend(record: StoredRecord | undefined, deadLetters: DeadLetters): Promise<void> {
+    if (record === undefined) return this.reportEvicted();
+    let text = toEditableText(record, await this.#decoder.inspect(record));
+    const topic = deadLetters.findTarget(record);
+    if (topic !== undefined) {
+      const isError = record.headers.map(({ key }) => isErrorHeader(key));
+      text = { ...text, topic, headers: text.headers.filter((_, index) => !isError[index]) };
     }
+    this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
+  }
+
+  /** If `names` is null, prompts for the field. */
+  async filterByField(record: StoredRecord | undefined, names: TraceField['names'] | null): Promise<void> {
+    if (record === undefined) return this.reportEvicted();
+    const fields = findFields(record, await this.#decoder.inspect(record), names);
+    if (fields.length === 0) return this.#report({ kind: 'unfilterable' });
+    const field = names === null ? await this.#deps.traceDialogs.pickField(fields, 'filter') : fields[0];
+    if (field === undefined) return;
+    const text = createFieldExpression(record, field);
+    if (text === undefined) return this.#report({ kind: 'unfilterable' });
+    this.#frame.post({ type: 'filterChosen', filter: { text, mode: 'expression', matchCase: false } });
   }
 
   async export(

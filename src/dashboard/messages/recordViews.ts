@@ -83,6 +83,7 @@ export function toRecordDetail(
   record: StoredRecord,
   isComplete: boolean,
   inspected: InspectedSides = {},
+  originalTopic: string | null = null,
 ): RecordDetail {
   const { batch, headers } = record;
   const maxBytes = isComplete ? maxDetailBytes : previewBytes;
@@ -102,7 +103,7 @@ export function toRecordDetail(
     headers: headers
       .slice(0, maxHeaders)
       .map((header, index) => toHeaderDetail(header, record.decoded?.headers?.[index])),
-    originalTopic: findOriginalTopic(record) ?? null,
+    originalTopic,
     failure: toFailureDetail(record),
     moreHeaders: Math.max(0, headers.length - maxHeaders),
     value: record.value && toFieldBytes(record.value, inspected.value, maxBytes),

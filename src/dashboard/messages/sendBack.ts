@@ -4,10 +4,11 @@
  */
 
 import { type SendMessagesResult, sendMessages } from '../../client/produce/fileMessages.ts';
-import { findOriginalTopic, hasErrorHeaders, toRedeliveryMessage } from '../../messages/deadLetter.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import { hasErrorHeaders, toRedeliveryMessage } from '../../messages/deadLetter.ts';
+import type { MessageToSend, StoredRecord } from '../../messages/message.ts';
 import { byAge } from '../../messages/recordList.ts';
 import type { SessionConnection } from '../viewSession.ts';
+import { createTargetFinder, type TargetFinder } from './createTargetFinder.ts';
 
 type Service = SessionConnection['service'];
 
@@ -62,6 +63,8 @@ export interface SendBackDialogs {
 export interface DeadLetterSelection {
   readonly records: readonly StoredRecord[];
   readonly isPartial: boolean;
+  /** The name of a dead-letter topic can contain a group's ID. */
+  readonly groupIds?: readonly string[];
   wasSent(record: StoredRecord): boolean;
   /** Called with the records that the broker acknowledged. */
   onSent(records: readonly StoredRecord[]): void;
@@ -77,15 +80,16 @@ export async function sendBack(
   const unsent = records.filter((record) => !selection.wasSent(record));
   const isResend = unsent.length === 0;
   const recordsToSend = byAge(isResend ? records : unsent);
-  const unknownOrigin = recordsToSend.filter((record) => findOriginalTopic(record) === undefined);
-  const topics = await fetchTopicNames(service);
+  const topics = [...(await fetchPartitionCounts(service)).keys()];
+  const findTarget = createTargetFinder(topics, selection.groupIds ?? []);
+  const unknownOrigin = recordsToSend.filter((record) => findTarget(record) === undefined);
   let fallbackTopic: string | null | undefined = null;
   if (unknownOrigin.length > 0) {
     const otherTopics = topics.filter((topic) => topic !== unknownOrigin[0]?.topic);
     fallbackTopic = await dialogs.chooseTopic(unknownOrigin.length, recordsToSend.length, otherTopics);
     if (fallbackTopic === undefined) return;
   }
-  const routes = groupByOriginalTopic(recordsToSend, fallbackTopic);
+  const routes = groupByOriginalTopic(recordsToSend, findTarget, fallbackTopic);
   const existingRoutes = routes.filter(({ topic }) => topics.includes(topic));
   const confirmation = await dialogs.confirmSendBack({
     cluster: service.profile.name,
@@ -98,11 +102,18 @@ export async function sendBack(
     hasErrorHeaders: existingRoutes.some((route) => route.records.some(hasErrorHeaders)),
   });
   if (confirmation === undefined) return;
-  const currentTopics = await fetchTopicNames(service);
+  const partitionCounts = await fetchPartitionCounts(service);
   // Start again if a topic was deleted during the prompts, because sending could auto-create it.
-  if (!existingRoutes.every(({ topic }) => currentTopics.includes(topic)))
+  if (!existingRoutes.every(({ topic }) => partitionCounts.has(topic)))
     return await sendBack(selection, service, dialogs);
-  dialogs.showResults(await sendAll(existingRoutes, confirmation.keepsError, selection, service, dialogs));
+  const toMessage = (record: StoredRecord): MessageToSend => {
+    const message = toRedeliveryMessage(record, confirmation.keepsError);
+    const target = findTarget(record);
+    if (target?.partition === undefined) return message;
+    const exists = target.partition < (partitionCounts.get(target.topic) ?? 0);
+    return exists ? { ...message, partition: target.partition } : message;
+  };
+  dialogs.showResults(await sendAll(existingRoutes, toMessage, selection, service, dialogs));
 }
 
 interface RouteRecords {
@@ -115,11 +126,12 @@ interface RouteRecords {
  */
 function groupByOriginalTopic(
   records: readonly StoredRecord[],
+  findTarget: TargetFinder,
   fallbackTopic: string | null,
 ): readonly RouteRecords[] {
   const routes = new Map<string, StoredRecord[]>();
   for (const record of records) {
-    const topic = findOriginalTopic(record) ?? fallbackTopic;
+    const topic = findTarget(record)?.topic ?? fallbackTopic;
     if (topic === null) continue;
     const route = routes.get(topic) ?? [];
     route.push(record);
@@ -135,7 +147,7 @@ function toRoute({ topic, records }: RouteRecords): SendBackRoute {
 /** Sends to each topic in turn. A failure on one topic does not stop the others. */
 async function sendAll(
   routes: readonly RouteRecords[],
-  keepsError: boolean,
+  toMessage: (record: StoredRecord) => MessageToSend,
   selection: DeadLetterSelection,
   service: Service,
   dialogs: SendBackDialogs,
@@ -149,8 +161,8 @@ async function sendAll(
       const result = await sendMessages({
         service,
         topic,
-        messages: records.map((record) => toRedeliveryMessage(record, keepsError)),
-        keepsPartitions: false,
+        messages: records.map(toMessage),
+        keepsPartitions: true,
         signal,
         onProgress: (sent) => onProgress(done + sent),
         onAcknowledged: (index) => acknowledged.add(index),
@@ -163,7 +175,9 @@ async function sendAll(
   });
 }
 
-async function fetchTopicNames(service: Service): Promise<readonly string[]> {
+async function fetchPartitionCounts(service: Service): Promise<ReadonlyMap<string, number>> {
   const { topics } = await service.metadata();
-  return topics.filter(({ internal }) => !internal).map(({ name }) => name);
+  return new Map(
+    topics.filter(({ internal }) => !internal).map(({ name, partitions }) => [name, partitions.length]),
+  );
 }

@@ -5,10 +5,10 @@ import { type ClusterInspector, readCommittedRecords } from '../../broker/cluste
 import { codecs } from '../../compression/codecs.ts';
 import type { TopicPartition } from '../../diagnosis/clusterState.ts';
 import type { LinkEvidence } from '../../diagnosis/history/deadLetterLinks.ts';
-import { findOriginalTopic } from '../../messages/deadLetter.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import { type FailureOrigin, readEnvelopePosition } from '../../messages/readFailure.ts';
 import { type DerivedTopic, findDerivedTopics } from '../../naming/derivedTopics.ts';
+import { findDeadLetterOwner } from '../../naming/findDeadLetterOwner.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
 
 export interface Origin extends FailureOrigin {
@@ -56,7 +56,7 @@ export class OriginalFinder {
   ): Origin | 'gap' | undefined {
     // A link would reveal to a client without read permission that two keys or values are equal.
     if (this.#inspector.hasAuthorizer || !letter.value?.length) return undefined;
-    const topic = findOriginalTopic(letter) ?? this.#findOwner(letter.topic);
+    const topic = findDeadLetterOwner(letter, this.#getDerivedTopics())?.topic;
     if (topic === undefined) return undefined;
     if (!this.#candidates.has(topic)) this.#candidates.set(topic, this.#readTopic(topic));
     const candidates = this.#candidates.get(topic);
@@ -85,13 +85,12 @@ export class OriginalFinder {
     return alternatives.length === 0 ? match : { ...match, alternatives };
   }
 
-  #findOwner(topic: string): string | undefined {
+  #getDerivedTopics(): ReadonlyMap<string, DerivedTopic> {
     this.#derivedTopics ??= findDerivedTopics(
       new Set(this.#inspector.listTopics().map(({ name }) => name)),
       new Set(this.#inspector.listGroups().map(({ groupId }) => groupId)),
     );
-    const derived = this.#derivedTopics.get(topic);
-    return derived?.kind === 'deadLetter' ? derived.owner : undefined;
+    return this.#derivedTopics;
   }
 
   /** Returns undefined unless it can read every partition, because a match must be the only one. */

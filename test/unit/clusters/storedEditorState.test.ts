@@ -43,7 +43,7 @@ describe('editor state of earlier versions', () => {
 
   it('restores the Messages view and its recent filters', () => {
     const { messages } = workspaceState['eddy.panel.page'];
-    assert.deepEqual(parseSavedState(messages), messages);
+    assert.deepEqual(parseSavedState(messages), { ...messages, otherFilters: [], isHistogramPinned: false });
     const filters = new SavedFilters(createMemento(workspaceState), messages.query.topic);
     assert.deepEqual(filters.all, [{ name: null, filter: messages.filter }]);
   });

@@ -13,12 +13,12 @@ import type { StoredRecord } from '../../../messages/message.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { InspectedSides, TopicSchemas } from '../messagesDecoder.ts';
 import { toRecordRow } from '../recordViews.ts';
-import { listTraceFields, type TraceField } from './traceFields.ts';
+import { findFields, type TraceField } from './traceFields.ts';
 import type { TraceState } from './traceProtocol.ts';
 
 export interface TraceDialogs {
   /** Returns undefined if the user cancels. */
-  pickField(fields: readonly TraceField[]): Promise<TraceField | undefined>;
+  pickField(fields: readonly TraceField[], purpose: 'trace' | 'filter'): Promise<TraceField | undefined>;
   describeGaps(gaps: readonly TraceGap[]): readonly string[];
 }
 
@@ -42,7 +42,6 @@ interface TraceRun {
   error: string | null;
 }
 
-const maxOfferedFields = 500;
 /** On a remote cluster, the user sees the estimated rest after this much, and decides whether to continue. */
 const maxUnconfirmedBytes = 1024 ** 3;
 
@@ -74,13 +73,9 @@ export class MessageTrace {
     inspected: InspectedSides,
     names: TraceField['names'] | null,
   ): Promise<TraceField | undefined> {
-    const offered: TraceField[] = [];
-    for (const field of listTraceFields(record, inspected)) {
-      if (names === null && offered.push(field) === maxOfferedFields) break;
-      if (names?.length === field.names.length && names.every((name, index) => name === field.names[index]))
-        return field;
-    }
-    if (offered.length > 0) return await this.#deps.traceDialogs.pickField(offered);
+    const offered = findFields(record, inspected, names);
+    if (names !== null && offered.length > 0) return offered[0];
+    if (offered.length > 0) return await this.#deps.traceDialogs.pickField(offered, 'trace');
     this.#frame.post({ type: 'recordsResult', result: { kind: 'untraceable' } });
     return undefined;
   }

@@ -17,6 +17,23 @@ export interface TraceField {
   readonly origin: TraceOrigin;
 }
 
+const maxOfferedFields = 500;
+
+/** Returns the field with this path. If `names` is null, returns the fields to offer in a prompt. */
+export function findFields(
+  record: StoredRecord,
+  inspected: InspectedSides,
+  names: FieldNames | null,
+): readonly TraceField[] {
+  const offered: TraceField[] = [];
+  for (const field of listTraceFields(record, inspected)) {
+    if (names === null && offered.push(field) === maxOfferedFields) break;
+    if (names?.length === field.names.length && names.every((name, index) => name === field.names[index]))
+      return [field];
+  }
+  return offered;
+}
+
 export function* listTraceFields(record: StoredRecord, inspected: InspectedSides): Generator<TraceField> {
   for (const field of listFields(record, inspected)) {
     if (field.value !== '' && field.value.length <= maxTraceValueLength) yield field;

@@ -96,7 +96,7 @@ describe('sending dead letters back', () => {
       record(0, deadLetterFrom('orders')),
       record(1, deadLetterFrom('payments')),
       record(2, deadLetterFrom('orders')),
-      record(3, { topic }),
+      { ...record(3, { topic }), value: Buffer.from('{"error":"late","originalValue":{}}') },
       record(4, deadLetterFrom('gone')),
     ]);
     await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
@@ -159,7 +159,7 @@ describe('sending dead letters back', () => {
     assert.equal(arrived().length, 4);
   });
 
-  it('prompts for a topic if no header names one, and sends only the shown messages', async () => {
+  it('prompts for a topic if the value wraps the original, and sends only the shown messages', async () => {
     const offered: unknown[] = [];
     dialogs.chooseTopic = async (...args) => {
       offered.push(args);
@@ -244,5 +244,29 @@ describe('sending dead letters back', () => {
     );
     assert.deepEqual(arrived(), ['orders order-0', 'orders order-2']);
     assert.equal(sent[0]?.headers?.length, 2);
+  });
+
+  it('finds the target by a custom header or by name, and keeps a partition that exists', async () => {
+    await cluster.add([
+      record(5, { topic }),
+      record(6, { topic, headers: { 'original-topic': 'payments', 'original-partition': '0' } }),
+      record(7, { topic, headers: { originalTopic: 'payments', originalPartition: '1' } }),
+    ]);
+    await clock.advance(1_500);
+    for (const offset of [5, 6, 7]) await sendBack(offset);
+    assert.deepEqual(
+      sent.map((message) => [message.topic, message.partition]),
+      [
+        ['orders', undefined],
+        ['payments', 0],
+        ['payments', undefined],
+      ],
+    );
+  });
+
+  it('edits a dead letter for its original topic, without the error headers', async () => {
+    await session.receive({ type: 'resendRecord', position: { topic, partition: 0, offset: 1 } });
+    const draft = posted.find((message) => message.type === 'draft')?.draft;
+    assert.deepEqual([draft?.topic, draft?.headers.length], ['payments', 1]);
   });
 });

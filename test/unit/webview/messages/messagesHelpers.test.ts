@@ -198,11 +198,14 @@ describe('saved state of the Messages view', () => {
         uncommitted: true,
       },
       filter: { text: 'x', mode: 'regex', matchCase: true },
+      otherFilters: [{ topic: 'b', filter: { text: 'y', mode: 'text', matchCase: false } }],
+      isHistogramPinned: true,
       formats: { a: 'hex' },
       order: 'offset',
       widths: { key: 200 },
     };
     assert.deepEqual(parseSavedState(JSON.parse(JSON.stringify(saved))), saved);
+    assert.equal(parseSavedState({ otherFilters: Array(60).fill({}) }).otherFilters.length, 50);
   });
 
   it('replaces invalid fields with defaults', () => {
