@@ -68,6 +68,7 @@ describe('schemas in the dashboard', function () {
 
   it('edits a message as JSON with its schema', async () => {
     await button(page, 'Edit and resend').click();
+    await page.locator('#value:focus').waitFor();
     await page.locator('.editor .colours').getByText(amount).waitFor();
     await page.getByText('Matches the schema').waitFor();
   });

@@ -1,15 +1,25 @@
 /** Builds declared payloads, and renders their samples. */
+
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
+import { randomHex } from '../../../../src/client/formats/loadTopicShape.ts';
+import { emptyText } from '../../../../src/kafkaFile/producerText.ts';
 import { checkMessage } from '../../../../src/messages/shape/checkMessage.ts';
 import type {
   DeclaredPayload,
   PayloadSchema,
   TopicPayloads,
 } from '../../../../src/messages/shape/declaredPayload.ts';
+import { toFreshExample } from '../../../../src/messages/shape/freshExample.ts';
 import { listMessageTypes } from '../../../../src/messages/shape/messageTypes.ts';
-import { createPayloadSample, renderSample } from '../../../../src/messages/shape/payloadSample.ts';
+import {
+  createPayloadSample,
+  type PayloadSample,
+  renderSample,
+} from '../../../../src/messages/shape/payloadSample.ts';
+import { summarizeShape, type TopicShape } from '../../../../src/messages/shape/topicShape.ts';
 import { createTemplateFunctions } from '../../../../src/run/templateFunctions.ts';
+import { record } from '../../dashboard/messages/recordFixtures.ts';
 
 const functions = createTemplateFunctions(faker);
 const now = Date.UTC(2026, 2, 4, 15, 6, 7);
@@ -55,5 +65,27 @@ export function assertSamplesHaveNoWarnings(topic: string, found: TopicPayloads)
     const { fields, noted } = createPayloadSample(topic, found, { now, type });
     const warnings = checkMessage(renderSample(fields, 1, now, functions), undefined, found.payloads, noted);
     assert.equal(warnings.length, 0, `The sample of ${type.name}: ${JSON.stringify([fields, warnings])}`);
+    const shape = summarizeTraffic(topic, fields);
+    const copy = renderSample(shape.example, 1, now, functions);
+    assert.deepEqual(checkMessage(copy, shape, found.payloads, noted), [], `The copy of ${type.name}`);
   }
+}
+
+/** Returns the shape of a topic whose application sends messages like the sample. */
+function summarizeTraffic(topic: string, sent: PayloadSample['fields']): TopicShape {
+  // These records pass through no decoder, so a numeric key is sent as text.
+  const fields = { ...sent, keyFormat: '' };
+  const receive = (seed: number) => {
+    const { key = null, value, headers = [] } = renderSample(fields, seed, now, functions);
+    return { ...record(seed, { topic }), key, value, headers };
+  };
+  const records = [receive(1), receive(2)] as const;
+  const traffic = { records, peers: records, typeName: undefined };
+  const { example } = toFreshExample(
+    { ...emptyText, tombstone: false, ...fields },
+    records[0],
+    traffic,
+    randomHex,
+  );
+  return summarizeShape(records, example);
 }
