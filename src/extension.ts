@@ -88,7 +88,7 @@ function createServices(context: vscode.ExtensionContext) {
   const local = createLocalCluster(context, keys, log);
   const clusters = new WindowClusters(local, remotes, context.workspaceState, log);
   const conventions = new Conventions();
-  const names = new WorkspaceNames(createLintThread(context), conventions, log);
+  const names = new WorkspaceNames(createLintThread(context), conventions, log, context.workspaceState);
   const live = new LiveCluster(clusters, {
     store: context.globalState,
     index: names.index,

@@ -24,6 +24,8 @@ const hasFolder = 'workspaceFolderCount > 0 && !virtualWorkspace';
 const hasProject = `${hasFolder} && isWorkspaceTrusted`;
 const composeFile = 'resourceFilename =~ /compose.*[.]ya?ml$/';
 const kafkaFile = 'resourceLangId == kafka';
+const jsonFile = 'resourceLangId =~ /^jsonl?$/';
+const publishedFile = 'resourcePath in eddy.publishedPaths';
 const schemaFile = 'resourceScheme != eddy-schema && resourceFilename =~ /[.](avsc|proto|schema[.]json)$/';
 
 // Context values of tree rows.
@@ -333,6 +335,12 @@ export const commandTable = {
   'eddy.produceSelection': { title: 'Publish Selection to Topic…', writes: true, refreshes: false,
     palette: 'editorIsOpen',
     menus: [menu('editor/context', 'editorTextFocus && editorHasSelection', 'eddy@1')] },
+  'eddy.produceFileAgain': { title: 'Publish File Again', icon: 'send', writes: true, refreshes: false,
+    palette: false,
+    menus: [menu('editor/context', publishedFile, 'eddy@2'),
+      menu('editor/title', publishedFile, 'navigation@7')] },
+  'eddy.produceFile': { title: 'Publish File to Topic…', writes: true, refreshes: false, palette: jsonFile,
+    menus: [menu('editor/context', jsonFile, 'eddy@3'), menu('editor/title', jsonFile, 'eddy@1')] },
 
   'eddy.naming.checkWorkspace': { title: 'Check Topic Names in Workspace', enablement: hasFolder },
   'eddy.naming.renameEverywhere': { title: 'Rename Topic in Workspace…', enablement: hasFolder },

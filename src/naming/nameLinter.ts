@@ -38,6 +38,11 @@ export interface LintConfig {
   readonly hasTeamConfig: boolean;
   /** If true, one conforming name enables the convention, however many names violate it. */
   readonly isStrict?: boolean;
+  /**
+   * True if the project did not use the convention at its previous check. It then starts to use it only when
+   * no violation is left, so that fixing one name does not raise the severity of the others.
+   */
+  readonly isMigrating?: boolean;
 }
 
 export interface NameEvaluation {
@@ -82,6 +87,7 @@ export class NameLinter {
     if (this.#config.hasTeamConfig) return true;
     if (this.#conformingCount === 0) return false;
     if (this.#config.isStrict) return true;
+    if (this.#config.isMigrating) return this.#violationCount === 0;
     return this.#violationCount <= Math.max(this.#conformingCount, maxViolationsInSmallProject);
   }
 

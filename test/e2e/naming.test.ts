@@ -15,6 +15,8 @@ import {
   captureTestEnd,
   dashboardFrame,
   openWorkbench,
+  pickItem,
+  repeatUntil,
   runCommand,
   runContextMenuItem,
   screenshotDir,
@@ -81,17 +83,17 @@ describe('topic name linter in the workbench', function () {
     await page.locator('.quick-input-message', { hasText: 'Topic names cannot contain' }).waitFor();
     await input.fill(renamed);
     await input.press('Enter');
-    const preview = page.locator('.bulk-edit-panel');
-    for (const file of ['OrderEvents.java', 'application.yml', 'orders.js']) {
-      const row = preview.locator('.monaco-list-row', { hasText: file });
-      await row.locator('.edit-checkbox').click();
+    for (const file of ['OrderEvents.java:10', 'application.yml:7', 'orders.js:9']) {
+      await page.locator('.quick-input-list .monaco-list-row', { hasText: file }).waitFor();
     }
-    // The preview opens and closes the other files, which must not change their diagnostics.
+    await page.screenshot({ path: join(screenshotDir, 'rename-preview.png') });
+    // The preview opens the other files, which must not change their diagnostics.
     await page.locator('[id="status.problems"][aria-label="Warnings: 4"]').waitFor();
-    await preview.getByRole('button', { name: 'Apply' }).click();
+    await input.press('Enter');
     const isRenamed = () => [java, yaml, script].every((file) => read(file).includes(renamed)) || undefined;
     await eventually('the new name in every file', isRenamed, 60_000);
     assert.ok(![java, yaml, script].some((file) => read(file).includes('orderCreated')));
+    await runCommand(page, 'Notifications: Clear All Notifications');
   });
 
   it('baselines existing names when the convention is adopted, and reports new ones', async () => {
@@ -180,6 +182,77 @@ describe('topic name linter in the workbench', function () {
   });
 
   const kafka = () => new Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: logLevel.NOTHING });
+
+  async function createAndOpen(file: string, text: string): Promise<void> {
+    const path = join(workbench?.workspace ?? '', file);
+    writeFileSync(path, text);
+    await page.keyboard.press('Control+P');
+    await page.locator('.quick-input-box input').fill(path);
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: file }).first().click();
+    await page.locator('.tab.active', { hasText: file }).waitFor();
+  }
+
+  it('publishes an open JSON file with the key from its field, and again with one click', async () => {
+    const topic = 'early';
+    const producer = kafka().producer();
+    const consumer = kafka().consumer({ groupId: 'files', maxWaitTimeInMs: 100 });
+    const keys: string[] = [];
+    const received = (key: string) => eventually(key, () => keys.includes(key) || undefined, 30_000);
+    try {
+      await Promise.all([consumer.connect(), producer.connect()]);
+      const messages = ['o-1', 'o-2', 'o-3'].map((key) => ({ key, value: JSON.stringify({ orderId: key }) }));
+      await producer.send({ topic, messages });
+      await consumer.subscribe({ topic, fromBeginning: true });
+      await consumer.run({ eachMessage: async ({ message }) => void keys.push(String(message.key)) });
+      await createAndOpen('paid.json', '{"orderId":"o-9001"}');
+      await runCommand(page, 'Eddy: Publish File to Topic');
+      await pickItem(page, 'Publish the whole file to a topic on Embedded cluster', topic);
+      await received('o-9001');
+      await page.locator('.view-line', { hasText: 'o-9001' }).click();
+      for (const key of ['End', 'ArrowLeft', 'ArrowLeft', '7']) await page.keyboard.press(key);
+      await page.getByRole('button', { name: 'Publish File Again' }).click();
+      await received('o-90017');
+    } finally {
+      await Promise.all([consumer.disconnect(), producer.disconnect()]);
+    }
+  });
+
+  it('renames every use with the first quick fix, after it lists a use that it cannot change', async () => {
+    const listener = java.replace('OrderEvents', 'Refunds');
+    const source = [
+      'import org.springframework.kafka.annotation.KafkaListener;',
+      'class Refunds {',
+      `  @KafkaListener(topics = "\${app.refunds:refundIssued}") void read(String value) {}`,
+      '  @KafkaListener(topics = "refund" + "Issued") void audit(String value) {}',
+      '}',
+    ];
+    writeFileSync(join(workbench?.workspace ?? '', listener), source.join('\n'));
+    await createAndOpen('refund.kafka', 'CONSUMER refunds\ntopic: refundIssued\n');
+    const line = page.locator('.view-line', { hasText: 'topic: refundIssued' });
+    const fix = page.locator('.action-widget .monaco-list-row.focused', { hasText: 'issued.v1 everywhere' });
+    await repeatUntil(
+      page,
+      async () => {
+        await page.keyboard.press('Escape');
+        await line.click();
+        await page.keyboard.press('Control+.');
+      },
+      () => fix.waitFor({ timeout: 3_000 }),
+    );
+    await page.keyboard.press('Enter');
+    const warning = page.getByRole('dialog').filter({ hasText: 'Refunds.java:4' });
+    await warning.getByRole('button', { name: 'Rename the Other Uses' }).click();
+    await page
+      .locator('.notification-toast', { hasText: 'messages stay in the topic refundIssued' })
+      .waitFor();
+    const files = [listener, 'web/refunds.js', 'refund.kafka'];
+    const allContain = (text: string) => files.every((file) => read(file).includes(text)) || undefined;
+    await eventually('the new name in every file', () => allContain('.refund.event.issued.v1'));
+    await page.locator('.view-line', { hasText: 'CONSUMER refunds' }).click();
+    await page.keyboard.press('Control+Z');
+    // VS Code for the browser saves automatically.
+    await eventually('the old name in every file', () => allContain('refundIssued'), 30_000);
+  });
 
   it('shows in the status bar which files were not fully analysed', async () => {
     const chain = Array.from({ length: 300 }, (_, index) => `const t${index} = t${index + 1};\n`).join('');

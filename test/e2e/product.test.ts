@@ -287,7 +287,7 @@ describe('packaged extension', function () {
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
     await page.locator('.squiggly-warning').first().waitFor();
     const name = page.locator('.view-line', { hasText: 'topic: couponIssued' });
-    const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'coupon.event.issued.v1' });
+    const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'Change only this occurrence' });
     await repeatUntil(
       page,
       async () => {
@@ -297,7 +297,7 @@ describe('packaged extension', function () {
       },
       () => fix.waitFor({ timeout: 3_000 }),
     );
-    await page.keyboard.press('Enter');
+    await fix.click();
     await page.locator('.view-line', { hasText: 'ecommerce.coupon.event.issued.v1' }).waitFor();
   });
 

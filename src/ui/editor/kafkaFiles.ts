@@ -13,12 +13,13 @@ import type { KafkaFileDependencies } from './dependencies.ts';
 import { KafkaFileDiagnostics } from './diagnostics.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import { FailureNotifier } from './failureNotifier.ts';
+import { FileTargets } from './fileTargets.ts';
 import { registerLanguage } from './language/providers.ts';
 import { LensOwner } from './lensOwner.ts';
 import { LensProvider } from './lensProvider.ts';
 import { openNewKafkaFile } from './newKafkaFile.ts';
 import { Producers } from './producers.ts';
-import { produceSelection } from './produceSelection.ts';
+import { produceFile, produceSelection } from './produceSelection.ts';
 import { RowFileCache } from './rowFileCache.ts';
 import { SchemaChecks } from './schemaChecks.ts';
 import { ShapeChecks } from './shapeChecks.ts';
@@ -35,6 +36,7 @@ export function registerKafkaFiles(
 ) {
   const { clusters, topics, conventions, templates } = dependencies;
   const failures = new FailureNotifier(clusters, topics, conventions);
+  const publishing = { ...dependencies, failures, fileTargets: new FileTargets(context.workspaceState) };
   const lensOwner = new LensOwner(context.globalState);
   const files = { environments, rowFiles: new RowFileCache() };
   const outputs = new ConsumerOutputs();
@@ -84,7 +86,9 @@ export function registerKafkaFiles(
         { service, registry: clusters.current?.registry, payloads: dependencies.payloads },
         topic,
       ),
-    'eddy.produceSelection': () => produceSelection(dependencies, failures),
+    'eddy.produceSelection': () => produceSelection(publishing),
+    'eddy.produceFile': (resource) => produceFile(publishing, resource),
+    'eddy.produceFileAgain': (resource) => produceFile(publishing, resource, { repeats: true }),
   } satisfies Handlers;
 }
 

@@ -20,13 +20,14 @@ interface TopicItem extends vscode.QuickPickItem {
   readonly choice: PickedTopic | undefined;
 }
 
-/** Returns undefined if the user cancels. */
+/** Lists `lastTopic` first. Returns undefined if the user cancels. */
 export async function pickTopic(
   topics: KnownTopics,
   conventions: Conventions,
   title: string,
+  lastTopic?: string,
 ): Promise<PickedTopic | undefined> {
-  const picked = await showPicker(topics, conventions, title);
+  const picked = await showPicker(topics, conventions, title, lastTopic);
   if (picked === undefined || findPlaceholder(picked.topic) === undefined) return picked;
   const result = await completeName(vsCodeDialogs, picked.topic, { title, step: 1, total: 1 }, (name) =>
     conventions.validateNewName(name, topics.current),
@@ -39,14 +40,19 @@ async function showPicker(
   topics: KnownTopics,
   conventions: Conventions,
   title: string,
+  lastTopic: string | undefined,
 ): Promise<PickedTopic | undefined> {
   await topics.refresh(true);
   const picker = vscode.window.createQuickPick<TopicItem>();
   picker.title = title;
   picker.placeholder = vscode.l10n.t('Select a topic or enter a new topic name');
   picker.matchOnDescription = true;
-  const existing = existingItems(topics);
-  picker.items = existing;
+  const existing = existingItems(topics).toSorted(
+    (a, b) => Number(b.label === lastTopic) - Number(a.label === lastTopic),
+  );
+  // If the last topic is missing, Enter must create it and not select an unrelated topic.
+  const missing = newItems(lastTopic ?? '', topics, conventions).slice(-1);
+  picker.items = [...missing, ...existing];
   return await new Promise((resolve) => {
     picker.onDidChangeValue((value) => {
       picker.ignoreFocusOut = value !== '';

@@ -1,31 +1,43 @@
 /**
- * The Publish Selection to Topic command, which works in any editor. It prompts for a topic and an optional
- * key, and sends each selection as one message, encoded with the topic's schema or format.
+ * The commands that publish the selections or the whole file of an editor. Each text is one message, encoded
+ * with the topic's schema or format.
  */
 import * as vscode from 'vscode';
 import type { SentRecord } from '../../client/model.ts';
-import { EncodingError, encodeTexts } from '../../client/produce/payloadEncoders.ts';
+import { EncodingError, encodeTexts, type PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { withDelayedProgress } from '../../dashboard/host/progress.ts';
 import { confirmShape } from '../../dashboard/publish/confirmShape.ts';
+import { readTopicShape } from '../../dashboard/publish/readTopicShape.ts';
 import { loadEncodersOrPrompt, noEncoders, offerUnencoded } from '../../dashboard/publish/topicEncoding.ts';
 import { splitJsonLines } from '../../messages/jsonDocument.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import { showInputBox } from '../common/inputBox.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
+import { chooseKey, resolveKey } from './chooseKey.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { FailureNotifier } from './failureNotifier.ts';
+import type { FileTargets, KeySource } from './fileTargets.ts';
 import { pickTopic } from './pickTopic.ts';
 
-export async function produceSelection(
-  dependencies: KafkaFileDependencies,
-  failures: FailureNotifier,
-): Promise<void> {
+interface PublishServices extends KafkaFileDependencies {
+  readonly failures: FailureNotifier;
+  readonly fileTargets: FileTargets;
+}
+
+interface EditorText {
+  readonly document: vscode.TextDocument;
+  /** Empty for the whole file. */
+  readonly selections: readonly vscode.Selection[];
+  /** True to use the topic and the key with which the file was last published. */
+  readonly repeats: boolean;
+}
+
+export async function produceSelection(services: PublishServices): Promise<void> {
   const editor = vscode.window.activeTextEditor;
   if (editor === undefined) {
     void showNotice(
@@ -34,50 +46,90 @@ export async function produceSelection(
     );
     return;
   }
-  const values = await promptToSplitLines(getSelectedTexts(editor));
+  const selections = editor.selections.filter(({ isEmpty }) => !isEmpty);
+  await publishText(services, { document: editor.document, selections, repeats: false });
+}
+
+/** @param resource the file of the menu's editor, which may not be the active one */
+export async function produceFile(
+  services: PublishServices,
+  resource: unknown,
+  { repeats = false } = {},
+): Promise<void> {
+  const document =
+    resource instanceof vscode.Uri
+      ? await vscode.workspace.openTextDocument(resource)
+      : vscode.window.activeTextEditor?.document;
+  if (document === undefined)
+    return void showNotice('info', vscode.l10n.t('Open the file to publish, and run the command again.'));
+  await publishText(services, { document, selections: [], repeats });
+}
+
+async function publishText(services: PublishServices, source: EditorText): Promise<void> {
+  const { clusters, failures, fileTargets } = services;
+  const { document, selections, repeats } = source;
+  const isWholeFile = selections.length === 0;
+  const texts = isWholeFile ? [document.getText()] : selections.map((range) => document.getText(range));
+  const values = await promptToSplitLines(texts);
   if (values === undefined) return;
-  const connection = await dependencies.clusters.ensureConnection();
-  if (connection === undefined) {
-    return;
-  }
-  const picked = await pickTopic(
-    dependencies.topics,
-    dependencies.conventions,
-    pickerTitle(editor, values.length, connection),
-  );
-  if (picked === undefined || (picked.isNew && !(await failures.createTopic(picked.topic)))) {
-    return;
-  }
-  const key = await showInputBox({
-    title: vscode.l10n.t('Publish to {0} on {1}', picked.topic, connection.service.profile.name),
-    prompt: vscode.l10n.t(
-      'Message key. Messages with the same key go to the same partition until partitions are added. Leave it empty for no key.',
-    ),
-  });
+  const connection = await clusters.ensureConnection();
+  if (connection === undefined) return;
+  const topic = await chooseTopic(services, connection, source, values.length);
+  if (topic === undefined) return;
+  const scope = createWorkspaceScope();
+  const last = fileTargets.get(document.uri);
+  const field = (await readTopicShape(scope, connection, topic))?.keyField?.path;
+  const title = vscode.l10n.t('Publish to {0} on {1}', topic, connection.service.profile.name);
+  const topicKey = field === undefined ? undefined : { field };
+  const lastKey = repeats && last?.topic === topic ? last.key : undefined;
+  const key = await chooseKey(title, values, [topicKey, lastKey]);
   if (key === undefined) return;
-  const { topic } = picked;
   const encoded = await encodeSelection(connection.registry, topic, key, values);
-  const messages = encoded && (await confirmShape(createWorkspaceScope(), connection, topic, encoded));
+  const messages = encoded && (await confirmShape(scope, connection, topic, encoded));
   if (messages === undefined) return;
+  if (isWholeFile) await fileTargets.set(document.uri, { topic, key });
   await send(connection, topic, new Set(messages.map((message) => ({ ...message, topic }))), failures);
+}
+
+/** Only the embedded cluster is written without the picker, whose title names the cluster. */
+async function chooseTopic(
+  { topics, conventions, failures, fileTargets }: PublishServices,
+  connection: ClusterConnection,
+  source: EditorText,
+  count: number,
+): Promise<string | undefined> {
+  const lastTopic = fileTargets.get(source.document.uri)?.topic;
+  if (source.repeats && lastTopic !== undefined && connection.service.profile.id === 'embedded') {
+    await topics.refresh(true);
+    if (topics.current.includes(lastTopic)) return lastTopic;
+  }
+  const picked = await pickTopic(topics, conventions, pickerTitle(source, count, connection), lastTopic);
+  if (picked?.isNew && !(await failures.createTopic(picked.topic))) return undefined;
+  return picked?.topic;
 }
 
 /** Returns undefined if encoding fails and the user does not select to publish the text unchanged. */
 export async function encodeSelection(
   registry: RegistryService | undefined,
   topic: string,
-  key: string,
+  key: KeySource,
   values: readonly string[],
 ): Promise<readonly MessageToSend[] | undefined> {
   const scope = createWorkspaceScope();
   const encoders = await loadEncodersOrPrompt(scope, topic, registry);
+  let messageNumber = 0;
+  const encode = (selected: PayloadEncoders): readonly MessageToSend[] =>
+    values.flatMap((value, index) => {
+      messageNumber = index + 1;
+      return encodeTexts(resolveKey(key, value) ?? '', [value], selected);
+    });
   try {
-    return encoders && encodeTexts(key, values, encoders);
+    return encoders && encode(encoders);
   } catch (error) {
     if (!(error instanceof EncodingError)) throw error;
     const reason = error.localize(vscode.l10n);
-    const text = values.length === 1 ? reason : vscode.l10n.t('Message {0}: {1}', error.line, reason);
-    return (await offerUnencoded(scope.host, text)) ? encodeTexts(key, values, noEncoders) : undefined;
+    const text = values.length === 1 ? reason : vscode.l10n.t('Message {0}: {1}', messageNumber, reason);
+    return (await offerUnencoded(scope.host, text)) ? encode(noEncoders) : undefined;
   }
 }
 
@@ -116,14 +168,6 @@ async function send(
   vscode.window.setStatusBarMessage(`$(check) ${statusText}`, 8000);
 }
 
-/** Returns the selected texts, or the whole document if nothing is selected. */
-function getSelectedTexts({ document, selections }: vscode.TextEditor): readonly string[] {
-  const selected = selections
-    .filter((selection) => !selection.isEmpty)
-    .map((selection) => document.getText(selection));
-  return selected.length > 0 ? selected : [document.getText()];
-}
-
 /**
  * If the text has one JSON object per line, prompts whether to send it as one message or as one message per
  * line.
@@ -142,13 +186,9 @@ async function promptToSplitLines(values: readonly string[]): Promise<readonly s
   return choice?.values;
 }
 
-function pickerTitle(
-  { selections }: vscode.TextEditor,
-  count: number,
-  { service }: ClusterConnection,
-): string {
+function pickerTitle({ selections }: EditorText, count: number, { service }: ClusterConnection): string {
   const { name } = service.profile;
-  if (selections.every((selection) => selection.isEmpty)) {
+  if (selections.length === 0) {
     return vscode.l10n.t('Publish the whole file to a topic on {0}', name);
   }
   return count === 1

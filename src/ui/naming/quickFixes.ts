@@ -41,23 +41,30 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
     const suggestions = [...new Set(findings.flatMap(({ suggestion }) => suggestion ?? []))];
     const existingNames = [...new Set(findings.flatMap(({ existingName }) => existingName ?? []))];
     const actions: vscode.CodeAction[] = [];
+    // Only folders on disk can be scanned.
+    const isOnDisk = vscode.workspace.getWorkspaceFolder(document.uri)?.uri.scheme === 'file';
+    const isDerived = occurrence.findings.some(({ code }) => code === 'derived-name');
     if (occurrence.isVerbatim) {
-      const renames = suggestions.map((suggestion, index) =>
-        renameAction(document, occurrence, suggestion, index),
-      );
+      const renames = suggestions.map((suggestion, index) => {
+        const action = isOnDisk
+          ? renameEverywhereAction(occurrence, suggestion)
+          : renameHereAction(document, occurrence, suggestion);
+        // Auto Fix applies a preferred action without showing it, so it must not have placeholders.
+        action.isPreferred = index === 0 && isCompleteSuggestion(suggestion);
+        return action;
+      });
       actions.push(
         ...renames.filter(({ isPreferred }) => isPreferred),
         ...existingNames.map((name) => useExistingAction(document, occurrence, name)),
         ...renames.filter(({ isPreferred }) => !isPreferred),
       );
     }
-    // Only folders on disk can be scanned.
-    const isOnDisk = vscode.workspace.getWorkspaceFolder(document.uri)?.uri.scheme === 'file';
-    const isDerived = occurrence.findings.some(({ code }) => code === 'derived-name');
     if (isOnDisk && !isDerived) {
-      const title = vscode.l10n.t('Rename {0} everywhere in the workspace…', occurrence.name);
+      const title = vscode.l10n.t('Edit the new name and preview the changes…');
       actions.push(commandAction(title, 'eddy.naming.renameEverywhere', [occurrence.name, suggestions[0]]));
     }
+    if (isOnDisk && occurrence.isVerbatim)
+      actions.push(...suggestions.map((suggestion) => renameHereAction(document, occurrence, suggestion)));
     if (!occurrence.findings.some(({ level }) => level === 'convention')) return actions;
     const ignoreTitle = vscode.l10n.t('Ignore {0} in this workspace', occurrence.name);
     actions.push(commandAction(ignoreTitle, 'eddy.naming.ignore', [occurrence.name, document.uri]));
@@ -85,18 +92,19 @@ function useExistingAction(
   return action;
 }
 
+function renameEverywhereAction({ name }: TopicOccurrence, suggestion: string): vscode.CodeAction {
+  const title = vscode.l10n.t('Rename to {0} everywhere', suggestion);
+  return commandAction(title, 'eddy.naming.renameEverywhere', [name, suggestion, true]);
+}
+
 /** If the suggestion has placeholders, it is inserted as a snippet. */
-function renameAction(
+function renameHereAction(
   document: vscode.TextDocument,
   { range }: TopicOccurrence,
   suggestion: string,
-  index: number,
 ): vscode.CodeAction {
-  const title = vscode.l10n.t('Rename to {0}', suggestion);
+  const title = vscode.l10n.t('Change only this occurrence to {0}', suggestion);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-  // Auto Fix applies a preferred action without showing it, so a suggestion with placeholders must not be
-  // preferred.
-  action.isPreferred = index === 0 && isCompleteSuggestion(suggestion);
   action.edit = new vscode.WorkspaceEdit();
   if (isCompleteSuggestion(suggestion)) {
     action.edit.replace(document.uri, range, suggestion);

@@ -32,7 +32,8 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
     ...incompleteStatus.commands,
     ...audits.commands,
     'eddy.naming.ignore': (name, resource) => ignoreName(sources, name, resource),
-    'eddy.naming.renameEverywhere': (name, suggestion) => renameEverywhere(sources, name, suggestion),
+    'eddy.naming.renameEverywhere': (name, suggestion, isAccepted) =>
+      renameEverywhere(sources, name, suggestion, isAccepted === true),
     'eddy.naming.adopt': (resource) => adoptConvention(sources, resource),
     'eddy.naming.checkWorkspace': () => checkWorkspace(sources.names),
   } satisfies Handlers;

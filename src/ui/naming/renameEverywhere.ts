@@ -1,11 +1,10 @@
-/**
- * The Rename Topic in Workspace command. It prompts for the new name and previews all changes before they are
- * applied.
- */
+/** Renames every use of a topic in the workspace, as one edit. */
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../naming/validity.ts';
 import { showInputBox } from '../common/inputBox.ts';
 import { showNotice } from '../common/showNotice.ts';
+import { confirmGaps, previewChanges } from './confirmRename.ts';
+import { planRename, type RenameChange } from './planRename.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
 import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './topicOccurrences.ts';
@@ -14,57 +13,58 @@ import { openWithDetectedEncoding } from './workspaceText.ts';
 /**
  * Without a valid `name` argument, uses the name at the cursor or prompts for one. Any extension can call the
  * command.
+ * @param isAccepted true if the user has already selected the suggestion. Only its placeholders and uncertain
+ * changes then need a prompt.
  */
 export async function renameEverywhere(
   sources: NameSources,
   name: unknown,
   suggestion: unknown,
+  isAccepted: boolean,
 ): Promise<void> {
-  const folders = vscode.workspace.workspaceFolders ?? [];
-  for (const folder of folders) {
-    if (!(await scanWithProgress(sources.names, folder))) return;
-  }
-  const occurrences = folders.flatMap((folder) =>
-    sources.names.filesIn(folder).flatMap(({ uri }) => occurrencesInSourceFile(uri, sources)),
-  );
+  const occurrences = await findOccurrences(sources);
+  if (occurrences === undefined) return;
   const oldName = typeof name === 'string' ? name : await pickTopicName(occurrences);
   if (oldName === undefined) return;
-  const matches = occurrences.filter((occurrence) => occurrence.name === oldName);
-  const replaceableOccurrences = matches.filter(({ isVerbatim }) => isVerbatim);
-  if (replaceableOccurrences.length === 0) {
-    void showNotice(
-      'info',
-      vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName),
-    );
-    return;
+  const match = occurrences.find((occurrence) => occurrence.name === oldName && occurrence.isVerbatim);
+  if (match === undefined) {
+    const text = vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName);
+    return void showNotice('info', text);
   }
-  const newName = await promptForNewName(
-    sources,
-    oldName,
-    typeof suggestion === 'string' ? suggestion : oldName,
+  const suggested = typeof suggestion === 'string' ? suggestion : suggestName(sources, match);
+  const otherNames = new Set(occurrences.map((occurrence) => occurrence.name));
+  otherNames.delete(oldName);
+  const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !otherNames.has(suggested);
+  const newName = isFinal ? suggested : await promptForNewName(sources, match, suggested, otherNames);
+  if (newName === undefined || newName === oldName) return;
+  const { changes, gaps } = await planRename(sources.names, occurrences, oldName, newName);
+  if (!(await confirmGaps(oldName, gaps))) return;
+  const isCertain = isAccepted && changes.every(({ kind }) => kind === 'topic');
+  const selected = isCertain ? changes : await previewChanges(oldName, newName, changes);
+  if (selected === undefined || selected.length === 0) return;
+  if (await applyChanges(selected)) return void reportRename(oldName, selected);
+  void showNotice(
+    'error',
+    vscode.l10n.t('Nothing was renamed, because a file has changed or is read-only. Check it and try again.'),
   );
-  if (newName === undefined) return;
-  const affectedUris = new Set(replaceableOccurrences.map(({ uri }) => uri.toString()));
-  for (const { uri, encoding } of folders.flatMap((folder) => sources.names.filesIn(folder))) {
-    if (encoding !== undefined && affectedUris.has(uri.toString())) await openWithDetectedEncoding(uri);
+}
+
+/** Returns undefined if the user cancels the scan. */
+async function findOccurrences(sources: NameSources): Promise<readonly TopicOccurrence[] | undefined> {
+  const folders = vscode.workspace.workspaceFolders ?? [];
+  for (const folder of folders) {
+    if (!(await scanWithProgress(sources.names, folder))) return undefined;
   }
-  // Refactor Preview does not preselect changes that need confirmation. If the user only clicked Apply,
-  // nothing would change.
-  void showNotice('info', vscode.l10n.t('Select the changes in Refactor Preview, then select Apply.'));
-  await vscode.workspace.applyEdit(createRenameEdit(replaceableOccurrences, oldName, newName), {
-    isRefactoring: true,
-  });
-  const skippedCount = matches.length - replaceableOccurrences.length;
-  if (skippedCount > 0) {
-    void showNotice(
-      'warning',
-      vscode.l10n.t(
-        'References not changed: {0}. The code builds the name {1} from several parts.',
-        skippedCount,
-        oldName,
-      ),
-    );
-  }
+  await sources.names.checkUnscannedDocuments();
+  // A file in nested workspace folders is listed once for each folder.
+  const files = folders.flatMap((folder) => sources.names.filesIn(folder));
+  const uris = new Map(files.map(({ uri }) => [uri.toString(), uri]));
+  return [...uris.values()].flatMap((uri) => occurrencesInSourceFile(uri, sources));
+}
+
+function suggestName({ conventions, topics }: NameSources, { name, findings, uri }: TopicOccurrence): string {
+  const uniqueFindings = conventions.makeUnique(name, findings, topics.current, uri);
+  return uniqueFindings.find(({ suggestion }) => suggestion !== undefined)?.suggestion ?? name;
 }
 
 async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<string | undefined> {
@@ -86,11 +86,12 @@ async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<s
 
 async function promptForNewName(
   sources: NameSources,
-  oldName: string,
+  { name: oldName, uri }: TopicOccurrence,
   suggestion: string,
+  otherNames: ReadonlySet<string>,
 ): Promise<string | undefined> {
   const { start, end } = findPlaceholder(suggestion) ?? { start: 0, end: suggestion.length };
-  return showInputBox({
+  const input = await showInputBox({
     title: vscode.l10n.t('Rename {0} everywhere', oldName),
     prompt: vscode.l10n.t(
       'This changes the name in your files only. The topic in Kafka is not renamed, and its messages are not moved.',
@@ -98,7 +99,13 @@ async function promptForNewName(
     value: suggestion,
     valueSelection: [start, end],
     validateInput: (value) => {
-      const [finding] = sources.conventions.check(value.trim(), []);
+      if (otherNames.has(value.trim())) {
+        const message = vscode.l10n.t(
+          'The workspace already uses this name. The two topics would become one.',
+        );
+        return { message, severity: vscode.InputBoxValidationSeverity.Warning };
+      }
+      const [finding] = sources.conventions.check(value.trim(), [], uri);
       if (finding === undefined) return undefined;
       const severity =
         finding.level === 'illegal'
@@ -107,20 +114,33 @@ async function promptForNewName(
       return { message: findingText(finding), severity };
     },
   });
+  return input?.trim();
 }
 
-/** Every change needs confirmation, which makes VS Code show the Refactor Preview. */
-function createRenameEdit(
-  occurrences: readonly TopicOccurrence[],
-  oldName: string,
-  newName: string,
-): vscode.WorkspaceEdit {
+/** Applies all changes or none. A file can change while a prompt is open. */
+async function applyChanges(changes: readonly RenameChange[]): Promise<boolean> {
   const edit = new vscode.WorkspaceEdit();
-  const metadata: vscode.WorkspaceEditEntryMetadata = {
-    needsConfirmation: true,
-    label: vscode.l10n.t('Rename topic {0}', oldName),
-    description: newName,
-  };
-  for (const { uri, range } of occurrences) edit.replace(uri, range, newName.trim(), metadata);
-  return edit;
+  for (const { document, range, oldName, newName } of changes) {
+    const current = await openWithDetectedEncoding(document.uri);
+    if (current?.getText(range) !== oldName) return false;
+    edit.replace(document.uri, range, newName);
+  }
+  return await vscode.workspace.applyEdit(edit, { isRefactoring: true });
+}
+
+/** VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on. */
+async function reportRename(oldName: string, changes: readonly RenameChange[]): Promise<void> {
+  const documents = [...new Set(changes.map(({ document }) => document))];
+  const text =
+    documents.length === 1
+      ? vscode.l10n.t('Renamed in 1 file. Existing messages stay in the topic {0}.', oldName)
+      : vscode.l10n.t(
+          'Renamed in {0} files. Existing messages stay in the topic {1}.',
+          documents.length,
+          oldName,
+        );
+  const unsaved = documents.filter(({ isDirty }) => isDirty);
+  const actions = unsaved.length === 0 ? [] : [vscode.l10n.t('Save Changed Files')];
+  if ((await showNotice('info', text, ...actions)) === undefined) return;
+  await Promise.all(unsaved.filter(({ isClosed }) => !isClosed).map((document) => document.save()));
 }

@@ -30,11 +30,14 @@ import {
 
 const noNames: TextScanResult = { names: [], uses: [], skipReason: undefined };
 
+const migratingKey = ({ uri }: vscode.WorkspaceFolder): string => `eddy.naming.isMigrating:${uri.fsPath}`;
+
 export class WorkspaceNames implements vscode.Disposable {
   readonly index: WorkspaceIndex;
   readonly #thread: LintThread;
   readonly #conventions: Conventions;
   readonly #log: vscode.LogOutputChannel;
+  readonly #workspaceState: vscode.Memento;
   /** The linter of each folder. It holds the names of the last scan, but not a name that is being typed. */
   readonly #linters = new Map<string, NameLinter>();
   /** The result of each folder's last complete check. A linter that is still being filled may differ. */
@@ -51,7 +54,13 @@ export class WorkspaceNames implements vscode.Disposable {
   /** Fires with the files whose names or findings may have changed. */
   readonly onDidChange = this.#changed.event;
 
-  constructor(thread: LintThread, conventions: Conventions, log: vscode.LogOutputChannel) {
+  constructor(
+    thread: LintThread,
+    conventions: Conventions,
+    log: vscode.LogOutputChannel,
+    workspaceState: vscode.Memento,
+  ) {
+    this.#workspaceState = workspaceState;
     this.#thread = thread;
     this.#conventions = conventions;
     this.#log = log;
@@ -166,6 +175,14 @@ export class WorkspaceNames implements vscode.Disposable {
     { signal, progress }: { readonly signal: AbortSignal; readonly progress: (fileCount: number) => void },
   ): Promise<void> {
     return this.index.scan(folder.uri.fsPath, { signal, progress: ({ finished }) => progress(finished) });
+  }
+
+  /** Analyzes the open documents whose text a scan may not have read: unsaved ones and excluded ones. */
+  async checkUnscannedDocuments(): Promise<void> {
+    const documents = vscode.workspace.textDocuments.filter(
+      ({ isDirty, uri }) => isDirty || this.namesIn(uri).length === 0,
+    );
+    await Promise.all(documents.map((document) => this.#checkDocument(document)));
   }
 
   dispose(): void {
@@ -285,6 +302,7 @@ export class WorkspaceNames implements vscode.Disposable {
    */
   async #checkFolder(folder: vscode.WorkspaceFolder): Promise<void> {
     const files = this.filesIn(folder);
+    const isScanned = this.index.getFolder(folder.uri.fsPath)?.lastScan !== undefined;
     const occurrences = files.flatMap(({ uri, names }) =>
       names.map(({ name, mention }) => ({ name, mention, path: relativePath(folder, uri) })),
     );
@@ -295,7 +313,14 @@ export class WorkspaceNames implements vscode.Disposable {
     await forEachInSlices(occurrences, (occurrence) => linter.evaluate(occurrence), isCurrent);
     if (!isCurrent()) return;
     this.#conventionUses.set(folder.uri.fsPath, linter.conventionUse);
+    const isMigrating = linter.conventionUse === false;
+    if (isScanned && isMigrating !== this.#isMigrating(folder))
+      void this.#workspaceState.update(migratingKey(folder), isMigrating);
     this.#changed.fire(files.map(({ uri }) => uri));
+  }
+
+  #isMigrating(folder: vscode.WorkspaceFolder): boolean {
+    return this.#workspaceState.get(migratingKey(folder)) === true;
   }
 
   #resetLinter(folder: vscode.WorkspaceFolder): NameLinter {
@@ -306,6 +331,7 @@ export class WorkspaceNames implements vscode.Disposable {
       service: this.#conventions.service(folder.uri),
       originOf: (name) => this.#conventions.getOrigin(name),
       hasTeamConfig: config !== undefined,
+      isMigrating: this.#isMigrating(folder),
     });
     this.#linters.set(folder.uri.fsPath, linter);
     return linter;
