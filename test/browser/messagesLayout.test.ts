@@ -203,6 +203,28 @@ describe('the layout of the Messages view', function () {
     assert.equal(await filter.inputValue(), '');
   });
 
+  it('selects several messages with Shift and Ctrl', async () => {
+    const { page } = cluster;
+    const list = page.locator('#records');
+    const waitForSelection = (ids: string) =>
+      page.waitForFunction(
+        `[...document.querySelectorAll('.records .sel')].map(({ id }) => id).join() === '${ids}'`,
+      );
+    await list.press('Home');
+    await messageRows(page).filter({ hasText: 'o-29' }).waitFor();
+    await waitForSelection('record-0');
+    await page.locator('#record-2').click({ modifiers: ['Shift'] });
+    await waitForSelection('record-0,record-1,record-2');
+    await list.press('Shift+ArrowUp');
+    await waitForSelection('record-0,record-1');
+    await page.locator('#record-0').click({ modifiers: ['ControlOrMeta'] });
+    await waitForSelection('record-1');
+    await list.press('Control+Space');
+    await waitForSelection('record-0,record-1');
+    await list.press('ArrowDown');
+    await waitForSelection('record-1');
+  });
+
   it('shows the histogram in a short window on request', async () => {
     const { page } = cluster;
     await button(page, 'List options').press('Enter');

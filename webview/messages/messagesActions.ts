@@ -164,6 +164,7 @@ export function selectRow(index: number): void {
     return;
   }
   state.result.value = null;
+  state.markedRows.value = null;
   if (row === undefined) {
     state.pendingSelection.value = index;
     return;
@@ -276,14 +277,6 @@ export function removeColumn(path: string): void {
 
 export function exportRecords(): void {
   post({ type: 'exportRecords' });
-}
-
-/** Sends the selected record back to its original topic. The host prompts for confirmation. */
-export function sendBack(): void {
-  const position = getSelectedPosition();
-  if (position !== undefined) {
-    post({ type: 'sendBack', position });
-  }
 }
 
 /** Sends all shown records back to their original topics. */

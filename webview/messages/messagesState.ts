@@ -107,6 +107,13 @@ export const requestedWindow = computed(() => {
   return { first, count: Math.ceil((visibleCount.value + 3 * prefetchRows) / prefetchRows) * prefetchRows };
 });
 
+/** The rows that were selected with Shift or Ctrl, and the list that showed them. */
+export const markedRows = signal<{
+  readonly query: MessagesQuery;
+  readonly filter: MessageFilter;
+  readonly positions: readonly RecordPosition[];
+} | null>(null);
+
 /** The number of rows in the whole list. */
 export const total = computed(() => rows.value.total);
 export const selectedIndex = computed(() => records.value?.selected?.index ?? -1);

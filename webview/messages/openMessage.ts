@@ -8,7 +8,7 @@ import type { MessagesPhase, RecordPosition } from '../../src/dashboard/dashboar
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { changeQuery } from './messagesActions.ts';
-import { isSamePosition, query, records, rowHeight, trace } from './messagesState.ts';
+import { isSamePosition, markedRows, query, records, rowHeight, trace } from './messagesState.ts';
 import { dismissFilter } from './topicFilters.ts';
 
 const loadedPhases: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full']);
@@ -30,6 +30,7 @@ export function openMessage(topic: string, { partition, offset }: Omit<RecordPos
 export function selectWhenLoaded(position: RecordPosition): void {
   stopWaiting();
   dismissFilter();
+  markedRows.value = null;
   if (trace.value !== null) post({ type: 'closeTrace' });
   const queryKey = JSON.stringify(query.value);
   let hasRequestedSelection = false;

@@ -15,10 +15,17 @@ import {
   exportRecords,
   filterByField,
   selectRow,
-  sendBack,
   showAll,
 } from './messagesActions.ts';
-import { hasTopicList, selectedHistory, selectedStep, trace, type ValueFormat } from './messagesState.ts';
+import {
+  hasTopicList,
+  markedRows,
+  selectedHistory,
+  selectedStep,
+  trace,
+  type ValueFormat,
+} from './messagesState.ts';
+import { isRowSelected, selectedPositions, sendBack } from './multiSelection.ts';
 import { formatKey } from './recordFacts.ts';
 import { scrollToRow } from './recordTable.ts';
 import { renderSchemaLine } from './schemaLine.ts';
@@ -60,9 +67,14 @@ function renderTitle({ topic, key, partition, offset }: RecordDetail): TemplateR
     <span class="muted record-position">${l10n.t('partition {0}, offset {1}', partition, offset)}</span></h2>`;
 }
 
-function renderSendBack({ originalTopic }: RecordDetail): TemplateResult | typeof nothing {
+function renderSendBack(detail: RecordDetail): TemplateResult | typeof nothing {
+  const { originalTopic } = detail;
   if (originalTopic === null) return nothing;
-  const label = l10n.t('Send back to {0}', originalTopic);
+  const count = selectedPositions.value.length;
+  const hasOthers = markedRows.value !== null && (count > 1 || !isRowSelected(detail));
+  const label = hasOthers
+    ? l10n.t('Send back selected ({0})', count)
+    : l10n.t('Send back to {0}', originalTopic);
   return html`<span class="send-back">${button({ label, appearance: 'primary', onPress: sendBack, tooltip: `${label} (B)` })}</span>`;
 }
 

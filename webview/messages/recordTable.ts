@@ -18,8 +18,9 @@ import { inlineStyle } from '../inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
 import { renderExceptionMark } from './deliveries.ts';
 import { formatLabelText } from './formatLabel.ts';
-import { handleScroll, resumeFollowing, selectRow } from './messagesActions.ts';
+import { handleScroll, resumeFollowing } from './messagesActions.ts';
 import * as state from './messagesState.ts';
+import { changeSelection, isRowSelected, type SelectionMode } from './multiSelection.ts';
 import { formatShortDate, formatTimeOfDay, isSameDay } from './timeFormat.ts';
 
 export interface RecordTableInput {
@@ -48,6 +49,7 @@ export function renderRecordTable(input: RecordTableInput): TemplateResult {
     aria-label=${l10n.t('Messages')}
     aria-rowcount=${total + 1}
     aria-colcount=${(state.hasTopicList.value ? 8 : 7) + Number(records.hasTypes) + records.columns.length}
+    aria-multiselectable="true"
     aria-readonly="true"
     aria-activedescendant=${selected >= first && selected < last ? `record-${selected}` : nothing}
     tabindex="0"
@@ -78,6 +80,10 @@ export function onListKey(event: KeyboardEvent): boolean {
     PageUp: Math.max(0, from - page),
     Home: 0,
   };
+  if (event.key === ' ' && event.ctrlKey) {
+    changeSelection(selected, 'toggle');
+    return true;
+  }
   if (event.key === 'End' && !event.ctrlKey) {
     resumeFollowing();
     scrollToRow(0);
@@ -88,8 +94,13 @@ export function onListKey(event: KeyboardEvent): boolean {
     return false;
   }
   scrollToRow(next);
-  selectRow(next);
+  changeSelection(next, getSelectionMode(event, event.key.startsWith('Arrow') ? 'keep' : 'replace'));
   return true;
+}
+
+function getSelectionMode(event: KeyboardEvent | MouseEvent, withCtrl: SelectionMode): SelectionMode {
+  if (event.shiftKey) return 'range';
+  return event.ctrlKey || event.metaKey ? withCtrl : 'replace';
 }
 
 /** Scrolls as little as possible to make a row visible. */
@@ -114,15 +125,21 @@ function renderRow(
   input: RecordTableInput,
 ): TemplateResult {
   const row = state.rowAt(index);
-  const isSelected = index === selected;
+  const isSelected = row === undefined ? index === selected : isRowSelected(row);
   return html`<div
-    class="tr ${isSelected ? 'sel' : ''} ${row?.isNew ? 'new' : ''}"
+    class="tr ${isSelected ? 'sel' : ''} ${index === selected ? 'current-row' : ''} ${row?.isNew ? 'new' : ''}"
     id="record-${index}"
     role="row"
     aria-rowindex=${index + 2}
     aria-selected=${isSelected ? 'true' : 'false'}
-    @click=${() => selectRow(index)}
+    @mousedown=${preventTextRange}
+    @click=${(event: MouseEvent) => changeSelection(index, getSelectionMode(event, 'toggle'))}
   >${row === undefined ? nothing : renderCells(row, showsDate, input)}</div>`;
+}
+
+/** Shift+click would also extend the browser's text selection. */
+function preventTextRange(event: MouseEvent): void {
+  if (event.shiftKey) getSelection()?.removeAllRanges();
 }
 
 function renderCells(

@@ -10,11 +10,11 @@ import {
   editAndResend,
   filterByField,
   messagesModel,
-  sendBack,
   togglePause,
 } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { renderMessagesView } from './messagesView.ts';
+import { sendBack } from './multiSelection.ts';
 import { selectWhenLoaded } from './openMessage.ts';
 import { onListKey } from './recordTable.ts';
 import { renderResult, renderStatusLine } from './statusLine.ts';

@@ -4,6 +4,7 @@ import { type Infer, integer, request, resourceName, side, text } from '../reque
 
 export const maxFilterLength = 2_000;
 const maxWindowRows = 1_000;
+const maxSelectedRows = 100_000;
 const maxDateMs = 8_640_000_000_000_000;
 
 const partition = integer(0, 1_000_000);
@@ -111,8 +112,11 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('copyRecord', { position, part }),
   request('resendRecord', { position }),
   request(['exportRecords', 'cancelExport'], {}),
-  // Sends a dead letter to its original topic. If `position` is null, sends all records that are shown.
-  request('sendBack', { position: z.nullable(position) }),
+  // Sends dead letters to their original topics. If `position` is null, sends all records that are shown.
+  request('sendBack', {
+    position: z.nullable(position),
+    others: z.optional(z.array(position).check(z.maxLength(maxSelectedRows))),
+  }),
   // Prompts for another schema for the selected record's topic, or opens the current one. Without a
   // selection, `decodeAs` uses the newest record that has binary data on that side.
   request('decodeAs', { side: z.union([side, z.templateLiteral(['header:', z.string()])]) }),

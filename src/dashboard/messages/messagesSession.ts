@@ -209,7 +209,7 @@ export class MessagesSession implements ViewSession {
       case 'cancelExport':
         return this.#actions.cancelExport();
       case 'sendBack':
-        return await this.#sendBack(request.position);
+        return await this.#sendBack(request.position && [request.position, ...(request.others ?? [])]);
       case 'decodeAs':
         return await this.#decodeAs(request.side);
       case 'decodeAgain':
@@ -284,11 +284,11 @@ export class MessagesSession implements ViewSession {
     await this.#actions.export(topics, { all: records, shown: records }, this.#selected);
   }
 
-  /** @param position The record to send back, or null for all records that are shown. */
-  async #sendBack(position: RecordPosition | null): Promise<void> {
-    const record = position && this.#find(position);
-    if (record === undefined) return this.#actions.reportEvicted();
-    if (record !== null) await this.#deadLetters.sendBack([record], false);
+  /** @param positions The records to send back, or null for all records that are shown. */
+  async #sendBack(positions: readonly RecordPosition[] | null): Promise<void> {
+    const records = positions?.flatMap((position) => this.#find(position) ?? []);
+    if (records?.length !== positions?.length) return this.#actions.reportEvicted();
+    if (records !== undefined) await this.#deadLetters.sendBack(records, false);
     else
       await this.#deadLetters.sendBack(
         [...this.#list.shown],

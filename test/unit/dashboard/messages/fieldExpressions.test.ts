@@ -1,5 +1,6 @@
 /** Tests the expressions that Eddy builds from a typed comparison or from a field of a message. */
 import assert from 'node:assert/strict';
+import { ActiveFilter } from '../../../../src/dashboard/messages/activeFilter.ts';
 import {
   createFieldExpression,
   suggestExpression,
@@ -29,6 +30,15 @@ describe('expressions for fields', () => {
       assert.equal(suggestExpression(text, [order]), expected);
     });
   }
+
+  it('replaces the suggestion when the text changes', () => {
+    const filter = new ActiveFilter();
+    const records = [order];
+    for (const zip of ['4', '45']) {
+      filter.change({ text: `zip = ${zip}`, mode: 'text', matchCase: false });
+      assert.equal(filter.suggestExpression(records)?.expression, `value.zip == "${zip}"`);
+    }
+  });
 
   it('builds an expression with the type of each field', () => {
     assert.deepEqual(

@@ -148,6 +148,14 @@ describe('sending dead letters back', () => {
     assert.deepEqual(markedOffsets(), [2, 1, 0]);
   });
 
+  it('sends several selected messages oldest first, and none if one has left the list', async () => {
+    const at = (offset: number) => ({ topic, partition: 0, offset });
+    await session.receive({ type: 'sendBack', position: at(2), others: [at(99)] });
+    assert.deepEqual(arrived(), []);
+    await session.receive({ type: 'sendBack', position: at(2), others: [at(0)] });
+    assert.deepEqual(arrived(), ['orders order-0', 'orders order-2']);
+  });
+
   it('skips messages that were already sent back, unless no others are selected', async () => {
     await sendBack(0);
     assert.deepEqual([arrived(), markedOffsets()], [['orders order-0'], [0]]);
