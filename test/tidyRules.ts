@@ -29,7 +29,7 @@ const allowedImports: Readonly<Record<string, string>> = {
   server: 'messages faults diagnosis broker registry protocol compression naming kafkaFile schema',
   package: 'workspace/workspaceIndex.ts diagnosis project server client host',
   client:
-    'naming/derivedTopics.ts naming/pairDeadLetterTopics.ts diagnosis protocol compression messages kafkaFile schema',
+    'naming/derivedTopics.ts naming/findDeadLetterOwner.ts naming/pairDeadLetterTopics.ts diagnosis protocol compression messages kafkaFile schema',
   connection: 'workspace/settings client',
   run: 'faults diagnosis connection client messages kafkaFile schema',
   project:

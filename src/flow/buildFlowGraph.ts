@@ -51,6 +51,7 @@ class GraphBuilder {
       new Set([...groupIds, ...this.#code.byGroupId.keys()]),
     );
     this.#unfoldStreamsTopics();
+    this.#applyHeaderOwners();
     this.#services = new ServiceNodes(this.#code, input);
   }
 
@@ -100,6 +101,19 @@ class GraphBuilder {
     for (const topic of this.#code.topics) unfold(topic);
     for (const group of this.#cluster?.groups ?? [])
       for (const topic of listGroupTopics(group)) unfold(topic, group.groupId);
+  }
+
+  /** Headers take precedence over the name, as in Messages. A topic with several owners has its own node. */
+  #applyHeaderOwners(): void {
+    const byName = new Map(this.#derived);
+    const parents = new Set([...byName.values()].map(({ owner }) => owner));
+    for (const { topic, owners = [] } of this.#input.latestDeadLetters ?? []) {
+      if (owners.length === 0 || parents.has(topic) || !this.#topicNames.has(topic)) continue;
+      const owner = findOnly([...new Set(owners.map((name) => byName.get(name)?.owner ?? name))]);
+      const canFold = owner !== undefined && this.#topicNames.has(owner) && !isDeadLetterName(owner);
+      if (canFold) this.#derived.set(topic, { kind: 'deadLetter', owner });
+      else this.#derived.delete(topic);
+    }
   }
 
   #matchGroups(): ReadonlyMap<Subscription, Owner> {

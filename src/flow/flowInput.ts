@@ -4,7 +4,7 @@ import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Subject } from '../diagnosis/rule.ts';
 import type { Assignment } from '../workspace/model/assignment.ts';
 import type { ServiceLocation } from '../workspace/model/topicMap.ts';
-import type { FlowReading, TopicNode } from './flowGraph.ts';
+import type { FlowDeadLetter, FlowReading, TopicNode } from './flowGraph.ts';
 import type { InferredId } from './listInferences.ts';
 
 export interface FlowInput {
@@ -14,6 +14,7 @@ export interface FlowInput {
   readonly assignments: readonly Assignment[];
   /** Each pair of mismatched topics in both orders, except for the pairs that the team accepts. */
   readonly mismatches: readonly (readonly [string, string])[];
+  readonly latestDeadLetters?: readonly Pick<FlowDeadLetter, 'topic' | 'owners'>[];
   /** Undefined if no cluster is running. */
   readonly cluster: FlowCluster | undefined;
 }

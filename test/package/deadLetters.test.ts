@@ -252,6 +252,7 @@ describe('dead letters', () => {
     await client.admin.alterGroupOffsets('repair', [{ topic: 'dlq.pots.retry', partition: 0, offset: 0 }]);
     const { stderr } = await runEddy('doctor');
     assert.match(stderr, /Dead letters in "dlq.pots": 1/);
+    assert.match(stderr, /The latest messages in "dlq.pots" came from "?pots/);
     assert.doesNotMatch(stderr, /Mismatched/);
   });
 

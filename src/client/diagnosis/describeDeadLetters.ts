@@ -4,6 +4,7 @@ import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
 import { formatList } from '../../diagnosis/progress/findObstacle.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
+import { removeFailureSuffix } from '../../naming/derivedTopics.ts';
 import { pairDeadLetterTopics } from '../../naming/pairDeadLetterTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
@@ -69,6 +70,7 @@ export async function describeDeadLetters(
       );
       return [
         `Dead letters in "${name}": ${prefix}${total}. ${describeReason(latest)}`,
+        ...describeOwners(name, latest?.owners ?? []),
         ...describeMismatch(name, pairs.get(name), listeners),
       ];
     };
@@ -118,6 +120,12 @@ function describeReason(latest: LatestDeadLetter | undefined): string {
   if (latest === undefined) return 'The latest one could not be read.';
   if (latest.reason === undefined) return 'The latest one has no known header or field with a reason.';
   return `Latest reason: ${latest.reason}`;
+}
+
+/** Adds no line if the name already shows the owner. */
+function describeOwners(name: string, owners: readonly string[]): readonly string[] {
+  if (owners.every((owner) => removeFailureSuffix(owner) === removeFailureSuffix(name))) return [];
+  return [`The latest messages in "${name}" came from ${formatList(owners)}.`];
 }
 
 function describeMismatch(

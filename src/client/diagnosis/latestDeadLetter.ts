@@ -4,6 +4,7 @@ import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.t
 import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
 import { readFailureReason } from '../../messages/readFailure.ts';
 import { findDerivedTopics, isDeadLetterName } from '../../naming/derivedTopics.ts';
+import { findDeadLetterOwner } from '../../naming/findDeadLetterOwner.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';
 
@@ -41,18 +42,22 @@ export async function readLatestDeadLetter(
       until: high,
     }));
   const lastByPartition = new Map<number, LatestDeadLetter>();
+  const owners = new Set<string>();
   let hasFailed = false;
   const reading = await service
     .read(
       { ranges, isolation: 'read_committed', maxPartitionBytes: 256 * 1024, maxBytes: 1024 * 1024 },
       {
         onRecords(records) {
-          for (const { topic, partition, timestamp, headers, value } of records)
+          for (const { topic, partition, timestamp, headers, value } of records) {
+            const owner = findDeadLetterOwner({ topic, headers }, new Map());
+            if (owner !== undefined) owners.add(owner.topic);
             lastByPartition.set(partition, {
               topic,
               timestamp,
               reason: readFailureReason(withEnvelopeHeaders({ headers, value })),
             });
+          }
         },
         onError({ retriable }) {
           hasFailed ||= !retriable;
@@ -66,5 +71,7 @@ export async function readLatestDeadLetter(
   }, timeoutMs);
   await reading?.done;
   clearTimeout(timer);
-  return hasFailed ? undefined : [...lastByPartition.values()].sort((a, b) => b.timestamp - a.timestamp)[0];
+  const [latest] = [...lastByPartition.values()].sort((a, b) => b.timestamp - a.timestamp);
+  if (hasFailed || latest === undefined) return undefined;
+  return { ...latest, owners: [...owners].sort() };
 }

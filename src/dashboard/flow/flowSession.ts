@@ -161,6 +161,7 @@ export class FlowSession implements ViewSession {
     if (connection && snapshot && !isFailing) void this.#readDeadLetters(connection, snapshot, focus);
     const graph = buildFlowGraph({
       ...code,
+      latestDeadLetters,
       cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics),
     });
     this.#graph = graph;

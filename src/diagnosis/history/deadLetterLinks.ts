@@ -41,6 +41,8 @@ export interface DeadLetterLinks {
 /** The newest message of a dead-letter topic. */
 export interface LatestDeadLetter {
   readonly topic: string;
+  /** The original topics that the headers of the last messages name, sorted. */
+  readonly owners?: readonly string[];
   readonly timestamp: number;
   /** Undefined if no known header contains it. */
   readonly reason: string | undefined;

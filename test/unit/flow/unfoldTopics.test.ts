@@ -16,6 +16,16 @@ describe('a dead-letter topic in the flow graph', () => {
     ]);
   });
 
+  it('belongs to the topic that its headers name, unless they name several', () => {
+    const input = createInput({}, { topics: { ...topics, payments: 1 } });
+    const withOwners = (...owners: string[]) =>
+      buildFlowGraph({ ...input, latestDeadLetters: [{ topic: 'orders.DLT', owners }] });
+    assert.equal(findTopic(withOwners(), 'orders')?.foldedTopics.length, 1);
+    assert.equal(findTopic(withOwners('payments'), 'payments')?.foldedTopics.length, 1);
+    assert.ok(findTopic(withOwners('orders', 'payments'), 'orders.DLT'));
+    assert.ok(findTopic(withOwners('deleted'), 'orders.DLT'));
+  });
+
   it('is unfolded if it has its own group', () => {
     const groups = [createGroup('invoices', ['orders']), createGroup('failures', ['orders.DLT'])];
     const { readings } = build({ billing: withListener }, { topics, groups });
