@@ -5,7 +5,7 @@ import { joinTime, splitTime } from './timeParts.ts';
 
 const maxLength = 100;
 /** `Date.parse` finds a date in almost any text, so a text must have a year and a month. */
-const yearPattern = /\b\d{4}\b/;
+const yearPattern = /\b\d{4}\b|^\d\d?[-/.]\d\d?[-/.]\d\d\b/;
 const monthPattern = /^\d{1,4}[-/.]\d|\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)/i;
 
 /**

@@ -275,6 +275,8 @@ export interface TimedOffset extends TopicPartition {
 export interface MemberIdentity {
   readonly memberId?: string | undefined;
   readonly groupInstanceId?: string | undefined;
+  /** LeaveGroup cannot remove a dynamic KIP-848 member, so its last heartbeat is sent on its behalf. */
+  readonly leavesByHeartbeat?: boolean;
 }
 
 export interface AclResource {

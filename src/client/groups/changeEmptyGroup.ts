@@ -84,11 +84,16 @@ async function removeStoppedMembers(
   const { groupId, members } = group;
   const response = await queryEddy(service, { type: 'listStoppedMembers', groupId }, 'stoppedMembers');
   const stopped = members.filter(({ memberId }) => response?.memberIds.includes(memberId));
-  if (stopped.length < members.length || !stopped.every((member) => isRemovable(group, member))) {
+  const canRemove = group.type === 'consumer' || stopped.every((member) => isRemovable(group, member));
+  if (stopped.length < members.length || !canRemove) {
     onWaiting?.(members.length, stopped.length);
     return;
   }
-  const identities = stopped.map(({ memberId, groupInstanceId }) => ({ memberId, groupInstanceId }));
+  const identities = stopped.map((member) => ({
+    memberId: member.memberId,
+    groupInstanceId: member.groupInstanceId,
+    leavesByHeartbeat: !isRemovable(group, member),
+  }));
   const [failure] = await service.admin.removeMembers(groupId, identities);
   if (failure !== undefined) throw failure.error;
 }

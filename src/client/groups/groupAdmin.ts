@@ -5,6 +5,7 @@
 import { retry } from '../../base/retry.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
+import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
 import { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
 import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
@@ -100,9 +101,13 @@ export async function removeMembers(
     coordinator.check(response.errorCode);
     const isAlreadyRemoved = (code: number): boolean =>
       mayHaveSucceeded && code === errorCodes.UNKNOWN_MEMBER_ID;
-    return response.members.map(({ errorCode }) =>
-      isAlreadyRemoved(errorCode) ? errorCodes.NONE : errorCode,
-    );
+    const results = response.members.map(({ errorCode }) => errorCode);
+    for (const [index, { memberId, leavesByHeartbeat }] of members.entries()) {
+      if (leavesByHeartbeat !== true || memberId === undefined) continue;
+      const leave = { groupId, memberId, memberEpoch: -1 };
+      results[index] = (await coordinator.request(consumerGroupHeartbeatApi, leave)).errorCode;
+    }
+    return results.map((code) => (isAlreadyRemoved(code) ? errorCodes.NONE : code));
   });
   return members.flatMap((member, index) => {
     const error = pool.error(codes[index] ?? -1);

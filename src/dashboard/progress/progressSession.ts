@@ -173,7 +173,7 @@ export class ProgressSession implements ViewSession {
         signal: skip.controller.signal,
         pollIntervalMs: this.#polling.skipIntervalMs,
         timeoutMs: skipTimeoutMs,
-        onWaiting: (members) => report({ members }),
+        onWaiting: (memberCount, stoppedCount) => report({ members: memberCount - stoppedCount }),
       });
       if (outcome === 'moved' || outcome === 'timedOut') return report({ state: outcome });
       this.#endSkip(skip);

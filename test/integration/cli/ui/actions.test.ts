@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { createActions } from '../../../../src/dashboard/createActions.ts';
 import type { Subject } from '../../../../src/diagnosis/rule.ts';
+import { consumerGroupHeartbeatApi } from '../../../../src/protocol/messages/consumerGroupHeartbeat.ts';
 import { heartbeatApi } from '../../../../src/protocol/messages/heartbeat.ts';
 import { joinGroupApi } from '../../../../src/protocol/messages/joinGroup.ts';
 import { eventually } from '../../../conformance/support.ts';
@@ -85,6 +86,27 @@ describe("the dashboard's actions without an editor", () => {
     await groupAction('resetOffsets', 'billing');
     assert.match(host.pickers.at(-1)?.[0] ?? '', /3 → 2/);
     assert.equal(await readOffset(), 2);
+  });
+
+  it('removes a disconnected dynamic member of the consumer protocol', async () => {
+    const { client, asUser, readOffset } = await start();
+    const eddy = (await client.eddy()) ?? assert.fail('not an Eddy cluster');
+    const consumer = new ConnectionPool(client.profile, { clientId: 'billing-1' });
+    fixture.defer(() => consumer.close());
+    const member = { groupId: 'billing', memberId: 'billing-1' };
+    const { errorCode, memberEpoch } = await consumer.request(consumerGroupHeartbeatApi, 'any', {
+      ...member,
+      memberEpoch: 0,
+      rebalanceTimeoutMs: 600_000,
+      subscribedTopicNames: ['orders'],
+      topicPartitions: [],
+    });
+    assert.equal(errorCode, 0);
+    await consumer.request(consumerGroupHeartbeatApi, 'any', { ...member, memberEpoch });
+    await consumer.close();
+    await eddy.request({ type: 'advance', by: '10s' }, 'done');
+    await asUser('Earliest', 'OK').groupAction('resetOffsets', 'billing');
+    assert.equal(await readOffset(), 0);
   });
 
   it('waits for a running member, and removes it when it has disconnected', async () => {

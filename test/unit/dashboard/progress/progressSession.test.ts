@@ -65,6 +65,16 @@ describe('ProgressSession', () => {
     assert.deepEqual(update?.skips, [{ id: 'a', group: 'stock', state: 'waiting', members: 1 }]);
   }
 
+  it('does not count a stopped member as running while a skip waits', async () => {
+    await startSkip();
+    const { group } = service;
+    const members = group.members.flatMap((member) => [member, { ...member, memberId: 'stopped' }]);
+    service.describeGroup = async () => ({ ...group, members });
+    Object.assign(service, { eddy: async () => ({ request: async () => ({ memberIds: ['stopped'] }) }) });
+    await clock.advance(2_000);
+    assert.deepEqual(update?.skips, [{ id: 'a', group: 'stock', state: 'waiting', members: 1 }]);
+  });
+
   it('describes a group on a remote cluster only twice, and not while the dashboard is hidden', async () => {
     publish();
     await clock.advance(5_000);

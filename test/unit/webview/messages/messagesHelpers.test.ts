@@ -150,9 +150,10 @@ describe('time parsing and formatting', () => {
     assert.equal(parseTime('2026-11-21 9:30:15.5', now), new Date(2026, 10, 21, 9, 30, 15, 500).getTime());
     assert.equal(parseTime('2026-11-21', now), new Date(2026, 10, 21).getTime());
     assert.equal(parseTime('2026-11-22T05:00:00Z', now), Date.UTC(2026, 10, 22, 5));
+    assert.equal(parseTime('11/22/26', now), new Date(2026, 10, 22).getTime());
     assert.equal(parseTime('10m', now), now - 600_000);
     assert.equal(parseTime('1795411644000', now), 1_795_411_644_000);
-    for (const text of ['2026-11-22 14:00+0900', 'Sun, 22 Nov 2026 05:00:00 GMT'])
+    for (const text of ['11/22/26 05:00 GMT', '2026-11-22 14:00+0900', 'Sun, 22 Nov 2026 05:00:00 GMT'])
       assert.equal(parseTime(text, now), Date.UTC(2026, 10, 22, 5), text);
     for (const text of ['', 'soon', 'order 2026', '25:00', '14:60', '2026-02-30', '7']) {
       assert.equal(parseTime(text, now), undefined, text);
