@@ -29,7 +29,9 @@ import type {
   TopicPartition,
 } from './model.ts';
 import type { PollingService } from './pollingService.ts';
+import type { CompressionChoice } from './produce/batchCompression.ts';
 import type { PackedMessages } from './produce/packedMessages.ts';
+import type { PartitionerName } from './produce/partitioner.ts';
 
 export interface ClusterService {
   readonly profile: ClusterProfile;
@@ -116,6 +118,17 @@ export interface ProduceOptions {
    * in Kafka's producer.
    */
   readonly acks?: Acks | undefined;
+  /** Defaults to `none`. */
+  readonly compression?: CompressionChoice | undefined;
+  /** Returns the hash for the keys of records without a partition. Defaults to murmur2. Must not reject. */
+  readonly choosePartitioner?:
+    | ((topic: string, partitionCount: number) => Promise<PartitionerName>)
+    | undefined;
+  /**
+   * If true, a cluster that is down when the call starts is retried until the delivery timeout. An address
+   * that has never responded still fails immediately.
+   */
+  readonly awaitsRecovery?: boolean | undefined;
   /** Makes the call fail with `CANCELLED`. Records that are not yet acknowledged may still be written. */
   readonly signal?: AbortSignal | undefined;
   /** Called before records are sent again after a retriable error. */

@@ -8,21 +8,24 @@ export type HashName = (typeof hashNames)[number];
 
 export type KeyHashes = Readonly<Record<HashName, number>>;
 
-/** Returns the numbers that each partitioner divides by the partition count. */
+/** Each function returns the number that its partitioner divides by the partition count. */
+export const hashFunctions: Readonly<Record<HashName, (key: Uint8Array) => number>> = {
+  // Java, KafkaJS, kafka-python, aiokafka and franz-go
+  murmur2: (key) => murmur2(key) & 0x7fffffff,
+  // librdkafka
+  CRC32: crc32,
+  // Sarama and kafka-go
+  'FNV-1a': (key) => Math.abs(fnv1a(key)),
+  // The default of KafkaJS 1, and an option of KafkaJS 2
+  LegacyPartitioner: (key) => legacyMurmur2(key) & 0x7fffffff,
+  // @platformatic/kafka
+  'unsigned murmur2': (key) => murmur2(key) >>> 0,
+};
+
 export function hashKey(key: Uint8Array): KeyHashes {
-  const signed = murmur2(key);
-  return {
-    // Java, KafkaJS, kafka-python, aiokafka and franz-go
-    murmur2: signed & 0x7fffffff,
-    // librdkafka
-    CRC32: crc32(key),
-    // Sarama and kafka-go
-    'FNV-1a': Math.abs(fnv1a(key)),
-    // The default of KafkaJS 1, and an option of KafkaJS 2
-    LegacyPartitioner: legacyMurmur2(key) & 0x7fffffff,
-    // @platformatic/kafka
-    'unsigned murmur2': signed >>> 0,
-  };
+  const hashes = {} as Record<HashName, number>;
+  for (const name of hashNames) hashes[name] = hashFunctions[name](key);
+  return hashes;
 }
 
 /**

@@ -110,7 +110,7 @@ export interface BatchHeader {
   /** Set by compaction, which may have removed the last record. */
   readonly lastOffsetDelta?: number;
   /** The codec ID, from 1 (gzip) to 4 (zstd). Requires `compression`. */
-  readonly codec?: 1 | 2 | 3 | 4;
+  readonly codec?: 1 | 2 | 3 | 4 | undefined;
 }
 
 export interface NewBatch extends BatchHeader {

@@ -3,6 +3,7 @@
  * acknowledgement, and the garbage collector would spend more time on them than the client needs to send
  * them.
  */
+import { codecs } from '../../compression/codecs.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { batchHeaderSize, noTimestamp } from '../../protocol/recordBatch.ts';
 import {
@@ -13,8 +14,8 @@ import {
   writeRecordFields,
   writeRecordPrefix,
 } from '../../protocol/records.ts';
-import { VarintWriter, varintSize } from '../../protocol/recordVarints.ts';
-import { hashKey } from './partitioner.ts';
+import { VarintReader, VarintWriter, varintSize } from '../../protocol/recordVarints.ts';
+import { hashKey, type PartitionerName } from './partitioner.ts';
 
 /** Each message has one row of numbers. `start` and `size` locate its key, value and headers. */
 const column = { start: 0, size: 1, timestamp: 2, partition: 3, keyHash: 4 } as const;
@@ -66,13 +67,18 @@ export class PackedMessages {
   }
 
   /** Returns undefined if the message has no key. */
-  keyHashAt(index: number): number | undefined {
+  keyHashAt(index: number, partitioner: PartitionerName = 'murmur2'): number | undefined {
     const hash = this.#read(index, column.keyHash);
-    return hash === absent ? undefined : hash;
+    if (hash === absent) return undefined;
+    if (partitioner === 'murmur2') return hash;
+    const fields = this.#fields.buffer.subarray(this.#read(index, column.start));
+    const reader = new VarintReader(fields);
+    const keyLength = reader.varint();
+    return hashKey(fields.subarray(reader.position, reader.position + keyLength), partitioner);
   }
 
   /**
-   * Encodes the messages at `indexes` as one uncompressed batch.
+   * Encodes the messages at `indexes` as one batch, which is compressed if the header has a codec.
    * @param nowMs the timestamp of the messages that have none
    */
   encodeBatch(indexes: readonly number[], nowMs: number, header: BatchHeader): Buffer {
@@ -94,13 +100,18 @@ export class PackedMessages {
       writeRecordPrefix(writer, this.#timestampAt(index, nowMs) - baseTimestamp, offsetDelta, size);
       writer.copy(this.#fields.buffer, this.#read(index, column.start), size);
     }
-    writeBatchHeader(writer.buffer, header, {
+    let batch: Buffer = writer.buffer;
+    if (header.codec !== undefined) {
+      const compressed = codecs.compress(header.codec, batch.subarray(batchHeaderSize));
+      batch = Buffer.concat([batch.subarray(0, batchHeaderSize), compressed]);
+    }
+    writeBatchHeader(batch, header, {
       count,
       maxOffsetDelta: count - 1,
       baseTimestamp,
       maxTimestamp,
     });
-    return writer.buffer;
+    return batch;
   }
 
   #timestampAt(index: number, nowMs: number): number {

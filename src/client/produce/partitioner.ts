@@ -1,22 +1,37 @@
 /**
- * Chooses partitions like Kafka's Java producer. Keyed records use murmur2, and records without a key stick
- * to one partition until a batch is full (KIP-480). The random source is injected.
+ * Chooses partitions like Kafka's Java producer. Keyed records use murmur2 by default. Records without a key
+ * stick to one partition until a batch is full (KIP-480). The random source is injected.
  */
-import { murmur2 } from '../../protocol/murmur2.ts';
+import { type HashName, hashFunctions } from '../../diagnosis/keyHashes.ts';
 
 /** Kafka's `batch.size`. After this many bytes, records without a key move to another partition. */
 const stickyBytes = 16_384;
 
-/**
- * Returns the partition for a key. It matches Java, KafkaJS and franz-go. librdkafka uses a different hash.
- */
-export function partitionForKey(key: Uint8Array, partitions: number): number {
-  return hashKey(key) % partitions;
+/** The most common one is first. */
+export const partitionerNames = ['murmur2', 'crc32', 'fnv1a', 'kafkajs-legacy', 'murmur2-unsigned'] as const;
+
+export type PartitionerName = (typeof partitionerNames)[number];
+
+const hashByPartitioner: Readonly<Record<PartitionerName, HashName>> = {
+  murmur2: 'murmur2',
+  crc32: 'CRC32',
+  fnv1a: 'FNV-1a',
+  'kafkajs-legacy': 'LegacyPartitioner',
+  'murmur2-unsigned': 'unsigned murmur2',
+};
+
+/** Returns the partition for a key. The default matches Java, KafkaJS and franz-go. */
+export function partitionForKey(
+  key: Uint8Array,
+  partitions: number,
+  partitioner: PartitionerName = 'murmur2',
+): number {
+  return hashKey(key, partitioner) % partitions;
 }
 
 /** Returns the number whose remainder is the key's partition. */
-export function hashKey(key: Uint8Array): number {
-  return murmur2(key) & 0x7fffffff;
+export function hashKey(key: Uint8Array, partitioner: PartitionerName = 'murmur2'): number {
+  return hashFunctions[hashByPartitioner[partitioner]](key);
 }
 
 /** Chooses partitions for records without a key. Each producer has one instance per topic. */

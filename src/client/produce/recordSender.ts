@@ -5,6 +5,7 @@
  * With acks=all, the sender is an idempotent producer (KIP-98) if the cluster permits it. Retries then reuse
  * their sequence numbers and never create duplicates.
  */
+
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
@@ -13,6 +14,7 @@ import type { ProduceOptions } from '../clusterService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import {
+  type ClusterDescription,
   describeCluster,
   findPartitionLeader,
   groupByBroker,
@@ -22,8 +24,9 @@ import {
 } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { Acks, ClusterInfo } from '../model.ts';
-import { RoundPlanner, type SendInput } from './roundPlanner.ts';
-import { firstHalf, type PartitionBatch, rejectedRecordIndex, secondHalf } from './sendBatch.ts';
+import { codecByChoice } from './batchCompression.ts';
+import { choosePartitioners, RoundPlanner, type SendInput } from './roundPlanner.ts';
+import { type PartitionBatch, rejectedRecordIndex, shrinkBatch } from './sendBatch.ts';
 import { runAfter, SendCancellation } from './sendCancellation.ts';
 import { SendError } from './sendError.ts';
 import { SendProgress } from './sendProgress.ts';
@@ -42,8 +45,8 @@ const acksInRequest: Readonly<Record<Acks, number>> = { all: -1, '1': 1, '0': 0 
 interface AttemptResult {
   readonly failed: readonly PartitionBatch[];
   readonly error: KafkaError | undefined;
-  /** Batches of several records that were rejected as too large. They are split in half and sent again. */
-  readonly tooLarge: readonly PartitionBatch[];
+  /** The one or two smaller batches that replace each batch that was rejected as too large. */
+  readonly replacements: readonly (readonly PartitionBatch[])[];
 }
 
 const tooLargeErrors: ReadonlySet<number> = new Set([
@@ -111,12 +114,16 @@ export class RecordSender {
   }
 
   async #send(input: SendInput, options: SendContext): Promise<SendProgress> {
-    const cluster = await this.#waitForTopics(input.topics, options.cancellation);
+    const { cancellation, compression = 'none' } = options;
+    const cluster = await this.#waitForTopics(input.topics, options);
+    const partitioners = await cancellation.race(choosePartitioners(input, cluster, options));
+    const codec = compression === 'auto' ? undefined : codecByChoice[compression];
     const progress = new SendProgress(input.messages.count);
     try {
       for (let start = 0; start < input.messages.count; ) {
-        const { batches, next } = this.#planner.nextRound(input, start, cluster);
-        await this.#deliver(batches, options, cluster, progress);
+        const { batches, next } = this.#planner.nextRound(input, start, cluster, partitioners);
+        const round = batches.map((batch) => ({ ...batch, codec }));
+        await this.#deliver(round, options, cluster, progress);
         start = next;
       }
     } catch (reason) {
@@ -127,28 +134,40 @@ export class RecordSender {
   }
 
   /** Waits until all topics exist. The request auto-creates them if the cluster allows it. */
-  async #waitForTopics(topics: readonly string[], cancellation: SendCancellation): Promise<ClusterInfo> {
-    const deadline = Date.now() + topicCreationTimeoutMs;
-    let hasRetried = false;
+  async #waitForTopics(topics: readonly string[], options: SendContext): Promise<ClusterInfo> {
+    let deadline: number | undefined;
     for (let attempt = 0; ; attempt++) {
-      cancellation.throwIfCancelled();
-      const described = await describeCluster(this.#pool, topics, true).catch((error: unknown) => {
-        // If the broker has closed an idle connection, the next request on it fails. The request is therefore
-        // retried once.
-        if (hasRetried || !toKafkaError(error).retriable) throw error;
-        hasRetried = true;
-      });
-      if (described === undefined) continue;
-      const { cluster, errors } = described;
+      const { cluster, errors } = await this.#describeTopics(topics, options);
       const [failed] = errors;
       if (failed === undefined) {
         return cluster;
       }
       const [name, error] = failed;
+      deadline ??= Date.now() + topicCreationTimeoutMs;
       if (!error.retriable || Date.now() > deadline) {
         throw topicError(error, name, 'Write');
       }
-      await cancellation.pause(Math.min(10 * 2 ** attempt, 100));
+      await options.cancellation.pause(Math.min(10 * 2 ** attempt, 100));
+    }
+  }
+
+  async #describeTopics(topics: readonly string[], options: SendContext): Promise<ClusterDescription> {
+    const { awaitsRecovery, cancellation, onRetry } = options;
+    const deadline = Date.now() + deliveryTimeoutMs;
+    for (let attempt = 0; ; attempt++) {
+      cancellation.throwIfCancelled();
+      try {
+        return await describeCluster(this.#pool, topics, true);
+      } catch (thrown) {
+        const error = toKafkaError(thrown);
+        if (!error.retriable) throw error;
+        // If the broker has closed an idle connection, the next request on it fails.
+        if (attempt === 0) continue;
+        const hasResponded = this.#pool.brokers.length > 0;
+        if (!awaitsRecovery || !hasResponded || Date.now() > deadline) throw error;
+        onRetry?.(error);
+        await cancellation.pause(backoffMs(attempt - 1));
+      }
     }
   }
 
@@ -159,16 +178,17 @@ export class RecordSender {
     initialCluster: ClusterInfo,
     progress: SendProgress,
   ): Promise<void> {
-    const { acks = 'all', onRetry, cancellation } = options;
+    const { onRetry, cancellation } = options;
     const deadline = Date.now() + deliveryTimeoutMs;
     const topics = [...new Set(batches.map(({ topic }) => topic))];
     let cluster = initialCluster;
     let pending = batches;
     let hasRenewedProducer = false;
     for (let attempt = 0; ; attempt++) {
-      const { failed, error, tooLarge } = await this.#attempt(pending, acks, cluster, progress);
-      for (const half of tooLarge.length === 0 ? [] : [firstHalf, secondHalf]) {
-        await this.#deliver(tooLarge.map(half), options, cluster, progress);
+      const { failed, error, replacements } = await this.#attempt(pending, options, cluster, progress);
+      for (const position of [0, 1]) {
+        const smaller = replacements.flatMap((parts) => parts[position] ?? []);
+        if (smaller.length > 0) await this.#deliver(smaller, options, cluster, progress);
       }
       if (error === undefined) {
         return;
@@ -178,7 +198,7 @@ export class RecordSender {
       else if (isFinal) throw this.#abandon(failed, error);
       onRetry?.(error);
       pending = failed;
-      await cancellation.pause(Math.min(100 * 2 ** attempt, 1_000));
+      await cancellation.pause(backoffMs(attempt));
       if (cancellation.reason === undefined) cluster = await this.#refreshMetadata(topics, cluster);
       if (cancellation.reason !== undefined) throw this.#abandon(failed, cancellation.reason);
     }
@@ -203,16 +223,17 @@ export class RecordSender {
 
   async #attempt(
     batches: readonly PartitionBatch[],
-    acks: Acks,
+    { acks = 'all', compression }: SendContext,
     cluster: ClusterInfo,
     progress: SendProgress,
   ): Promise<AttemptResult> {
     const failed: PartitionBatch[] = [];
-    const tooLarge: PartitionBatch[] = [];
+    const replacements: (readonly PartitionBatch[])[] = [];
     let error: KafkaError | undefined;
     const fail = (batch: PartitionBatch, reason: KafkaError): void => {
-      if (tooLargeErrors.has(reason.code) && batch.indexes.length > 1) {
-        tooLarge.push(batch);
+      const smaller = tooLargeErrors.has(reason.code) ? shrinkBatch(batch, compression) : [];
+      if (smaller.length > 0) {
+        replacements.push(smaller);
         return;
       }
       failed.push(batch);
@@ -234,7 +255,7 @@ export class RecordSender {
       }),
     );
     await Promise.all(requests);
-    return { failed, error, tooLarge };
+    return { failed, error, replacements };
   }
 
   async #request(
@@ -259,6 +280,8 @@ export class RecordSender {
         })),
       })),
     };
+    // Connects first, because a batch that never left the client is not in doubt.
+    await this.#pool.version(produceApi, broker);
     for (const batch of batches) progress.attempt(batch);
     if (acks === '0') {
       await this.#pool.sendWithoutResponse(produceApi, broker, body);
@@ -325,12 +348,16 @@ const producerStateErrors = new Set([
   'INVALID_PRODUCER_EPOCH',
 ]);
 
+function backoffMs(attempt: number): number {
+  return Math.min(100 * 2 ** attempt, 1_000);
+}
+
 function encode(
-  { source, indexes, createdAtMs }: PartitionBatch,
+  { source, indexes, createdAtMs, codec }: PartitionBatch,
   writer: PartitionWriter | undefined,
 ): Buffer {
   if (writer === undefined || writer.id === noProducerId.id)
-    return source.encodeBatch(indexes, createdAtMs, {});
+    return source.encodeBatch(indexes, createdAtMs, { codec });
   const { id: producerId, epoch: producerEpoch, sequence: baseSequence } = writer;
-  return source.encodeBatch(indexes, createdAtMs, { producerId, producerEpoch, baseSequence });
+  return source.encodeBatch(indexes, createdAtMs, { producerId, producerEpoch, baseSequence, codec });
 }

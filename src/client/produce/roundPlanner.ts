@@ -1,10 +1,12 @@
 /** Divides the messages of a send into rounds, and the messages of a round into one batch per partition. */
+
 import { errorCodes } from '../../protocol/errors.ts';
+import type { ProduceOptions } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';
 import { brokerError } from '../errors.ts';
 import type { ClusterInfo } from '../model.ts';
 import type { PackedMessages } from './packedMessages.ts';
-import { StickyPartition } from './partitioner.ts';
+import { type PartitionerName, StickyPartition } from './partitioner.ts';
 import type { PartitionBatch } from './sendBatch.ts';
 import { SendError } from './sendError.ts';
 
@@ -24,6 +26,7 @@ export interface SendInput {
 interface TopicRound {
   readonly topic: string;
   readonly partitionCount: number;
+  readonly partitioner: PartitionerName | undefined;
   readonly sticky: StickyPartition;
   readonly batchByPartition: PartitionBatch[];
 }
@@ -39,11 +42,14 @@ export class RoundPlanner {
     input: SendInput,
     start: number,
     cluster: ClusterInfo,
+    partitioners: ReadonlyMap<string, PartitionerName>,
   ): { readonly batches: readonly PartitionBatch[]; readonly next: number } {
     const { messages: source } = input;
     const createdAtMs = Date.now();
     const batches: PartitionBatch[] = [];
-    const rounds = new Map(input.topics.map((topic) => [topic, this.#startRound(topic, cluster)]));
+    const rounds = new Map(
+      input.topics.map((topic) => [topic, this.#startRound(topic, cluster, partitioners.get(topic))]),
+    );
     let bytes = 0;
     let index = start;
     for (; index < source.count; index++) {
@@ -64,19 +70,42 @@ export class RoundPlanner {
     return { batches, next: index };
   }
 
-  #startRound(topic: string, cluster: ClusterInfo): TopicRound {
+  #startRound(topic: string, cluster: ClusterInfo, partitioner: PartitionerName | undefined): TopicRound {
     const sticky = this.#stickyPartitions.get(topic) ?? new StickyPartition(Math.random);
     this.#stickyPartitions.set(topic, sticky);
     const partitionCount = findTopicInfo(cluster, topic)?.partitions.length ?? 0;
-    return { topic, partitionCount, sticky, batchByPartition: [] };
+    return { topic, partitionCount, partitioner, sticky, batchByPartition: [] };
   }
+}
+
+/** Requests a partitioner only for the topics in which a hash decides, because that can cost a sample. */
+export async function choosePartitioners(
+  input: SendInput,
+  cluster: ClusterInfo,
+  { choosePartitioner }: ProduceOptions,
+): Promise<ReadonlyMap<string, PartitionerName>> {
+  const partitioners = new Map<string, PartitionerName>();
+  if (choosePartitioner === undefined) return partitioners;
+  for (const { name, partitions } of cluster.topics) {
+    if (partitions.length > 1 && hasKeyToHash(input, name))
+      partitioners.set(name, await choosePartitioner(name, partitions.length));
+  }
+  return partitioners;
+}
+
+function hasKeyToHash({ messages, topicAt }: SendInput, topic: string): boolean {
+  for (let index = 0; index < messages.count; index++) {
+    const isHashed = messages.keyHashAt(index) !== undefined && messages.partitionAt(index) === undefined;
+    if (isHashed && topicAt(index) === topic) return true;
+  }
+  return false;
 }
 
 function choosePartition(messages: PackedMessages, index: number, size: number, round: TopicRound): number {
   const { topic, partitionCount: count, sticky } = round;
   const partition = messages.partitionAt(index);
   if (partition === undefined) {
-    const keyHash = messages.keyHashAt(index);
+    const keyHash = messages.keyHashAt(index, round.partitioner);
     return keyHash === undefined ? sticky.next(size, count) : keyHash % count;
   }
   if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;

@@ -1,7 +1,9 @@
 /**
- * A batch of records for one partition, with helpers to split it when a broker rejects it as
+ * A batch of records for one partition, with helpers to shrink it when a broker rejects it as
  * too large.
  */
+import type { CompressionCodec } from '../../protocol/compression.ts';
+import { type CompressionChoice, codecByChoice } from './batchCompression.ts';
 import type { PackedMessages } from './packedMessages.ts';
 
 export interface PartitionBatch {
@@ -13,6 +15,7 @@ export interface PartitionBatch {
   readonly indexes: number[];
   /** The timestamp of the records that have none. A retry does not change it. */
   readonly createdAtMs: number;
+  readonly codec?: CompressionCodec | undefined;
 }
 
 /**
@@ -26,10 +29,16 @@ export function rejectedRecordIndex(
   return indexes[batchIndex];
 }
 
-export function firstHalf(batch: PartitionBatch): PartitionBatch {
-  return { ...batch, indexes: batch.indexes.slice(0, Math.ceil(batch.indexes.length / 2)) };
-}
-
-export function secondHalf(batch: PartitionBatch): PartitionBatch {
-  return { ...batch, indexes: batch.indexes.slice(Math.ceil(batch.indexes.length / 2)) };
+/** Returns the batches to send, in order, in place of one that is too large. Empty if it cannot shrink. */
+export function shrinkBatch(
+  batch: PartitionBatch,
+  compression: CompressionChoice | undefined,
+): readonly PartitionBatch[] {
+  const { indexes, codec } = batch;
+  if (indexes.length > 1) {
+    const middle = Math.ceil(indexes.length / 2);
+    return [indexes.slice(0, middle), indexes.slice(middle)].map((half) => ({ ...batch, indexes: half }));
+  }
+  if (compression === 'auto' && codec === undefined) return [{ ...batch, codec: codecByChoice.auto }];
+  return [];
 }

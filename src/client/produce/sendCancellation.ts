@@ -2,6 +2,7 @@
  * Cancels a send when its signal is aborted, or when the controller quorum has been without a majority for
  * too long.
  */
+import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type KafkaError, localError } from '../errors.ts';
 
@@ -45,6 +46,14 @@ export class SendCancellation {
   /** Waits before the next attempt. Resolves early on cancellation. */
   async pause(delayMs: number): Promise<void> {
     await sleep(delayMs, undefined, { signal: this.#pauseController.signal }).catch(() => undefined);
+  }
+
+  /** @throws {KafkaError} the reason, as soon as the send is cancelled */
+  async race<Result>(work: Promise<Result>): Promise<Result> {
+    this.throwIfCancelled();
+    await Promise.race([work, once(this.#pauseController.signal, 'abort')]);
+    this.throwIfCancelled();
+    return await work;
   }
 
   /** Releases the timer and the abort listener after the send has ended. */

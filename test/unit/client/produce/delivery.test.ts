@@ -14,7 +14,12 @@ import type { MessageToSend } from '../../../../src/messages/message.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { initProducerIdApi } from '../../../../src/protocol/messages/initProducerId.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { readBaseSequence, readProducerId, readRecordCount } from '../../../../src/protocol/recordBatch.ts';
+import {
+  readBaseSequence,
+  readCompressionCodec,
+  readProducerId,
+  readRecordCount,
+} from '../../../../src/protocol/recordBatch.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 
 type Outcome = keyof typeof errorCodes | 'NETWORK';
@@ -34,6 +39,8 @@ class ScriptedPool extends ConnectionPool {
   producerIdOutcomes: Outcome[] = [];
   batchOutcomes: Outcome[] = [];
   recordErrors: readonly object[] = [];
+  connectOutcomes: Outcome[] = [];
+  readonly codecs: number[] = [];
   leaderId = 1;
   #producerId = 0;
 
@@ -51,6 +58,10 @@ class ScriptedPool extends ConnectionPool {
     this.#produce(body as RequestBody);
   }
 
+  override async version(): Promise<number> {
+    return takeCode(this.connectOutcomes);
+  }
+
   override disconnect(reason: KafkaError): void {
     this.transcript.push(`disconnect: ${reason.name}`);
   }
@@ -66,6 +77,7 @@ class ScriptedPool extends ConnectionPool {
   #produce({ acks, topicData }: RequestBody): object {
     this.acks.push(acks);
     const partitionResponses = topicData[0]?.partitionData.map(({ index, records }) => {
+      this.codecs.push(readCompressionCodec(records, 0));
       const writer = `producer ${readProducerId(records, 0)}, sequence ${readBaseSequence(records, 0)}`;
       this.transcript.push(`${readRecordCount(records, 0)} to t-${index}, ${writer}`);
       return {
@@ -271,6 +283,42 @@ describe('the delivery of records', () => {
     await assert.rejects(send(toPartitions(0, 0)), { inDoubt: new Set([1]) });
   });
 
+  it('has no doubt about records for a leader that it cannot connect to', async () => {
+    pool.connectOutcomes = always('NETWORK');
+    await assert.rejects(send(), { name: 'NETWORK', inDoubt: new Set() });
+  });
+
+  it('waits until the delivery timeout for a cluster that has responded before', async () => {
+    await send();
+    pool.metadataOutcomes = always('NETWORK');
+    await assert.rejects(send(toPartitions(0), { awaitsRecovery: true }), { name: 'NETWORK' });
+    assert.equal(Date.now() - startMs, 15_500);
+    pool.metadataOutcomes = [...always('NETWORK').slice(0, 10), 'LEADER_NOT_AVAILABLE'];
+    await send(toPartitions(0), { awaitsRecovery: true });
+    assert.equal(pool.transcript.at(-1), '1 to t-0, producer 1, sequence 1');
+  });
+
+  it('compresses with the selected codec, and with auto only a record that is too large', async () => {
+    await send(toPartitions(0), { compression: 'lz4' });
+    pool.batchOutcomes = ['MESSAGE_TOO_LARGE', 'MESSAGE_TOO_LARGE'];
+    await send(toPartitions(0, 0), { compression: 'auto' });
+    pool.batchOutcomes = always('MESSAGE_TOO_LARGE');
+    await assert.rejects(send(toPartitions(0), { compression: 'auto' }), { record: 0 });
+    assert.deepEqual(pool.codecs, [3, 0, 0, 1, 0, 0, 1]);
+  });
+
+  it('requests a partitioner only for keys, and can be cancelled while it waits', async () => {
+    const choosePartitioner = () => new Promise<never>(() => {});
+    await send(toPartitions(undefined), { choosePartitioner });
+    const stop = new AbortController();
+    setTimeout(() => stop.abort(), 20);
+    const sending = send([{ key: Buffer.from('a'), value: null }], {
+      choosePartitioner,
+      signal: stop.signal,
+    });
+    await assert.rejects(sending, { name: 'CANCELLED' });
+  });
+
   it('reconnects after an idle connection was closed, and waits for the topic to be created', async () => {
     pool.metadataOutcomes = ['NETWORK', 'UNKNOWN_TOPIC_OR_PARTITION'];
     await send();
@@ -284,7 +332,7 @@ describe('the delivery of records', () => {
   ] as const) {
     it(`fails after ${expectedMs} ms if the first metadata requests end with ${name}`, async () => {
       pool.metadataOutcomes = always(name);
-      await assert.rejects(send(), { name });
+      await assert.rejects(send(toPartitions(0), { awaitsRecovery: true }), { name });
       assert.equal(Date.now() - startMs, expectedMs);
     });
   }
