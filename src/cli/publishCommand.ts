@@ -9,7 +9,6 @@ import { UsageError } from '../base/errors.ts';
 import { findSimilarName } from '../base/findSimilarName.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
-import type { ClusterService } from '../client/clusterService.ts';
 import {
   type LineMessage,
   type MessageReaderOptions,
@@ -17,9 +16,9 @@ import {
 } from '../client/produce/messageReader.ts';
 import { MissingEncoderError } from '../client/produce/payloadEncoders.ts';
 import { loadPublishEncoders } from '../client/produce/publishEncoders.ts';
-import { createShapeWarner, maxComparedMessages } from '../client/produce/shapeWarner.ts';
-import { createTimestampWarner, withoutTimestamps } from '../client/produce/timestampWarner.ts';
-import { checkLimits, fetchTopicLimits, type TopicLimits } from '../client/produce/topicLimits.ts';
+import { PublishPipeline, type PublishReport } from '../client/produce/publishPipeline.ts';
+import type { PublishWarning } from '../client/produce/publishStage.ts';
+import type { StreamPublishFailure } from '../client/produce/streamPublisher.ts';
 import { describeKafkaError } from '../connection/failure.ts';
 import { type InputFormat, inputFormats, isToolFormat, toolNames } from '../messages/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../messages/lineError.ts';
@@ -30,32 +29,26 @@ import { printError, writeStdout } from './output.ts';
 import { overrideOptions, parseOverrides } from './publishOverrides.ts';
 import { isRegistryImplicit } from './resolveCluster.ts';
 import { schemaOptions } from './schemaOptions.ts';
-import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 import { readTerminal } from './terminalInput.ts';
 import { clearProgress, formatMessageCount, showProgress } from './terminalProgress.ts';
 import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
 
 /** The state of one run of the command. */
-interface Publishing extends PublishTarget {
+interface Publishing {
+  readonly topic: string;
   /** If undefined, standard input is read. */
   readonly file: string | undefined;
   readonly reading: MessageReaderOptions;
-  readonly publisher: StreamPublisher;
+  readonly pipeline: PublishPipeline;
   readonly interrupt: AbortController;
-  readonly shapeWarner: Promise<(batch: readonly LineMessage[]) => void>;
-  /** Returns undefined if the cluster is unreachable. The result is cached. */
-  loadLimits(): Promise<TopicLimits | undefined>;
-  /** Removes the timestamps for `--timestamp now`, or else warns about them. */
-  prepareTimestamps(batch: readonly LineMessage[]): Promise<readonly LineMessage[]>;
   /** The topics that existed before, if known. */
   readonly topicNames: Promise<readonly string[] | undefined>;
 }
 
-interface ValidatedFile {
-  readonly messageCount: number;
-  /** False if the file is too large for the publisher's queue, and must be read again. */
-  readonly isQueued: boolean;
-}
+/** The option that solves each kind of warning. */
+const warningHints: Partial<Record<PublishWarning['kind'], string>> = {
+  timestamp: ' To use the current time, add --timestamp now.',
+};
 
 const progressIntervalMs = 200;
 /** The exit code that shells use for Ctrl+C. */
@@ -81,7 +74,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   if (extra.length > 0) throw new UsageError(`publish takes one file; unexpected: ${extra.join(' ')}`);
   const overrides = parseOverrides(values);
   const keepsPartition = values['keep-partition'] || overrides.partition !== undefined;
-  const query = { topic, file: file === '-' ? undefined : file, keepsPartition };
+  const query = { topic, file: file === '-' ? undefined : file };
   const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
   if (values.timestamp !== undefined && values.timestamp !== 'now')
     throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
@@ -99,81 +92,47 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       l10n: englishLocalizer,
       onWarning: (text) => printError(`warning: ${escapeUnprintable(text)}`),
     };
-    const shapeWarner = createShapeWarner(service, registry, topic, (line, text) =>
-      printError(`warning: line ${line}: ${text}`),
-    );
     const topicNames = service.metadata().then(
       ({ topics }) => topics.map(({ name }) => name),
       () => undefined,
     );
     const interrupt = new AbortController();
-    const publisher = new StreamPublisher(service, query, interrupt.signal);
-    const checks = createTopicChecks(service, topic, values.timestamp === 'now');
-    const publishing = { ...query, ...checks, reading, publisher, interrupt, shapeWarner, topicNames };
-    if (fileName === undefined) return await publish(publishing);
-    let validated: ValidatedFile;
-    try {
-      validated = await validateFile(fileName, publishing);
-    } catch (error) {
-      if (!(error instanceof LineError)) throw error;
-      printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
-      return 1;
-    }
-    const rereading = { ...reading, isValidated: true, onWarning: () => {}, onFormat: () => {} };
-    return await publish({ ...publishing, reading: rereading }, validated);
+    const pipeline = new PublishPipeline({
+      service,
+      registry,
+      topic,
+      keepsPartition,
+      usesCurrentTime: values.timestamp === 'now',
+      comparesShape: true,
+      l10n: englishLocalizer,
+      produceOptions: { signal: interrupt.signal },
+      onWarning: printWarning,
+    });
+    return await validateAndPublish({ ...query, reading, pipeline, interrupt, topicNames });
   });
 }
 
-function createTopicChecks(
-  service: ClusterService,
-  topic: string,
-  usesCurrentTime: boolean,
-): Pick<Publishing, 'loadLimits' | 'prepareTimestamps'> {
-  let limits: Promise<TopicLimits | undefined> | undefined;
-  let warn: ((batch: readonly LineMessage[]) => void) | undefined;
-  const loadLimits = (): Promise<TopicLimits | undefined> => {
-    limits ??= fetchTopicLimits(service, topic).catch(() => undefined);
-    return limits;
-  };
-  return {
-    loadLimits,
-    async prepareTimestamps(batch) {
-      if (batch.every(({ timestamp }) => timestamp === undefined)) return batch;
-      if (usesCurrentTime) return withoutTimestamps(batch);
-      warn ??= createTimestampWarner({
-        retentionMs: (await loadLimits())?.retentionMs,
-        nowMs: Date.now(),
-        l10n: englishLocalizer,
-        onWarning: (line, text) =>
-          printError(`warning: line ${line}: ${text} To use the current time, add --timestamp now.`),
-      });
-      warn(batch);
-      return batch;
-    },
-  };
+function printWarning({ kind, line, text }: PublishWarning): void {
+  printError(`warning: line ${line}: ${escapeUnprintable(text)}${warningHints[kind] ?? ''}`);
 }
 
-/**
- * Validates all messages, and queues them in the publisher if they fit.
- * @throws {LineError} for the first invalid message
- */
-async function validateFile(fileName: string, publishing: Publishing): Promise<ValidatedFile> {
-  const { keepsPartition, reading, publisher } = publishing;
-  // An invalid file is reported even if the cluster is unreachable. Sending reports the cluster.
-  const limits = await publishing.loadLimits();
-  let firstMessages: LineMessage[] = [];
-  let isQueued = true;
-  let messageCount = 0;
-  for await (const batch of readMessageBatches(createReadStream(fileName), reading)) {
-    if (limits !== undefined) for (const message of batch) checkLimits(message, limits, keepsPartition);
-    messageCount += batch.length;
-    showProgress(() => `validated ${formatMessageCount(messageCount)}, none sent yet`);
-    const prepared = await publishing.prepareTimestamps(batch);
-    isQueued &&= publisher.hold(prepared);
-    if (isQueued && firstMessages.length < maxComparedMessages) firstMessages = firstMessages.concat(batch);
+async function validateAndPublish(publishing: Publishing): Promise<number> {
+  const { reading, pipeline } = publishing;
+  const { fileName } = reading;
+  if (fileName === undefined) return await publish(publishing);
+  let messageCount: number;
+  try {
+    messageCount = await pipeline.validate(
+      () => readInput(publishing),
+      (count) => showProgress(() => `validated ${formatMessageCount(count)}, none sent yet`),
+    );
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
+    return 1;
   }
-  if (isQueued) (await publishing.shapeWarner)(firstMessages);
-  return { messageCount, isQueued };
+  const rereading = { ...reading, isValidated: true, onWarning: () => {}, onFormat: () => {} };
+  return await publish({ ...publishing, reading: rereading }, messageCount);
 }
 
 /**
@@ -201,56 +160,39 @@ function formatLineError(error: LineError, { format }: MessageReaderOptions): st
   return mayBeText ? `${reason} To send each line unchanged, add --format text.` : reason;
 }
 
-/** Returns the error of the first invalid line. The messages before it are still sent. */
-async function sendInput(publishing: Publishing): Promise<LineError | undefined> {
-  const { file, reading, publisher, interrupt } = publishing;
-  const warnAboutShape = await publishing.shapeWarner;
+function readInput({ file, reading, interrupt }: Publishing): AsyncIterable<readonly LineMessage[]> {
   const input = file === undefined ? process.stdin : createReadStream(file);
   interrupt.signal.addEventListener('abort', () => input.destroy());
   const terminal = file === undefined && process.stdin.isTTY ? readTerminal(input) : undefined;
   if (terminal !== undefined) printError(`enter one message per line; press ${terminal.endKeys} to finish`);
-  try {
-    for await (const batch of readMessageBatches(terminal?.chunks ?? input, reading)) {
-      warnAboutShape(batch);
-      await publisher.add(await publishing.prepareTimestamps(batch));
-      if (publisher.failure !== undefined) break;
-    }
-  } catch (error) {
-    if (error instanceof LineError) return error;
-    // Destroying the input on Ctrl+C causes a premature close error, which is expected.
-    if (!interrupt.signal.aborted) throw error;
-  }
-  return undefined;
+  return readMessageBatches(terminal?.chunks ?? input, reading);
 }
 
-/** Sends the queue or the input, and shows the progress unless the user types the messages. */
-async function sendAll(publishing: Publishing, validated?: ValidatedFile): Promise<LineError | undefined> {
-  const { file, publisher } = publishing;
+/** Sends the input, and shows the progress unless the user types the messages. */
+async function sendAll(publishing: Publishing, messageCount?: number): Promise<PublishReport> {
+  const { file, pipeline } = publishing;
   const isTyped = file === undefined && process.stdin.isTTY;
   let shownCount = 0;
   const timer = setInterval(() => {
     // While nothing is sent, an earlier program of the pipeline may use the terminal.
-    if (isTyped || publisher.sent === shownCount) return;
-    shownCount = publisher.sent;
-    showProgress(() => `sent ${formatMessageCount(shownCount, validated?.messageCount)}`);
+    if (isTyped || pipeline.sent === shownCount) return;
+    shownCount = pipeline.sent;
+    showProgress(() => `sent ${formatMessageCount(shownCount, messageCount)}`);
   }, progressIntervalMs);
   try {
-    const lineError = validated?.isQueued ? undefined : await sendInput(publishing);
-    await publisher.end();
-    return lineError;
+    return await pipeline.send(() => readInput(publishing));
   } finally {
     clearInterval(timer);
     clearProgress();
   }
 }
 
-async function publish(publishing: Publishing, validated?: ValidatedFile): Promise<number> {
-  const { topic, reading, publisher, interrupt } = publishing;
-  const [topicNames] = await Promise.all([publishing.topicNames, publishing.shapeWarner]);
+async function publish(publishing: Publishing, messageCount?: number): Promise<number> {
+  const { topic, reading, interrupt } = publishing;
+  const topicNames = await publishing.topicNames;
   // A second Ctrl+C ends the process.
   process.once('SIGINT', () => interrupt.abort());
-  const lineError = await sendAll(publishing, validated);
-  const { failure, sent } = publisher;
+  const { sent, sentTombstones, failure, lineError } = await sendAll(publishing, messageCount);
   const hasRejectedLine = failure?.line !== undefined;
   if (failure !== undefined && !hasRejectedLine && sent === 0 && isUnreachable(failure.error))
     throw failure.error;
@@ -261,11 +203,10 @@ async function publish(publishing: Publishing, validated?: ValidatedFile): Promi
   if (failure !== undefined) printError(formatFailure(failure, topic));
   else if (lineError !== undefined)
     printError(`line ${lineError.line}: ${formatLineError(lineError, reading)}`);
-  if (interrupt.signal.aborted && validated !== undefined)
-    printError(`interrupted after ${formatMessageCount(sent, validated.messageCount)}`);
+  if (interrupt.signal.aborted && messageCount !== undefined)
+    printError(`interrupted after ${formatMessageCount(sent, messageCount)}`);
   await writeStdout(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);
-  if (publisher.sentTombstones > 0)
-    printError(`tombstones (null values): ${publisher.sentTombstones} of ${sent}`);
+  if (sentTombstones > 0) printError(`tombstones (null values): ${sentTombstones} of ${sent}`);
   if (interrupt.signal.aborted) return interruptedExitCode;
   if (failure !== undefined && failure.line === undefined) return isWrongTopic(failure) ? 2 : 3;
   return failure === undefined && lineError === undefined ? 0 : 1;

@@ -15,7 +15,7 @@ import { findTopicChoice, type TopicChoices } from '../schemas/topicChoices.ts';
 import type { LineMessage } from './messageReader.ts';
 
 /** Later messages are not compared, so that a large file is sent at full speed. */
-export const maxComparedMessages = 1_000;
+const maxComparedMessages = 1_000;
 const maxWarnings = 10;
 
 /** Returns a function that checks each batch before it is sent. Each warning is reported once. */

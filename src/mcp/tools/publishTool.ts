@@ -3,10 +3,11 @@
 import { z } from 'zod';
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import type { SentRecord } from '../../client/model.ts';
+import { PublishPipeline } from '../../client/produce/publishPipeline.ts';
+import type { PublishWarning } from '../../client/produce/publishStage.ts';
 import { SendError } from '../../client/produce/sendError.ts';
-import { createShapeWarner } from '../../client/produce/shapeWarner.ts';
-import { createTimestampWarner } from '../../client/produce/timestampWarner.ts';
-import { checkLimits, fetchTopicLimits } from '../../client/produce/topicLimits.ts';
+import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
 import { LineError } from '../../messages/lineError.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { nameArgument, toArgumentNames } from './messageSupport.ts';
@@ -27,6 +28,11 @@ const input = z.strictObject({
   valueMessage: z.string().optional().describe('Protobuf message name'),
 });
 
+/** The argument that solves each kind of warning. */
+const warningHints: Partial<Record<PublishWarning['kind'], string>> = {
+  timestamp: ' To use the current time, omit timestamp.',
+};
+
 export const publishTool = defineTool({
   name: 'publish',
   description:
@@ -36,36 +42,43 @@ export const publishTool = defineTool({
   async run(args, { clusters, root, signal }) {
     const { topic } = args;
     const { service, registry } = await clusters.get(args.cluster);
-    const limits = await fetchTopicLimits(service, topic);
+    const { topics } = await service.metadata();
+    const warnings: string[] = [];
+    const sent = new Map<number, SentRecord>();
+    const pipeline = new PublishPipeline({
+      service,
+      registry,
+      topic,
+      root,
+      keepsPartition: true,
+      comparesShape: true,
+      l10n: englishLocalizer,
+      produceOptions: { signal },
+      onWarning: ({ kind, line, text }) =>
+        warnings.push(`messages[${line}]: ${toArgumentNames(text)}${warningHints[kind] ?? ''}`),
+      onAcknowledged: ({ line }, result) => sent.set(line, result),
+    });
     const messages = await encodeInput(args, registry, root)
-      .then((encoded) => {
-        for (const message of encoded) checkLimits(message, limits, true);
-        return encoded.map((message) => ({ ...message, topic }));
+      .then(async (encoded) => {
+        await pipeline.validate(() => [encoded]);
+        return encoded;
       })
       .catch((error: unknown) => {
         const place = error instanceof LineError ? `messages[${error.line}]: ` : '';
         throw new Error(`No message was sent. ${place}${toArgumentNames(errorMessage(error))}`);
       });
-    const warnings: string[] = [];
-    const onWarning = (index: number, text: string) =>
-      warnings.push(`messages[${index}]: ${toArgumentNames(text)}`);
-    (await createShapeWarner(service, registry, topic, onWarning, root))(messages);
-    createTimestampWarner({
-      retentionMs: limits.retentionMs,
-      nowMs: Date.now(),
-      l10n: englishLocalizer,
-      onWarning: (index, text) => onWarning(index, `${text} To use the current time, omit timestamp.`),
-    })(messages);
     const mark = await capturePublishMark(service);
-    const sent = await service.produce(messages, { signal }).catch((error: unknown) => {
-      const indexes = groupByOutcome(error, messages.length);
+    const { failure, lineError } = await pipeline.send(() => [messages]);
+    if (lineError !== undefined) throw lineError;
+    if (failure !== undefined) {
+      const indexes = groupByOutcome(failure, sent, messages.length);
       if (indexes.failed.length < messages.length) publishMarks.set(service, mark);
-      throw new Error(`${describeOutcomes(indexes)}\nCause: ${errorMessage(error)}`);
-    });
+      throw new Error(`${describeOutcomes(indexes)}\nCause: ${errorMessage(failure.error)}`);
+    }
     publishMarks.set(service, mark);
     return {
-      sent: sent.map(({ partition, offset }) => ({ partition, offset })),
-      createdTopic: limits.partitionCount === undefined ? topic : undefined,
+      sent: [...sent.values()].map(({ partition, offset }) => ({ partition, offset })),
+      createdTopic: topics.some(({ name }) => name === topic) ? undefined : topic,
       // The warnings quote the field names and headers of the topic's messages.
       untrustedWarnings: warnings.length > 0 ? warnings : undefined,
     };
@@ -75,12 +88,16 @@ export const publishTool = defineTool({
 type IndexesByOutcome = Record<'sent' | 'failed' | 'unknown', number[]>;
 
 /** Any error other than a `SendError` occurs before the first request. */
-function groupByOutcome(error: unknown, messageCount: number): IndexesByOutcome {
-  const { acknowledged = [], inDoubt = new Set() } = error instanceof SendError ? error : {};
+function groupByOutcome(
+  { error, first }: StreamPublishFailure,
+  sent: ReadonlyMap<number, SentRecord>,
+  messageCount: number,
+): IndexesByOutcome {
+  const { inDoubt = new Set() } = error instanceof SendError ? error : {};
   const indexes: IndexesByOutcome = { sent: [], failed: [], unknown: [] };
   for (let index = 0; index < messageCount; index++) {
-    if (acknowledged[index] !== undefined) indexes.sent.push(index);
-    else if (inDoubt.has(index)) indexes.unknown.push(index);
+    if (sent.has(index)) indexes.sent.push(index);
+    else if (inDoubt.has(index - first)) indexes.unknown.push(index);
     else indexes.failed.push(index);
   }
   return indexes;

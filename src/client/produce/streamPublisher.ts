@@ -2,16 +2,20 @@
  * Publishes a stream of messages in order. While one batch is in flight, the next messages are buffered up to
  * a limit.
  */
-import type { ClusterService } from '../client/clusterService.ts';
-import { type KafkaError, toKafkaError } from '../client/errors.ts';
-import type { LineMessage } from '../client/produce/messageReader.ts';
-import { PackedMessages } from '../client/produce/packedMessages.ts';
-import { cancelledError } from '../client/produce/sendCancellation.ts';
-import { SendError } from '../client/produce/sendError.ts';
+import type { ClusterService, ProduceOptions } from '../clusterService.ts';
+import { type KafkaError, toKafkaError } from '../errors.ts';
+import type { SentRecord } from '../model.ts';
+import type { LineMessage } from './messageReader.ts';
+import { PackedMessages } from './packedMessages.ts';
+import { cancelledError } from './sendCancellation.ts';
+import { SendError } from './sendError.ts';
 
 /** A batch is full at this size. Reading the input pauses while a full batch waits. */
 const maxBatchBytes = 2 * 1024 * 1024;
 const maxHeldBytes = 128 * 1024 * 1024;
+/** The limits if the caller needs each message's offset. Such messages wait as objects on the heap. */
+const maxTrackedBatchBytes = 512 * 1024;
+const maxTrackedHeldBytes = 2 * 1024 * 1024;
 /**
  * How long a batch may wait for more messages, if the input delivered messages during the previous send. Few
  * large requests cost less than many small ones.
@@ -36,6 +40,13 @@ export interface PublishTarget {
   readonly topic: string;
   /** If false, the key determines the partition. */
   readonly keepsPartition: boolean;
+  readonly produceOptions?: ProduceOptions;
+  /** By default, only the size limits a batch. */
+  readonly maxBatchMessages?: number;
+  /** Called for each acknowledged message in input order, also in a failed batch. It makes sending slower. */
+  onAcknowledged?(message: LineMessage, result: SentRecord): void;
+  /** Called with the total count after each batch that succeeded. */
+  onProgress?(sent: number): void;
 }
 
 interface NumberedBatch {
@@ -43,10 +54,12 @@ interface NumberedBatch {
   /** The line number of each message. */
   readonly lines: number[];
   readonly tombstoneIndexes: number[];
+  /** The messages for `onAcknowledged`. Empty without that callback. */
+  readonly tracked: LineMessage[];
 }
 
 export class StreamPublisher {
-  readonly #service: Pick<ClusterService, 'producePacked'>;
+  readonly #service: Pick<ClusterService, 'produce' | 'producePacked'>;
   readonly #target: PublishTarget;
   readonly #signal: AbortSignal | undefined;
   #queue: NumberedBatch[] = [];
@@ -63,7 +76,11 @@ export class StreamPublisher {
   failure: StreamPublishFailure | undefined;
 
   /** @param signal cancels the wait for the batch in flight and stops further sends */
-  constructor(service: Pick<ClusterService, 'producePacked'>, target: PublishTarget, signal?: AbortSignal) {
+  constructor(
+    service: Pick<ClusterService, 'produce' | 'producePacked'>,
+    target: PublishTarget,
+    signal?: AbortSignal,
+  ) {
     this.#service = service;
     this.#target = target;
     this.#signal = signal;
@@ -75,7 +92,7 @@ export class StreamPublisher {
    */
   hold(messages: readonly LineMessage[]): boolean {
     this.#enqueue(messages);
-    if (this.#queuedBytes <= maxHeldBytes) return true;
+    if (this.#queuedBytes <= (this.#isTracking ? maxTrackedHeldBytes : maxHeldBytes)) return true;
     this.#queue = [];
     return false;
   }
@@ -102,19 +119,30 @@ export class StreamPublisher {
   }
 
   get #isFull(): boolean {
-    return this.#queuedBytes >= maxBatchBytes;
+    const [batch] = this.#queue;
+    return batch !== undefined && !this.#hasRoom(batch);
+  }
+
+  get #isTracking(): boolean {
+    return this.#target.onAcknowledged !== undefined;
+  }
+
+  #hasRoom({ messages }: NumberedBatch): boolean {
+    if (messages.count === this.#target.maxBatchMessages) return false;
+    return messages.sizeBytes < (this.#isTracking ? maxTrackedBatchBytes : maxBatchBytes);
   }
 
   #enqueue(messages: readonly LineMessage[]): void {
     let batch = this.#queue.at(-1);
     for (const message of messages) {
-      if (batch === undefined || batch.messages.sizeBytes >= maxBatchBytes) {
-        batch = { messages: new PackedMessages(), lines: [], tombstoneIndexes: [] };
+      if (batch === undefined || !this.#hasRoom(batch)) {
+        batch = { messages: new PackedMessages(), lines: [], tombstoneIndexes: [], tracked: [] };
         this.#queue.push(batch);
       }
       batch.messages.add(message, this.#target.keepsPartition ? message.partition : undefined);
       if (message.value === null) batch.tombstoneIndexes.push(batch.lines.length);
       batch.lines.push(message.line);
+      if (this.#isTracking) batch.tracked.push(message);
     }
   }
 
@@ -141,17 +169,37 @@ export class StreamPublisher {
     clearTimeout(timer);
   }
 
-  async #sendBatch({ messages, lines, tombstoneIndexes }: NumberedBatch): Promise<void> {
+  async #produce(batch: NumberedBatch): Promise<void> {
+    const { topic, produceOptions } = this.#target;
+    const options = { ...produceOptions, signal: this.#signal };
+    if (!this.#isTracking) return await this.#service.producePacked(topic, batch.messages, options);
+    const records = batch.tracked.map(({ key, value, headers, timestamp }, index) => {
+      return { topic, key, value, headers, timestamp, partition: batch.messages.partitionAt(index) };
+    });
+    this.#reportOffsets(batch, await this.#service.produce(records, options));
+  }
+
+  #reportOffsets({ tracked }: NumberedBatch, results: SendError['acknowledged']): void {
+    tracked.forEach((message, index) => {
+      const result = results[index];
+      if (result !== undefined) this.#target.onAcknowledged?.(message, result);
+    });
+  }
+
+  async #sendBatch(batch: NumberedBatch): Promise<void> {
+    const { messages, lines, tombstoneIndexes } = batch;
     if (this.#signal?.aborted) {
       this.failure = { error: cancelledError(), line: undefined, first: 0, last: 0, sent: 0 };
       return;
     }
     try {
-      await this.#service.producePacked(this.#target.topic, messages, { signal: this.#signal });
+      await this.#produce(batch);
       this.sent += messages.count;
       this.sentTombstones += tombstoneIndexes.length;
+      this.#target.onProgress?.(this.sent);
     } catch (thrown) {
       const { acknowledged = [], record = -1 } = thrown instanceof SendError ? thrown : {};
+      this.#reportOffsets(batch, acknowledged);
       const sent = acknowledged.filter(Boolean).length;
       this.sent += sent;
       this.sentTombstones += tombstoneIndexes.filter((index) => acknowledged[index]).length;

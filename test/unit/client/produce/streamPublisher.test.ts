@@ -1,11 +1,11 @@
 /** Tests how `eddy publish` sends its messages. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { StreamPublisher } from '../../../src/cli/streamPublisher.ts';
-import type { ClusterService } from '../../../src/client/clusterService.ts';
-import { localError } from '../../../src/client/errors.ts';
-import { SendError } from '../../../src/client/produce/sendError.ts';
-import { useFakeClock } from '../fakeClock.ts';
+import type { ClusterService } from '../../../../src/client/clusterService.ts';
+import { localError } from '../../../../src/client/errors.ts';
+import { SendError } from '../../../../src/client/produce/sendError.ts';
+import { StreamPublisher } from '../../../../src/client/produce/streamPublisher.ts';
+import { useFakeClock } from '../../fakeClock.ts';
 
 describe('StreamPublisher', () => {
   const message = (line: number, size = 1) => ({ line, value: Buffer.alloc(size) });

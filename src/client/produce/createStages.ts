@@ -1,0 +1,41 @@
+/** The checks and transformations between encoding and sending. Every front end uses this list. */
+import type { LineMessage } from './messageReader.ts';
+import type { PublishStage, StageContext } from './publishStage.ts';
+import { createShapeWarner } from './shapeWarner.ts';
+import { createTimestampWarner, withoutTimestamps } from './timestampWarner.ts';
+
+type BatchCheck = (batch: readonly LineMessage[]) => void;
+
+/** Returns the stages in the order in which they run. */
+export function createStages(context: StageContext): readonly PublishStage[] {
+  const stages: PublishStage[] = [];
+  if (context.comparesShape) stages.push(createShapeStage(context));
+  stages.push(createTimestampStage(context));
+  return stages;
+}
+
+function createShapeStage({ service, registry, topic, root, onWarning }: StageContext): PublishStage {
+  const warn = (line: number, text: string): void => onWarning({ kind: 'shape', line, text });
+  let check: BatchCheck | undefined;
+  return async (batch) => {
+    check ??= await createShapeWarner(service, registry, topic, warn, root);
+    check(batch);
+    return batch;
+  };
+}
+
+function createTimestampStage({ usesCurrentTime, l10n, loadLimits, onWarning }: StageContext): PublishStage {
+  let check: BatchCheck | undefined;
+  return async (batch) => {
+    if (batch.every(({ timestamp }) => timestamp === undefined)) return batch;
+    if (usesCurrentTime) return withoutTimestamps(batch);
+    check ??= createTimestampWarner({
+      retentionMs: (await loadLimits())?.retentionMs,
+      nowMs: Date.now(),
+      l10n,
+      onWarning: (line, text) => onWarning({ kind: 'timestamp', line, text }),
+    });
+    check(batch);
+    return batch;
+  };
+}

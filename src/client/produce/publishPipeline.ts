@@ -1,0 +1,117 @@
+/**
+ * The path of a published message, for the command line, the dashboard, `.kafka` files and MCP: read and
+ * encode, check against the topic, send, report. Its memory does not grow with the input. A file is validated
+ * in one pass and sent in another. A stream is only sent.
+ */
+import { LineError } from '../../messages/lineError.ts';
+import { createStages } from './createStages.ts';
+import type { LineMessage } from './messageReader.ts';
+import type { PipelineOptions, PublishStage, PublishWarning } from './publishStage.ts';
+import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
+import { checkLimits, fetchTopicLimits, type TopicLimits } from './topicLimits.ts';
+
+/**
+ * Reads and encodes the input from its start. It is called once for each pass.
+ * @throws {LineError} at the first invalid message
+ */
+export type MessageSource = () => AsyncIterable<readonly LineMessage[]> | Iterable<readonly LineMessage[]>;
+
+export interface PublishReport {
+  /** The number of acknowledged messages. */
+  readonly sent: number;
+  readonly sentTombstones: number;
+  readonly failure: StreamPublishFailure | undefined;
+  /** An invalid line in an input that was not validated, or has changed. The lines before it were sent. */
+  readonly lineError: LineError | undefined;
+}
+
+/** Publishes one input to one topic. */
+export class PublishPipeline {
+  readonly #options: PipelineOptions;
+  readonly #stages: readonly PublishStage[];
+  readonly #publisher: StreamPublisher;
+  readonly #warningTexts = new Set<string>();
+  #limits: Promise<TopicLimits | undefined> | undefined;
+  /** True if the validated input fits into the publisher's queue, so that it is not read again. */
+  #isQueued = false;
+
+  constructor(options: PipelineOptions & PublishTarget) {
+    this.#options = options;
+    this.#publisher = new StreamPublisher(options.service, options, options.produceOptions.signal);
+    this.#stages = createStages({
+      ...options,
+      loadLimits: () => this.loadLimits(),
+      onWarning: (warning) => this.#warnOnce(warning),
+    });
+  }
+
+  /** The number of messages that were acknowledged so far. */
+  get sent(): number {
+    return this.#publisher.sent;
+  }
+
+  /** Returns undefined if the cluster is unreachable. An invalid input is then still reported. */
+  loadLimits(): Promise<TopicLimits | undefined> {
+    const { service, topic } = this.#options;
+    this.#limits ??= fetchTopicLimits(service, topic).catch(() => undefined);
+    return this.#limits;
+  }
+
+  /**
+   * Checks all messages without sending any, and returns their number. A cancellation ends it early.
+   * @throws {LineError} for the first invalid message
+   */
+  async validate(
+    source: MessageSource,
+    onBatch?: (messageCount: number, batch: readonly LineMessage[]) => void,
+  ): Promise<number> {
+    const { keepsPartition, produceOptions } = this.#options;
+    const limits = await this.loadLimits();
+    let isQueued = true;
+    let messageCount = 0;
+    for await (const encoded of source()) {
+      if (produceOptions.signal?.aborted) return messageCount;
+      const batch = await this.#runStages(encoded);
+      if (limits !== undefined) for (const message of batch) checkLimits(message, limits, keepsPartition);
+      messageCount += batch.length;
+      onBatch?.(messageCount, batch);
+      isQueued &&= this.#publisher.hold(batch);
+    }
+    this.#isQueued = isQueued;
+    return messageCount;
+  }
+
+  /** Sends the messages in order, until the first failure or a cancellation. */
+  async send(source: MessageSource): Promise<PublishReport> {
+    const lineError = this.#isQueued ? undefined : await this.#sendSource(source);
+    await this.#publisher.end();
+    const { sent, sentTombstones, failure } = this.#publisher;
+    return { sent, sentTombstones, failure, lineError };
+  }
+
+  async #sendSource(source: MessageSource): Promise<LineError | undefined> {
+    try {
+      for await (const batch of source()) {
+        await this.#publisher.add(await this.#runStages(batch));
+        if (this.#publisher.failure !== undefined) break;
+      }
+    } catch (error) {
+      if (error instanceof LineError) return error;
+      // A cancellation may destroy the input, which causes a premature close error.
+      if (!this.#options.produceOptions.signal?.aborted) throw error;
+    }
+    return undefined;
+  }
+
+  async #runStages(encoded: readonly LineMessage[]): Promise<readonly LineMessage[]> {
+    let batch = encoded;
+    for (const stage of this.#stages) if (batch.length > 0) batch = await stage(batch);
+    return batch;
+  }
+
+  #warnOnce(warning: PublishWarning): void {
+    if (this.#warningTexts.has(warning.text)) return;
+    this.#warningTexts.add(warning.text);
+    this.#options.onWarning(warning);
+  }
+}
