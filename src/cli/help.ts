@@ -176,6 +176,7 @@ is a value, unless the input is formatted JSON, the JSON or CSV output of eddy r
   --keep-partition          use the partition of each message; default: by key, as in the Java producer
   --key-format FORMAT       encode keys in this format; --value-format does the same for values;
                             default: the topic's format in the nearest .eddy/schemas.json
+  --map-schema-ids          replace the schema IDs of an export with those of this cluster's registry
   --no-schema-id            encode with the schema file alone, even if there is a registry
   --value-schema SCHEMA     encode JSON with this subject ('orders-value 3'), or this .avsc, .proto or .json
                             file; with a registry, the file must be registered in the subject TOPIC-value

@@ -31,6 +31,7 @@ import { isRegistryImplicit } from './resolveCluster.ts';
 import { schemaOptions } from './schemaOptions.ts';
 import { readTerminal } from './terminalInput.ts';
 import { clearProgress, formatMessageCount, showProgress } from './terminalProgress.ts';
+import { toSchemaTarget } from './toSchemaTarget.ts';
 import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
 
 /** The state of one run of the command. */
@@ -63,6 +64,7 @@ const options = {
   ...schemaOptions,
   'key-format': { type: 'string' },
   'value-format': { type: 'string' },
+  'map-schema-ids': { type: 'boolean', default: false },
   'no-schema-id': { type: 'boolean', default: false },
 } as const;
 
@@ -86,6 +88,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       format,
       overrides,
       findRowTypes: createWorkspaceRowTypeFinder(topic, registry, values.workspace),
+      schemaTarget: toSchemaTarget(topic, registry, values['map-schema-ids']),
       allowsText: true,
       onFormat: format === undefined ? printDetectedFormat : () => {},
       encoders: await loadPublishEncoders({ ...values, onImplicitRegistry }, topic, registry),

@@ -38,6 +38,8 @@ export interface ParsedMessage {
   readonly message: MessageToSend;
   /** The decoded sides that were edited after the export. `message` has their text, which needs encoding. */
   readonly editedSides: readonly RecordSide[];
+  /** The sides that are already encoded for the target. */
+  readonly encodedSides?: readonly RecordSide[] | undefined;
   /** True if the bytes of a decoded side are used without a checksum, so that an edit would be lost. */
   readonly isUnchecked: boolean;
   /** True if `members` and `message` have the originals of integers that were rounded after the export. */

@@ -33,6 +33,7 @@ import {
   formatFields,
   type LayoutOptions,
 } from './chooseLayout.ts';
+import { ExportedSchemas, type SchemaTarget } from './exportedSchemas.ts';
 import { InputText, notTextError } from './inputText.ts';
 import { LineCursor } from './lineBlocks.ts';
 import { OverridingEncoder } from './overridingEncoder.ts';
@@ -45,7 +46,12 @@ export interface LineMessage extends MessageToSend {
   readonly line: number;
 }
 
+/** A line that needs the registry is a promise, which must settle before the next line is read. */
+type PendingMessage = LineMessage | Promise<LineMessage>;
+
 export interface MessageReaderOptions extends LayoutOptions {
+  /** If set, the types and schema IDs of an export are compared with the target's registry. */
+  readonly schemaTarget?: SchemaTarget | undefined;
   /** Called only for CSV rows that become objects, and only if the value's encoder has no schema. */
   readonly findRowTypes?: (() => Promise<readonly RowType[]>) | undefined;
   /** If true, the same input was read before, so values are not checked for valid JSON again. */
@@ -78,7 +84,7 @@ export async function* readMessageBatches(
   try {
     for await (const messages of reader.read()) {
       for (const message of messages) {
-        if (batch.push(message) < maxBatchMessages) continue;
+        if (batch.push(message instanceof Promise ? await message : message) < maxBatchMessages) continue;
         yield batch;
         batch = [];
       }
@@ -96,12 +102,15 @@ class MessageReader {
   readonly #options: MessageReaderOptions;
   /** Undefined without overrides, so that other input is read at full speed. */
   readonly #overriding: OverridingEncoder | undefined;
+  readonly #exportedSchemas: ExportedSchemas | undefined;
   readonly #warnings = new Set<WarningKind>();
   readonly #ignoredFields = new Set<string>();
 
   constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
     const { fileName, l10n, onWarning, encoders, overrides = {} } = options;
     this.#options = options;
+    this.#exportedSchemas =
+      options.schemaTarget && new ExportedSchemas(options.schemaTarget, l10n, onWarning);
     const hasOverrides = Object.values(overrides).some((value) => value !== undefined);
     this.#overriding = hasOverrides ? new OverridingEncoder(overrides, encoders) : undefined;
     this.#input = new InputText(chunks, fileName === undefined, (encoding) =>
@@ -110,7 +119,7 @@ class MessageReader {
   }
 
   /** Yields the messages of each block. Each result must be consumed before the next one is requested. */
-  async *read(): AsyncGenerator<Iterable<LineMessage>> {
+  async *read(): AsyncGenerator<Iterable<PendingMessage>> {
     const input = this.#input;
     const { overrides = {} } = this.#options;
     try {
@@ -134,7 +143,7 @@ class MessageReader {
     }
   }
 
-  *#readToolLines(block: Buffer, tool: ToolFormat): Generator<LineMessage> {
+  *#readToolLines(block: Buffer, tool: ToolFormat): Generator<PendingMessage> {
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
       const bytes = block.subarray(cursor.start, cursor.end);
@@ -159,7 +168,7 @@ class MessageReader {
     this.#warn('tool: status', l10n.t('Status lines of kcat are skipped, first in line {0}.', line));
   }
 
-  #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): LineMessage {
+  #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): PendingMessage {
     const { encoders = noEncoders, l10n } = this.#options;
     const parsed = readToolMessage(bytes, {
       tool,
@@ -170,7 +179,7 @@ class MessageReader {
     return this.#toMessage(parsed, line);
   }
 
-  *#readMessageLines(block: Buffer): Generator<LineMessage> {
+  *#readMessageLines(block: Buffer): Generator<PendingMessage> {
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
       if (!cursor.isBlank()) yield this.#toMessage(readJsonLine(block, cursor.start, cursor.end), line);
@@ -224,7 +233,7 @@ class MessageReader {
   }
 
   /** The first item decides whether the items are messages or values. */
-  *#readDocument(document: string): Generator<LineMessage> {
+  *#readDocument(document: string): Generator<PendingMessage> {
     const text = this.#skipStatusLines(document);
     const format = this.#options.format ?? detectItemFormat(text, this.#options);
     this.#options.onFormat?.(format);
@@ -236,7 +245,7 @@ class MessageReader {
     }
   }
 
-  async #readCsv(text: string): Promise<Iterable<LineMessage>> {
+  async #readCsv(text: string): Promise<Iterable<PendingMessage>> {
     const { fileName = '', format, encoders, findRowTypes, l10n, onWarning } = this.#options;
     if (text.trim() === '') return [];
     const messageTable = format === 'values' ? undefined : findMessageTable(text);
@@ -259,7 +268,7 @@ class MessageReader {
       yield this.#toValueMessage(Buffer.from(json), line);
   }
 
-  *#readMessageRows(table: CsvTable): Generator<LineMessage> {
+  *#readMessageRows(table: CsvTable): Generator<PendingMessage> {
     const { l10n, onWarning } = this.#options;
     const columns = new Set(table.names.map((name) => name.toLowerCase()));
     const dropped = table.names.filter((name) => isDroppedField(name.toLowerCase(), columns));
@@ -268,13 +277,25 @@ class MessageReader {
     for (const { line, parsed } of readCsvMessages(table)) yield this.#toMessage(parsed, line);
   }
 
-  #toMessage(parsed: MessageParseResult, line: number): LineMessage {
-    const { encoders } = this.#options;
+  #toMessage(parsed: MessageParseResult, line: number): PendingMessage {
+    const { encoders, overrides } = this.#options;
     if ('parseError' in parsed) {
       const { template, values, isSyntaxError } = parsed.parseError;
       if (isSyntaxError) throw new FileSyntaxError(line, template, ...values);
       throw new LineError(line, template, ...values);
     }
+    if (encoders === undefined || !this.#exportedSchemas?.appliesTo(parsed))
+      return this.#encode(parsed, line);
+    // With a key field, a tombstone keeps its key.
+    const takesKeyField = overrides?.keyField !== undefined && parsed.message.value !== null;
+    const replacesKey = takesKeyField || overrides?.key !== undefined;
+    return this.#exportedSchemas
+      .resolve(parsed, encoders, line, replacesKey ? ['value'] : undefined)
+      .then((resolved) => this.#encode(resolved, line));
+  }
+
+  #encode(parsed: ParsedMessage, line: number): LineMessage {
+    const { encoders } = this.#options;
     let message = this.#overriding?.encodeParsed(parsed, line);
     message ??= encoders === undefined ? parsed.message : encodeMessage(parsed, encoders, line);
     this.#warnAboutMessage(parsed, message, line);
@@ -294,7 +315,7 @@ class MessageReader {
       this.#warn('edited', l10n.t('Edited keys and values are encoded again, first in line {0}.', line));
     const keepsBytes =
       encoded.value === message.value && (encoded.key === message.key || this.#overriding !== undefined);
-    if (isUnchecked && keepsBytes && !this.#warnings.has('unchecked')) {
+    if (isUnchecked && keepsBytes && !parsed.encodedSides && !this.#warnings.has('unchecked')) {
       const text = l10n.t(
         'Line {0} has no checksum. Its "exactKey" or "exactValue" is sent, even if "key" or "value" was edited.',
         line,

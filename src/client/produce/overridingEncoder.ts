@@ -26,13 +26,20 @@ export class OverridingEncoder {
 
   /** Encodes a message of an export. */
   encodeParsed(parsed: ParsedMessage, line: number): MessageToSend {
-    const { message, members } = parsed;
+    const { message, members, encodedSides } = parsed;
     const editedSides = this.#isForDisplay ? [] : parsed.editedSides;
     const decodedValue = members.has(exactFieldNames.value) ? members.get('value') : undefined;
     const key = this.#findNewKey(message, line, decodedValue);
     if (key === undefined)
-      return this.#finish(encodeMessage({ message, members, editedSides }, this.#encoders, line));
-    const valueOnly = { message, members, editedSides: editedSides.filter((side) => side === 'value') };
+      return this.#finish(
+        encodeMessage({ message, members, editedSides, encodedSides }, this.#encoders, line),
+      );
+    const valueOnly = {
+      message,
+      members,
+      encodedSides,
+      editedSides: editedSides.filter((side) => side === 'value'),
+    };
     return this.#finish(this.#withKey(encodeMessage(valueOnly, this.#valueEncoders, line), key, line));
   }
 

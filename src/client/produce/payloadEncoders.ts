@@ -80,28 +80,33 @@ export function encodeTexts(
  * @throws {MissingEncoderError}
  * @throws {EncodingError}
  */
-export function encodeMessage(
-  { message: parsed, editedSides, members }: Pick<ParsedMessage, 'message' | 'editedSides' | 'members'>,
-  encoders: PayloadEncoders,
-  line: number,
-): MessageToSend {
-  for (const side of editedSides) if (!encoders.has(side)) throw new MissingEncoderError(line, side);
-  if (encoders.size === 0) return parsed;
-  let message = parsed;
-  for (const [side, encoder] of encoders) {
-    const bytes = parsed[side];
-    if (bytes === undefined || bytes === null) continue;
-    if (!editedSides.includes(side) && keepsBytes(members, side, bytes, encoder)) continue;
-    const encoded = encodeSide(members, side, encoder, line);
-    const headers = (message.headers ?? []).filter(
-      (header) => readFrame(side, noBytes, [header]) === undefined,
-    );
-    // The fields are copied by name, because spreading them is slow.
-    const { partition, timestamp, key, value } = message;
-    if (side === 'key') message = { partition, timestamp, key: encoded, value, headers };
-    else message = { partition, timestamp, key, value: encoded, headers };
-  }
+export function encodeMessage(parsed: EncoderInput, encoders: PayloadEncoders, line: number): MessageToSend {
+  for (const side of parsed.editedSides) if (!encoders.has(side)) throw new MissingEncoderError(line, side);
+  let { message } = parsed;
+  if (encoders.size === 0) return message;
+  for (const [side, encoder] of encoders)
+    if (needsEncoding(parsed, side, encoder))
+      message = withPayload(message, side, encodeSide(parsed.members, side, encoder, line));
   return message;
+}
+
+type EncoderInput = Pick<ParsedMessage, 'message' | 'editedSides' | 'encodedSides' | 'members'>;
+
+export function needsEncoding(parsed: EncoderInput, side: RecordSide, encoder: PayloadEncoder): boolean {
+  const bytes = parsed.message[side];
+  if (!bytes || parsed.encodedSides?.includes(side)) return false;
+  return parsed.editedSides.includes(side) || !keepsBytes(parsed.members, side, bytes, encoder);
+}
+
+/** Replaces the key or the value, and drops a header that identifies its old schema. */
+export function withPayload(message: MessageToSend, side: RecordSide, bytes: Uint8Array): MessageToSend {
+  const headers = (message.headers ?? []).filter(
+    (header) => readFrame(side, noBytes, [header]) === undefined,
+  );
+  // The fields are copied by name, because spreading them is slow.
+  const { partition, timestamp, key, value } = message;
+  if (side === 'key') return { partition, timestamp, key: bytes, value, headers };
+  return { partition, timestamp, key, value: bytes, headers };
 }
 
 const noBytes = new Uint8Array();

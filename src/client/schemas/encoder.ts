@@ -6,6 +6,7 @@
 
 import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
+import { parseJson, printJson } from '../../schema/exactJson.ts';
 import { formatNameByKind, type RequestedSchema } from '../../schema/origin.ts';
 import { type EncodeResult, type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { confluentFrame, type RecordSide } from '../../schema/wire.ts';
@@ -46,6 +47,10 @@ export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 
   readonly registered: SubjectVersion | undefined;
   /** The schema ID in the frame, or undefined if the bytes are unframed. */
   readonly id: number | undefined;
+  /** Adds the frame, if any, to data that is already encoded. */
+  addFrame(body: Uint8Array): Uint8Array;
+  /** Returns the encoder for a full type name: the schema's own, a Protobuf message or a union's branch. */
+  forType(name: string): TopicEncoder | undefined;
 }
 
 export type RegistrationHint = NonNullable<EncoderFailure['toRegister']>;
@@ -97,7 +102,7 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
       return { failure: await notFoundFailure(choice, subject, context), local: localEncoder };
     // The encoder uses the registered schema, not the file. Protobuf message indexes refer to the order of
     // messages in the registered schema, and the file may have a different order.
-    const id = frame === 'none' ? undefined : registered.id;
+    const id = frame === 'none' ? undefined : await registry.findFrameId(registered);
     const encoder = await createEncoder(
       await registry.loadSource(registered),
       requested,
@@ -204,25 +209,62 @@ async function createEncoder(
     await anyTypes.refresh();
     schema = schema.withAnyTypes(anyTypes.find);
   }
+  return toEncoder(schema, source, id, registry?.idBytes ?? 4);
+}
+
+function toEncoder(
+  schema: Schema,
+  source: SchemaSource,
+  id: number | undefined,
+  idBytes: 4 | 8,
+): TopicEncoder {
   const { indexes, messages = [] } = isProtobuf(schema) ? schema : {};
-  const isConfluent = id !== undefined && registry?.idBytes !== 8;
+  const isConfluent = id !== undefined && idBytes !== 8;
   const bodySchema = (isConfluent && schema.inConfluentFrame) || schema;
+  const addFrame = (body: Uint8Array): Uint8Array => {
+    if (id === undefined) return body;
+    const bytes = confluentFrame(id, body, indexes);
+    // The frame starts with a zero byte, so four more zeros in front extend the ID to 8 bytes.
+    return idBytes === 8 ? Buffer.concat([Buffer.alloc(4), bytes]) : bytes;
+  };
   const encode = (json: string): EncodeResult => {
     const encoded = bodySchema.encode(json);
-    if (id === undefined || encoded.problems !== undefined) return encoded;
-    const bytes = confluentFrame(id, encoded.bytes, indexes);
-    // The frame starts with a zero byte, so four more zeros in front extend the ID to 8 bytes.
-    return { bytes: registry?.idBytes === 8 ? Buffer.concat([Buffer.alloc(4), bytes]) : bytes };
+    return encoded.problems === undefined ? { bytes: addFrame(encoded.bytes) } : encoded;
   };
-  return {
-    kind,
+  const branches = listUnionBranches(source);
+  const messageEncoders = new Map<string, TopicEncoder>();
+  const forType = (name: string): TopicEncoder | undefined => {
+    if (name === schema.name) return encoder;
+    if (branches.includes(name))
+      return { ...encoder, name, encode: (json) => encode(`{${JSON.stringify(name)}:${json}}`) };
+    if (!isProtobuf(schema) || !schema.messages.includes(name)) return undefined;
+    if (!messageEncoders.has(name))
+      messageEncoders.set(name, toEncoder(schema.forMessage(name), source, id, idBytes));
+    return messageEncoders.get(name);
+  };
+  const encoder: TopicEncoder = {
+    kind: source.kind,
     name: schema.name,
     messages,
     id,
     file: undefined,
     registered: undefined,
     encode,
+    addFrame,
+    forType,
     example: () => schema.example(),
     fieldsAt: (path) => schema.fieldsAt(path),
   };
+  return encoder;
+}
+
+/** Returns the full names of the types in a top-level Avro union, which a topic with several types can use. */
+function listUnionBranches({ kind, text }: SchemaSource): readonly string[] {
+  const root = kind === 'AVRO' ? parseJson(text).node : undefined;
+  if (root?.type !== 'array') return [];
+  return root.items.map((branch) => {
+    if (branch.type === 'string') return branch.value;
+    const { name = '', namespace }: { name?: string; namespace?: string } = JSON.parse(printJson(branch));
+    return namespace && !name.includes('.') ? `${namespace}.${name}` : name;
+  });
 }

@@ -121,6 +121,25 @@ export class RegistryClient implements RegistryAdmin {
     }
   }
 
+  async findFrameId({ id, subject, version }: SubjectVersion): Promise<number> {
+    if (this.idBytes !== 8 || !apicurioPath.test(this.url)) return id;
+    const artifactPath = `/groups/default/artifacts/${encodeURIComponent(subject)}`;
+    // The native API finds a version by its label, which can differ from its number. The second path
+    // describes the latest version.
+    for (const path of [`${artifactPath}/versions/${version}/meta`, `${artifactPath}/meta`]) {
+      const response = await this.#getNative(path);
+      if (isNotFound(response)) continue;
+      const { contentId, globalId } = this.#read(response, (json): Record<string, unknown> => Object(json));
+      // In its legacy ID mode, the Confluent-compatible API already returns global IDs.
+      const isSameVersion = contentId === id || (globalId === id && path.includes('/versions/'));
+      if (isSameVersion && typeof globalId === 'number') return globalId;
+    }
+    throw new RegistryError(
+      'rejected',
+      `Apicurio has no global ID for version ${version} of ${subject}, which an 8-byte schema ID requires. Check that the artifact is in the default group.`,
+    );
+  }
+
   loadSource(schema: RegisteredSchema): Promise<SchemaSource> {
     return loadReferences(schema, (subject, version) => this.version(subject, version, true));
   }
@@ -225,10 +244,8 @@ export class RegistryClient implements RegistryAdmin {
 
   /** Apicurio's Confluent-compatible API uses content IDs. Only its native API resolves global IDs. */
   async #fetchByGlobalId(globalId: number): Promise<RegisteredSchema | undefined> {
-    const url = this.url.replace(apicurioPath, '/apis/registry/v2');
-    if (url === this.url) return undefined;
-    const get = (rest: string) =>
-      sendRegistryRequest({ ...this.#profile, url }, 'GET', `/ids/globalIds/${globalId}${rest}`);
+    if (!apicurioPath.test(this.url)) return undefined;
+    const get = (rest: string) => this.#getNative(`/ids/globalIds/${globalId}${rest}`);
     const [content, references] = await Promise.all([get(''), get('/references')]);
     if (isNotFound(content)) return undefined;
     return {
@@ -236,6 +253,11 @@ export class RegistryClient implements RegistryAdmin {
       text: content.text,
       references: listReader(readArtifactReference)(references.json) ?? [],
     };
+  }
+
+  #getNative(path: string): Promise<RegistryResponse> {
+    const url = this.url.replace(apicurioPath, '/apis/registry/v2');
+    return sendRegistryRequest({ ...this.#profile, url }, 'GET', path);
   }
 
   #get(path: string): Promise<RegistryResponse> {

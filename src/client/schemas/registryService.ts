@@ -25,6 +25,8 @@ export interface RegistryService {
    * @param subject selects the context of the ID. It is also the subject to report if the schema has several.
    */
   findSchema(name: SchemaIdentifier, subject?: string): Promise<RegisteredSchema | undefined>;
+  /** Returns the ID to write in a frame. With 8 bytes, Apicurio's consumers expect the global ID. */
+  findFrameId(version: SubjectVersion): Promise<number>;
   /** Returns the schema with the text of all its transitive references. */
   loadSource(schema: RegisteredSchema): Promise<SchemaSource>;
   /** Returns the subject's version that equals this schema, if any. */

@@ -14,6 +14,7 @@ import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
 import { type CacheOptions, SchemaCache, type SchemaLookup } from './schemaCache.ts';
 import { isTeamChoice, type SchemaChoice } from './topicChoices.ts';
 
+type RecordData = Pick<ReceivedRecord, 'topic' | 'key' | 'value' | 'headers'>;
 type SideChoices = { readonly [side in RecordSide]?: SchemaChoice | undefined };
 
 export interface SchemaDecoderOptions extends CacheOptions {
@@ -50,7 +51,7 @@ export class SchemaDecoder {
   }
 
   /** Returns undefined if no schema applies. */
-  async decode(record: ReceivedRecord, side: RecordSide): Promise<DecodedPayload | undefined> {
+  async decode(record: RecordData, side: RecordSide): Promise<DecodedPayload | undefined> {
     return (await this.#decodeSide(record, side))?.decoded;
   }
 
@@ -108,7 +109,7 @@ export class SchemaDecoder {
     return this.#options.choices[side]?.subject ?? `${topic}-${side}`;
   }
 
-  #readFrame(record: ReceivedRecord, side: RecordSide): SchemaFrame | undefined {
+  #readFrame(record: RecordData, side: RecordSide): SchemaFrame | undefined {
     const { choices, registry } = this.#options;
     const bytes = record[side];
     if (bytes === null || choices[side]?.frame === 'none') return undefined;
@@ -119,7 +120,7 @@ export class SchemaDecoder {
    * Decodes with the chosen schema. If that fails, it uses the schema whose ID is in the message, which may
    * be an older version.
    */
-  async #decodeSide(record: ReceivedRecord, side: RecordSide): Promise<DecodeAttempt | undefined> {
+  async #decodeSide(record: RecordData, side: RecordSide): Promise<DecodeAttempt | undefined> {
     const bytes = record[side];
     if (bytes === null) return undefined;
     const choice = this.#options.choices[side];

@@ -30,6 +30,7 @@ export const listedRegistry: RegistryService = {
   version: async (subject, version) =>
     versionsOf(subject).findLast((schema) => version === 'latest' || schema.version === version),
   lookUp: async (subject, { text }) => versionsOf(subject).find((schema) => schema.text === text),
+  findFrameId: async ({ id }) => id,
   loadSource: async ({ kind, text }) => ({ kind, text, references: [] }),
   subjects: () => assert.fail('subjects'),
   latestVersions: () => assert.fail('latestVersions'),
