@@ -6,9 +6,10 @@ import { englishLocalizer } from '../base/localizer.ts';
 import { parseOptions } from '../base/parseOptions.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService, ProduceOptions } from '../client/clusterService.ts';
+import { hasResponded } from '../client/connection/connectionPool.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
 import type { ClusterProfile } from '../client/model.ts';
-import { probeConnection } from '../client/probeConnection.ts';
+import { type ConnectionFinding, probeConnection } from '../client/probeConnection.ts';
 import type { PackedMessages } from '../client/produce/packedMessages.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import { type RegistryAdmin, RegistryError } from '../client/schemas/registryService.ts';
@@ -182,9 +183,24 @@ export function isUnreachable({ name }: KafkaError): boolean {
   return ['NETWORK', 'AUTHENTICATION', 'UNKNOWN'].includes(name) || name.includes('SASL');
 }
 
+/** The probe guesses these from a connection that closes early, which also happens during an outage. */
+const guessedKinds: ReadonlySet<ConnectionFinding['kind']> = new Set([
+  'connectionClosed',
+  'tlsRequired',
+  'plaintextRequired',
+  'tlsFailed',
+  'clientCertificateRequired',
+]);
+
+/** Returns true for advice about the security settings of a connection that has worked. */
+function isRefuted(finding: ConnectionFinding, profile: ClusterProfile): boolean {
+  if (finding.kind === 'advertised') return isRefuted(finding.cause, profile);
+  return guessedKinds.has(finding.kind) && 'server' in finding && hasResponded(profile, finding.server);
+}
+
 async function explainError(error: KafkaError, profile: ClusterProfile): Promise<readonly string[]> {
   const findings = isUnreachable(error) ? await probeConnection(profile) : [];
-  const problems = findings.filter(({ kind }) => kind !== 'connected');
+  const problems = findings.filter((finding) => finding.kind !== 'connected' && !isRefuted(finding, profile));
   return problems.length === 0
     ? [error.message]
     : problems.map((problem) => formatFinding(problem, englishLocalizer));

@@ -30,6 +30,7 @@ export function describePublishResult(result: PublishResult, numbers: NumberForm
     const cause =
       describeClientError(result.error) ??
       `${result.error.name}: ${shortage === '' ? result.error.message : shortage}`;
+    if (result.error.possiblyStored) return `${cause} ${describeOutcomes(result, numbers)}`;
     return result.copies > 1
       ? l10n.t(
           'Published {0} of {1}, then failed: {2}',
@@ -48,6 +49,17 @@ export function describePublishResult(result: PublishResult, numbers: NumberForm
   const line = result.retries.count === 0 ? success : `${success}, ${describeRetries(result, numbers)}`;
   const committed = listGroups(result.id, 'committed');
   return committed.length === 0 ? line : l10n.t('{0}. Committed by {1}', line, committed.join(', '));
+}
+
+function describeOutcomes(result: PublishResult, numbers: NumberFormatter): string {
+  const sent = countSent(result);
+  const possiblyStored = result.error?.possiblyStored ?? 0;
+  return l10n.t(
+    'Acknowledged: {0}. Possibly stored: {1}. Not sent: {2}.',
+    numbers.count(sent),
+    numbers.count(possiblyStored),
+    numbers.count(result.copies - sent - possiblyStored),
+  );
 }
 
 function describeTrouble(sendId: string): string | undefined {
@@ -98,6 +110,8 @@ function describeSuccess(result: PublishResult, sent: number, numbers: NumberFor
 export function describeHistoryDetail(result: PublishResult, numbers: NumberFormatter): string {
   if (result.error !== null) {
     const message = describeClientError(result.error) ?? result.error.message;
+    if (result.error.possiblyStored)
+      return `${message} (${result.topic}) ${describeOutcomes(result, numbers)}`;
     return result.error.isrShortage === undefined ? `${message} (${result.topic})` : result.topic;
   }
   if (result.retries.count > 0) return describeRetries(result, numbers);

@@ -84,6 +84,7 @@ export class BrokerConnection {
    * @throws {KafkaError} `NETWORK`, or `AUTHENTICATION` or `TOO_MANY_CONNECTS` if the login is rejected
    */
   readonly opened: Promise<void>;
+  readonly address: BrokerAddress;
   readonly #socket: Socket;
   readonly #options: ConnectionOptions;
   readonly #pending = new Map<number, PendingRequest>();
@@ -112,6 +113,7 @@ export class BrokerConnection {
    * @throws if the TLS settings are invalid
    */
   constructor(address: BrokerAddress, options: ConnectionOptions) {
+    this.address = address;
     this.#options = options;
     this.#responseTimeoutMs = Math.min(handshakeTimeoutMs, options.requestTimeoutMs);
     this.#socket = openSocket(address, options.security, this.#createDirectReader(), () => {

@@ -37,6 +37,14 @@ const maxVersions: Readonly<Record<string, number>> = {
  */
 const knownBrokers = new WeakMap<ClusterProfile, readonly BrokerAddress[]>();
 
+/** The addresses of each cluster that have responded to a request after the handshake. */
+const provenAddresses = new WeakMap<ClusterProfile, Set<string>>();
+
+/** Returns true if the profile's security settings have worked at `host:port`. */
+export function hasResponded(profile: ClusterProfile, server: string): boolean {
+  return provenAddresses.get(profile)?.has(addressKey(parseBrokerAddress(server))) === true;
+}
+
 /** Limits the attempts to connect to a broker that is above its connection rate limit. */
 const maxConnectAttempts = 5;
 
@@ -63,6 +71,7 @@ export class ConnectionPool {
   constructor(profile: ClusterProfile, options: ConnectionPoolOptions) {
     this.#profile = profile;
     this.#options = options;
+    if (!provenAddresses.has(profile)) provenAddresses.set(profile, new Set());
   }
 
   /**
@@ -77,7 +86,9 @@ export class ConnectionPool {
   ): Promise<Decoded<A['response']>> {
     try {
       const connection = await this.#connection(destination);
-      return await connection.request(api, negotiateVersion(connection, api), body);
+      const response = await connection.request(api, negotiateVersion(connection, api), body);
+      provenAddresses.get(this.#profile)?.add(addressKey(connection.address));
+      return response;
     } catch (error) {
       throw toKafkaError(error);
     }

@@ -23,3 +23,8 @@ export class SendError extends KafkaError {
     this.inDoubt = inDoubt;
   }
 }
+
+/** Counts the records that may have been written. Any other error occurs before the first Produce request. */
+export function countInDoubt(error: KafkaError): number {
+  return error instanceof SendError ? error.inDoubt.size : 0;
+}

@@ -1,6 +1,6 @@
 /** Inspects the topic and the key of the Publish form before anything is sent. */
 import type { ClusterInfo } from '../../client/model.ts';
-import { partitionForKey } from '../../client/produce/partitioner.ts';
+import { type PartitionerName, partitionForKey } from '../../client/produce/partitioner.ts';
 import { isTemplate, literalKey } from '../../kafkaFile/producerText.ts';
 import type { DraftInfo, TopicNameProblem } from '../dashboardProtocol.ts';
 
@@ -25,6 +25,7 @@ export interface DraftInfoInput {
   readonly rules: TopicNameRules;
   /** The defaults for a topic that is created from the form. */
   readonly defaults: TopicDefaults;
+  readonly partitioner?: PartitionerName | undefined;
 }
 
 export function inspectDraft(input: DraftInfoInput): DraftInfo {
@@ -42,7 +43,7 @@ export function inspectDraft(input: DraftInfoInput): DraftInfo {
     exists: topic !== undefined,
     partitions,
     replicas: topic?.partitions[0]?.replicas.length ?? newTopic.replicas,
-    keyPartition: bytes === undefined ? onlyPartition : partitionForKey(bytes, partitions),
+    keyPartition: bytes === undefined ? onlyPartition : partitionForKey(bytes, partitions, input.partitioner),
     keyVaries: isTemplate(key) && onlyPartition === null,
     nameProblem: name === '' ? null : rules.check(name, existing),
     creationError:

@@ -192,6 +192,8 @@ export interface PublishError {
   readonly name: string;
   readonly message: string;
   readonly retriable: boolean;
+  /** The number of unacknowledged messages that may be in the topic. */
+  readonly possiblyStored?: number;
   /**
    * The ISR size and `min.insync.replicas`, if an acks=all send was rejected for too few in-sync replicas.
    */

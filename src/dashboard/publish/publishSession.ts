@@ -4,6 +4,7 @@
 
 import { toKafkaError } from '../../client/errors.ts';
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
+import { followTopic, type SendSettings } from '../../client/produce/sendSettings.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { planProducerText, readProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
@@ -18,14 +19,14 @@ import type {
 } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { type AdvisorDependencies, DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
+import { DraftInspector } from './draftInspector.ts';
 import { DraftSchemas } from './draftSchemas.ts';
-import { inspectDraft, type TopicDefaults, type TopicNameRules } from './inspectDraft.ts';
+import type { TopicDefaults, TopicNameRules } from './inspectDraft.ts';
 import { withIsrShortage } from './isrShortage.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
 import type { PublishedFiles } from './publishedFiles.ts';
 import { PublishHistory } from './publishHistory.ts';
 import { mergePublishResults, type PublishOutcome, publish } from './publishing.ts';
-import type { DraftInfo } from './publishProtocol.ts';
 import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
 
 export interface PublishDependencies extends AdvisorDependencies {
@@ -57,6 +58,7 @@ interface PreparedSend extends PlannedDraft {
    * The connection that was selected when the user clicked Publish. The send never goes to another cluster.
    */
   readonly connection: SessionConnection;
+  readonly settings: SendSettings;
 }
 
 const activityId = 'schedule';
@@ -66,6 +68,7 @@ export class PublishSession implements ViewSession {
   readonly #deps: PublishDependencies;
   readonly #schemas: DraftSchemas;
   readonly #advisor: DraftAdvisor;
+  readonly #inspector: DraftInspector;
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
   readonly #history: PublishHistory;
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
@@ -83,6 +86,7 @@ export class PublishSession implements ViewSession {
     this.#deps = dependencies;
     this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
     this.#advisor = new DraftAdvisor(frame, dependencies);
+    this.#inspector = new DraftInspector(frame, dependencies, () => this.#postDraftInfo());
     this.#history = new PublishHistory(dependencies.publishedFiles, (id) => {
       this.#postHistory(id);
       frame.notifyActivity();
@@ -181,6 +185,7 @@ export class PublishSession implements ViewSession {
       this.#frame.clearActionError(); // The error concerned the previous topic.
     }
     this.#inspectedFields = { topic, key, keyFormat };
+    this.#inspector.expirePartitioner();
     this.#postDraftInfo();
   }
 
@@ -211,7 +216,7 @@ export class PublishSession implements ViewSession {
     const { l10n } = this.#deps.formSchemas;
     const reason =
       failure ??
-      this.#inspectDraft(topic, '', '')?.creationError ??
+      this.#inspector.inspect(topic, '', '')?.creationError ??
       l10n.t('The cluster is not ready. Try again.');
     this.#postProblems(id, [{ field: null, message: l10n.t('No message was published. {0}', reason) }]);
     return false;
@@ -227,6 +232,7 @@ export class PublishSession implements ViewSession {
     if (result !== undefined && prepared !== undefined) {
       this.#history.add(await withIsrShortage(prepared.connection.service, result.send));
     }
+    this.#inspector.expirePartitioner();
     if (prepared !== undefined || !this.#canSend(draft)) this.#postHistory(id);
     this.#frame.notifyActivity();
   }
@@ -241,8 +247,9 @@ export class PublishSession implements ViewSession {
     if (connection === undefined || !this.#canSend(draft)) return undefined;
     const functions = hasTemplates(draft) ? await this.#deps.loadTemplates() : undefined;
     const planResult = planProducerText(draft, functions);
+    const settings = followTopic(connection.service);
     if ('plan' in planResult)
-      return await this.#withSchemas({ id, connection, draft, plan: planResult.plan, functions });
+      return await this.#withSchemas({ id, connection, settings, draft, plan: planResult.plan, functions });
     const problems = planResult.problems.map(({ field, problem }) => ({
       field,
       message: this.#deps.problemText(problem),
@@ -374,7 +381,7 @@ export class PublishSession implements ViewSession {
 
   async #createTopic(name: string): Promise<void> {
     const { connection } = this.#frame;
-    const info = this.#inspectDraft(name, '', '');
+    const info = this.#inspector.inspect(name, '', '');
     if (connection === undefined || info === undefined || info.exists || info.creationError !== null) {
       return;
     }
@@ -386,19 +393,11 @@ export class PublishSession implements ViewSession {
 
   #postDraftInfo(): void {
     const { topic, key, keyFormat } = this.#inspectedFields;
-    const info = this.#inspectDraft(topic, key, keyFormat);
+    const info = this.#inspector.inspect(topic, key, keyFormat);
     if (info === undefined) return;
     const isDenied = !info.exists && topic !== '' && this.#frame.isTopicDenied(topic);
     const access = isDenied ? 'denied' : 'unchecked';
     this.#frame.postIfChanged({ type: 'draftInfo', info: isDenied === false ? info : { ...info, access } });
-  }
-
-  #inspectDraft(topic: string, key: string, keyFormat: string): DraftInfo | undefined {
-    const { cluster } = this.#frame;
-    const { rules } = this.#deps;
-    return (
-      cluster && inspectDraft({ topic, key, keyFormat, cluster, rules, defaults: this.#deps.topicDefaults() })
-    );
   }
 
   #postProblems(id: string, problems: readonly DraftProblem[]): void {

@@ -6,6 +6,8 @@
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { SentRecord } from '../../client/model.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
+import { countInDoubt } from '../../client/produce/sendError.ts';
+import type { SendSettings } from '../../client/produce/sendSettings.ts';
 import type { ProducerPlan } from '../../kafkaFile/plan.ts';
 import { emptyFormat } from '../../kafkaFile/producerText.ts';
 import { encodeRecord, renderSeededText } from '../../kafkaFile/render.ts';
@@ -21,6 +23,7 @@ const maxKeyLength = 100;
 export interface PublishOptions {
   readonly id: string;
   readonly draft: Draft;
+  readonly settings?: SendSettings;
   /** The parsed draft. */
   readonly plan: ProducerPlan;
   /** The functions that the plan's templates use. */
@@ -58,6 +61,7 @@ export async function publish(
   const retries: string[] = [];
   const acks = options.plan.acks ?? 'all';
   const publisher = new Publisher(service, {
+    ...options.settings,
     acks,
     signal,
     onRetry: ({ name }) => retries.push(name),
@@ -79,6 +83,8 @@ export async function publish(
   if (publisher.failure !== undefined) {
     const { name, message, retriable } = publisher.failure.error;
     error = { name, message, retriable };
+    const possiblyStored = countInDoubt(publisher.failure.error);
+    if (possiblyStored > 0) error = { ...error, possiblyStored };
   }
   return {
     send: {

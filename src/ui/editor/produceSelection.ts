@@ -2,10 +2,12 @@
  * The commands that publish the selections or the whole file of an editor. Each text is one message, encoded
  * with the topic's schema or format.
  */
+
 import * as vscode from 'vscode';
 import type { SentRecord } from '../../client/model.ts';
 import { EncodingError, encodeTexts, type PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
+import { followTopic } from '../../client/produce/sendSettings.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { withDelayedProgress } from '../../dashboard/host/progress.ts';
 import { confirmShape } from '../../dashboard/publish/confirmShape.ts';
@@ -152,7 +154,8 @@ async function send(
     vsCodeDialogs,
     vscode.l10n.t('Publishing to {0}…', topic),
     async (signal) => {
-      const publisher = new Publisher(connection.service, { signal, onAcknowledged });
+      const { service } = connection;
+      const publisher = new Publisher(service, { ...followTopic(service), signal, onAcknowledged });
       await publisher.send([...pendingRecords]);
       return publisher.failure;
     },

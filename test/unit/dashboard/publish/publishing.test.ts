@@ -242,10 +242,10 @@ describe('publish', () => {
     const broker = new FakeBroker();
     const arrived = { topic: 't', partition: 1, offset: 7, inSync: 3, replicas: 3 };
     const reason = localError('NETWORK', 'refused');
-    broker.produce = () => Promise.reject(new SendError(reason, undefined, [arrived]));
+    broker.produce = () => Promise.reject(new SendError(reason, undefined, [arrived], new Set([1])));
     const { partitions, error } = await send(broker, { copies: 3 });
     assert.deepEqual(partitions, [{ partition: 1, first: 7, last: 7, count: 1 }]);
-    assert.equal(error?.name, 'NETWORK');
+    assert.deepEqual([error?.name, error?.possiblyStored], ['NETWORK', 1]);
   });
 
   it("uses and reports the draft's acks setting", async () => {
