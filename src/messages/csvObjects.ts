@@ -1,6 +1,7 @@
 /** Converts CSV rows to JSON objects, for `-- @messages:` and for files without a `value` column. */
 import { type JsonMember, type JsonNode, objectNode, stringNode } from '../schema/exactJson.ts';
 import { type CsvCell, type CsvTable, countCells, findCsvTable } from './csvText.ts';
+import { LineError } from './lineError.ts';
 
 /** Returns undefined to omit the field. */
 export type CellReader = (cell: CsvCell, column: number, line: number) => JsonNode | undefined;
@@ -25,13 +26,35 @@ export function* readCsvObjects(
 /**
  * Finds a header with any names. Returns undefined if the first row seems to be data.
  * @param isCsv true if the file name or the user declares CSV, which allows a title or a single column
+ * @param allowsPeriods true if years, months and dates can be column names
+ * @throws {LineError} if the header is valid only with `allowsPeriods`
  */
-export function findObjectTable(text: string, isCsv: boolean): CsvTable | undefined {
+export function findObjectTable(text: string, isCsv: boolean, allowsPeriods = false): CsvTable | undefined {
   let table = findCsvTable(text, (names, hasTitle) => names.length > 1 && (isCsv || !hasTitle));
   // A stray separator in the last row of a single column does not make that row the header.
   if (table?.hasTitle && table.rows().next().done) table = undefined;
   if (isCsv) table ??= findCsvTable(text);
-  return table === undefined || startsWithData(table) ? undefined : table;
+  if (table === undefined || !startsWithData(table)) return table;
+  if (!hasPeriodColumns(table)) return undefined;
+  if (allowsPeriods) return table;
+  throw new LineError(
+    table.header.line,
+    'This line has years or dates, so it may be data. If it names the columns, add --format values.',
+  );
+}
+
+/** A year, or a month or a date that starts or ends with its year. */
+const period = /^(?:\d\d?[-./]){0,2}(?:19|20)\d\d(?:[-./]\d\d?){0,2}$/;
+
+/** Returns true if only periods look like data in the header, and the next row has other values below them. */
+function hasPeriodColumns(table: CsvTable): boolean {
+  const otherNames = table.names.map((name) => (period.test(name) ? '' : name));
+  if (startsWithData({ ...table, names: otherNames })) return false;
+  const [next] = table.rows();
+  if (next === undefined) return false;
+  return next.cells.some(
+    ({ text }, column) => period.test(table.names[column] ?? '') && !period.test(text.trim()),
+  );
 }
 
 const dataPatterns = Object.values({

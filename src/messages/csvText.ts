@@ -2,7 +2,7 @@
  * Parses CSV as spreadsheets write it. Cells are separated by commas, semicolons, tabs or vertical bars, and
  * quoted cells can contain line breaks and doubled quotes. Excel's `sep=;` line and empty rows are skipped.
  */
-import { FileSyntaxError } from './lineError.ts';
+import { FileSyntaxError, LineError } from './lineError.ts';
 
 export interface CsvCell {
   readonly text: string;
@@ -21,6 +21,7 @@ export interface CsvRow {
 
 export interface CsvTable {
   readonly header: CsvRow;
+  readonly separator: string;
   /** The trimmed column names. Unnamed columns at the end are omitted. */
   readonly names: readonly string[];
   /** True if there is text above the header. */
@@ -37,6 +38,11 @@ export interface CsvTable {
 const maxHeaderCandidates = 20;
 /** Bounds the memory for a file that is one long line. */
 const maxColumns = 1_000_000;
+/** Kafka's default for `socket.request.max.bytes`. */
+const maxCellMb = 100;
+const maxCellLength = maxCellMb * 2 ** 20;
+/** Each concatenation takes about 50 bytes of heap, so longer cells are unquoted in a buffer. */
+const maxConcatenatedLength = 64 * 1024;
 
 /**
  * Finds the first line that `isHeader` accepts, and detects the separator from it. Line endings must be LF or
@@ -58,7 +64,13 @@ export function findCsvTable(
       const names = header?.cells.slice(0, countCells(header)).map((cell) => cell.text.trim()) ?? [];
       const hasTitle = titleLines > 0;
       if (header !== undefined && isHeader(names, hasTitle))
-        return { header, names, hasTitle, rows: (usedNames = names) => validateRows(parseRows(), usedNames) };
+        return {
+          header,
+          separator,
+          names,
+          hasTitle,
+          rows: (usedNames = names) => validateRows(parseRows(), usedNames),
+        };
     }
     if (++titleLines === maxHeaderCandidates) break;
   }
@@ -86,6 +98,7 @@ function* validateRows(rows: Iterable<CsvRow>, names: readonly string[]): Genera
         'This row has more than {0} cells. Check the separators and line endings.',
         maxColumns,
       );
+    checkCellSizes(row);
     const cellCount = countCells(row);
     if (row.isBroken)
       throw new FileSyntaxError(
@@ -106,6 +119,13 @@ function* validateRows(rows: Iterable<CsvRow>, names: readonly string[]): Genera
       throw new FileSyntaxError(line, template, cells.length, names.length);
     }
   }
+}
+
+function checkCellSizes({ line, cells }: CsvRow): void {
+  const column = cells.findIndex(({ text }) => text.length > maxCellLength);
+  if (column < 0) return;
+  const template = 'Cell {0} of this row is larger than {1} MB. Shorten it, or check its quotes.';
+  throw new LineError(line, template, column + 1, maxCellMb);
 }
 
 function* parseCsvRows(
@@ -162,6 +182,7 @@ function findCellEnd(text: string, start: number, separator: string): number {
 
 /** Removes the outer quotes, and one quote of each pair. This loop is faster than `replaceAll`. */
 function unquoteCell(text: string, start: number, end: number): string {
+  if (end - start > maxConcatenatedLength) return unquoteLongCell(text.slice(start + 1, end - 1));
   let content = '';
   for (let position = start + 1; ; ) {
     const quoteIndex = text.indexOf('"', position);
@@ -169,6 +190,19 @@ function unquoteCell(text: string, start: number, end: number): string {
     content += text.slice(position, quoteIndex + 1);
     position = quoteIndex + 2;
   }
+}
+
+function unquoteLongCell(content: string): string {
+  // An oversized cell is not copied, because `checkCellSizes` rejects it.
+  if (content.length > maxCellLength || !content.includes('"')) return content;
+  const bytes = Buffer.from(content);
+  let length = 0;
+  for (let index = 0; index < bytes.length; index++) {
+    const byte = bytes[index] as number;
+    bytes[length++] = byte;
+    if (byte === 0x22) index++;
+  }
+  return bytes.toString('utf8', 0, length);
 }
 
 function countLineFeeds(text: string, start: number, end: number): number {

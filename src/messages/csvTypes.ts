@@ -2,6 +2,7 @@
 import { findSimilarName } from '../base/findSimilarName.ts';
 import { type JsonNode, parseJson, stringNode, toJsonNode } from '../schema/exactJson.ts';
 import type { SchemaField } from '../schema/schema.ts';
+import { type CellDoubt, ColumnDoubts } from './columnDoubts.ts';
 import type { CellReader } from './csvObjects.ts';
 import { type CsvCell, type CsvTable, isPadded } from './csvText.ts';
 import type { PayloadSchema } from './shape/declaredPayload.ts';
@@ -55,21 +56,28 @@ function findField({ fields }: RowType, column: string): RowField | undefined {
 /**
  * Columns without a name are omitted.
  * @param onMismatch called for a cell that does not have its declared type. The cell stays text.
+ * @param onDoubt called at most once for each column, before this function returns
  * @throws {FileSyntaxError} at an invalid row
  */
 export function createTypedCellReader(
   table: CsvTable,
   rowType: RowType | undefined,
   onMismatch: (line: number, column: string, expected: ExpectedCell) => void,
+  onDoubt: (column: string, doubt: CellDoubt) => void,
 ): CellReader {
   const trims = isPadded(table);
   const getText = ({ text, isQuoted }: CsvCell): string => (trims && !isQuoted ? text.trim() : text);
-  const { types, quotesAll } = inferTypes(table);
+  const { types, doubts, quotesAll } = inferTypes(table);
+  // Spreadsheets separate cells with semicolons in the regions that write a decimal comma.
+  const mayGroupWithPoints = table.separator === ';' || doubts.some(({ hasDecimalComma }) => hasDecimalComma);
   const readers = table.names.map((name, column) => {
     if (name === '') return undefined;
     const field = rowType && findField(rowType, name);
     const declared = field && toCellType(field);
     const type = declared ?? types[column] ?? 'string';
+    let doubt = declared === undefined ? doubts[column]?.findText() : undefined;
+    if (type === 'number' && mayGroupWithPoints) doubt = doubts[column]?.findThousands();
+    if (doubt !== undefined) onDoubt(name, doubt);
     const isNullable = declared === undefined || field?.type.split(' | ').includes('null');
     const allowsEmptyText = type === 'string' && !field?.symbols.length;
     return (cell: CsvCell, line: number): JsonNode | undefined => {
@@ -101,15 +109,29 @@ function toCellType({ type, symbols }: SchemaField): CellType | undefined {
   return second === undefined ? first : undefined;
 }
 
+interface InferredTypes {
+  readonly types: readonly CellType[];
+  readonly doubts: readonly ColumnDoubts[];
+  readonly quotesAll: boolean;
+}
+
 /** All cells of a column get one type. Quotes mark a text, unless every cell of the table has them. */
-function inferTypes(table: CsvTable): { readonly types: readonly CellType[]; readonly quotesAll: boolean } {
-  const columns = table.names.map(() => ({ types: new Set<CellType>(), hasQuotes: false }));
+function inferTypes(table: CsvTable): InferredTypes {
+  const columns = table.names.map(() => ({
+    types: new Set<CellType>(),
+    hasQuotes: false,
+    doubts: new ColumnDoubts(),
+  }));
   let quotesAll = table.header.cells.every(({ text, isQuoted }) => isQuoted || text === '');
-  for (const { cells } of table.rows()) {
+  for (const { line, cells } of table.rows()) {
     for (const [index, column] of columns.entries()) {
       const { text, isQuoted } = cells[index] as CsvCell;
-      if (text.trim() === '') continue;
-      column.types.add(inferType(text.trim()));
+      const trimmed = text.trim();
+      if (trimmed === '') continue;
+      const type = inferType(trimmed);
+      column.types.add(type);
+      if (type === 'string') column.doubts.addText(trimmed, line);
+      else column.doubts.addTyped(trimmed, line, isQuoted && !quotesAll);
       column.hasQuotes ||= isQuoted;
       quotesAll &&= isQuoted;
     }
@@ -117,7 +139,7 @@ function inferTypes(table: CsvTable): { readonly types: readonly CellType[]; rea
   const types = columns.map(({ types: [first = 'string', second], hasQuotes }) =>
     second !== undefined || (hasQuotes && !quotesAll) ? 'string' : first,
   );
-  return { types, quotesAll };
+  return { types, doubts: columns.map(({ doubts }) => doubts), quotesAll };
 }
 
 function inferType(text: string): CellType {

@@ -2,20 +2,26 @@
 import { getMember, type JsonNode, parseJson } from '../schema/exactJson.ts';
 import { LineError } from './lineError.ts';
 
+export class KeyFieldError extends LineError {}
+
 /**
  * @param path a column name, or a path such as `items[0].sku`. It can start with `value.`, `$.` or a dot.
- * @throws {LineError} if the value is not JSON, or the field is missing or null
+ * @throws {KeyFieldError} if the value is not JSON, or the field is missing or null
  */
 export function findKeyField(json: string, path: string, line: number): JsonNode {
   const { node } = parseJson(json);
   if (node === undefined)
-    throw new LineError(line, 'The value is not JSON, so the key cannot be taken from "{0}".', path);
+    throw new KeyFieldError(line, 'The value is not JSON, so the key cannot be taken from "{0}".', path);
   const field =
     getMember(node, path) ??
     followPath(node, path) ??
     followPath(node, path.replace(/^(?:value|\$)(?=[.[])/, ''));
   if (field === undefined || field.type === 'null')
-    throw new LineError(line, 'The key field "{0}" is missing or null. Add it, or use another field.', path);
+    throw new KeyFieldError(
+      line,
+      'The key field "{0}" is missing or null. Add it, or use another field.',
+      path,
+    );
   return field;
 }
 

@@ -21,7 +21,7 @@ import { isJson, type JsonItem, splitJsonDocument } from '../../messages/jsonDoc
 import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
 import { FileSyntaxError } from '../../messages/lineError.ts';
 import type { MessageOverrides } from '../../messages/messageOverrides.ts';
-import { detectTool, findSimilarTool } from '../../messages/tools/toolLayouts.ts';
+import { detectTool, findSimilarTool, isViewerExport } from '../../messages/tools/toolLayouts.ts';
 import { notTextError } from './inputText.ts';
 
 export interface LayoutOptions {
@@ -32,6 +32,8 @@ export interface LayoutOptions {
   readonly format?: InputFormat | undefined;
   /** If false, a file that is neither JSON nor CSV is rejected. Otherwise, each of its lines is a value. */
   readonly allowsText: boolean;
+  /** True if the user confirms the detected format. A script keeps the format of earlier releases. */
+  readonly hasPreview?: boolean | undefined;
   readonly l10n: Localizer;
   /** Called at most once for each kind of warning. */
   onWarning(text: string): void;
@@ -98,6 +100,7 @@ export function detectItemFormat(text: string, options: LayoutOptions): InputFor
   const texts = items.map(({ json }) => json);
   const tool = detectTool(texts);
   if (tool !== undefined) return tool;
+  if (options.hasPreview && isViewerExport(first.json)) return 'confluent';
   if (isMessageLine(first.json)) return 'json';
   if (areKeyedMessages(texts.slice(1))) throw notMessageError(first);
   warnAboutExtraFields(first, options);
@@ -116,6 +119,12 @@ function reportKeySeparator(sample: string, line: number, layout: FileLayout, op
 
 /** Returns true if there was a warning. */
 function warnAboutExtraFields({ line, json }: JsonItem, options: LayoutOptions): boolean {
+  if (isViewerExport(json)) {
+    const template =
+      'This seems to be an export of {0}, but each whole object is sent as a value. To read its keys and headers, add --format {1}.';
+    options.onWarning(options.l10n.t(template, toolNames.confluent, 'confluent'));
+    return true;
+  }
   const fields = listExtraFields(json);
   if (fields.length === 0) return warnAboutSimilarTool({ line, json }, options);
   const { l10n, overrides } = options;

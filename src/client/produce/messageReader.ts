@@ -3,6 +3,7 @@
  * documents, CSV and plain lines. Layouts with one message per line are read with bounded memory.
  */
 
+import { isUtf8 } from 'node:buffer';
 import { lineNumberAt } from '../../base/lineIndex.ts';
 import { ConsoleLineReader } from '../../messages/consoleLineReader.ts';
 import { findObjectTable } from '../../messages/csvObjects.ts';
@@ -10,6 +11,7 @@ import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../mes
 import type { CsvTable } from '../../messages/csvText.ts';
 import type { RowType } from '../../messages/csvTypes.ts';
 import { formatOfName } from '../../messages/fileLayout.ts';
+import { KeyFieldError } from '../../messages/findKeyField.ts';
 import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
 import { findJsonError, splitJsonDocument } from '../../messages/jsonDocument.ts';
 import { isDroppedField } from '../../messages/jsonLine.ts';
@@ -67,7 +69,7 @@ const maxBatchMessages = 2000;
 const maxIgnoredFields = 20;
 const noEncoders: PayloadEncoders = new Map();
 
-type WarningKind = 'json' | 'edited' | 'rounded' | 'unchecked' | `tool: ${string}`;
+type WarningKind = 'json' | 'encoding' | 'edited' | 'rounded' | 'unchecked' | `tool: ${string}`;
 
 const layoutFormats = { text: 'text', csv: 'csv', valueLines: 'values', messageLines: 'json' } as const;
 
@@ -207,11 +209,13 @@ class MessageReader {
     const { encoders = noEncoders, isValidated, overrides } = this.#options;
     const isUnchanged = encoders.size === 0 && this.#overriding === undefined;
     const skipsBlank = layout === 'valueLines' || overrides?.keyField !== undefined;
+    const checksEncoding = layout === 'text' && this.#options.format === undefined && !isUtf8(block);
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
       if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);
       if (layout === 'valueLines' && !isValidated) this.#checkJson(value, line);
+      if (checksEncoding) this.#checkEncoding(value, line);
       if (isUnchanged) yield { line, value };
       else if (value.length > 0 || !encoders.has('value')) yield this.#toValueMessage(value, line);
     }
@@ -221,6 +225,14 @@ class MessageReader {
     if (this.#overriding !== undefined) return withLine(this.#overriding.encodePlain({ value }, line), line);
     const { encoders = noEncoders } = this.#options;
     return { line, value: encoders.size === 0 ? value : encodeValue(value, encoders, line) };
+  }
+
+  #checkEncoding(value: Buffer, line: number): void {
+    const { encoders, l10n } = this.#options;
+    if (this.#warnings.has('encoding') || encoders?.has('value') || isUtf8(value)) return;
+    const template =
+      'Line {0} is not UTF-8, and its bytes are sent unchanged. If it is text, save the input as UTF-8. Otherwise, add --format text.';
+    this.#warn('encoding', l10n.t(template, line));
   }
 
   /** A file such as a log can mix JSON and other text, unless its name indicates JSON. */
@@ -249,7 +261,9 @@ class MessageReader {
     const { fileName = '', format, encoders, findRowTypes, l10n, onWarning } = this.#options;
     if (text.trim() === '') return [];
     const messageTable = format === 'values' ? undefined : findMessageTable(text);
-    const table = messageTable ?? findObjectTable(text, format === 'csv' || formatOfName(fileName) === 'csv');
+    const table =
+      messageTable ??
+      findObjectTable(text, format === 'csv' || formatOfName(fileName) === 'csv', format === 'values');
     if (table === undefined)
       throw new FileSyntaxError(
         1,
@@ -274,7 +288,15 @@ class MessageReader {
     const dropped = table.names.filter((name) => isDroppedField(name.toLowerCase(), columns));
     const unknown = [...new Set([...listUnknownColumns(table), ...dropped])];
     if (unknown.length > 0) onWarning(l10n.t('These columns are ignored: {0}.', unknown.join(', ')));
-    for (const { line, parsed } of readCsvMessages(table)) yield this.#toMessage(parsed, line);
+    try {
+      for (const { line, parsed } of readCsvMessages(table)) yield this.#toMessage(parsed, line);
+    } catch (error) {
+      const keyField = this.#options.overrides?.keyField ?? '';
+      if (!(error instanceof KeyFieldError && table.names.includes(keyField))) throw error;
+      const template =
+        'The key field "{0}" is not inside the column "value". To send whole rows with the column "{0}" as the key, add --format values.';
+      throw new LineError(error.line, template, keyField);
+    }
   }
 
   #toMessage(parsed: MessageParseResult, line: number): PendingMessage {

@@ -1,10 +1,15 @@
 /** Reads each row of a CSV table as one JSON value, and reports where the types come from. */
 import type { Localizer } from '../../base/localizer.ts';
+import { truncateText } from '../../kafkaFile/syntax.ts';
+import type { CellDoubt } from '../../messages/columnDoubts.ts';
 import { readCsvObjects } from '../../messages/csvObjects.ts';
 import type { CsvTable } from '../../messages/csvText.ts';
 import { chooseRowType, createTypedCellReader, type RowType } from '../../messages/csvTypes.ts';
 import type { JsonItem } from '../../messages/jsonDocument.ts';
 import { printJson } from '../../schema/exactJson.ts';
+import { formatFields } from './chooseLayout.ts';
+
+const maxDescribedDoubts = 5;
 
 /** @throws {FileSyntaxError} at an invalid row */
 export function* readRowValues(
@@ -15,26 +20,32 @@ export function* readRowValues(
 ): Generator<JsonItem> {
   const rowType = chooseRowType(table, types);
   const reported = new Set<string>();
-  const readCell = createTypedCellReader(table, rowType, (line, column, expected) => {
-    if (reported.has(column)) return;
-    reported.add(column);
-    onWarning(
-      'example' in expected
-        ? l10n.t(
-            '"{0}" in line {1} may not be valid for {2}. Use a value such as {3}.',
-            column,
-            line,
-            rowType?.name ?? '',
-            expected.example,
-          )
-        : l10n.t(
-            '"{0}" in line {1} does not have the type {2}, so it stays text.',
-            column,
-            line,
-            expected.type,
-          ),
-    );
-  });
+  const doubts = new Map<string, CellDoubt>();
+  const readCell = createTypedCellReader(
+    table,
+    rowType,
+    (line, column, expected) => {
+      if (reported.has(column)) return;
+      reported.add(column);
+      onWarning(
+        'example' in expected
+          ? l10n.t(
+              '"{0}" in line {1} may not be valid for {2}. Use a value such as {3}.',
+              column,
+              line,
+              rowType?.name ?? '',
+              expected.example,
+            )
+          : l10n.t(
+              '"{0}" in line {1} does not have the type {2}, so it stays text.',
+              column,
+              line,
+              expected.type,
+            ),
+      );
+    },
+    (column, doubt) => doubts.set(column, doubt),
+  );
   const { line } = table.header;
   onWarning(
     rowType === undefined
@@ -49,5 +60,29 @@ export function* readRowValues(
         ),
   );
   if (table.names.includes('')) onWarning(l10n.t('Columns without a name are ignored.'));
+  for (const text of describeDoubts(doubts, l10n)) onWarning(text);
   for (const row of readCsvObjects(table, readCell)) yield { line: row.line, json: printJson(row.data) };
+}
+
+function* describeDoubts(doubts: ReadonlyMap<string, CellDoubt>, l10n: Localizer): Generator<string> {
+  for (const [name, { kind, line, text }] of [...doubts].slice(0, maxDescribedDoubts)) {
+    const column = truncateText(name);
+    if (kind === 'thousands')
+      yield l10n.t(
+        '"{0}" in line {1} is {2}, which is sent as a decimal number. If the point separates thousands, write {3}.',
+        column,
+        line,
+        text,
+        text.replace('.', ''),
+      );
+    else
+      yield l10n.t(
+        'The column "{0}" is sent as text, because line {1} has "{2}". To send numbers or booleans, clear such cells, or write them like 1234.5 or true.',
+        column,
+        line,
+        truncateText(text),
+      );
+  }
+  const otherColumns = [...doubts.keys()].slice(maxDescribedDoubts);
+  if (otherColumns.length > 0) yield l10n.t('More columns with such cells: {0}.', formatFields(otherColumns));
 }

@@ -8,7 +8,7 @@ import { LineError } from '../lineError.ts';
 import { RawJson } from '../rawJson.ts';
 import { type MessageParseResult, readJsonLine } from '../readJsonLine.ts';
 import type { FieldReporter } from './fieldConverters.ts';
-import { findToolField, hasSignature } from './toolLayouts.ts';
+import { findToolField, hasSignature, viewerFields } from './toolLayouts.ts';
 
 export interface ToolReadOptions {
   readonly tool: ToolFormat;
@@ -18,6 +18,8 @@ export interface ToolReadOptions {
   onNote(template: string): void;
 }
 
+const decodedByViewer = /"(key|value)_metadata"\s*:\s*\{[^{}]*"(?:AVRO|PROTOBUF|JSONSCHEMA)"/g;
+
 /** @throws {LineError} if the item does not contain the data of a message */
 export function readToolMessage(bytes: Buffer, options: ToolReadOptions): MessageParseResult {
   const { tool, line, onNote } = options;
@@ -26,6 +28,10 @@ export function readToolMessage(bytes: Buffer, options: ToolReadOptions): Messag
   const members = new Map<string, string>();
   const unknownFields: string[] = [];
   for (const entry of item.entries) {
+    if (tool === 'confluent' && viewerFields.includes(entry.name)) {
+      for (const [, side] of item.textOf(entry).matchAll(decodedByViewer)) noteDecoded(side, options);
+      continue;
+    }
     const field = findToolField(tool, entry.name);
     if (field === undefined || field.isIgnored) {
       unknownFields.push(entry.name);

@@ -174,6 +174,16 @@ export function detectTool(texts: readonly string[]): ToolFormat | undefined {
   });
 }
 
+/** The message viewer of Confluent for VS Code adds these fields to those of a produce file. */
+export const viewerFields: readonly string[] = ['offset', 'metadata'];
+
+export function isViewerExport(json: string): boolean {
+  const item = RawJson.scan(Buffer.from(json));
+  if (!item?.has('partition_id') || !item.has('offset') || !hasRequiredFields(item, 'confluent'))
+    return false;
+  return listDifferingFields(item, 'confluent').every((name) => viewerFields.includes(name));
+}
+
 /** Returns true if the item has all required fields, no unknown field, and the right type in each field. */
 export function hasSignature(item: RawJson, tool: ToolFormat): boolean {
   return hasRequiredFields(item, tool) && listDifferingFields(item, tool).length === 0;
