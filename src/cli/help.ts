@@ -103,7 +103,7 @@ Several topics, or a pattern such as 'orders*', are merged by time, and each mes
   --search TEXT             print only messages that contain this text in the key, value or headers
   --max N                   stop after N messages
   --follow                  also print new messages, until Ctrl+C, including those of new partitions and topics
-  --uncommitted             also print the messages of open and aborted transactions
+  --uncommitted             also print the messages of open and aborted transactions; JSON marks them
   --deliveries              add the publisher, and whether each group has received, committed or skipped the message
   --latest-per-key          print only the last message of each key; a tombstone removes the key
   --format text             text, json or csv; eddy publish accepts the JSON and the CSV as input
@@ -172,6 +172,7 @@ is a value, unless the input is formatted JSON, the JSON or CSV output of eddy r
   --workspace DIR           the code whose message type gives CSV columns their types, if the topic has no
                             schema; default: the current folder, if it has .git, .eddy or a build file
   --partition N             send each message to this partition
+  --reset-retries           remove the retry_topic-* headers of dead letters, so that their retries start again
   --timestamp now           use the current time; default: the timestamp of each message
   --keep-partition          use the partition of each message; default: by key, as in the Java producer
   --key-format FORMAT       encode keys in this format; --value-format does the same for values;

@@ -49,6 +49,7 @@ interface Publishing {
 /** The option that solves each kind of warning. */
 const warningHints: Partial<Record<PublishWarning['kind'], string>> = {
   timestamp: ' To use the current time, add --timestamp now.',
+  retryHeaders: ' To remove them, add --reset-retries.',
 };
 
 const progressIntervalMs = 200;
@@ -64,6 +65,7 @@ const options = {
   ...schemaOptions,
   'key-format': { type: 'string' },
   'value-format': { type: 'string' },
+  'reset-retries': { type: 'boolean', default: false },
   'map-schema-ids': { type: 'boolean', default: false },
   'no-schema-id': { type: 'boolean', default: false },
 } as const;
@@ -106,6 +108,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       topic,
       keepsPartition,
       usesCurrentTime: values.timestamp === 'now',
+      retryHeaders: values['reset-retries'] ? 'remove' : undefined,
       comparesShape: true,
       l10n: englishLocalizer,
       produceOptions: { signal: interrupt.signal },

@@ -15,7 +15,7 @@ import {
   writeCsvRow,
   writeDecodedCsvRow,
 } from '../messages/csvRow.ts';
-import { toJsonString } from '../messages/jsonLine.ts';
+import { getUncommittedStatus, toJsonString } from '../messages/jsonLine.ts';
 import { JsonLinesWriter } from '../messages/jsonLines.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { withCluster } from './clusterCommand.ts';
@@ -123,8 +123,17 @@ function createFormatter(
         const topicCell = isMultiTopic ? `,${toCsvCell(record.topic)}` : '';
         return deliveries ? `${topicCell},${listHistoryCells(record).map(toCsvCell).join(',')}` : topicCell;
       };
-      return (records) =>
-        records.map((record) => `${formatRow(record)}${formatExtraCells(record)}\r\n`).join('');
+      let hasWarned = false;
+      return (records) => {
+        // Scripts may rely on the number of columns.
+        if (!hasWarned && records.some(getUncommittedStatus)) {
+          hasWarned = true;
+          printError(
+            'warning: CSV does not mark the messages of aborted and open transactions. Use --format json.',
+          );
+        }
+        return records.map((record) => `${formatRow(record)}${formatExtraCells(record)}\r\n`).join('');
+      };
     }
     case 'json': {
       if (deliveries)

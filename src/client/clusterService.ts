@@ -184,6 +184,11 @@ export interface ReadOptions extends IsolationOption {
    * `read_committed` read, pass the same map to both.
    */
   readonly transactions?: OpenTransactions | undefined;
+  /**
+   * The last stable offsets, by `partitionKey`. Earlier offsets are fetched with `read_committed`, because only
+   * then do brokers list the aborted transactions. Requires `transactions`.
+   */
+  readonly stableOffsets?: ReadonlyMap<string, number> | undefined;
   /** The maximum size of a fetch response before decompression, which bounds memory use. Defaults to 4 MB. */
   readonly maxBytes?: number | undefined;
   /** The maximum size per partition in a fetch response. Defaults to 256 KB. */

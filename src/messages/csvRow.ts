@@ -151,6 +151,7 @@ export function* readCsvMessages(table: CsvTable): Generator<CsvMessage> {
   };
   const [partition, offset, timestamp] = [column('partition'), column('offset'), column('timestamp')];
   const [key, value, headers] = [column('key'), column('value'), column('headers')];
+  const transaction = column('transaction');
   const [exactKey, exactValue] = [column('exactkey'), column('exactvalue')];
   for (const { line, cells } of table.rows(names.map((name) => (knownColumns.has(name) ? name : '')))) {
     if (names.length > 1 && table.names.every((name, index) => cells[index]?.text.trim() === name))
@@ -160,6 +161,7 @@ export function* readCsvMessages(table: CsvTable): Generator<CsvMessage> {
       partition: readNumberCell(partition(cells)),
       offset: readNumberCell(offset(cells)),
       timestamp: readNumberCell(timestamp(cells)),
+      transaction: transaction(cells).text || undefined,
       key: key(cells),
       value: value(cells),
       exactKey: exactKey(cells),
@@ -178,7 +180,7 @@ export function* readCsvMessages(table: CsvTable): Generator<CsvMessage> {
 const emptyCell: CsvCell = { text: '', isQuoted: false };
 
 interface MessageRow
-  extends Pick<TextFields, 'partition' | 'offset' | 'timestamp'>,
+  extends Pick<TextFields, 'partition' | 'offset' | 'timestamp' | 'transaction'>,
     Readonly<Record<'key' | 'value' | 'exactKey' | 'exactValue', CsvCell>> {
   readonly line: number;
   readonly headers: string;
@@ -202,11 +204,13 @@ function readTextRow({
   key,
   value,
   headers,
+  transaction,
 }: MessageRow): MessageParseResult {
   return readTextFields({
     partition,
     offset,
     timestamp,
+    transaction,
     key: readTextCell(key),
     value: readTextCell(value),
     headers: headers === '' ? null : parseJsonCell(line, 'headers', headers),
@@ -219,7 +223,7 @@ function toMessageJson(row: MessageRow): string {
     parseJsonCell(row.line, name, json);
     return json;
   };
-  const members = (['partition', 'offset', 'timestamp'] as const)
+  const members = (['partition', 'offset', 'timestamp', 'transaction'] as const)
     .filter((name) => row[name] !== undefined)
     .map((name) => `"${name}":${JSON.stringify(row[name])}`);
   for (const side of ['key', 'value'] as const) {

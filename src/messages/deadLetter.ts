@@ -64,8 +64,12 @@ export function isErrorHeader(name: string): boolean {
   return errorHeaders.test(name) || retryHeaders.test(name);
 }
 
+export function isRetryHeader({ key }: RecordHeader): boolean {
+  return retryHeaders.test(key);
+}
+
 export function hasRetryHeaders({ headers }: Pick<DeadLetter, 'headers'>): boolean {
-  return headers.some(({ key }) => retryHeaders.test(key));
+  return headers.some(isRetryHeader);
 }
 
 export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boolean {

@@ -10,11 +10,11 @@ import type { RecordSide } from '../schema/wire.ts';
 import { asBuffer, decodeLosslessText } from './bytes.ts';
 import { schemaFields } from './decoded.ts';
 import { jsonChecksum } from './jsonChecksum.ts';
-import type { ReceivedRecord } from './message.ts';
+import type { StoredRecord } from './message.ts';
 
 export type JsonLineRecord = Pick<
-  ReceivedRecord,
-  'partition' | 'offset' | 'timestamp' | 'key' | 'value' | 'headers' | 'decoded'
+  StoredRecord,
+  'partition' | 'offset' | 'timestamp' | 'key' | 'value' | 'headers' | 'decoded' | 'transaction'
 >;
 
 /** The fields that contain the bytes of a decoded key or value. */
@@ -31,7 +31,19 @@ export function writeJsonLine(record: JsonLineRecord): string {
     return `[${toJsonString(key)},${bytesToJson(value)}${text === undefined ? '' : `,${toJsonString(text)}`}]`;
   });
   const position = `"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp}`;
-  return `{${position},${formatSideMembers(record, 'key')},${formatSideMembers(record, 'value')},"headers":[${headerPairs.join(',')}]}`;
+  const uncommitted = getUncommittedStatus(record);
+  const mark = uncommitted === null ? '' : `,"transaction":"${uncommitted}"`;
+  return `{${position},${formatSideMembers(record, 'key')},${formatSideMembers(record, 'value')},"headers":[${headerPairs.join(',')}]${mark}}`;
+}
+
+export function getUncommittedStatus({ transaction }: JsonLineRecord): 'aborted' | 'open' | null {
+  return transaction === undefined || transaction.outcome === 'committed' ? null : transaction.outcome;
+}
+
+/** Returns true if an export marks the message's transaction as aborted or open. */
+export function isUncommitted(members: Pick<ReadonlyMap<string, string>, 'get'>): boolean {
+  const json = members.get('transaction');
+  return json === '"aborted"' || json === '"open"';
 }
 
 /**

@@ -45,7 +45,7 @@ export class JsonLinesWriter {
   readonly #names = new Map<string, Buffer>();
 
   add(record: JsonLineRecord): void {
-    if (record.decoded !== undefined) {
+    if (record.decoded !== undefined || record.transaction !== undefined) {
       this.#writeBytes(Buffer.from(`${writeJsonLine(record)}\n`));
       return;
     }

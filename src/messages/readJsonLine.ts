@@ -86,6 +86,7 @@ export interface TextFields {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: unknown;
+  readonly transaction?: string | undefined;
 }
 
 /** Returns the same result as `readJsonLine` for the JSON of the fields. */

@@ -2,6 +2,7 @@
 
 import { errorStack } from '../base/errors.ts';
 import { type SaveSummary, writeSaveSummary } from '../base/saveSummary.ts';
+import { schemasTopic } from '../schema/schemasTopic.ts';
 import { handleClusterRequest } from './clusterRequests.ts';
 import type { ControlEvent, ControlMessage, ServerOptions } from './control.ts';
 import { convertSavedData } from './convertSavedData.ts';
@@ -10,7 +11,6 @@ import { type InitialDisks, type LogFunction, MemoryFileStore } from './memoryFi
 import { NamingGuard } from './namingGuard.ts';
 import { PortUnavailableError } from './portUnavailableError.ts';
 import { prepareRestore } from './prepareRestore.ts';
-import { schemasTopic } from './schemasTopic.ts';
 import type { KafkaServer } from './server.ts';
 import { startCluster } from './startCluster.ts';
 import { isDisturbed } from './status.ts';

@@ -15,9 +15,9 @@ import type { HandlerResult } from '../registry/handlerContext.ts';
 import type { RegistryRecord } from '../registry/records.ts';
 import { RegistryApiError } from '../registry/registryApiError.ts';
 import { RegistryStore } from '../registry/registryStore.ts';
+import { describeSchemasTopic, schemasTopic } from '../schema/schemasTopic.ts';
 import { findActiveController } from './clusterEventLog.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
-import { schemasTopic } from './schemasTopic.ts';
 
 /**
  * The timeout of a registry request. It is long enough for several leader elections, and shorter than the
@@ -110,13 +110,7 @@ export class RegistryLog {
     const { cluster, run } = this.#host;
     const controller = await this.#waitFor(deadline, () => findActiveController(cluster));
     const activeNodeIds = cluster.nodeIds.filter((nodeId) => controller.image.isActive(nodeId));
-    const replicationFactor = Math.min(3, activeNodeIds.length);
-    const request = {
-      name: schemasTopic,
-      partitions: 1,
-      replicationFactor,
-      configs: { 'cleanup.policy': 'compact' },
-    };
+    const request = describeSchemasTopic(activeNodeIds.length);
     let creationError: RegistryApiError | undefined;
     // Not awaited, because a broker that is killed in the meantime never responds.
     createMissingTopics(controller, [request], run).catch(({ message }: Error) => {

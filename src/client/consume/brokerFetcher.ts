@@ -5,7 +5,7 @@ import { fetchApi } from '../../protocol/messages/fetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { findTopicInfo, groupByTopic } from '../connection/metadata.ts';
+import { findTopicInfo, groupByTopic, partitionKey } from '../connection/metadata.ts';
 import type { BrokerInfo, ClusterInfo } from '../model.ts';
 import { FetchBuffer, type FetchPosition } from './fetchBuffer.ts';
 import { FetchSizer } from './fetchSizer.ts';
@@ -14,12 +14,13 @@ import { isolationLevels } from './offsets.ts';
 export interface CompletedFetch {
   readonly cluster: ClusterInfo;
   readonly positions: readonly FetchPosition[];
+  readonly isolation: keyof typeof isolationLevels;
   readonly response: Decoded<typeof fetchApi.response>;
 }
 
 type RequestOptions = Pick<
   ReadOptions,
-  'isolation' | 'isPipelined' | 'maxBytes' | 'maxPartitionBytes' | 'idleWaitMs'
+  'isolation' | 'stableOffsets' | 'isPipelined' | 'maxBytes' | 'maxPartitionBytes' | 'idleWaitMs'
 >;
 
 /** How long a broker may hold a fetch when there are no new records. */
@@ -107,13 +108,14 @@ export class BrokerFetcher {
       })),
     }));
     const { idleWaitMs = defaultWaitMs } = this.#options;
+    const isolation = this.#chooseIsolation(positions);
     this.#isInFlight = true;
     const startMs = performance.now();
     const response = await this.#pool.request(fetchApi, this.#broker, {
       maxWaitMs: this.#isIdle ? idleWaitMs : defaultWaitMs,
       minBytes: 1,
       maxBytes,
-      isolationLevel: isolationLevels[this.#options.isolation ?? 'read_uncommitted'],
+      isolationLevel: isolationLevels[isolation],
       topics,
       forgottenTopicsData: [],
     });
@@ -122,6 +124,15 @@ export class BrokerFetcher {
     const recordSets = results.map(({ records }) => records).filter((records) => records !== null);
     this.#isIdle = recordSets.every(({ length }) => length === 0);
     this.#sizer.update(recordSets, performance.now() - startMs, partitionCount);
-    return { cluster, positions, response };
+    return { cluster, positions, isolation, response };
+  }
+
+  #chooseIsolation(positions: readonly FetchPosition[]): CompletedFetch['isolation'] {
+    const { isolation = 'read_uncommitted', stableOffsets } = this.#options;
+    if (stableOffsets === undefined) return isolation;
+    const isStable = (position: FetchPosition): boolean =>
+      this.buffer.getFetchOffset(position) <
+      (stableOffsets.get(partitionKey(position.topic, position.partition)) ?? 0);
+    return positions.some(isStable) ? 'read_committed' : isolation;
   }
 }

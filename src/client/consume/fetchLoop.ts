@@ -226,7 +226,7 @@ export class FetchLoop {
 
   /** Returns false if the leaders must be looked up again. */
   async #handleResponse(
-    { cluster, positions, response }: CompletedFetch,
+    { cluster, positions, isolation, response }: CompletedFetch,
     buffer: FetchBuffer,
   ): Promise<boolean> {
     this.#pool.check(response.errorCode);
@@ -245,7 +245,7 @@ export class FetchLoop {
           continue;
         }
         if (error === undefined) {
-          const { isolation, transactions, selectFilter } = this.#options;
+          const { transactions, selectFilter } = this.#options;
           position.readableEnd =
             isolation === 'read_committed' ? result.lastStableOffset : result.highWatermark;
           const batches = result.records ?? emptyBuffer;

@@ -82,14 +82,22 @@ export function describeBlocked({ blocked }: ReadPlan): string | undefined {
   return `Messages after the start of an open transaction were not read: ${listed.join(', ')}${others}.`;
 }
 
-/** Returns a service that also reads the messages of open and aborted transactions. */
+/** Returns a service that also reads the messages of open and aborted transactions, and marks them. */
 export function withUncommitted(service: ReadService): ReadService {
   return {
     admin: service.admin,
     metadata: (topics) => service.metadata(topics),
     offsets: (topics) => service.offsets(topics),
     offsetsForTime: (partitions, timestamp) => service.offsetsForTime(partitions, timestamp),
-    read: (options, handlers) => service.read({ ...options, isolation: 'read_uncommitted' }, handlers),
+    async read(options, handlers) {
+      const topics = [...new Set(options.ranges.map(({ topic }) => topic))];
+      const offsets = await service.offsets(topics, { isolation: 'read_committed' });
+      const stableOffsets = new Map(offsets.map((item) => [toKey(item), item.high]));
+      return await service.read(
+        { ...options, isolation: 'read_uncommitted', stableOffsets, transactions: new Map() },
+        handlers,
+      );
+    },
   };
 }
 

@@ -1,6 +1,7 @@
 /** The checks and transformations between encoding and sending. Every front end uses this list. */
 import type { LineMessage } from './messageReader.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
+import { createRetryHeaderStage } from './retryHeaderStage.ts';
 import { createShapeWarner } from './shapeWarner.ts';
 import { createTimestampWarner, withoutTimestamps } from './timestampWarner.ts';
 
@@ -8,7 +9,7 @@ type BatchCheck = (batch: readonly LineMessage[]) => void;
 
 /** Returns the stages in the order in which they run. */
 export function createStages(context: StageContext): readonly PublishStage[] {
-  const stages: PublishStage[] = [];
+  const stages: PublishStage[] = [createRetryHeaderStage(context)];
   if (context.comparesShape) stages.push(createShapeStage(context));
   stages.push(createTimestampStage(context));
   return stages;

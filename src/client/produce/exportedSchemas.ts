@@ -43,13 +43,13 @@ const maxCountedTypes = 1_000;
 export class ExportedSchemas {
   readonly #target: SchemaTarget;
   readonly #l10n: Localizer;
-  readonly #onWarning: (text: string) => void;
+  readonly #onWarning: (line: number, text: string) => void;
   readonly #warnings = new Set<string>();
   readonly #checkCounts = new BoundedMap<string, number>(maxCountedTypes);
   /** Undefined without a registry, and after it has failed. */
   #schemas: TargetSchemas | undefined;
 
-  constructor(target: SchemaTarget, l10n: Localizer, onWarning: (text: string) => void) {
+  constructor(target: SchemaTarget, l10n: Localizer, onWarning: (line: number, text: string) => void) {
     this.#target = target;
     this.#l10n = l10n;
     this.#onWarning = onWarning;
@@ -278,7 +278,7 @@ export class ExportedSchemas {
   #warn(kind: string, line: number, text: string): void {
     if (this.#warnings.has(kind)) return;
     this.#warnings.add(kind);
-    this.#onWarning(this.#l10n.t('Line {0}: {1}', line, text));
+    this.#onWarning(line, text);
   }
 }
 

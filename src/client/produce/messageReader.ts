@@ -14,7 +14,7 @@ import { formatOfName } from '../../messages/fileLayout.ts';
 import { KeyFieldError } from '../../messages/findKeyField.ts';
 import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
 import { findJsonError, splitJsonDocument } from '../../messages/jsonDocument.ts';
-import { isDroppedField } from '../../messages/jsonLine.ts';
+import { isDroppedField, isUncommitted } from '../../messages/jsonLine.ts';
 import { isJsonBytes } from '../../messages/jsonScanner.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
@@ -69,7 +69,14 @@ const maxBatchMessages = 2000;
 const maxIgnoredFields = 20;
 const noEncoders: PayloadEncoders = new Map();
 
-type WarningKind = 'json' | 'encoding' | 'edited' | 'rounded' | 'unchecked' | `tool: ${string}`;
+type WarningKind =
+  | 'json'
+  | 'encoding'
+  | 'edited'
+  | 'rounded'
+  | 'unchecked'
+  | 'uncommitted'
+  | `tool: ${string}`;
 
 const layoutFormats = { text: 'text', csv: 'csv', valueLines: 'values', messageLines: 'json' } as const;
 
@@ -111,8 +118,10 @@ class MessageReader {
   constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
     const { fileName, l10n, onWarning, encoders, overrides = {} } = options;
     this.#options = options;
+    const warnAboutLine = (line: number, text: string): void =>
+      onWarning(l10n.t('Line {0}: {1}', line, text));
     this.#exportedSchemas =
-      options.schemaTarget && new ExportedSchemas(options.schemaTarget, l10n, onWarning);
+      options.schemaTarget && new ExportedSchemas(options.schemaTarget, l10n, warnAboutLine);
     const hasOverrides = Object.values(overrides).some((value) => value !== undefined);
     this.#overriding = hasOverrides ? new OverridingEncoder(overrides, encoders) : undefined;
     this.#input = new InputText(chunks, fileName === undefined, (encoding) =>
@@ -328,6 +337,14 @@ class MessageReader {
     const { l10n } = this.#options;
     const { message, editedSides, isUnchecked } = parsed;
     this.#warnAboutIgnoredFields(parsed, line);
+    if (isUncommitted(parsed.members) && !this.#warnings.has('uncommitted'))
+      this.#warn(
+        'uncommitted',
+        l10n.t(
+          'Messages of aborted or open transactions become ordinary messages, first in line {0}. To omit them, export only committed messages.',
+          line,
+        ),
+      );
     if (parsed.isRestored && !this.#warnings.has('rounded'))
       this.#warn(
         'rounded',
@@ -351,6 +368,7 @@ class MessageReader {
     if (members instanceof RawJson)
       for (const { name } of members.entries)
         if (isDroppedField(name, members) && !names.includes(name)) names = [...names, name];
+    if (names.length > 0 && isUncommitted(members)) names = names.filter((name) => name !== 'transaction');
     if (names.length === 0 || this.#ignoredFields.size >= maxIgnoredFields) return;
     const newNames = names.filter((name) => !this.#ignoredFields.has(name));
     if (newNames.length === 0) return;

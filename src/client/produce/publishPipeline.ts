@@ -6,6 +6,7 @@
 import { LineError } from '../../messages/lineError.ts';
 import { createStages } from './createStages.ts';
 import type { LineMessage } from './messageReader.ts';
+import { prepareSchemasTopic } from './prepareSchemasTopic.ts';
 import type { PipelineOptions, PublishStage, PublishWarning } from './publishStage.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 import { checkLimits, fetchTopicLimits, type TopicLimits } from './topicLimits.ts';
@@ -83,6 +84,7 @@ export class PublishPipeline {
 
   /** Sends the messages in order, until the first failure or a cancellation. */
   async send(source: MessageSource): Promise<PublishReport> {
+    await prepareSchemasTopic(this.#options);
     const lineError = this.#isQueued ? undefined : await this.#sendSource(source);
     await this.#publisher.end();
     const { sent, sentTombstones, failure } = this.#publisher;

@@ -7,7 +7,7 @@ import type { TopicLimits } from './topicLimits.ts';
 
 export interface PublishWarning {
   /** A front end uses the kind to name its own option that solves the problem. */
-  readonly kind: 'shape' | 'timestamp';
+  readonly kind: 'shape' | 'timestamp' | 'retryHeaders' | 'note';
   readonly line: number;
   /** Localized. */
   readonly text: string;
@@ -22,6 +22,8 @@ export interface PipelineOptions {
   readonly keepsPartition: boolean;
   /** If true, the timestamps of the input are replaced by the time of sending. */
   readonly usesCurrentTime?: boolean | undefined;
+  /** By default, a dead letter that returns to its original topic keeps its retry count, with a warning. */
+  readonly retryHeaders?: 'remove' | 'removeIfSentBack' | undefined;
   /** If true, messages that differ from the topic's recent ones get a warning in English. */
   readonly comparesShape?: boolean;
   /** The folder that contains `.eddy`. By default, the search starts in the working directory. */

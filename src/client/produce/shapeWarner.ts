@@ -35,12 +35,15 @@ export async function createShapeWarner(
     l10n: englishLocalizer,
   });
   const shape = await loadTopicShape(service, topic, decoder);
-  if (shape === undefined || shape.sampleSize < minSampleSize)
-    return await createSubjectWarner(registry, topic, teamChoices, onWarning);
+  const hasSample = shape !== undefined && shape.sampleSize >= minSampleSize;
+  const checkSubject = hasSample
+    ? undefined
+    : await createSubjectWarner(registry, topic, teamChoices, onWarning);
   const reported = new Set<string>();
   let remaining = maxComparedMessages;
   return (batch) => {
-    if (remaining <= 0) return;
+    checkSubject?.(batch);
+    if (shape === undefined || remaining <= 0) return;
     for (const message of batch.slice(0, remaining)) {
       for (const warning of compareShape(message, shape)) {
         const text =

@@ -14,12 +14,12 @@ import {
   bytesToJson,
   formatExactMembers,
   formatSideMembers,
+  getUncommittedStatus,
   isBase64,
   toJsonString,
   writeJsonLine,
 } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { getUncommittedStatus } from './recordViews.ts';
 
 export type ExportFormat = 'json' | 'jsonl' | 'csv';
 
@@ -115,7 +115,7 @@ interface Layout {
 
 const layouts = {
   json: { head: '[\n', separator: ',\n', foot: '\n]\n', formatRecord: formatRecordJson },
-  jsonl: { head: '', separator: '\n', foot: '\n', formatRecord: formatJsonLine },
+  jsonl: { head: '', separator: '\n', foot: '\n', formatRecord: writeJsonLine },
 } as const;
 
 function withTopic(layout: Layout, format: ExportFormat): Layout {
@@ -144,16 +144,6 @@ function createCsvLayout({ includesDecoded, includesUncommitted }: ExportWriterO
       ? (record) => `${formatRow(record)},${getUncommittedStatus(record) ?? ''}`
       : formatRow,
   };
-}
-
-/**
- * Formats a record with `writeJsonLine`, and adds a `transaction` field if its transaction is aborted or
- * open.
- */
-function formatJsonLine(record: StoredRecord): string {
-  const uncommitted = getUncommittedStatus(record);
-  const line = writeJsonLine(record);
-  return uncommitted === null ? line : `${line.slice(0, -1)},"transaction":"${uncommitted}"}`;
 }
 
 /**

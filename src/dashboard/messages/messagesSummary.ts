@@ -1,11 +1,12 @@
 /** Summarizes the progress of reading and the state of the list for the webview. */
+
+import { getUncommittedStatus } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { ActiveFilter } from './activeFilter.ts';
 import { SubsetReader } from './deliveries/subsetReader.ts';
 import type { MessagesState, TimeRange } from './messagesProtocol.ts';
 import type { MessagesSource } from './messagesSource.ts';
-import { getUncommittedStatus } from './recordViews.ts';
 import type { TopicSearch } from './search/topicSearch.ts';
 
 interface SummaryInput {

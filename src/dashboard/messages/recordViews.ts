@@ -4,6 +4,7 @@ import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../
 import { findOriginalTopic } from '../../messages/deadLetter.ts';
 import { type DecodedPayload, decodedSummary, decodedText } from '../../messages/decoded.ts';
 import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
+import { getUncommittedStatus } from '../../messages/jsonLine.ts';
 import type { RecordHeader, StoredRecord } from '../../messages/message.ts';
 import {
   findStackTrace,
@@ -20,7 +21,6 @@ import type {
   RecordBytes,
   RecordDetail,
   RecordRow,
-  UncommittedStatus,
   ValueKind,
 } from './messagesProtocol.ts';
 
@@ -71,11 +71,6 @@ export function toRecordRow(
     size,
     uncommitted: getUncommittedStatus(record),
   };
-}
-
-/** Returns the current status of the record's transaction, which may have ended since the record was read. */
-export function getUncommittedStatus({ transaction }: StoredRecord): UncommittedStatus | null {
-  return transaction === undefined || transaction.outcome === 'committed' ? null : transaction.outcome;
 }
 
 /** Returns a record's details. Unless `isComplete` is true, key and value are truncated to 256 KB. */

@@ -1,6 +1,7 @@
 /** Converts the messages of the `publish` tool to bytes. It accepts the messages of `read` and of exports. */
 import { z } from 'zod';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
+import { ExportedSchemas } from '../../client/produce/exportedSchemas.ts';
 import type { LineMessage } from '../../client/produce/messageReader.ts';
 import { encodeMessage, type PayloadEncoder } from '../../client/produce/payloadEncoders.ts';
 import { loadPublishEncoders } from '../../client/produce/publishEncoders.ts';
@@ -8,7 +9,7 @@ import { loadTopicEncoders } from '../../client/produce/topicEncoders.ts';
 import type { TopicEncoder } from '../../client/schemas/encoder.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
-import { exactFieldNames } from '../../messages/jsonLine.ts';
+import { exactFieldNames, isUncommitted } from '../../messages/jsonLine.ts';
 import { LineError } from '../../messages/lineError.ts';
 import { hasCutPart, hasUnsafeInteger, isCut } from '../../messages/messagePreview.ts';
 import { type ParsedMessage, readJsonText } from '../../messages/readJsonLine.ts';
@@ -32,6 +33,7 @@ interface PublishInput {
   readonly keySchema?: string | undefined;
   readonly valueSchema?: string | undefined;
   readonly valueMessage?: string | undefined;
+  readonly mapSchemaIds?: boolean | undefined;
 }
 
 const sides = ['key', 'value'] as const;
@@ -43,7 +45,15 @@ export async function encodeInput(
   input: PublishInput,
   registry: RegistryService | undefined,
   root: string,
+  onWarning: (text: string) => void,
 ): Promise<readonly LineMessage[]> {
+  if (input.mapSchemaIds && registry === undefined)
+    throw new Error('mapSchemaIds requires a schema registry.');
+  const warn = (line: number, text: string): void => onWarning(`messages[${line}]: ${text}`);
+  const foreignIds = input.mapSchemaIds ? 'map' : 'keep';
+  const mapAdvice = "To use this registry's IDs, set mapSchemaIds.";
+  const schemas = new ExportedSchemas({ topic: input.topic, registry, foreignIds, mapAdvice }, l10n, warn);
+  let uncommittedLine: number | undefined;
   const loader = new EncoderLoader(input.topic, registry, root);
   const selected = await loader.loadOptions({
     'key-format': input.keyFormat,
@@ -69,8 +79,12 @@ export async function encodeInput(
       if (encoder !== undefined)
         encoders.set(side, { ...encoder, schema: encoder.schema && acceptQuotedIntegers(encoder.schema) });
     }
-    messages.push({ ...encodeMessage(parsed, encoders, line), line });
+    if (isUncommitted(parsed.members)) uncommittedLine ??= line;
+    const resolved = await schemas.resolve(parsed, encoders, line);
+    messages.push({ ...encodeMessage(resolved, encoders, line), line });
   }
+  if (uncommittedLine !== undefined)
+    warn(uncommittedLine, 'Its transaction was aborted or open, but it becomes an ordinary message.');
   return messages;
 }
 
@@ -172,5 +186,9 @@ function acceptQuotedIntegers(schema: TopicEncoder): TopicEncoder {
       text = unquoted;
     }
   };
-  return { ...schema, encode };
+  const forType: TopicEncoder['forType'] = (name) => {
+    const typed = schema.forType(name);
+    return typed && acceptQuotedIntegers(typed);
+  };
+  return { ...schema, encode, forType };
 }

@@ -26,11 +26,13 @@ const input = z.strictObject({
   keySchema: z.string().optional(),
   valueSchema: z.string().optional().describe('A registry subject, or a schema file in the workspace'),
   valueMessage: z.string().optional().describe('Protobuf message name'),
+  mapSchemaIds: z.boolean().optional(),
 });
 
 /** The argument that solves each kind of warning. */
 const warningHints: Partial<Record<PublishWarning['kind'], string>> = {
   timestamp: ' To use the current time, omit timestamp.',
+  retryHeaders: ' To restart its retries, omit these headers.',
 };
 
 export const publishTool = defineTool({
@@ -58,7 +60,7 @@ export const publishTool = defineTool({
         warnings.push(`messages[${line}]: ${toArgumentNames(text)}${warningHints[kind] ?? ''}`),
       onAcknowledged: ({ line }, result) => sent.set(line, result),
     });
-    const messages = await encodeInput(args, registry, root)
+    const messages = await encodeInput(args, registry, root, (text) => warnings.push(text))
       .then(async (encoded) => {
         await pipeline.validate(() => [encoded]);
         return encoded;

@@ -13,6 +13,7 @@ import { decodeToJson, isPlainFormat } from '../formats/decodeToJson.ts';
 import { parseReadFormat } from '../formats/readFormats.ts';
 import { splitWindowedKey } from '../formats/windowedKey.ts';
 import type { MessageToSend } from '../message.ts';
+import { checkFrameStyles } from './frameStyle.ts';
 import { readKey } from './keyField.ts';
 import { selectTypeShape } from './selectTypeShape.ts';
 import {
@@ -68,6 +69,11 @@ const encodingTemplates = {
 } as const;
 
 export function compareShape(message: MessageToSend, topic: TopicShape): readonly ShapeWarning[] {
+  // Even a single message shows which serializer the topic uses.
+  return [...checkFrameStyles(message, topic.frameStyles), ...compareWithType(message, topic)];
+}
+
+function compareWithType(message: MessageToSend, topic: TopicShape): readonly ShapeWarning[] {
   const shape = selectTypeShape(message, topic, minSampleSize);
   if (shape.sampleSize < minSampleSize) return [];
   const keyWarnings =

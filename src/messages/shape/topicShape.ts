@@ -4,6 +4,7 @@ import { type JsonNode, parseJson } from '../../schema/exactJson.ts';
 import { type RecordSide, readFrame } from '../../schema/wire.ts';
 import { asBuffer, decodeUtf8, isReadableText } from '../bytes.ts';
 import type { ReceivedRecord } from '../message.ts';
+import { type FrameStyles, findFrameStyles } from './frameStyle.ts';
 import { isIncidentalHeader } from './headerKinds.ts';
 
 /**
@@ -25,6 +26,7 @@ export interface TopicShape {
   readonly example: ProducerText;
   /** The encoding of the keys and values that are not null. */
   readonly encodings: { readonly [side in RecordSide]: PayloadEncoding | undefined };
+  readonly frameStyles?: FrameStyles;
   readonly requiresKey: boolean;
   readonly requiredHeaders: readonly string[];
   /** The types of the value's fields, by paths such as `items[].price`. */
@@ -95,6 +97,7 @@ export function summarizeShape(records: readonly ReceivedRecord[], example: Prod
     sampleSize: records.length,
     example,
     encodings: { key: findEncoding('key'), value: findEncoding('value') },
+    frameStyles: findFrameStyles(records),
     requiresKey: records.every(({ key }) => key !== null),
     requiredHeaders: [...headerNames].filter(
       (name) =>

@@ -44,6 +44,12 @@ describe('reading on the command line', () => {
     const uncommitted = await run([...read, '--uncommitted', '--from', '-1']);
     assert.deepEqual([listValues(uncommitted), uncommitted.stderr], [['inside'], '']);
     await transaction.abort();
+    // A transaction can start only after the previous one's marker is written.
+    const second = await producer.transaction();
+    await second.send({ topic, messages: [{ value: 'second' }] });
+    const marked = await run([...read, '--uncommitted']);
+    assert.match(marked.stdout, /"inside".*"transaction":"aborted"}\n.*"second".*"transaction":"open"}\n$/);
+    await second.abort();
   });
 
   it('reads the partition of a key first, and then the others', async () => {

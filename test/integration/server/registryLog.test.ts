@@ -1,8 +1,8 @@
 /** Tests a write of the schema registry whose leader fails between the append and the commit. */
 import assert from 'node:assert/strict';
 import { encodeBatch } from '../../../src/protocol/records.ts';
+import { schemasTopic } from '../../../src/schema/schemasTopic.ts';
 import { RegistryLog } from '../../../src/server/registryLog.ts';
-import { schemasTopic } from '../../../src/server/schemasTopic.ts';
 import { ScenarioCluster } from '../../simulation/scenario/scenarioCluster.ts';
 
 function createRecord(id: number) {

@@ -164,6 +164,20 @@ describe('RegistryClient', () => {
     });
   });
 
+  it('writes the global ID if Apicurio IDs have 8 bytes, and never that of another version', async () => {
+    const artifact = 'GET /apis/registry/v2/groups/default/artifacts/s';
+    const origin = await serve({
+      [`${artifact}/versions/1/meta`]: { contentId: 3, globalId: 4 },
+      [`${artifact}/meta`]: { contentId: 8, globalId: 9 },
+    });
+    const url = `${origin}/apis/ccompat/v6`;
+    const first = { ...schema, subject: 's', version: 1, id: 3 };
+    const client = new RegistryClient({ url, idBytes: 8 });
+    assert.equal(await client.findFrameId(first), 4);
+    assert.equal(await new RegistryClient({ url }).findFrameId(first), 3);
+    await assert.rejects(client.findFrameId({ ...first, version: 2, id: 5 }), /no global ID/);
+  });
+
   it('sends no changes to a read-only registry', async () => {
     const client = new RegistryClient({ url: await serve({ 'POST /subjects/s': stored }) }, 'locked');
     const changes = [

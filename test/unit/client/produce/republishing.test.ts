@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
+import type { ClusterInfo, NewTopic } from '../../../../src/client/model.ts';
+import { prepareSchemasTopic } from '../../../../src/client/produce/prepareSchemasTopic.ts';
+import type { PipelineOptions } from '../../../../src/client/produce/publishStage.ts';
+import { createRetryHeaderStage } from '../../../../src/client/produce/retryHeaderStage.ts';
+import { checkFrameStyles } from '../../../../src/messages/shape/frameStyle.ts';
+import { readInput } from './readInput.ts';
+
+describe('publishing an export', () => {
+  it('warns once about aborted messages', async () => {
+    const json = await readInput('{"value":"a","transaction":"aborted"}\n'.repeat(2));
+    assert.equal(json.warnings.length, 1);
+    assert.match(json.warnings.join(), /aborted or open .* line 1/);
+    const csv = await readInput('key,value,transaction\na,b,\nc,d,open\n', { fileName: 'a.csv' });
+    assert.match(csv.warnings.join(), /aborted or open .* line 3/);
+  });
+
+  it('reports or removes the retry count of a dead letter that is sent back', async () => {
+    const { messages } = await readInput(
+      '{"value":"v","headers":{"kafka_dlt-original-topic":"orders","retry_topic-attempts":"4"}}',
+    );
+    const run = async (topic: string, retryHeaders?: PipelineOptions['retryHeaders']) => {
+      const kinds: string[] = [];
+      const stage = createRetryHeaderStage({
+        topic,
+        retryHeaders,
+        l10n,
+        onWarning: ({ kind }) => kinds.push(kind),
+      });
+      const [message] = await stage(messages);
+      return [message?.headers?.length, ...kinds];
+    };
+    assert.deepEqual(await run('orders'), [2, 'retryHeaders']);
+    assert.deepEqual(await run('orders', 'removeIfSentBack'), [1, 'note']);
+    assert.deepEqual(await run('orders-dlt', 'removeIfSentBack'), [2]);
+    assert.deepEqual(await run('other', 'remove'), [1]);
+  });
+
+  it('creates _schemas as a registry does, and only warns if that fails', async () => {
+    const requests: NewTopic[] = [];
+    const warnings: string[] = [];
+    const service = {
+      metadata: async () => ({ brokers: [{ id: 1 }, { id: 2 }], topics: [] }) as unknown as ClusterInfo,
+      async createTopic(topic: NewTopic): Promise<void> {
+        requests.push(topic);
+        throw new Error('Denied.');
+      },
+    };
+    for (const topic of ['orders', '_schemas'])
+      await prepareSchemasTopic({ service, topic, l10n, onWarning: ({ text }) => warnings.push(text) });
+    assert.deepEqual(requests, [
+      { name: '_schemas', partitions: 1, replicationFactor: 2, configs: { 'cleanup.policy': 'compact' } },
+    ]);
+    assert.match(warnings.join(), /could not create it.*Denied/);
+  });
+
+  it('warns about a frame that differs from the frame of the topic', () => {
+    const message = { value: Buffer.from('00000000030e', 'hex') };
+    const headers = [{ key: 'apicurio.value.globalId', value: Buffer.from('0000000000000004', 'hex') }];
+    assert.match(checkFrameStyles(message, { value: 'Apicurio' })[0]?.template ?? '', /cannot write/);
+    assert.match(checkFrameStyles(message, { value: 'longPrefix' })[0]?.template ?? '', /topic uses 8/);
+    assert.deepEqual(checkFrameStyles(message, { value: 'prefix' }), []);
+    assert.deepEqual(checkFrameStyles({ ...message, headers }, { value: 'Apicurio' }), []);
+  });
+});
