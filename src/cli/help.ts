@@ -15,6 +15,12 @@ import { sampleHelp } from './help/sampleHelp.ts';
 import { brokerUiOptions, uiHelp } from './help/uiHelp.ts';
 import { waitHelp } from './help/waitHelp.ts';
 
+const sendOptions = `  --partitioner auto|murmur2|crc32|fnv1a|kafkajs-legacy|murmur2-unsigned
+                            the hash of keys; auto detects it from the topic's messages; librdkafka uses
+                            crc32, and Sarama uses fnv1a; default: murmur2, as in the Java producer
+  --compression none|auto|gzip|snappy|lz4|zstd
+                            auto uses gzip only for a message that is otherwise too large; default: none`;
+
 const schemaOptions = `  --value-message NAME      Protobuf message type; --key-schema and --key-message do the same for keys
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
                             EDDY_SCHEMA_REGISTRY_URL or the nearest .eddy/cluster.json`;
@@ -174,7 +180,8 @@ is a value, unless the input is formatted JSON, the JSON or CSV output of eddy r
   --partition N             send each message to this partition
   --reset-retries           remove the retry_topic-* headers of dead letters, so that their retries start again
   --timestamp now           use the current time; default: the timestamp of each message
-  --keep-partition          use the partition of each message; default: by key, as in the Java producer
+  --keep-partition          use the partition of each message; default: by key
+${sendOptions}
   --key-format FORMAT       encode keys in this format; --value-format does the same for values;
                             default: the topic's format in the nearest .eddy/schemas.json
   --map-schema-ids          replace the schema IDs of an export with those of this cluster's registry

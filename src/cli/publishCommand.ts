@@ -9,6 +9,7 @@ import { UsageError } from '../base/errors.ts';
 import { findSimilarName } from '../base/findSimilarName.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
+import { describeOutcomeLines, describeOutcomes } from '../client/produce/describeOutcomes.ts';
 import {
   type LineMessage,
   type MessageReaderOptions,
@@ -18,7 +19,10 @@ import { MissingEncoderError } from '../client/produce/payloadEncoders.ts';
 import { loadPublishEncoders } from '../client/produce/publishEncoders.ts';
 import { PublishPipeline, type PublishReport } from '../client/produce/publishPipeline.ts';
 import type { PublishWarning } from '../client/produce/publishStage.ts';
+import { countInDoubt } from '../client/produce/sendError.ts';
+import { createSendSettings, type SendChoices } from '../client/produce/sendSettings.ts';
 import type { StreamPublishFailure } from '../client/produce/streamPublisher.ts';
+import { suggestCompression } from '../client/produce/topicLimits.ts';
 import { describeKafkaError } from '../connection/failure.ts';
 import { type InputFormat, inputFormats, isToolFormat, toolNames } from '../messages/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../messages/lineError.ts';
@@ -29,13 +33,14 @@ import { printError, writeStdout } from './output.ts';
 import { overrideOptions, parseOverrides } from './publishOverrides.ts';
 import { isRegistryImplicit } from './resolveCluster.ts';
 import { schemaOptions } from './schemaOptions.ts';
+import { parseSendChoices, printSendWarning, sendOptions } from './sendOptions.ts';
 import { readTerminal } from './terminalInput.ts';
 import { clearProgress, formatMessageCount, showProgress } from './terminalProgress.ts';
 import { toSchemaTarget } from './toSchemaTarget.ts';
 import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
 
 /** The state of one run of the command. */
-interface Publishing {
+interface Publishing extends SendChoices {
   readonly topic: string;
   /** If undefined, standard input is read. */
   readonly file: string | undefined;
@@ -62,6 +67,7 @@ const options = {
   timestamp: { type: 'string' },
   workspace: { type: 'string' },
   ...overrideOptions,
+  ...sendOptions,
   ...schemaOptions,
   'key-format': { type: 'string' },
   'value-format': { type: 'string' },
@@ -78,7 +84,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   if (extra.length > 0) throw new UsageError(`publish takes one file; unexpected: ${extra.join(' ')}`);
   const overrides = parseOverrides(values);
   const keepsPartition = values['keep-partition'] || overrides.partition !== undefined;
-  const query = { topic, file: file === '-' ? undefined : file };
+  const query = { topic, file: file === '-' ? undefined : file, ...parseSendChoices(values) };
   const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
   if (values.timestamp !== undefined && values.timestamp !== 'now')
     throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
@@ -111,7 +117,11 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       retryHeaders: values['reset-retries'] ? 'remove' : undefined,
       comparesShape: true,
       l10n: englishLocalizer,
-      produceOptions: { signal: interrupt.signal },
+      produceOptions: {
+        ...createSendSettings(service, query, printSendWarning),
+        awaitsRecovery: true,
+        signal: interrupt.signal,
+      },
       onWarning: printWarning,
     });
     return await validateAndPublish({ ...query, reading, pipeline, interrupt, topicNames });
@@ -134,7 +144,8 @@ async function validateAndPublish(publishing: Publishing): Promise<number> {
     );
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
-    printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
+    const hint = suggestCompression(error, publishing.compression);
+    printError(`${fileName}:${error.line}: ${formatLineError(error, reading)}${hint} No message was sent.`);
     return 1;
   }
   const rereading = { ...reading, isValidated: true, onWarning: () => {}, onFormat: () => {} };
@@ -200,13 +211,16 @@ async function publish(publishing: Publishing, messageCount?: number): Promise<n
   process.once('SIGINT', () => interrupt.abort());
   const { sent, sentTombstones, failure, lineError } = await sendAll(publishing, messageCount);
   const hasRejectedLine = failure?.line !== undefined;
-  if (failure !== undefined && !hasRejectedLine && sent === 0 && isUnreachable(failure.error))
-    throw failure.error;
+  if (failure !== undefined && !hasRejectedLine && sent === 0 && isUnreachable(failure.error)) {
+    if (countInDoubt(failure.error) === 0) throw failure.error;
+    printFailure(failure, publishing, sent, messageCount);
+    return 3;
+  }
   // This is not an error, because a script's `<nul` looks the same as the console.
   if (sent === 0 && publishing.file === undefined && isEditorConsole('stdin'))
     printError(`warning: there was no input. Pass a file, or use a pipe. ${consoleInputHint}`);
   if (sent > 0 && topicNames?.includes(topic) === false) printError(describeNewTopic(topic, topicNames));
-  if (failure !== undefined) printError(formatFailure(failure, topic));
+  if (failure !== undefined) printFailure(failure, publishing, sent, messageCount);
   else if (lineError !== undefined)
     printError(`line ${lineError.line}: ${formatLineError(lineError, reading)}`);
   if (interrupt.signal.aborted && messageCount !== undefined)
@@ -229,14 +243,21 @@ function isWrongTopic({ error }: StreamPublishFailure): boolean {
   return error.name === 'INVALID_TOPIC_EXCEPTION' || error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
 }
 
-function formatFailure({ error, line, first, last, sent }: StreamPublishFailure, topic: string): string {
+function printFailure(
+  failure: StreamPublishFailure,
+  { topic, compression }: Publishing,
+  sent: number,
+  messageCount: number | undefined,
+): void {
+  const { error, line } = failure;
   // If a specific line was rejected, the topic exists and only the partition is missing.
   const isUnknownPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
   const message = isUnknownPartition
     ? error.message
     : describeKafkaError(error, topic, englishLocalizer).message;
   const text = line === undefined ? message : `line ${line}: ${message}`;
-  return first === last
-    ? text
-    : `${text} Of lines ${first} to ${last}, ${sent} ${sent === 1 ? 'was' : 'were'} acknowledged.`;
+  printError(text + suggestCompression(error, compression));
+  if (sent === 0 && countInDoubt(error) === 0) return;
+  printError(describeOutcomes(failure, sent, messageCount, englishLocalizer));
+  for (const sentence of describeOutcomeLines(failure, englishLocalizer)) printError(sentence);
 }

@@ -63,7 +63,7 @@ function decompressNatively(
 }
 
 /** The command line and the npm package also run on Node 20, which has no zstd. */
-function requireZstd(): void {
+export function requireZstd(): void {
   if (typeof zstdDecompressSync === 'function') return;
   throw new Error(`zstd needs Node 22.15 or later; this is Node ${process.versions.node}.`);
 }

@@ -73,7 +73,8 @@ export class PublishPipeline {
     for await (const encoded of source()) {
       if (produceOptions.signal?.aborted) return messageCount;
       const batch = await this.#runStages(encoded);
-      if (limits !== undefined) for (const message of batch) checkLimits(message, limits, keepsPartition);
+      if (limits !== undefined)
+        for (const message of batch) checkLimits(message, limits, keepsPartition, produceOptions.compression);
       messageCount += batch.length;
       onBatch?.(messageCount, batch);
       isQueued &&= this.#publisher.hold(batch);

@@ -69,7 +69,7 @@ export class Publisher<Item extends RecordToSend = RecordToSend> {
     let results: SendError['acknowledged'];
     let failure: BatchFailure<Item> | undefined;
     try {
-      results = await this.#service.produce(batch, this.#options);
+      results = await this.#service.produce(batch, { awaitsRecovery: this.sent > 0, ...this.#options });
     } catch (thrown) {
       const { acknowledged = [], record = -1 } = thrown instanceof SendError ? thrown : {};
       results = acknowledged;

@@ -34,6 +34,8 @@ export interface StreamPublishFailure {
   readonly first: number;
   readonly last: number;
   readonly sent: number;
+  /** The line number of each message in the batch. */
+  readonly lines: readonly number[];
 }
 
 export interface PublishTarget {
@@ -171,7 +173,7 @@ export class StreamPublisher {
 
   async #produce(batch: NumberedBatch): Promise<void> {
     const { topic, produceOptions } = this.#target;
-    const options = { ...produceOptions, signal: this.#signal };
+    const options = { awaitsRecovery: this.sent > 0, ...produceOptions, signal: this.#signal };
     if (!this.#isTracking) return await this.#service.producePacked(topic, batch.messages, options);
     const records = batch.tracked.map(({ key, value, headers, timestamp }, index) => {
       return { topic, key, value, headers, timestamp, partition: batch.messages.partitionAt(index) };
@@ -189,7 +191,7 @@ export class StreamPublisher {
   async #sendBatch(batch: NumberedBatch): Promise<void> {
     const { messages, lines, tombstoneIndexes } = batch;
     if (this.#signal?.aborted) {
-      this.failure = { error: cancelledError(), line: undefined, first: 0, last: 0, sent: 0 };
+      this.failure = { error: cancelledError(), line: undefined, first: 0, last: 0, sent: 0, lines };
       return;
     }
     try {
@@ -204,7 +206,7 @@ export class StreamPublisher {
       this.sent += sent;
       this.sentTombstones += tombstoneIndexes.filter((index) => acknowledged[index]).length;
       const [first, last] = [lines[0] ?? 0, lines.at(-1) ?? 0];
-      this.failure = { error: toKafkaError(thrown), line: lines[record], first, last, sent };
+      this.failure = { error: toKafkaError(thrown), line: lines[record], first, last, sent, lines };
     }
   }
 }

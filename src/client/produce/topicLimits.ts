@@ -1,8 +1,12 @@
 /** Finds the messages that a topic would reject, so that a file is not published in part. */
+
 import { LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { KafkaError } from '../errors.ts';
+import { type CompressionChoice, codecByChoice } from './batchCompression.ts';
 import type { LineMessage } from './messageReader.ts';
+import { PackedMessages } from './packedMessages.ts';
 
 export interface TopicLimits {
   readonly maxMessageBytes: number;
@@ -59,18 +63,47 @@ function readRetentionMs(
 }
 
 /** @throws {LineError} if the topic would reject the message */
-export function checkLimits(message: LineMessage, limits: TopicLimits, keepsPartition: boolean): void {
+export function checkLimits(
+  message: LineMessage,
+  limits: TopicLimits,
+  keepsPartition: boolean,
+  compression: CompressionChoice = 'none',
+): void {
   const { line, key, partition } = message;
   const { maxMessageBytes, requiresKey, partitionCount = Number.POSITIVE_INFINITY } = limits;
-  const sizeBytes = measureBatch(message);
-  if (sizeBytes > maxMessageBytes) {
-    const template = 'The message has {0} bytes, but the topic allows {1} (max.message.bytes).';
-    throw new LineError(line, template, sizeBytes, maxMessageBytes);
-  }
+  checkSize(message, maxMessageBytes, compression);
   if (requiresKey && key === undefined)
     throw new LineError(line, 'The message has no key, but a compacted topic requires one.');
   if (keepsPartition && partition !== undefined && partition >= partitionCount)
     throw new LineError(line, 'The topic has no partition {0}. Partitions: {1}.', partition, partitionCount);
+}
+
+class MessageSizeError extends LineError {}
+
+/** Returns a sentence to append to a size error, in the terms of the command line. Otherwise empty. */
+export function suggestCompression(error: unknown, compression: CompressionChoice = 'none'): string {
+  const isRejected = error instanceof KafkaError && error.name === 'MESSAGE_TOO_LARGE';
+  const isTooLarge = isRejected || error instanceof MessageSizeError;
+  return isTooLarge && compression === 'none' ? ' It may fit with --compression gzip.' : '';
+}
+
+function checkSize(message: LineMessage, maxBytes: number, compression: CompressionChoice): void {
+  const sizeBytes = measureBatch(message);
+  const codec = codecByChoice[compression];
+  const isOptional = codec === undefined || compression === 'auto';
+  if (isOptional && sizeBytes <= maxBytes) return;
+  if (codec === undefined) {
+    const template = 'The message has {0} bytes, but the topic allows {1} (max.message.bytes).';
+    throw new MessageSizeError(message.line, template, sizeBytes, maxBytes);
+  }
+  // Compression makes random bytes larger, but never doubles a batch.
+  if (2 * sizeBytes <= maxBytes) return;
+  const packed = new PackedMessages();
+  packed.add(message, undefined);
+  const compressedBytes = packed.encodeBatch([0], 0, { codec }).length;
+  if (compressedBytes <= maxBytes) return;
+  const template = 'The compressed message has {0} bytes, but the topic allows {1} (max.message.bytes).';
+  throw new MessageSizeError(message.line, template, compressedBytes, maxBytes);
 }
 
 const batchHeaderBytes = 61;

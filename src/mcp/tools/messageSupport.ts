@@ -1,7 +1,10 @@
 /** The arguments, decoding and wording that the message tools share. */
+
 import { z } from 'zod';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
+import { compressionChoices } from '../../client/produce/batchCompression.ts';
+import { partitionerChoices } from '../../client/produce/sendSettings.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { compileConditions } from '../../messages/conditions.ts';
 import { parseReadFormat } from '../../messages/formats/readFormats.ts';
@@ -61,6 +64,15 @@ export function toArgumentNames(text: string): string {
       /(?:--)?\b(key|value)-(format|schema|message)\b/g,
       (_, side: string, name: string) => side + name.charAt(0).toUpperCase() + name.slice(1),
     )
+    .replace(/--(partitioner|compression)\b/, '$1')
     .replace(/^--where/, 'filter')
     .replace(/ If the whole line is the value.*| Add --header-format auto\./, '');
 }
+
+export const sendArguments = {
+  partitioner: z
+    .enum(partitionerChoices)
+    .optional()
+    .describe("Default murmur2. auto follows the topic's keys"),
+  compression: z.enum(compressionChoices).optional(),
+};

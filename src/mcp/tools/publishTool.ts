@@ -7,10 +7,12 @@ import type { SentRecord } from '../../client/model.ts';
 import { PublishPipeline } from '../../client/produce/publishPipeline.ts';
 import type { PublishWarning } from '../../client/produce/publishStage.ts';
 import { SendError } from '../../client/produce/sendError.ts';
+import { createSendSettings } from '../../client/produce/sendSettings.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
+import { suggestCompression } from '../../client/produce/topicLimits.ts';
 import { LineError } from '../../messages/lineError.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
-import { nameArgument, toArgumentNames } from './messageSupport.ts';
+import { nameArgument, sendArguments, toArgumentNames } from './messageSupport.ts';
 import { encodeInput, messageArgument } from './publishInput.ts';
 import { capturePublishMark, publishMarks } from './publishMark.ts';
 
@@ -27,6 +29,7 @@ const input = z.strictObject({
   valueSchema: z.string().optional().describe('A registry subject, or a schema file in the workspace'),
   valueMessage: z.string().optional().describe('Protobuf message name'),
   mapSchemaIds: z.boolean().optional(),
+  ...sendArguments,
 });
 
 /** The argument that solves each kind of warning. */
@@ -47,6 +50,7 @@ export const publishTool = defineTool({
     const { topics } = await service.metadata();
     const warnings: string[] = [];
     const sent = new Map<number, SentRecord>();
+    const settings = createSendSettings(service, args, (text) => warnings.push(toArgumentNames(text)));
     const pipeline = new PublishPipeline({
       service,
       registry,
@@ -55,7 +59,7 @@ export const publishTool = defineTool({
       keepsPartition: true,
       comparesShape: true,
       l10n: englishLocalizer,
-      produceOptions: { signal },
+      produceOptions: { ...settings, signal },
       onWarning: ({ kind, line, text }) =>
         warnings.push(`messages[${line}]: ${toArgumentNames(text)}${warningHints[kind] ?? ''}`),
       onAcknowledged: ({ line }, result) => sent.set(line, result),
@@ -67,7 +71,8 @@ export const publishTool = defineTool({
       })
       .catch((error: unknown) => {
         const place = error instanceof LineError ? `messages[${error.line}]: ` : '';
-        throw new Error(`No message was sent. ${place}${toArgumentNames(errorMessage(error))}`);
+        const reason = errorMessage(error) + suggestCompression(error, args.compression);
+        throw new Error(`No message was sent. ${place}${toArgumentNames(reason)}`);
       });
     const mark = await capturePublishMark(service);
     const { failure, lineError } = await pipeline.send(() => [messages]);
@@ -75,7 +80,8 @@ export const publishTool = defineTool({
     if (failure !== undefined) {
       const indexes = groupByOutcome(failure, sent, messages.length);
       if (indexes.failed.length < messages.length) publishMarks.set(service, mark);
-      throw new Error(`${describeOutcomes(indexes)}\nCause: ${errorMessage(failure.error)}`);
+      const hint = toArgumentNames(suggestCompression(failure.error, args.compression));
+      throw new Error(`${describeOutcomes(indexes)}\nCause: ${errorMessage(failure.error)}${hint}`);
     }
     publishMarks.set(service, mark);
     return {
