@@ -108,6 +108,7 @@ async function runAll(
         brokers,
         l10n: englishLocalizer,
         signal: stop.signal,
+        onPublishWarning: (text: string) => printError(`warning: ${path}: ${text}`),
       };
       files.push({
         path,

@@ -32,20 +32,26 @@ export function compareFirstMessages(
   return [...distinct.values()].slice(0, maxWarnings);
 }
 
+/** Returns undefined if the message still differs after its fixes. */
+export type MessageFixer = (message: MessageToSend) => MessageToSend | undefined;
+
+export async function loadMessageFixer(shape: TopicShape, loadEncoder: EncoderLoader): Promise<MessageFixer> {
+  const encoders = await loadExampleEncoders(shape.example, loadEncoder);
+  return (message) => fixMessage(message, shape, encoders);
+}
+
 /**
  * Returns undefined if any message still differs after its fixes, because one such message can stop a
  * consumer. Also returns undefined if cancelled.
  */
 export async function fixMessages(
   messages: readonly MessageToSend[],
-  shape: TopicShape,
-  loadEncoder: EncoderLoader,
+  fix: MessageFixer,
   signal?: AbortSignal,
 ): Promise<readonly MessageToSend[] | undefined> {
-  const encoders = await loadExampleEncoders(shape.example, loadEncoder);
   const fixed: MessageToSend[] = [];
   for (const message of messages) {
-    const result = fixMessage(message, shape, encoders);
+    const result = fix(message);
     if (result === undefined) return undefined;
     if (fixed.push(result) % batchSize === 0) await pause();
     if (signal?.aborted) return undefined;

@@ -7,8 +7,11 @@ import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../base/localizer.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
-import type { SentRecord } from '../client/model.ts';
-import { Publisher } from '../client/produce/publisher.ts';
+import type { LineMessage } from '../client/produce/messageReader.ts';
+import { PublishPipeline } from '../client/produce/publishPipeline.ts';
+import { SentOffsets } from '../client/produce/sentOffsets.ts';
+import { chooseBatchMessages } from '../client/produce/streamPublisher.ts';
+import type { TopicLimits } from '../client/produce/topicLimits.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client/schemas/encoder.ts';
 import { describeKafkaError } from '../connection/failure.ts';
 import { type ProducerPlan, planProducer } from '../kafkaFile/plan.ts';
@@ -19,14 +22,14 @@ import {
   renderMessage,
 } from '../kafkaFile/variables/renderMessage.ts';
 import { type BlockResult, maskSecrets, type VariableScope } from '../kafkaFile/variables/scope.ts';
-import type { RecordToSend } from '../messages/message.ts';
+import { LineError } from '../messages/lineError.ts';
 import { withEncoders } from './planEncoders.ts';
 import { checkClusterGuard, checkPartitionsExist } from './preconditions.ts';
 import { readRowFile } from './rowFile.ts';
 import { randomSeed } from './variables.ts';
 
 export interface PublishContext extends EncoderContext {
-  readonly service: Pick<ClusterService, 'metadata' | 'produce' | 'profile'>;
+  readonly service: ClusterService;
   readonly l10n: Localizer;
   /** Returns the random seed of the next block. The same seeds generate the same data. */
   readonly nextRandomSeed?: () => number;
@@ -46,7 +49,7 @@ export interface PublishFailure {
   readonly problem?: KafkaFileProblem;
   readonly schema?: EncoderFailure;
   readonly error?: KafkaError;
-  /** Set if publishing was cancelled between two requests. `sent` then lists every message that arrived. */
+  /** Set if publishing was cancelled between two requests. `sent` then counts every message that arrived. */
   readonly isCancelled?: true;
 }
 
@@ -57,11 +60,12 @@ export interface PublishedMessage extends BlockResult {
 
 export interface BlockPublishResult {
   /** All records that the cluster acknowledged, even if a later one failed. */
-  readonly sent: readonly SentRecord[];
+  readonly sent: SentOffsets;
   /** The last `maxListedMessages` of the sent messages. */
   readonly messages: readonly PublishedMessage[];
   /** Also set if publishing was cancelled. */
   readonly failure: PublishFailure | undefined;
+  readonly warnings: readonly string[];
 }
 
 /** A validated block with its rows and schemas loaded. */
@@ -69,16 +73,21 @@ export interface PreparedProducer {
   readonly name: string;
   readonly plan: ProducerPlan;
   /** Undefined if the block has no `-- @messages:`. */
-  readonly rows: readonly MessageRow[] | undefined;
+  readonly rows: (Iterable<MessageRow> & { readonly length: number }) | undefined;
   readonly scope: VariableScope;
   readonly context: PublishContext;
 }
 
 /** The number of messages to render before yielding to the event loop. */
 const batchSize = 500;
+const maxBatchBytes = 1024 * 1024;
 const maxListedMessages = 200;
 
-type TimedRecord = RecordToSend & { readonly timestamp: number; readonly text: RenderedMessage['text'] };
+/** `line` is the line in the data file, or else the number of the message. */
+interface BlockMessage extends LineMessage {
+  readonly timestamp: number;
+  readonly text: RenderedMessage['text'];
+}
 
 export async function prepareProducer(
   block: ProducerBlock,
@@ -109,26 +118,32 @@ export async function prepareProducer(
 }
 
 /**
- * Publishes a prepared block. Never rejects. All rows are encoded before the first is sent, so an invalid row
+ * Publishes a prepared block. Never rejects. All rows are checked before the first is sent, so an invalid row
  * publishes nothing. Later blocks of the run can refer to its last message.
  */
 export async function publishPrepared(
   prepared: PreparedProducer,
   options: PublishOptions = {},
 ): Promise<BlockPublishResult> {
-  const { name, plan, rows, scope, context } = prepared;
+  const { name, rows, scope, context } = prepared;
   const { count = 1, signal, onProgress } = options;
   const total = count * (rows?.length ?? 1);
-  const sent: SentRecord[] = [];
+  const sent = new SentOffsets();
+  const warnings: string[] = [];
   const recentMessages: PublishedMessage[] = [];
-  const publisher = new Publisher<TimedRecord>(context.service, {
-    acks: plan.acks,
-    signal,
+  const pipeline = new PublishPipeline({
+    ...toPipelineOptions(prepared, signal),
+    maxBatchMessages: chooseBatchMessages(total),
+    onWarning: ({ line, text }) => warnings.push(withLocation(text, line, prepared)),
     onProgress: (done) => onProgress?.(done, total),
-    onAcknowledged: ({ text, timestamp }, result) => {
+    onAcknowledged: (message, result) => {
+      const { text, timestamp } = message as BlockMessage;
+      const { key, value, headers } = text;
       const { topic, partition, offset } = result;
-      sent.push(result);
-      if (recentMessages.push({ ...text, topic, partition, offset, timestamp }) > maxListedMessages)
+      sent.add(result);
+      if (
+        recentMessages.push({ key, value, headers, topic, partition, offset, timestamp }) > maxListedMessages
+      )
         recentMessages.shift();
     },
   });
@@ -136,31 +151,59 @@ export async function publishPrepared(
     const result = recentMessages.at(-1);
     if (result !== undefined && failure === undefined) scope.variables.results.set(name, result);
     else scope.variables.results.delete(name);
-    return { sent, messages: recentMessages.map((message) => maskMessage(message, scope)), failure };
+    return {
+      sent,
+      messages: recentMessages.map((message) => maskMessage(message, scope)),
+      failure,
+      warnings,
+    };
   };
-  // The messages use consecutive seeds, starting with this one. Among 100,000 random seeds, two would
-  // probably be equal and produce duplicate UUIDs.
   const seed = context.nextRandomSeed?.() ?? randomSeed();
+  const source = () => renderBatches(prepared, count, seed);
   try {
-    while (publisher.sent < total && publisher.failure === undefined) {
-      const size = rows?.length ?? Math.min(batchSize, total - publisher.sent);
-      const messages = await renderMessages(prepared, size, seed + publisher.sent, signal);
-      if ('message' in messages) return finish(messages);
-      await publisher.send(withTimestamps(messages, plan));
-    }
-    if (publisher.failure === undefined) return finish();
-    if (publisher.failure.batch.length === 0) return finish(cancellationFailure(context.l10n));
-    throw publisher.failure.error;
+    if (rows !== undefined) await pipeline.validate(source);
+    const { failure, lineError } = await pipeline.send(source);
+    if (failure === undefined && lineError === undefined) return finish();
+    const wasBetweenRequests = signal?.aborted && failure?.first === 0;
+    if (wasBetweenRequests) return finish(cancellationFailure(context.l10n));
+    throw failure?.error ?? lineError;
   } catch (thrown) {
+    if (thrown instanceof LineError)
+      return finish({ message: withLocation(thrown.localize(context.l10n), thrown.line, prepared) });
     const error = toKafkaError(thrown);
     const message = await describeError(error, prepared);
     return finish({ message: maskSecrets(message, scope.variables), error });
   }
 }
 
-/** Adds timestamps lazily, so that a record gets the time at which its batch is sent. */
-function* withTimestamps(messages: readonly RenderedMessage[], plan: ProducerPlan): Generator<TimedRecord> {
-  for (const { record, text } of messages) yield { ...record, text, timestamp: plan.timestamp ?? Date.now() };
+/** Returns the reason why a message of the block cannot be published. Sends nothing. */
+export async function dryRunPrepared(
+  prepared: PreparedProducer,
+  limits: TopicLimits,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const { name, plan, scope, context } = prepared;
+  const options = { ...toPipelineOptions(prepared, signal), limits, isDryRun: true, onWarning: () => {} };
+  // Later blocks can refer to a message's position, so it gets a placeholder.
+  const position = { topic: plan.topic.text, offset: plan.acks === '0' ? -1 : 0 };
+  const setResult = (_count: number, batch: readonly LineMessage[]): void => {
+    const { text, partition = 0 } = batch.at(-1) as BlockMessage;
+    scope.variables.results.set(name, { ...text, ...position, partition });
+  };
+  const source = () => renderBatches(prepared, 1, context.nextRandomSeed?.() ?? randomSeed());
+  try {
+    await new PublishPipeline({ ...options, keepsPartition: false }).validate(source, setResult);
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    return withLocation(error.localize(context.l10n), error.line, prepared);
+  }
+  return signal.aborted ? cancellationFailure(context.l10n).message : undefined;
+}
+
+function toPipelineOptions({ plan, context }: PreparedProducer, signal: AbortSignal | undefined) {
+  const { service, registry, l10n } = context;
+  const produceOptions = { acks: plan.acks, signal };
+  return { service, registry, l10n, topic: plan.topic.text, keepsPartition: true, produceOptions };
 }
 
 /**
@@ -180,29 +223,54 @@ async function describeError(
   );
 }
 
-async function renderMessages(
-  { plan, rows, scope, context: { l10n } }: PreparedProducer,
+/**
+ * The messages use consecutive seeds. Among 100,000 random seeds, two would probably be equal and produce
+ * duplicate UUIDs.
+ * @throws {LineError}
+ */
+async function* renderBatches(
+  prepared: PreparedProducer,
   count: number,
-  seed: number,
-  signal: AbortSignal | undefined,
-): Promise<readonly RenderedMessage[] | PublishFailure> {
-  const messages: RenderedMessage[] = [];
-  for (let index = 0; index < count; index += 1) {
-    const row = rows?.[index];
-    const rendered = renderMessage(plan, scope, row, seed + index, Date.now());
-    if ('problem' in rendered) {
-      const message = formatProblem(rendered.problem, scope, l10n);
-      if (row === undefined) return { message };
-      const location =
-        'line' in row
-          ? `${basename(plan.rowFile ?? '')}:${row.line}`
-          : l10n.t('Message {0} of {1}', index + 1, count);
-      return { message: `${location}: ${message}` };
+  firstSeed: number,
+): AsyncGenerator<readonly BlockMessage[]> {
+  let seed = firstSeed;
+  let batch: BlockMessage[] = [];
+  let sizeBytes = 0;
+  for (let copy = 0; copy < count; copy++) {
+    let rowNumber = 0;
+    for (const row of prepared.rows ?? [undefined]) {
+      const message = renderRow(prepared, row, ++rowNumber, seed++);
+      sizeBytes += message.value?.length ?? 0;
+      if (batch.push(message) < batchSize && sizeBytes < maxBatchBytes) continue;
+      yield batch;
+      [batch, sizeBytes] = [[], 0];
+      await pause();
     }
-    if (messages.push(rendered.value) % batchSize === 0) await pause();
-    if (signal?.aborted) return cancellationFailure(l10n);
   }
-  return messages;
+  if (batch.length > 0) yield batch;
+}
+
+function renderRow(
+  { plan, scope }: PreparedProducer,
+  row: MessageRow | undefined,
+  rowNumber: number,
+  seed: number,
+): BlockMessage {
+  const line = row !== undefined && 'line' in row ? row.line : rowNumber;
+  const nowMs = Date.now();
+  const rendered = renderMessage(plan, scope, row, seed, nowMs);
+  if ('problem' in rendered) throw new LineError(line, rendered.problem.template, ...rendered.problem.values);
+  const { record, text } = rendered.value;
+  const { partition, key, value, headers } = record;
+  return { line, partition, timestamp: plan.timestamp ?? nowMs, key, value, headers, text };
+}
+
+/** Prefixes a text with the row that it concerns, and masks secrets. */
+function withLocation(text: string, line: number, { plan, rows, scope, context }: PreparedProducer): string {
+  const masked = maskSecrets(text, scope.variables);
+  if (rows === undefined) return masked;
+  if (plan.rowFile !== undefined) return `${basename(plan.rowFile)}:${line}: ${masked}`;
+  return `${context.l10n.t('Message {0} of {1}', line, rows.length)}: ${masked}`;
 }
 
 function cancellationFailure(l10n: Localizer): PublishFailure {

@@ -20,8 +20,13 @@ interface FileRow {
   readonly data: JsonNode;
 }
 
+/** Parses the rows again for each iteration, because parsed rows need many times the memory of their text. */
+interface FileRows extends Iterable<FileRow> {
+  readonly length: number;
+}
+
 export type RowFile =
-  | { readonly rows: readonly FileRow[]; readonly columns: readonly string[] }
+  | { readonly rows: FileRows; readonly columns: readonly string[] }
   | { readonly failure: string };
 
 export interface FileAccess {
@@ -35,23 +40,26 @@ export interface FileAccess {
 /** The number of rows to parse before yielding to the event loop. */
 const rowsPerSlice = 2000;
 
-/** Reads all rows. Never rejects. `columns` lists the fields of the first row. */
+/** Validates all rows. Never rejects. `columns` lists the fields of the first row. */
 export async function readRowFile(path: string, { folder, root, l10n }: FileAccess): Promise<RowFile> {
   const file = await readTextFile(resolve(folder, path), root, l10n);
   if ('failure' in file) return file;
   const { text } = file;
   const format = formatOfName(path);
   const isDocument = format === 'json' && detectFileLayout(text, format) === 'json';
-  const rows: FileRow[] = [];
+  const readJsonRows = isDocument ? documentRows : lineRows;
+  const readRows = format === 'csv' ? csvRows : readJsonRows;
+  const rows = { length: 0, [Symbol.iterator]: () => readRows(text) };
+  let first: JsonNode | undefined;
   try {
-    for (const row of format === 'csv' ? csvRows(text) : isDocument ? documentRows(text) : lineRows(text)) {
-      if (rows.push(row) % rowsPerSlice === 0) await pause();
+    for (const { data } of rows) {
+      first ??= data;
+      if (++rows.length % rowsPerSlice === 0) await pause();
     }
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
     return { failure: `${basename(path)}:${error.line}: ${error.localize(l10n)}` };
   }
-  const first = rows[0]?.data;
   if (first === undefined)
     return { failure: l10n.t('{0} has no rows. Add one row for each message.', basename(path)) };
   return { rows, columns: first.type === 'object' ? first.members.map(({ name }) => name.value) : [] };
@@ -63,8 +71,10 @@ function* csvRows(text: string): Generator<FileRow> {
 }
 
 function* lineRows(text: string): Generator<FileRow> {
-  for (const [index, json] of text.split('\n').entries()) {
-    if (json.trim() !== '') yield parseRow({ line: index + 1, json: json.trim() });
+  let line = 0;
+  for (const [json] of text.matchAll(/[^\n]*\n?/g)) {
+    line += 1;
+    if (json.trim() !== '') yield parseRow({ line, json: json.trim() });
   }
 }
 

@@ -1,13 +1,13 @@
 /** The dependencies that the command line and the editor pass to a run. */
-import type { ClusterService } from '../client/clusterService.ts';
 import type { RunVariables } from '../kafkaFile/variables/scope.ts';
 import type { BrokerControl } from './faults.ts';
 import type { PublishContext } from './publishBlock.ts';
 
 export interface RunContext extends PublishContext {
-  readonly service: ClusterService;
   /** Only defined for an Eddy cluster. */
   readonly brokers: BrokerControl | undefined;
   readonly variables: RunVariables;
   readonly signal: AbortSignal;
+  /** If set, it receives the warnings about published messages, and the results omit them. */
+  onPublishWarning?(text: string): void;
 }

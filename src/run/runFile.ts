@@ -141,13 +141,17 @@ async function produce(block: ProducerBlock, scope: VariableScope, run: RunState
     const cluster = await service.metadata().catch(() => undefined);
     run.topicNames = cluster?.topics.map(({ name }) => name) ?? [];
   }
-  const { sent, messages, failure } = await publishPrepared(prepared, { signal });
-  const warning = sent.length > 0 ? describeMisspeltTopic(topic, run.topicNames, l10n) : undefined;
-  const countSummary = sent[0] && l10n.t('Messages published to {0}: {1}.', sent[0].topic, sent.length);
+  const { sent, messages, failure, warnings } = await publishPrepared(prepared, { signal });
+  const warning = sent.count > 0 ? describeMisspeltTopic(topic, run.topicNames, l10n) : undefined;
+  const countSummary =
+    sent.count > 0 ? l10n.t('Messages published to {0}: {1}.', topic, sent.count) : undefined;
+  const reported = warning === undefined ? [] : [warning];
+  const { onPublishWarning = (text: string) => reported.push(text) } = run.context;
+  for (const text of warnings) onPublishWarning(text);
   return {
     state: failure === undefined ? 'passed' : 'errored',
     text: [failure?.message, countSummary].filter((line) => line !== undefined).join('\n'),
-    warnings: warning === undefined ? [] : [warning],
+    warnings: reported,
     messages: messages.slice(-maxReportedMessages).map((message) => messageLines(message, l10n)),
   };
 }

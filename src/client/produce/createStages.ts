@@ -27,12 +27,16 @@ function createShapeStage({ service, registry, topic, root, onWarning }: StageCo
 
 function createTimestampStage({ usesCurrentTime, l10n, loadLimits, onWarning }: StageContext): PublishStage {
   let check: BatchCheck | undefined;
+  const startMs = Date.now();
   return async (batch) => {
     if (batch.every(({ timestamp }) => timestamp === undefined)) return batch;
     if (usesCurrentTime) return withoutTimestamps(batch);
+    // A `.kafka` block sets the current time, which needs no request for the retention.
+    const nowMs = Date.now();
+    if (batch.every(({ timestamp = nowMs }) => timestamp >= startMs && timestamp <= nowMs)) return batch;
     check ??= createTimestampWarner({
       retentionMs: (await loadLimits())?.retentionMs,
-      nowMs: Date.now(),
+      nowMs,
       l10n,
       onWarning: (line, text) => onWarning({ kind: 'timestamp', line, text }),
     });

@@ -1,76 +1,13 @@
-/**
- * Publishes the messages of a file. The whole file is parsed first and then sent in batches. It shows no
- * dialogs.
- */
-
-import { setImmediate as turn } from 'node:timers/promises';
+/** Previews and sends messages that are already in memory. It shows no dialogs. */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import {
-  asBuffer,
-  decodeUtf8,
-  formatHex,
-  isReadableText,
-  trimPartialCharacter,
-} from '../../messages/bytes.ts';
-import type { InputFormat } from '../../messages/inputFormat.ts';
+import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
+
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { KafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';
-import { type LineMessage, type MessageReaderOptions, readMessageBatches } from './messageReader.ts';
+
 import { Publisher } from './publisher.ts';
-import { checkLimits, type TopicLimits } from './topicLimits.ts';
-
-const chunkBytes = 64 * 1024;
-
-export interface FileMessages {
-  readonly messages: readonly LineMessage[];
-  /** The first messages before encoding, so that they are readable. */
-  readonly preview: readonly LineMessage[];
-  /** The detected or chosen format. */
-  readonly format: InputFormat | undefined;
-  readonly warnings: readonly string[];
-}
-
-/**
- * Reads and validates a JSON or CSV file. Returns undefined if cancelled.
- * @throws {LineError} at the first invalid line
- */
-export async function readMessages(
-  bytes: Uint8Array,
-  options: Omit<MessageReaderOptions, 'allowsText' | 'onWarning' | 'onFormat'>,
-  limits: TopicLimits,
-  signal: AbortSignal,
-): Promise<FileMessages | undefined> {
-  async function* chunks(): AsyncGenerator<Buffer> {
-    for (let start = 0; start < bytes.length; start += chunkBytes)
-      yield asBuffer(bytes).subarray(start, start + chunkBytes);
-  }
-  const messages: LineMessage[] = [];
-  const warnings: string[] = [];
-  const onWarning = (text: string): void => void warnings.push(text);
-  let { format } = options;
-  const onFormat = (found: InputFormat): void => {
-    format = found;
-  };
-  for await (const batch of readMessageBatches(chunks(), {
-    ...options,
-    allowsText: false,
-    onWarning,
-    onFormat,
-  })) {
-    for (const message of batch) checkLimits(message, limits, false);
-    messages.push(...batch);
-    await turn();
-    if (signal.aborted) return undefined;
-  }
-  if (!options.encoders?.size) return { messages, preview: messages, format, warnings };
-  const preview: LineMessage[] = [];
-  const unencoded = { ...options, encoders: undefined, allowsText: false, onWarning: () => {} };
-  for await (const batch of readMessageBatches(chunks(), unencoded))
-    if (preview.push(...batch) > maxPreviewRows) break;
-  return { messages, preview, format, warnings };
-}
 
 export interface SendMessagesOptions {
   readonly service: Pick<ClusterService, 'produce'>;
@@ -120,7 +57,7 @@ export async function sendMessages(options: SendMessagesOptions): Promise<SendMe
   return { sent, failure: { name, message, retriable, unsure: batch.length - acknowledged, acknowledged } };
 }
 
-const maxPreviewRows = 5;
+export const maxPreviewRows = 5;
 const maxPreviewLength = 90;
 
 /** Formats the first messages, one per line. */

@@ -38,6 +38,7 @@ export class PublishPipeline {
 
   constructor(options: PipelineOptions & PublishTarget) {
     this.#options = options;
+    this.#limits = options.limits && Promise.resolve(options.limits);
     this.#publisher = new StreamPublisher(options.service, options, options.produceOptions.signal);
     this.#stages = createStages({
       ...options,
@@ -68,7 +69,7 @@ export class PublishPipeline {
   ): Promise<number> {
     const { keepsPartition, produceOptions } = this.#options;
     const limits = await this.loadLimits();
-    let isQueued = true;
+    let isQueued = !this.#options.isDryRun;
     let messageCount = 0;
     for await (const encoded of source()) {
       if (produceOptions.signal?.aborted) return messageCount;
@@ -95,6 +96,7 @@ export class PublishPipeline {
   async #sendSource(source: MessageSource): Promise<LineError | undefined> {
     try {
       for await (const batch of source()) {
+        if (this.#options.produceOptions.signal?.aborted && batch.length === 0) break;
         await this.#publisher.add(await this.#runStages(batch));
         if (this.#publisher.failure !== undefined) break;
       }

@@ -28,6 +28,10 @@ export interface PipelineOptions {
   readonly comparesShape?: boolean;
   /** The folder that contains `.eddy`. By default, the search starts in the working directory. */
   readonly root?: string | undefined;
+  /** If undefined, the pipeline requests the limits when it needs them. */
+  readonly limits?: TopicLimits | undefined;
+  /** If true, the caller only validates, so no message is retained for sending. */
+  readonly isDryRun?: boolean;
   /** Passed to the client with each batch. Its signal also stops reading. */
   readonly produceOptions: ProduceOptions;
   /** Called once for each distinct warning. */

@@ -60,6 +60,11 @@ interface NumberedBatch {
   readonly tracked: LineMessage[];
 }
 
+/** Returns a `maxBatchMessages` that keeps the progress of an input visible. */
+export function chooseBatchMessages(messageCount: number): number {
+  return Math.max(500, Math.ceil(messageCount / 100));
+}
+
 export class StreamPublisher {
   readonly #service: Pick<ClusterService, 'produce' | 'producePacked'>;
   readonly #target: PublishTarget;

@@ -1,62 +1,52 @@
 /** The preview of a file: its format, its first messages and its warnings. */
-import { type FileMessages, formatPreviewRows } from '../../client/produce/fileMessages.ts';
-import type { PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
-import { createTimestampWarner } from '../../client/produce/timestampWarner.ts';
-import type { TopicLimits } from '../../client/produce/topicLimits.ts';
-import { describeFileOptions, type FileOptions, toOptionNames } from './fileOptions.ts';
-import type { FileTarget } from './sendFile.ts';
+import { formatPreviewRows, maxPreviewRows } from '../../client/produce/fileMessages.ts';
+import type { MessageFile } from '../../client/produce/messageFile.ts';
+import type { FileSettings, FileSummary, FileTarget } from './checkFile.ts';
+import { describeFileOptions, toOptionNames } from './fileOptions.ts';
 import { describeEncoders, getUnencodedLabel } from './topicEncoding.ts';
-
-export interface FileSettings {
-  readonly options: FileOptions;
-  readonly encoders: PayloadEncoders;
-  readonly limits: TopicLimits;
-}
 
 export type FileChoice = 'publish' | 'keepPartitions' | 'unencoded' | 'currentTime' | 'options';
 
 /** Returns undefined if the user cancels. */
 export async function confirmFile(
   { host, service, topic }: FileTarget,
-  { messages, preview, format, warnings }: FileMessages,
-  { options, encoders, limits: { partitionCount = 0, retentionMs } }: FileSettings,
+  file: MessageFile,
+  { messageCount, tombstoneCount, maxPartition, sample, warnings }: FileSummary,
+  { options, encoders, limits: { partitionCount = 0 } }: FileSettings,
 ): Promise<FileChoice | undefined> {
   const { l10n } = host;
-  const timeWarnings: string[] = [];
-  const onWarning = (line: number, text: string) => timeWarnings.push(l10n.t('Line {0}: {1}', line, text));
-  if (!options.usesCurrentTime)
-    createTimestampWarner({ retentionMs, nowMs: Date.now(), l10n, onWarning })(messages);
+  const { format, isComplete } = file;
+  const preview = encoders.size === 0 ? sample : await file.readUnencoded(maxPreviewRows + 1);
   const canKeepPartitions =
-    partitionCount > 1 &&
-    options.partition === undefined &&
-    messages.every(({ partition }) => partition !== undefined && partition < partitionCount);
+    partitionCount > 1 && options.partition === undefined && maxPartition < partitionCount;
   const choices = new Map<string, FileChoice>();
-  if (timeWarnings.length > 0) choices.set(l10n.t('Use Current Time'), 'currentTime');
+  if (warnings.some(({ kind }) => kind === 'timestamp'))
+    choices.set(l10n.t('Use Current Time'), 'currentTime');
   choices.set(l10n.t('Publish'), 'publish');
   if (canKeepPartitions) choices.set(l10n.t('Publish, Keep Partitions'), 'keepPartitions');
   if (encoders.size > 0) choices.set(getUnencodedLabel(l10n), 'unencoded');
   choices.set(l10n.t('Options…'), 'options');
-  const question =
-    messages.length === 1
+  let question =
+    messageCount === 1
       ? l10n.t('Publish 1 message to {0} on {1}?', topic, service.profile.name)
-      : l10n.t(
-          'Publish {0} messages to {1} on {2}?',
-          l10n.count(messages.length),
-          topic,
-          service.profile.name,
-        );
+      : l10n.t('Publish {0} messages to {1} on {2}?', l10n.count(messageCount), topic, service.profile.name);
   const summary = [...describeFileOptions({ host, options, format, partitionCount })];
-  const tombstoneCount = messages.filter(({ value }) => value === null).length;
+  if (!isComplete) {
+    question = l10n.t('Publish all messages of the file to {0} on {1}?', topic, service.profile.name);
+    summary.push(
+      l10n.t('Messages checked: {0}. Eddy checks the rest before it sends any.', l10n.count(messageCount)),
+    );
+  }
   if (tombstoneCount > 0) summary.push(l10n.t('Tombstones: {0}', l10n.count(tombstoneCount)));
   const paragraphs = [
     summary.join('\n'),
     formatPreviewRows(preview, l10n),
     ...describeEncoders(encoders, l10n),
-    ...timeWarnings,
-    ...warnings.map((warning) => toOptionNames(warning, l10n)),
+    ...warnings.map(({ line, text }) => l10n.t('Line {0}: {1}', line, text)),
+    ...[...file.warnings].map((warning) => toOptionNames(warning, l10n)),
   ];
   const label = await host.confirm({
-    severity: timeWarnings.length > 0 ? 'warning' : 'info',
+    severity: warnings.length > 0 ? 'warning' : 'info',
     message: question,
     detail: paragraphs.join('\n\n'),
     actions: [...choices.keys()],

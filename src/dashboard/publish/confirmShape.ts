@@ -4,40 +4,48 @@ import type { Localizer } from '../../base/localizer.ts';
 import { loadEncoder } from '../../client/schemas/encoder.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import type { ShapeWarning } from '../../messages/shape/compareShape.ts';
-import { compareFirstMessages, fixMessages } from '../../run/fixMessages.ts';
+import {
+  compareFirstMessages,
+  fixMessages,
+  loadMessageFixer,
+  type MessageFixer,
+} from '../../run/fixMessages.ts';
 import { withDelayedProgress } from '../host/progress.ts';
 import { createEncoderContext, type PublishScope } from './publishScope.ts';
 import { readTopicShape, type ShapeSource } from './readTopicShape.ts';
 
-/** Returns the messages to publish, with or without fixes. Returns undefined if the user cancels. */
+interface ShapeChoice {
+  /** The messages to publish, with or without fixes. */
+  readonly messages: readonly MessageToSend[];
+  /** Set if the user has chosen the fixes. It is for the further messages of a file. */
+  readonly fix?: MessageFixer;
+}
+
+/** Returns undefined if the user cancels. */
 export async function confirmShape(
   scope: PublishScope,
   source: ShapeSource,
   topic: string,
   messages: readonly MessageToSend[],
-): Promise<readonly MessageToSend[] | undefined> {
+): Promise<ShapeChoice | undefined> {
   const { host } = scope;
   const { l10n } = host;
   const title = l10n.t('Comparing with the recent messages in {0}…', topic);
   const { warnings, fixed, isCancelled } = await withDelayedProgress(host, title, async (signal) => {
     const shape = await readTopicShape(scope, source, topic);
     const found = shape === undefined ? [] : compareFirstMessages(messages, shape);
-    const result =
-      shape && found.length > 0
-        ? await fixMessages(
-            messages,
-            shape,
-            async (request) => loadEncoder(request, await createEncoderContext(scope, source.registry)),
-            signal,
-          )
-        : undefined;
-    return { warnings: found, fixed: result, isCancelled: signal.aborted };
+    if (shape === undefined || found.length === 0) return { warnings: found, isCancelled: signal.aborted };
+    const fix = await loadMessageFixer(shape, async (request) =>
+      loadEncoder(request, await createEncoderContext(scope, source.registry)),
+    );
+    const result = await fixMessages(messages, fix, signal);
+    return { warnings: found, fixed: result && { messages: result, fix }, isCancelled: signal.aborted };
   });
   if (isCancelled) return undefined;
-  if (warnings.length === 0) return messages;
-  const choices = new Map<string, readonly MessageToSend[]>();
+  if (warnings.length === 0) return { messages };
+  const choices = new Map<string, ShapeChoice>();
   if (fixed !== undefined) choices.set(l10n.t('Fix and Publish'), fixed);
-  choices.set(l10n.t('Publish Anyway'), messages);
+  choices.set(l10n.t('Publish Anyway'), { messages });
   const heading =
     messages.length === 1
       ? l10n.t('The message differs from the recent messages in {0}.', topic)

@@ -3,34 +3,28 @@
  * messages. Nothing is sent unless the whole file is valid.
  */
 
-import { buffer } from 'node:stream/consumers';
-import { type FileMessages, readMessages } from '../../client/produce/fileMessages.ts';
 import { maxBufferedMb } from '../../client/produce/lineBlocks.ts';
+import { MessageFile } from '../../client/produce/messageFile.ts';
+import type { LineMessage } from '../../client/produce/messageReader.ts';
 import { EncodingError } from '../../client/produce/payloadEncoders.ts';
 import { createRowTypeFinder } from '../../client/produce/rowTypes.ts';
-import { withoutTimestamps } from '../../client/produce/timestampWarner.ts';
 import { fetchTopicLimits } from '../../client/produce/topicLimits.ts';
-import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { InputFormat } from '../../messages/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
+import type { MessageFixer } from '../../run/fixMessages.ts';
 import type { DashboardProject } from '../dashboardInputs.ts';
-import { confirmFile, type FileChoice, type FileSettings } from './confirmFile.ts';
+import type { OpenedFile } from '../host/dashboardHost.ts';
+import { checkFile, type FileSettings, type FileSummary, type FileTarget } from './checkFile.ts';
+import { confirmFile, type FileChoice } from './confirmFile.ts';
 import { confirmShape } from './confirmShape.ts';
 import { editFileOptions } from './fileOptions.ts';
 import { createEncoderContext } from './publishScope.ts';
-import { type FileTarget, sendFile } from './sendFile.ts';
+import { sendFile } from './sendFile.ts';
 import { ensurePeriod, getUnencodedLabel, loadEncodersOrPrompt, noEncoders } from './topicEncoding.ts';
 
 interface PublishTarget extends FileTarget, Pick<DashboardProject, 'findPayloads'> {
-  readonly registry: RegistryService | undefined;
   /** Opens a file at a zero-based line. Only an editor can. */
   openLine?(file: string, line: number): Promise<unknown>;
-}
-
-interface MessageFile {
-  readonly path: string | undefined;
-  readonly name: string;
-  readonly bytes: Uint8Array;
 }
 
 export async function publishFile(target: PublishTarget): Promise<void> {
@@ -41,30 +35,29 @@ export async function publishFile(target: PublishTarget): Promise<void> {
     filters: { 'JSON Lines, JSON, CSV': ['jsonl', 'ndjson', 'json', 'csv', 'tsv', 'txt'], '*': ['*'] },
   });
   if (opened === undefined) return;
-  const { name, path, sizeBytes } = opened;
+  const { name, sizeBytes } = opened;
   if (sizeBytes > maxBufferedMb * 1024 * 1024) {
     return void host.notify(
       'info',
       l10n.t('{0} is larger than {1} MB. Split it first.', name, maxBufferedMb),
     );
   }
-  const file = { name, path, bytes: await buffer(opened.read()) };
   const encoders = await loadEncodersOrPrompt(target, topic, registry);
   if (encoders === undefined) return;
   const limits = await fetchTopicLimits(target.service, topic);
   let settings: FileSettings | undefined = { options: {}, encoders, limits };
-  while (settings !== undefined) settings = await previewAndPublish(target, file, settings);
+  while (settings !== undefined) settings = await previewAndPublish(target, opened, settings);
 }
 
 /** Returns the settings for the next preview, or undefined if the dialog has ended. */
 async function previewAndPublish(
   target: PublishTarget,
-  file: MessageFile,
+  file: OpenedFile,
   settings: FileSettings,
 ): Promise<FileSettings | undefined> {
   const { host, topic } = target;
   const { l10n } = host;
-  const { options, encoders, limits } = settings;
+  const { options, encoders } = settings;
   const { format, usesCurrentTime, ...overrides } = options;
   const findRowTypes = createRowTypeFinder(
     topic,
@@ -72,30 +65,76 @@ async function previewAndPublish(
     () => target.findPayloads(topic),
   );
   const reading = { fileName: file.name, format, overrides, encoders, findRowTypes, l10n };
-  let content: FileMessages | undefined;
+  const content = new MessageFile(file, reading);
+  let choice: FileChoice | undefined;
   try {
-    content = await host.withProgress(l10n.t('Reading {0}', file.name), (signal) =>
-      readMessages(file.bytes, reading, limits, signal),
-    );
+    choice = await confirmAndSend(target, file.name, content, settings);
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
     return await changeSettings(target, settings, await showLineError(target, file, error));
   }
-  if (content === undefined) return undefined;
-  if (content.messages.length === 0) {
-    const label = await host.notify('info', l10n.t('{0} has no messages.', file.name), l10n.t('Options…'));
-    return label === undefined
-      ? undefined
-      : await changeSettings(target, settings, 'options', content.format);
+  return await changeSettings(target, settings, choice, content.format);
+}
+
+/**
+ * Returns the user's last choice, or undefined after a cancellation.
+ * @throws {LineError} before any message is sent
+ */
+async function confirmAndSend(
+  target: PublishTarget,
+  name: string,
+  file: MessageFile,
+  settings: FileSettings,
+): Promise<FileChoice | undefined> {
+  const { host, topic } = target;
+  const { l10n } = host;
+  const input = { ...settings, name, keepsPartition: settings.options.partition !== undefined };
+  let summary = await checkFile(target, { ...input, source: () => file.readStart() });
+  if (summary === undefined) return undefined;
+  if (summary.messageCount === 0) {
+    const label = await host.notify('info', l10n.t('{0} has no messages.', name), l10n.t('Options…'));
+    return label === undefined ? undefined : 'options';
   }
-  const choice = await confirmFile(target, content, settings);
-  if (choice !== 'publish' && choice !== 'keepPartitions')
-    return await changeSettings(target, settings, choice, content.format);
-  const messages = usesCurrentTime ? withoutTimestamps(content.messages) : content.messages;
-  const confirmed = await confirmShape(target, target, topic, messages);
-  const keepsPartitions = choice === 'keepPartitions' || options.partition !== undefined;
-  if (confirmed !== undefined) await sendFile(target, file.name, confirmed, keepsPartitions);
-  return undefined;
+  let choice = await confirmFile(target, file, summary, settings);
+  if (!isConfirmation(choice)) return choice;
+  const shapeChoice = await confirmShape(target, target, topic, summary.sample);
+  if (shapeChoice === undefined) return undefined;
+  const { fix } = shapeChoice;
+  const source = () => (fix === undefined ? file.read() : readFixed(file, fix));
+  if (!file.isComplete || fix !== undefined) {
+    const confirmedRisks = countRisks(file, summary, settings);
+    summary = await checkFile(target, { ...input, source });
+    if (summary === undefined) return undefined;
+    if (countRisks(file, summary, settings) > confirmedRisks)
+      choice = await confirmFile(target, file, summary, settings);
+    if (!isConfirmation(choice)) return choice;
+  }
+  const keepsPartition = input.keepsPartition || choice === 'keepPartitions';
+  await sendFile(target, { ...input, source, keepsPartition }, summary.messageCount);
+  return choice;
+}
+
+function isConfirmation(choice: FileChoice | undefined): boolean {
+  return choice === 'publish' || choice === 'keepPartitions';
+}
+
+/** If the rest of a file adds to this number, the user must confirm again. */
+function countRisks(file: MessageFile, summary: FileSummary, { limits }: FileSettings): number {
+  const hasTombstones = summary.tombstoneCount > 0;
+  const lacksPartition = summary.maxPartition >= (limits.partitionCount ?? 0);
+  return file.warnings.size + summary.warnings.length + Number(hasTombstones) + Number(lacksPartition);
+}
+
+async function* readFixed(file: MessageFile, fix: MessageFixer): AsyncGenerator<readonly LineMessage[]> {
+  for await (const batch of file.read())
+    yield batch.map((message) => {
+      const fixed = fix(message);
+      if (fixed !== undefined) return { ...message, ...fixed };
+      throw new LineError(
+        message.line,
+        'The fix does not apply to this message. Edit it, or publish without the fix.',
+      );
+    });
 }
 
 async function changeSettings(
@@ -114,7 +153,7 @@ async function changeSettings(
 
 async function showLineError(
   { host, openLine }: PublishTarget,
-  { path, name }: MessageFile,
+  { path, name }: OpenedFile,
   error: LineError,
 ): Promise<FileChoice | undefined> {
   const { l10n } = host;

@@ -4,10 +4,10 @@
  */
 
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { SentRecord } from '../../client/model.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
 import { countInDoubt } from '../../client/produce/sendError.ts';
 import type { SendSettings } from '../../client/produce/sendSettings.ts';
+import { SentOffsets } from '../../client/produce/sentOffsets.ts';
 import type { ProducerPlan } from '../../kafkaFile/plan.ts';
 import { emptyFormat } from '../../kafkaFile/producerText.ts';
 import { encodeRecord, renderSeededText } from '../../kafkaFile/render.ts';
@@ -56,7 +56,7 @@ export async function publish(
 ): Promise<PublishOutcome> {
   const { draft, now, signal, warnings = [] } = options;
   const startMs = now();
-  const sent: SentRecord[] = [];
+  const sent = new SentOffsets();
   let error: PublishResult['error'] = null;
   const retries: string[] = [];
   const acks = options.plan.acks ?? 'all';
@@ -65,7 +65,7 @@ export async function publish(
     acks,
     signal,
     onRetry: ({ name }) => retries.push(name),
-    onAcknowledged: (_, result) => sent.push(result),
+    onAcknowledged: (_, result) => sent.add(result),
     onProgress: (count) => {
       if (count < draft.copies) options.onProgress(count);
     },
@@ -94,10 +94,10 @@ export async function publish(
       key: draft.keyFormat === emptyFormat ? '""' : (firstKey ?? draft.key).slice(0, maxKeyLength),
       tombstone: draft.tombstone,
       copies: draft.copies,
-      partitions: toOffsetRanges(sent),
+      partitions: sent.ranges,
       durationMs: now() - startMs,
       acks,
-      replicas: findSmallestIsr(sent),
+      replicas: sent.smallestIsr,
       retries: { count: retries.length, reasons: [...new Set(retries)] },
       error,
       ...(warnings.length > 0 && { warnings }),
@@ -158,20 +158,6 @@ export function mergePublishResults(before: PublishResult, after: PublishResult)
     },
     error: after.error,
   };
-}
-
-export function findSmallestIsr(sent: readonly SentRecord[]): PublishResult['replicas'] {
-  const [first, ...others] = sent;
-  if (first === undefined) return null;
-  const smallest = others.reduce((a, b) => (b.inSync < a.inSync ? b : a), first);
-  return { inSync: smallest.inSync, all: smallest.replicas };
-}
-
-/** Returns the first and last offset per partition, sorted by partition. */
-export function toOffsetRanges(sent: readonly SentRecord[]): PublishResult['partitions'] {
-  return mergeRanges(
-    sent.map(({ partition, offset }) => ({ partition, first: offset, last: offset, count: 1 })),
-  );
 }
 
 function mergeRanges(parts: PublishResult['partitions']): PublishResult['partitions'] {

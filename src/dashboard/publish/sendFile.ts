@@ -1,78 +1,83 @@
 /** Sends the messages of a file, and reports the result in a notification and in the publish history. */
 import { randomUUID } from 'node:crypto';
-import type { ClusterService } from '../../client/clusterService.ts';
-import type { SentRecord } from '../../client/model.ts';
-import { type SendMessagesResult, sendMessages } from '../../client/produce/fileMessages.ts';
+import { errorMessage } from '../../base/errors.ts';
+import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
+import type { LineMessage } from '../../client/produce/messageReader.ts';
+import { PublishPipeline, type PublishReport } from '../../client/produce/publishPipeline.ts';
 import { cancelledError } from '../../client/produce/sendCancellation.ts';
-import type { MessageToSend } from '../../messages/message.ts';
+import { countInDoubt } from '../../client/produce/sendError.ts';
+import { followTopic } from '../../client/produce/sendSettings.ts';
+import { SentOffsets } from '../../client/produce/sentOffsets.ts';
+import { chooseBatchMessages } from '../../client/produce/streamPublisher.ts';
+import { LineError } from '../../messages/lineError.ts';
 import { createCountReporter } from '../host/progress.ts';
-import type { PublishedFiles } from './publishedFiles.ts';
-import { findSmallestIsr, toOffsetRanges } from './publishing.ts';
+import { type FileInput, type FileTarget, toPipelineOptions } from './checkFile.ts';
 import type { PublishError } from './publishProtocol.ts';
-import type { PublishScope } from './publishScope.ts';
 import { ensurePeriod } from './topicEncoding.ts';
 
-export interface FileTarget extends PublishScope {
-  readonly service: ClusterService;
-  readonly topic: string;
-  readonly publishedFiles: PublishedFiles;
-  /** Opens the topic in the Messages view. */
-  showMessages(topic: string): unknown;
-}
-
-export async function sendFile(
-  target: FileTarget,
-  name: string,
-  messages: readonly MessageToSend[],
-  keepsPartitions: boolean,
-): Promise<void> {
-  const { host, service, topic, publishedFiles } = target;
+export async function sendFile(target: FileTarget, input: FileInput, messageCount: number): Promise<void> {
+  const { host, topic, publishedFiles } = target;
   const { l10n } = host;
   const startMs = Date.now();
-  const records: SentRecord[] = [];
+  const offsets = new SentOffsets();
   const retries: string[] = [];
-  let tombstoneCount = 0;
   const result = await host.withProgress(l10n.t('Publishing to {0}', topic), (signal, progress) =>
-    sendMessages({
-      service,
-      topic,
-      messages,
-      keepsPartitions,
-      signal,
-      onProgress: createCountReporter(progress, messages.length, l10n),
-      onRetry: (error) => retries.push(error.name),
-      onAcknowledged(index, record) {
-        records.push(record);
-        if (messages[index]?.value === null) tombstoneCount += 1;
+    new PublishPipeline({
+      ...toPipelineOptions(target, input),
+      produceOptions: {
+        ...followTopic(target.service),
+        signal,
+        onRetry: (error) => retries.push(error.name),
       },
-    }),
+      maxBatchMessages: chooseBatchMessages(messageCount),
+      onProgress: createCountReporter(progress, messageCount, l10n),
+      onAcknowledged: (_message, record) => offsets.add(record),
+      // The user has confirmed the warnings in the preview.
+      onWarning: () => {},
+    }).send(() => readValidated(input)),
   );
+  const tombstoneCount = result.sentTombstones;
   publishedFiles.add({
     id: randomUUID(),
     at: startMs,
     topic,
     key: '',
     tombstone: false,
-    copies: messages.length,
-    file: { name, tombstoneCount },
-    partitions: toOffsetRanges(records),
+    copies: messageCount,
+    file: { name: input.name, tombstoneCount },
+    partitions: offsets.ranges,
     durationMs: Date.now() - startMs,
     acks: 'all',
-    replicas: findSmallestIsr(records),
+    replicas: offsets.smallestIsr,
     retries: { count: retries.length, reasons: [...new Set(retries)] },
-    error: result.sent < messages.length ? toPublishError(result) : null,
+    error: result.sent < messageCount ? toPublishError(result) : null,
     draft: null,
   });
-  notifyResult(result, messages.length, tombstoneCount, target);
+  notifyResult(result, messageCount, tombstoneCount, target);
 }
 
-function toPublishError({ failure }: SendMessagesResult): PublishError {
-  const { name, message, retriable } = failure ?? cancelledError();
+/** The file can become unreadable after its validation. The result must still count the sent messages. */
+async function* readValidated({ source }: FileInput): AsyncGenerator<readonly LineMessage[]> {
+  let line = 0;
+  try {
+    for await (const batch of source()) {
+      line = batch.at(-1)?.line ?? line;
+      yield batch;
+    }
+  } catch (error) {
+    throw error instanceof LineError ? error : new LineError(line + 1, '{0}', errorMessage(error));
+  }
+}
+
+function toPublishError({ failure, lineError }: PublishReport): PublishError {
+  if (failure === undefined && lineError !== undefined)
+    return { name: 'UNKNOWN', message: lineError.message, retriable: false };
+  const { name, message, retriable } = failure?.error ?? cancelledError();
   return { name, message, retriable };
 }
 
 function notifyResult(
-  { sent, failure }: SendMessagesResult,
+  { sent, failure, lineError }: PublishReport,
   messageCount: number,
   tombstoneCount: number,
   target: FileTarget,
@@ -80,27 +85,29 @@ function notifyResult(
   const { host, topic } = target;
   const { l10n } = host;
   const [sentText, totalText] = [l10n.count(sent), l10n.count(messageCount)];
-  if (failure !== undefined) {
-    const text = l10n.t(
+  const describeFailure = (reason: string): string =>
+    l10n.t(
       'Sent {0} of {1} messages to {2}, then failed: {3}',
       sentText,
       totalText,
       topic,
-      ensurePeriod(failure.message),
+      ensurePeriod(reason),
     );
-    // In a failed batch, the acknowledged messages are not contiguous, so report the range of the whole
-    // batch.
-    const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
-    const unconfirmedText =
-      failure.acknowledged === 0
-        ? l10n.t('Unconfirmed messages that may have arrived: {0}.', l10n.count(failure.unsure))
-        : l10n.t('Only some of messages {0} to {1} were acknowledged.', l10n.count(first), l10n.count(last));
-    void host.notify('error', `${text} ${unconfirmedText}`);
-  } else if (sent < messageCount) {
+  const outcomes =
+    failure === undefined
+      ? []
+      : [describeOutcomes(failure, sent, messageCount, l10n), ...describeOutcomeLines(failure, l10n)];
+  if (failure !== undefined && failure.error.name !== cancelledError().name) {
+    void host.notify('error', [describeFailure(failure.error.message), ...outcomes].join(' '));
+  } else if (lineError !== undefined) {
     void host.notify(
-      'info',
-      l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', sentText, totalText, topic),
+      'error',
+      describeFailure(l10n.t('Line {0}: {1}', lineError.line, lineError.localize(l10n))),
     );
+  } else if (sent < messageCount) {
+    const text = l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', sentText, totalText, topic);
+    const isInDoubt = failure !== undefined && countInDoubt(failure.error) > 0;
+    void host.notify('info', isInDoubt ? [text, ...outcomes].join(' ') : text);
   } else if (tombstoneCount > 0) {
     const text = l10n.t(
       'Messages sent to {0}: {1} (tombstones: {2})',

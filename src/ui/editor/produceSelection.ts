@@ -8,6 +8,7 @@ import type { SentRecord } from '../../client/model.ts';
 import { EncodingError, encodeTexts, type PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
 import { followTopic } from '../../client/produce/sendSettings.ts';
+import { SentOffsets } from '../../client/produce/sentOffsets.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { withDelayedProgress } from '../../dashboard/host/progress.ts';
 import { confirmShape } from '../../dashboard/publish/confirmShape.ts';
@@ -87,7 +88,7 @@ async function publishText(services: PublishServices, source: EditorText): Promi
   const key = await chooseKey(title, values, [topicKey, lastKey]);
   if (key === undefined) return;
   const encoded = await encodeSelection(connection.registry, topic, key, values);
-  const messages = encoded && (await confirmShape(scope, connection, topic, encoded));
+  const messages = encoded && (await confirmShape(scope, connection, topic, encoded))?.messages;
   if (messages === undefined) return;
   if (isWholeFile) await fileTargets.set(document.uri, { topic, key });
   await send(connection, topic, new Set(messages.map((message) => ({ ...message, topic }))), failures);
@@ -145,10 +146,10 @@ async function send(
   pendingRecords: Set<RecordToSend>,
   failures: FailureNotifier,
 ): Promise<void> {
-  const sent: SentRecord[] = [];
+  const sent = new SentOffsets();
   const onAcknowledged = (record: RecordToSend, result: SentRecord): void => {
     pendingRecords.delete(record);
-    sent.push(result);
+    sent.add(result);
   };
   const failure = await withDelayedProgress(
     vsCodeDialogs,

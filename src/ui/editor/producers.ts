@@ -216,7 +216,7 @@ export class Producers implements vscode.Disposable {
     const { sent, failure } = await this.#send(reference, prepared);
     const { scheduledCount } = this.state(reference);
     if (scheduledCount === undefined) return undefined;
-    this.#updateState(reference, { scheduledCount: scheduledCount + sent.length });
+    this.#updateState(reference, { scheduledCount: scheduledCount + sent.count });
     if (failure === undefined) return { error: null };
     if (failure.error?.retriable) return { error: failure.error };
     void this.#showFailure(
@@ -317,7 +317,8 @@ export class Producers implements vscode.Disposable {
     const topicNames = this.#topics.current;
     const result = await publishPrepared(prepared, options);
     const { sent, failure } = result;
-    if (sent.length > 0) {
+    for (const warning of result.warnings) this.#appendLog(vscode.l10n.t('Warning: {0}', warning));
+    if (sent.count > 0) {
       const lastResult = summarizeSent(sent, vscode.l10n);
       if (prepared.connection === this.#clusters.current)
         this.#updateState(reference, {

@@ -1,7 +1,7 @@
 /** Formats published messages like consumed ones, and locates them for the Messages view. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import type { SentRecord } from '../../client/model.ts';
+import type { SentOffsets } from '../../client/produce/sentOffsets.ts';
 import type { MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
 import { formatRecord } from '../../run/formatRecord.ts';
@@ -19,18 +19,15 @@ export function formatPublishedMessages(
     return formatRecord(record, { keyFormat: plainText, valueFormat: plainText, utc }, l10n);
   });
   const note = `— ${l10n.t('Only the last {0} messages are listed.', messages.length)}`;
-  return [...(sent.length > messages.length ? [note] : []), ...entries].join('\n');
+  return [...(sent.count > messages.length ? [note] : []), ...entries].join('\n');
 }
 
 /**
  * Returns the first offset if all messages are in one partition, and otherwise the time when publishing
  * started.
  */
-export function messagesStartFor(sent: readonly SentRecord[], startMs: number): MessagesStart {
-  const [first] = sent;
-  return first !== undefined &&
-    first.offset >= 0 &&
-    sent.every(({ partition }) => partition === first.partition)
-    ? { partition: first.partition, offset: first.offset }
-    : { time: startMs };
+export function messagesStartFor({ ranges }: SentOffsets, startMs: number): MessagesStart {
+  const [range] = ranges;
+  if (range === undefined || range.first < 0 || ranges.length > 1) return { time: startMs };
+  return { partition: range.partition, offset: range.first };
 }

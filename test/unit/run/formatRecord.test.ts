@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
+import { SentOffsets } from '../../../src/client/produce/sentOffsets.ts';
 import { plainText } from '../../../src/kafkaFile/formats.ts';
 import type { ReceivedRecord } from '../../../src/messages/message.ts';
 import { formatRecord } from '../../../src/run/formatRecord.ts';
@@ -94,7 +95,9 @@ describe('formatRecord', () => {
 describe('summarizeSent', () => {
   const sent = (...positions: readonly (readonly [number, number])[]) =>
     summarizeSent(
-      positions.map(([partition, offset]) => ({ topic: 't', partition, offset, inSync: 3, replicas: 3 })),
+      new SentOffsets(
+        positions.map(([partition, offset]) => ({ topic: 't', partition, offset, inSync: 3, replicas: 3 })),
+      ),
       englishLocalizer,
     );
 

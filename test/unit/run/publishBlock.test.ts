@@ -8,6 +8,7 @@ import fastCheck from 'fast-check';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { localError } from '../../../src/client/errors.ts';
 import { SendError } from '../../../src/client/produce/sendError.ts';
+import { SentOffsets } from '../../../src/client/produce/sentOffsets.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { createBlockScope } from '../../../src/kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../../../src/messages/message.ts';
@@ -35,9 +36,9 @@ interface RunOptions extends VariableSources, PublishOptions {
 /** Publishes every block in the text to a fake cluster "dev" with one partition. */
 async function run(text: string, options: RunOptions = {}) {
   const records: RecordToSend[] = [];
-  const service: PublishContext['service'] = {
+  const service: Partial<PublishContext['service']> = {
     profile: { id: '1', name: 'dev', bootstrapServers: [] },
-    metadata: () => assert.fail('Publishing must not request metadata.'),
+    metadata: () => Promise.reject(new Error('A check that fails does not prevent publishing.')),
     produce:
       options.produce ??
       (async (batch) =>
@@ -51,7 +52,7 @@ async function run(text: string, options: RunOptions = {}) {
   };
   const choices = { choices: [], protoPaths: [], problems: [] };
   const context = {
-    service,
+    service: service as PublishContext['service'],
     choices,
     folder,
     root: options.root,
@@ -68,7 +69,8 @@ async function run(text: string, options: RunOptions = {}) {
       createBlockScope(file, located, variables),
       context,
     );
-    if ('failure' in prepared) published.push({ sent: [], messages: [], ...prepared });
+    if ('failure' in prepared)
+      published.push({ sent: new SentOffsets(), warnings: [], messages: [], ...prepared });
     else published.push(await publishPrepared(prepared, options));
   }
   const texts = (side: 'key' | 'value') =>
@@ -237,7 +239,7 @@ describe('publishing a block', () => {
       produce: () => Promise.reject(error),
     });
     const [result] = published;
-    assert.deepEqual(result?.sent, [at(7), at(8)]);
+    assert.deepEqual(result?.sent.ranges, [{ partition: 0, first: 7, last: 8, count: 2 }]);
     assert.deepEqual(
       result.messages.map(({ value, offset }) => `${value} ${offset}`),
       ['a 7', 'c 8'],
@@ -253,7 +255,7 @@ describe('publishing a block', () => {
       records,
     } = await run(`${blockHeader}v`, options);
     assert.ok(first?.failure?.isCancelled);
-    assert.deepEqual([records.length, first.sent.length, first.messages.length], [500, 500, 200]);
+    assert.deepEqual([records.length, first.sent.count, first.messages.length], [500, 500, 200]);
     assert.deepEqual(messagesStartFor(first.sent, 5), { partition: 0, offset: 0 });
   });
 });

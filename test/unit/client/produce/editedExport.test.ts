@@ -1,7 +1,8 @@
 /** Tests that publishing an edited export never sends the old bytes without a message. */
 import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { readMessages } from '../../../../src/client/produce/fileMessages.ts';
+import { MessageFile } from '../../../../src/client/produce/messageFile.ts';
 import { loadTopicEncoders } from '../../../../src/client/produce/topicEncoders.ts';
 import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
 import { type ExportFormat, writeRecords } from '../../../../src/dashboard/messages/exportRecords.ts';
@@ -73,9 +74,8 @@ describe('an edited export', () => {
   it('shows the edit in the preview of the editor', async () => {
     const bytes = Buffer.from((await exportText(order, 'jsonl')).replace(':42}', ':43}'));
     const options = { fileName: 'a.jsonl', encoders: await loadEncoders(), l10n: englishLocalizer };
-    const limits = { maxMessageBytes: 1000, requiresKey: false, partitionCount: 1, mustBeCreated: false };
-    const content = await readMessages(bytes, options, limits, new AbortController().signal);
-    assert.equal(String(content?.preview[0]?.value), '{"id":43}');
+    const file = new MessageFile({ sizeBytes: bytes.length, read: () => Readable.from([bytes]) }, options);
+    assert.equal(String((await file.readUnencoded(1))[0]?.value), '{"id":43}');
   });
 
   it('keeps its bytes if it was only formatted', async () => {

@@ -1,17 +1,9 @@
-/**
- * Tests publishing a file of messages. The whole file is parsed first and then sent in cancellable batches.
- */
-
+/** Tests previewing messages, and sending them in cancellable batches. */
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { localError } from '../../../../src/client/errors.ts';
-import {
-  formatPreviewRows,
-  readMessages,
-  sendMessages,
-} from '../../../../src/client/produce/fileMessages.ts';
-import type { PayloadEncoders } from '../../../../src/client/produce/payloadEncoders.ts';
+import { formatPreviewRows, sendMessages } from '../../../../src/client/produce/fileMessages.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
 import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
 
@@ -46,16 +38,6 @@ async function send(
   return { outcome, batches };
 }
 
-function readFile(
-  text: string,
-  encoders: PayloadEncoders = new Map(),
-  signal = new AbortController().signal,
-) {
-  const options = { fileName: 'a.txt', encoders, l10n: englishLocalizer };
-  const limits = { maxMessageBytes: 1000, requiresKey: false, partitionCount: 1, mustBeCreated: false };
-  return readMessages(Buffer.from(text), options, limits, signal);
-}
-
 describe('publishing messages from a file', () => {
   const many = Array.from({ length: 1_200 }, (_, index) => message(String(index), { partition: index % 3 }));
 
@@ -85,20 +67,6 @@ describe('publishing messages from a file', () => {
     assert.deepEqual([outcome.sent, outcome.failure?.unsure], [1_000, 200]);
   });
 
-  it('rejects the whole file if one line is invalid', async () => {
-    await assert.rejects(readFile('{"value":"1"}\n{"value":"2"}\n{'), { line: 3 });
-    await assert.rejects(readFile(`value\na\n${'x'.repeat(1000)}`), {
-      line: 3,
-      message: /max.message.bytes/,
-    });
-  });
-
-  it('encodes the messages, and previews their text', async () => {
-    const encoder = { format: { name: 'short' }, isExplicit: false } as const;
-    const { messages = [], preview = [] } = (await readFile('value\n7', new Map([['value', encoder]]))) ?? {};
-    assert.deepEqual([messages[0]?.value, preview[0]?.value], [Buffer.of(0, 7), Buffer.from('7')]);
-  });
-
   it('previews the first rows', () => {
     const l10n = createFormattingLocalizer(englishLocalizer, 'en');
     const rows = formatPreviewRows(
@@ -120,22 +88,6 @@ describe('publishing messages from a file', () => {
     ];
     const rows = formatPreviewRows(messages, createFormattingLocalizer(englishLocalizer, 'en'));
     assert.deepEqual(rows.split('\n'), ['a [via=web, id=null]', '""', '00 01', longest, `${longest}…`]);
-  });
-
-  it('returns the format and each warning once, and does not read a large file again for the preview', async () => {
-    const encoders = new Map([['value', { format: { name: 'short' }, isExplicit: false }]] as const);
-    const file = await readFile(`value,partition,note\n${`7,5,${'x'.repeat(40)}\n`.repeat(2_001)}`, encoders);
-    assert.deepEqual(
-      [file?.format, file?.warnings, file?.messages.length],
-      ['csv', ['These columns are ignored: note.'], 2_001],
-    );
-    assert.ok(file !== undefined && file.preview.length < file.messages.length);
-  });
-
-  it('can be cancelled while it reads', async () => {
-    const stop = new AbortController();
-    setImmediate(() => stop.abort());
-    assert.equal(await readFile('{"value":1}', undefined, stop.signal), undefined);
   });
 
   it('reports retries, and the acknowledged messages of a failed batch', async () => {

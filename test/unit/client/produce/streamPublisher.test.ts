@@ -19,7 +19,10 @@ describe('StreamPublisher', () => {
       inFlight -= 1;
       calls.push(messages.count);
     };
-    const publisher = new StreamPublisher({ producePacked }, { topic: 'orders', keepsPartition: false });
+    const publisher = new StreamPublisher(
+      { producePacked, produce: () => assert.fail() },
+      { topic: 'orders', keepsPartition: false },
+    );
     for (let line = 1; line <= 50; line++) await publisher.add([message(line, 200_000)]);
     await publisher.end();
     assert.equal(publisher.sent, 50);
@@ -34,7 +37,10 @@ describe('StreamPublisher', () => {
       onSend();
     };
     const target = { topic: 'orders', keepsPartition: false };
-    return { counts, publisher: new StreamPublisher({ producePacked }, target, signal) };
+    return {
+      counts,
+      publisher: new StreamPublisher({ producePacked, produce: () => assert.fail() }, target, signal),
+    };
   }
 
   it('sends held messages only at the end, in batches of limited size', async () => {
@@ -99,7 +105,10 @@ describe('StreamPublisher', () => {
       const first = { topic: 't', partition: 0, offset: 0, inSync: 1, replicas: 1 };
       throw new SendError(reason, 1, [first]);
     };
-    const publisher = new StreamPublisher({ producePacked }, { topic: 'orders', keepsPartition: false });
+    const publisher = new StreamPublisher(
+      { producePacked, produce: () => assert.fail() },
+      { topic: 'orders', keepsPartition: false },
+    );
     await publisher.add([message(3), message(5), message(6)]);
     await publisher.end();
     await publisher.add([message(7)]);

@@ -3,13 +3,9 @@ import type { ProduceOptions } from '../../../../src/client/clusterService.ts';
 import { KafkaError, localError } from '../../../../src/client/errors.ts';
 import type { SentRecord } from '../../../../src/client/model.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
+import { SentOffsets } from '../../../../src/client/produce/sentOffsets.ts';
 import type { Draft } from '../../../../src/dashboard/dashboardProtocol.ts';
-import {
-  mergePublishResults,
-  publish,
-  renderCopies,
-  toOffsetRanges,
-} from '../../../../src/dashboard/publish/publishing.ts';
+import { mergePublishResults, publish, renderCopies } from '../../../../src/dashboard/publish/publishing.ts';
 import { planProducerText } from '../../../../src/kafkaFile/producerText.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { countingFunctions } from '../../kafkaFile/countingFunctions.ts';
@@ -281,14 +277,14 @@ describe('publish', () => {
   });
 });
 
-describe('toOffsetRanges', () => {
+describe('SentOffsets', () => {
   it('returns the first offset, last offset and count per partition', () => {
     const sent = [
       { partition: 2, offset: 9 },
       { partition: 0, offset: 4 },
       { partition: 2, offset: 7 },
     ].map((position) => ({ topic: 't', ...position, inSync: 3, replicas: 3 }));
-    assert.deepEqual(toOffsetRanges(sent), [
+    assert.deepEqual(new SentOffsets(sent).ranges, [
       { partition: 0, first: 4, last: 4, count: 1 },
       { partition: 2, first: 7, last: 9, count: 2 },
     ]);

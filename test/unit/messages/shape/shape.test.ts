@@ -9,7 +9,7 @@ import { renderRecord } from '../../../../src/kafkaFile/render.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { compareShape, type ShapeWarning } from '../../../../src/messages/shape/compareShape.ts';
 import type { TopicShape } from '../../../../src/messages/shape/topicShape.ts';
-import { fixMessages } from '../../../../src/run/fixMessages.ts';
+import { fixMessages, loadMessageFixer } from '../../../../src/run/fixMessages.ts';
 import { avroOrder, bytes, FakeRegistry } from '../../client/schemas/orders.ts';
 import { record } from '../../dashboard/messages/recordFixtures.ts';
 
@@ -245,7 +245,10 @@ describe('a topic with several types', () => {
       events.map((stored) => (stored.offset < 2 ? stored : { ...stored, key: Buffer.from('k') })),
     );
     const keyless = events.slice(2).map((stored) => ({ ...stored, key: undefined }));
-    assert.equal(await fixMessages(keyless, shape, () => assert.fail('no schema')), undefined);
+    assert.equal(
+      await fixMessages(keyless, await loadMessageFixer(shape, () => assert.fail('no schema'))),
+      undefined,
+    );
   });
 
   it('offers the type header that fits the fields', async () => {

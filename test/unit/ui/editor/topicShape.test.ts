@@ -128,7 +128,9 @@ describe('the shape warning for a selection or a file', () => {
   });
   const confirm = (button: string, ...messages: readonly MessageToSend[]) => {
     user.selects = button;
-    return confirmShape(createWorkspaceScope(), sourceOf(orders), 'orders', messages);
+    return confirmShape(createWorkspaceScope(), sourceOf(orders), 'orders', messages).then(
+      (choice) => choice?.messages,
+    );
   };
   const hex = (data: Uint8Array | null | undefined) => Buffer.from(data ?? []).toString('hex');
   const decode = (data: Uint8Array | null) => Buffer.from(data ?? []).toString();
