@@ -180,7 +180,7 @@ export function sliceText(text: string, start: number, maxLength: number): strin
 }
 
 /** An integer that a JavaScript number would round becomes a string. */
-function parseExactly(json: string): unknown {
+export function parseExactly(json: string): unknown {
   // A pattern for a whole string would overflow the stack on a string of several megabytes.
   let isInString = false;
   const quoteUnsafe = (token: string): string => {

@@ -8,6 +8,7 @@ import type { DecodedPayload } from '../../messages/decoded.ts';
 import { type ExportedPayload, readExportedPayload } from '../../messages/exportedPayload.ts';
 import { jsonChecksum } from '../../messages/jsonChecksum.ts';
 import type { MessageToSend } from '../../messages/message.ts';
+import { parseExactly } from '../../messages/messagePreview.ts';
 import type { ParsedMessage } from '../../messages/readJsonLine.ts';
 import { type RecordSide, readFrame, readMessageIndexes, type SchemaFrame } from '../../schema/wire.ts';
 import type { TopicEncoder } from '../schemas/encoder.ts';
@@ -141,8 +142,18 @@ export class ExportedSchemas {
   ): Promise<MessageToSend | undefined> {
     const { schema } = encoder;
     const exported = readExportedPayload(parsed.members, side);
-    if (schema === undefined || exported?.name === undefined || exported.name === schema.name)
+    if (schema === undefined || exported === undefined || exported.name === schema.name) return undefined;
+    if (exported.name === undefined) {
+      const isSelected = encoder.format.name === 'schema' && encoder.format.message !== undefined;
+      if (isSelected || schema.messages.length < 2 || this.#warnings.has('unnamed')) return undefined;
+      const text = this.#l10n.t(
+        '"{0}" has no type name, so it is encoded as {1}. For another type, select its Protobuf message, or use a JSON export.',
+        side,
+        schema.name ?? schema.kind,
+      );
+      this.#warn('unnamed', line, text);
       return undefined;
+    }
     const typed = await this.#findType(exported.name, encoder);
     if (typed !== undefined) {
       const editedSides = parsed.editedSides.filter((edited) => edited === side);
@@ -284,5 +295,9 @@ export class ExportedSchemas {
 
 function hasExportedJson(decoded: DecodedPayload | undefined, { json }: ExportedPayload): boolean {
   if (decoded?.json === undefined) return false;
-  return decoded.json === json || jsonChecksum(decoded.json) === jsonChecksum(json);
+  if (decoded.json === json) return true;
+  const checksum = jsonChecksum(json);
+  if (jsonChecksum(decoded.json) === checksum) return true;
+  // MCP returns long integers as strings.
+  return jsonChecksum(JSON.stringify(parseExactly(decoded.json))) === checksum;
 }

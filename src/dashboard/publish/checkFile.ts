@@ -50,7 +50,8 @@ const progressIntervalMs = 200;
 export function toPipelineOptions({ host, service, registry, topic }: FileTarget, input: FileInput) {
   const { options, limits, keepsPartition } = input;
   const { usesCurrentTime } = options;
-  return { service, registry, topic, l10n: host.l10n, limits, keepsPartition, usesCurrentTime };
+  const retryHeaders = 'removeIfSentBack' as const;
+  return { service, registry, topic, retryHeaders, l10n: host.l10n, limits, keepsPartition, usesCurrentTime };
 }
 
 /**

@@ -64,7 +64,10 @@ async function previewAndPublish(
     () => createEncoderContext(target, target.registry),
     () => target.findPayloads(topic),
   );
-  const reading = { fileName: file.name, format, overrides, encoders, findRowTypes, l10n };
+  // "Publish Without Encoding" sends the original bytes.
+  const foreignIds = encoders === noEncoders ? 'keep' : 'mapOrKeep';
+  const schemaTarget = { topic, registry: target.registry, foreignIds } as const;
+  const reading = { fileName: file.name, format, overrides, encoders, schemaTarget, findRowTypes, l10n };
   const content = new MessageFile(file, reading);
   let choice: FileChoice | undefined;
   try {

@@ -71,6 +71,11 @@ describe('the type of an exported message', () => {
     );
   });
 
+  it('warns if the export does not name its Protobuf message', async () => {
+    const unnamed = exportLine('000000000102020807', '{"id":7}', undefined);
+    assert.match(await encode(unnamed, { 't-value': proto }), /no type name, .* as Created/);
+  });
+
   it('warns if the target lacks the type, or if an option selects another one', async () => {
     assert.match(
       await encode(payment, { 't-value': record('Refund') }),
@@ -90,6 +95,15 @@ describe('the schema ID of an exported message', () => {
     const registry = createRegistry({ payments: record('Payment'), 't-value': record('Payment') });
     for (const mode of ['keep', 'map', 'mapOrKeep'] as const)
       assert.equal(await publish(payment, registry, mode), '00000000010e');
+  });
+
+  it('is not reported for a long integer that MCP has quoted', async () => {
+    const registry = createRegistry({ 't-value': record('Payment').replace('"int"', '"long"') });
+    const hex = '0000000001feffffffffffffffff01';
+    assert.equal(
+      await publish(exportLine(hex, '{"cents":"9223372036854775807"}', undefined), registry, 'keep'),
+      hex,
+    );
   });
 
   it('is reported if it is missing, or belongs to another type or version', async () => {
