@@ -185,8 +185,8 @@ export interface ReadOptions extends IsolationOption {
    */
   readonly transactions?: OpenTransactions | undefined;
   /**
-   * The last stable offsets, by `partitionKey`. Earlier offsets are fetched with `read_committed`, because only
-   * then do brokers list the aborted transactions. Requires `transactions`.
+   * The last stable offsets, by `partitionKey`. Earlier offsets are fetched with `read_committed`, because
+   * only then do brokers list the aborted transactions. Requires `transactions`.
    */
   readonly stableOffsets?: ReadonlyMap<string, number> | undefined;
   /** The maximum size of a fetch response before decompression, which bounds memory use. Defaults to 4 MB. */

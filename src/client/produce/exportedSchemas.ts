@@ -1,6 +1,6 @@
 /**
- * Preserves the meaning of exported keys and values in the target cluster. One that is encoded again keeps its
- * type. One that keeps its bytes must have a schema ID that the target's registry resolves to the same data.
+ * Preserves the meaning of exported keys and values in the target cluster. One that is encoded again keeps
+ * its type. One that keeps its bytes must have a schema ID that the registry resolves to the same data.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { Localizer } from '../../base/localizer.ts';

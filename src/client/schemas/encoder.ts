@@ -258,7 +258,7 @@ function toEncoder(
   return encoder;
 }
 
-/** Returns the full names of the types in a top-level Avro union, which a topic with several types can use. */
+/** Returns the full names of the types in a top-level Avro union. */
 function listUnionBranches({ kind, text }: SchemaSource): readonly string[] {
   const root = kind === 'AVRO' ? parseJson(text).node : undefined;
   if (root?.type !== 'array') return [];

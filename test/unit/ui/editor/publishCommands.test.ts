@@ -60,7 +60,7 @@ describe('publishing from the editor to a topic with a schema', () => {
     await publishFile({
       ...createWorkspaceScope(),
       service,
-      registry: listedRegistry,
+      registry: { ...listedRegistry, findSchema: async () => undefined },
       topic,
       findPayloads: async () => ({ payloads: [loan], useCount: 1, unreadCount: 0 }),
       publishedFiles: new PublishedFiles(),
@@ -71,6 +71,12 @@ describe('publishing from the editor to a topic with a schema', () => {
 
   it('encodes a file', async () => {
     assert.deepEqual(await publish('{"id":1}\n', 'Publish'), [encodedOrder]);
+  });
+
+  it('replaces the schema ID of another registry', async () => {
+    const schema = { kind: 'AVRO', name: 'shop.Order', id: 99 };
+    const line = JSON.stringify({ value: { id: 1 }, schema, exactValue: { base64: 'AAAAAGMC' } });
+    assert.deepEqual(await publish(line, 'Publish'), [encodedOrder]);
   });
 
   it('gives CSV rows the types of the schema, or else of the code', async () => {
