@@ -19,6 +19,7 @@ import { serversVariable } from '../project/clusterVariables.ts';
 import { defaultPort } from '../project/mergeServerOptions.ts';
 import { checkClusterOwner } from './checkClusterOwner.ts';
 import { getTerminal, printError } from './output.ts';
+import { findReadOnlyReason, readOnlyOption } from './readOnlyOption.ts';
 import {
   type ClusterSelection,
   type ResolvedCluster,
@@ -31,6 +32,7 @@ import {
  * options.
  */
 const clusterOptions = {
+  ...readOnlyOption,
   'bootstrap-servers': { type: 'string' },
   config: { type: 'string' },
   'schema-registry': { type: 'string' },
@@ -108,10 +110,12 @@ export async function withCluster(
   if (printsNote) printError(needsHint ? `${note}. To select another one, add --bootstrap-servers` : note);
   // A pipeline that publishes to the address in its own arguments stays silent.
   const isAddressKnown = printsNote || resolved.source === '--bootstrap-servers';
-  const service = new TerminalClient(profile, isAddressKnown ? undefined : note);
+  let warning: Promise<void> | undefined;
+  const beforeWrite = (): Promise<void> => (warning ??= warnIfNotEddy(service, resolved));
+  const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
   try {
     if (cluster.canDelete) await checkClusterOwner(service, resolved, cluster.file);
-    return await work(service, registry && new RegistryClient(registry));
+    return await work(service, registry && new RegistryClient(registry, profile.readOnlyReason));
   } catch (error) {
     if (error instanceof UsageError) {
       printError(error.message);
@@ -142,7 +146,7 @@ export async function withRegistry(
     );
   if (cluster.isChange) printError(`using the registry at ${registry.url}`);
   try {
-    return await work(new RegistryClient(registry));
+    return await work(new RegistryClient(registry, findReadOnlyReason(cluster)));
   } catch (error) {
     printError(errorMessage(error));
     return error instanceof UsageError ? 2 : 3;
@@ -157,6 +161,19 @@ function isRedirected({ profile, source }: ResolvedCluster, { project }: Cluster
   if (source === '--bootstrap-servers' || source === '--config') return false;
   const port = project?.port ?? defaultPort;
   return !['127.0.0.1', 'localhost'].some((host) => profile.bootstrapServers.includes(`${host}:${port}`));
+}
+
+/** A local port can be a tunnel to a shared cluster. A failure of this check does not prevent the change. */
+async function warnIfNotEddy(service: ClusterService, { profile, source }: ResolvedCluster): Promise<void> {
+  if (source === '--bootstrap-servers' || source === '--config' || source === 'the editor window') return;
+  const isOtherKafka = await service.eddy().then(
+    (control) => control === undefined,
+    () => false,
+  );
+  if (!isOtherKafka) return;
+  printError(
+    `warning: writing to ${profile.bootstrapServers.join(',')}, which is not an Eddy cluster. To select it explicitly, add --bootstrap-servers. To reject changes, add --read-only or set EDDY_READ_ONLY=1`,
+  );
 }
 
 function formatAddressNote({ profile, source }: ResolvedCluster): string {

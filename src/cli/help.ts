@@ -4,7 +4,7 @@ import { findSimilarName } from '../base/findSimilarName.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
 import { groupHelp, schemaHelp, topicHelp } from './help/adminHelp.ts';
 import { applyHelp } from './help/applyHelp.ts';
-import { type CommandHelp, connectionOptions } from './help/commandHelp.ts';
+import { type CommandHelp, connectionOptions, readOnlyHelp } from './help/commandHelp.ts';
 import { completionHelp } from './help/completionHelp.ts';
 import { faultHelp, resetHelp, statusHelp } from './help/controlHelp.ts';
 import { doctorHelp } from './help/doctorHelp.ts';
@@ -231,6 +231,7 @@ ${exitCodes}`,
   --bootstrap-servers LIST  run on this cluster, given as host:port,host:port
   --config FILE             run on the cluster in this client.properties, with its TLS settings and login
   --schema-registry URL     schema registry of that cluster
+${readOnlyHelp}
 
 Without --bootstrap-servers or --config, it uses EDDY_BOOTSTRAP_SERVERS. Without that variable, or with one of
 these options, it starts a temporary cluster with a schema registry:

@@ -6,9 +6,11 @@ import type { ClusterProfile } from '../client/model.ts';
 import { readClientConfig } from './clientConfig.ts';
 import { joinCluster } from './joinCluster.ts';
 import { printError } from './output.ts';
+import { findReadOnlyReason, readOnlyOption } from './readOnlyOption.ts';
 import { startRunCluster } from './runCluster.ts';
 
 const options = {
+  ...readOnlyOption,
   workspace: { type: 'string', default: '.' },
   cluster: { type: 'string', multiple: true },
   'allow-writes': { type: 'string', multiple: true },
@@ -25,6 +27,7 @@ export async function mcpCommand(args: readonly string[]): Promise<number> {
     version: process.env.EDDY_VERSION ?? '0.0.0',
     root: await realpath(workspace),
     remoteClusters,
+    readOnlyReason: findReadOnlyReason(values),
     startCluster: async (file) =>
       (await joinCluster(file)) ??
       // An agent restarts the application often, as a developer does in the editor.

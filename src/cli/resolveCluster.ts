@@ -19,8 +19,9 @@ import { recoverPorts } from '../project/recoverPorts.ts';
 import { readTextFile } from '../run/textFile.ts';
 import { readClientConfig } from './clientConfig.ts';
 import { printError } from './output.ts';
+import { findReadOnlyReason, type ReadOnlyArguments } from './readOnlyOption.ts';
 
-export interface ClusterSelection {
+export interface ClusterSelection extends ReadOnlyArguments {
   readonly 'bootstrap-servers'?: string | undefined;
   readonly 'schema-registry'?: string | undefined;
   readonly config?: string | undefined;
@@ -61,9 +62,11 @@ export async function resolveCluster(
   selection: ClusterSelection,
   context = getProcessContext(),
 ): Promise<ResolvedCluster> {
+  const readOnlyReason = findReadOnlyReason(selection, context.environment);
+  const access = readOnlyReason === undefined ? {} : { readOnly: true, readOnlyReason };
   const { profile, ...origin } = await findBrokers(selection, context);
   const schemaRegistry = selectRegistry(selection, profile.schemaRegistry, context);
-  return { ...origin, profile: { ...profile, ...(schemaRegistry && { schemaRegistry }) } };
+  return { ...origin, profile: { ...profile, ...access, ...(schemaRegistry && { schemaRegistry }) } };
 }
 
 /** Returns true if a registry can only come from the environment, the editor window or the cluster file. */

@@ -8,6 +8,7 @@ import { dirname } from 'node:path';
 import { errorMessage, UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
+import type { PartitionOffset } from '../client/model.ts';
 import { serversVariable } from '../project/clusterVariables.ts';
 import type { BrokerControl } from '../run/faults.ts';
 import { type FileResults, formatJunitXml } from '../run/junit.ts';
@@ -109,6 +110,7 @@ async function runAll(
         l10n: englishLocalizer,
         signal: stop.signal,
         onPublishWarning: (text: string) => printError(`warning: ${path}: ${text}`),
+        onCommit: embedded === undefined ? printCommit : undefined,
       };
       files.push({
         path,
@@ -145,6 +147,11 @@ async function printResult(path: string, result: ActionResult): Promise<void> {
     ...(state === 'failed' || state === 'errored' ? [`    at ${escapeUnprintable(path)}:${line + 1}`] : []),
   ];
   await writeStyled(lines.map((text) => `  ${text}\n`).join(''));
+}
+
+function printCommit(groupId: string, offsets: readonly PartitionOffset[]): void {
+  const positions = offsets.map(({ topic, partition, offset }) => `${topic}-${partition} at ${offset}`);
+  printError(`committed offsets of the group ${escapeUnprintable(groupId)}: ${positions.join(', ')}`);
 }
 
 function formatSummary(results: readonly ActionResult[]): string {

@@ -25,13 +25,11 @@ const requestTimeoutMs = 30_000;
 
 export class EddyControlClient implements EddyControl {
   readonly #pool: ConnectionPool;
-  readonly #isReadOnly: boolean;
   /** Includes brokers that the latest metadata omits, because an isolated broker still accepts requests. */
   readonly #addresses = new Map<string, BrokerAddress>();
 
   constructor(profile: ClusterProfile) {
     this.#pool = new ConnectionPool(profile, { clientId: controlClientId, requestTimeoutMs });
-    this.#isReadOnly = profile.readOnly === true;
   }
 
   /** Returns true if the brokers list the API. The pool never sends a request that a broker does not list. */
@@ -48,8 +46,6 @@ export class EddyControlClient implements EddyControl {
     request: ClusterRequest,
     expected: Type,
   ): Promise<Extract<ClusterResponse, { readonly type: Type }>> {
-    if (this.#isReadOnly && !isControlQuery(request.type))
-      throw localError('READ_ONLY', 'The connection is read-only, so it cannot change the cluster.');
     // After this request, the bootstrap server may be down. If a fault makes Metadata fail, the addresses
     // that are already known must suffice.
     if (request.type === 'killNode' || request.type === 'stopNode')

@@ -16,6 +16,10 @@ export interface ClusterProfile {
   readonly security?: ClusterSecurity;
   /** If true, all writes and changes are rejected. */
   readonly readOnly?: boolean;
+  /** The error message for a rejected change. It explains how to allow changes. */
+  readonly readOnlyReason?: string | undefined;
+  /** Awaited before each request that can change the cluster. */
+  readonly beforeWrite?: (() => Promise<void>) | undefined;
   /** If true, every new connection fails with `READ_ONLY` unless its broker belongs to an Eddy cluster. */
   readonly requiresEddy?: boolean;
   readonly schemaRegistry?: RegistryProfile;

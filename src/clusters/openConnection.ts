@@ -4,7 +4,6 @@ import type { ClusterService } from '../client/clusterService.ts';
 import { type StartPracticeConsumer, startPracticeConsumer } from '../client/consume/practiceConsumer.ts';
 import { localError } from '../client/errors.ts';
 import type { ClusterProfile } from '../client/model.ts';
-import { readOnlyService } from '../client/readOnly.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 
 export interface OpenConnection {
@@ -25,12 +24,13 @@ export function openConnection(
   profile: ClusterProfile,
   { reasons, registryReadOnlyReason, hasMajority }: OpenConnectionOptions,
 ): OpenConnection {
-  const service = new ClusterClient({ profile, ...(hasMajority && { hasMajority }) });
+  const clientProfile = profile.readOnly ? { ...profile, readOnlyReason: reasons.write } : profile;
+  const service = new ClusterClient({ profile: clientProfile, ...(hasMajority && { hasMajority }) });
   const registryReason = profile.readOnly ? reasons.write : registryReadOnlyReason;
   const registry = profile.schemaRegistry && new RegistryClient(profile.schemaRegistry, registryReason);
   if (!profile.readOnly) return { service, registry, startPracticeConsumer };
   return {
-    service: readOnlyService(service, reasons.write),
+    service,
     registry,
     startPracticeConsumer: () => {
       throw localError('READ_ONLY', reasons.join);

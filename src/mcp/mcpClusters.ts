@@ -4,7 +4,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { ClusterProfile, ClusterSecurity } from '../client/model.ts';
-import { readOnlyService } from '../client/readOnly.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import { getFolderIndex } from '../lint/folderIndexes.ts';
 import { serversVariable } from '../project/clusterVariables.ts';
@@ -15,6 +14,8 @@ import type { Secrets } from './secrets.ts';
 
 export interface ClusterSources {
   readonly root: string;
+  /** If set, every cluster rejects changes with this message. */
+  readonly readOnlyReason?: string | undefined;
   /** The clusters that the user has named in the server's arguments. */
   readonly remoteClusters: readonly ClusterProfile[];
   /** Joins the project's running cluster, or starts one on free ports. */
@@ -154,11 +155,16 @@ export class McpClusters {
   }
 
   #connect(profile: ClusterProfile): ClusterHandle {
-    const { name, readOnly, schemaRegistry } = profile;
+    const { name, schemaRegistry } = profile;
+    const { readOnlyReason } = this.#sources;
+    const readOnly = profile.readOnly === true || readOnlyReason !== undefined;
     this.#secrets.addSettings(profile);
-    const reason = `The cluster "${name}" is read-only. Use the embedded cluster. Only the user can allow changes, with --allow-writes in the server's configuration.`;
-    const client = new ClusterClient({ profile });
-    const service = readOnly ? readOnlyService(client, reason) : client;
+    const reason =
+      readOnlyReason ??
+      `The cluster "${name}" is read-only. Use the embedded cluster. Only the user can allow changes, with --allow-writes in the server's configuration.`;
+    const service = new ClusterClient({
+      profile: readOnly ? { ...profile, readOnly, readOnlyReason: reason } : profile,
+    });
     return {
       name,
       isEmbedded: name === embeddedName,

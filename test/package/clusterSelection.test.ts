@@ -1,7 +1,9 @@
 /** Checks that the built commands find the cluster of `exec`, and the one on the port of the cluster file. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -13,8 +15,8 @@ describe('the cluster that a command selects', () => {
   let broker: ReturnType<typeof start>;
   let servers: string;
 
-  function start(args: readonly string[]) {
-    const env = { ...process.env, EDDY_BOOTSTRAP_SERVERS: '', EDDY_SCHEMA_REGISTRY_URL: '' };
+  function start(args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
+    const env = { ...process.env, EDDY_BOOTSTRAP_SERVERS: '', EDDY_SCHEMA_REGISTRY_URL: '', ...variables };
     return spawn(process.execPath, [cliPath, ...args], { cwd: folder, env });
   }
 
@@ -48,6 +50,44 @@ describe('the cluster that a command selects', () => {
     assert.deepEqual(published, { code: 0, stdout: '1 message sent to selected\n', stderr: note });
     assert.equal((await eddy('topic', 'create', 'selected.more')).stderr, note);
     assert.equal((await eddy('read', 'selected')).stderr, note);
+  });
+
+  it('is not changed with --read-only or EDDY_READ_ONLY', async () => {
+    writeFileSync(join(folder, 'message.txt'), 'hello\n');
+    const published = await eddy('publish', 'typo', 'message.txt', '--read-only');
+    assert.equal(published.code, 3);
+    assert.match(published.stderr, /remove --read-only/);
+    const reset = await waitForResult(start(['reset', '--yes'], { EDDY_READ_ONLY: '1' }));
+    assert.equal(reset.code, 3);
+    assert.match(reset.stderr, /unset EDDY_READ_ONLY/);
+    assert.equal((await waitForResult(start(['topics'], { EDDY_READ_ONLY: 'ture' }))).code, 2);
+  });
+
+  it('is reported once if it is not Eddy, with the offsets that run commits', async () => {
+    // With another client ID, the broker does not list the control API.
+    const proxy = createServer((socket) => {
+      const upstream = connect(Number(servers.split(':')[1]), '127.0.0.1').on('error', () =>
+        socket.destroy(),
+      );
+      socket.on('data', (chunk) =>
+        upstream.write(chunk.toString('latin1').replace('eddy-control', 'other-client'), 'latin1'),
+      );
+      upstream
+        .pipe(socket)
+        .on('error', () => {})
+        .on('close', () => upstream.destroy());
+    });
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    const variables = { EDDY_BOOTSTRAP_SERVERS: `127.0.0.1:${(proxy.address() as AddressInfo).port}` };
+    const consumer =
+      'CONSUMER\ntopic: audited\nfrom: earliest\n-- @group: audit\n-- @expect: value == "one"\n';
+    writeFileSync(join(folder, 'commit.kafka'), `PRODUCER\ntopic: audited\none\n\n###\n${consumer}`);
+    const { code, stderr } = await waitForResult(start(['run', 'commit.kafka'], variables)).finally(() =>
+      proxy.close(),
+    );
+    assert.equal(code, 0, stderr);
+    assert.equal(stderr.match(/which is not an Eddy cluster/g)?.length, 1);
+    assert.match(stderr, /committed offsets of the group audit: .*audited-\d at 1\b/);
   });
 
   it('is the temporary one inside exec', async () => {

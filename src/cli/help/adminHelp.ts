@@ -1,5 +1,5 @@
 /** The help of the administration commands: `topic`, `group` and `schema`. */
-import { type CommandHelp, connectionOptions, yesOption } from './commandHelp.ts';
+import { type CommandHelp, connectionOptions, readOnlyHelp, yesOption } from './commandHelp.ts';
 
 const formatOption = '  --format text             text or json';
 
@@ -68,6 +68,7 @@ ${formatOption}
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
                             EDDY_SCHEMA_REGISTRY_URL or the nearest .eddy/cluster.json
   --config FILE             client.properties of a Java client, with schema.registry.url and its login
+${readOnlyHelp}
 
 Exit codes: 0 success, 1 the schema is incompatible, 2 invalid arguments or file, 3 a registry request failed.`,
   examples: [

@@ -11,9 +11,13 @@ export interface CommandHelp {
   readonly examples: readonly string[];
 }
 
+export const readOnlyHelp =
+  '  --read-only               reject every change, including commits; the same as EDDY_READ_ONLY=1';
+
 export const connectionOptions = `  --bootstrap-servers LIST  brokers to connect to, as host:port,host:port; default: EDDY_BOOTSTRAP_SERVERS,
                             then the port in the nearest .eddy/cluster.json, then 127.0.0.1:9092
-  --config FILE             client.properties of a Java client, with the brokers, TLS settings and login`;
+  --config FILE             client.properties of a Java client, with the brokers, TLS settings and login
+${readOnlyHelp}`;
 
 export const yesOption =
   '  --yes                     do not prompt for confirmation; required without a terminal';

@@ -1,5 +1,5 @@
 /** The help of the `mcp` command. */
-import type { CommandHelp } from './commandHelp.ts';
+import { type CommandHelp, readOnlyHelp } from './commandHelp.ts';
 
 export const mcpHelp: CommandHelp = {
   summary: 'let a coding agent use a cluster, as an MCP server',
@@ -10,6 +10,7 @@ The server uses the editor's cluster, or the Eddy cluster at EDDY_BOOTSTRAP_SERV
 
   --workspace DIR           the only folder whose files the tools read; default: the current folder
   --cluster NAME=FILE       make the cluster of this client.properties file available, read-only; can be repeated
-  --allow-writes NAME       allow the tools to publish to this cluster; can be repeated`,
+  --allow-writes NAME       allow the tools to publish to this cluster; can be repeated
+${readOnlyHelp}`,
   examples: ['--workspace .', '--cluster staging=staging.properties'],
 };

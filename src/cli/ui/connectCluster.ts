@@ -136,7 +136,9 @@ export class ConnectedCluster implements WatchedCluster {
     const ownRegistry = registryUrl === undefined ? undefined : { url: registryUrl };
     const schemaRegistry = profile.schemaRegistry ?? ownRegistry;
     const isRegistryWritable = allowsWrites || isSameLocalPort(schemaRegistry?.url, registryUrl);
-    const reason = `${this.#name} is read-only, because it is not known to be a local Eddy cluster. ${advice}`;
+    const reason =
+      profile.readOnlyReason ??
+      `${this.#name} is read-only, because it is not known to be a local Eddy cluster. ${advice}`;
     const registryReason = `The schema registry is read-only, because it does not belong to the local Eddy cluster. ${advice}`;
     const connection = openConnection(
       {
@@ -144,7 +146,7 @@ export class ConnectedCluster implements WatchedCluster {
         ...(schemaRegistry && { schemaRegistry }),
         id: this.#getId(isLocalEddy),
         name: this.#name,
-        readOnly: !isLocalEddy && !allowsWrites,
+        readOnly: profile.readOnly === true || (!isLocalEddy && !allowsWrites),
         requiresEddy: isLocalEddy && !allowsWrites,
       },
       {

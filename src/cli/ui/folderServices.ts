@@ -104,7 +104,7 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
 function toAccess(
   cluster: ConnectedCluster,
   { settings }: FolderProject,
-  { inProcess }: ConnectOptions,
+  { inProcess, profile }: ConnectOptions,
 ): DashboardClusterAccess {
   return {
     get current() {
@@ -133,10 +133,13 @@ function toAccess(
     select: async () => {},
     onDidChange: cluster.onDidChange,
     explainReadOnly: (host) => {
-      const message = host.l10n.t(
-        '{0} is read-only. To allow changes, restart eddy ui with --allow-writes.',
-        cluster.current?.service.profile.name ?? '',
-      );
+      const name = cluster.current?.service.profile.name ?? '';
+      const message = profile.readOnly
+        ? host.l10n.t(
+            '{0} is read-only. To allow changes, restart eddy ui without --read-only and EDDY_READ_ONLY.',
+            name,
+          )
+        : host.l10n.t('{0} is read-only. To allow changes, restart eddy ui with --allow-writes.', name);
       void host.notify('warning', message);
     },
   };

@@ -12,6 +12,7 @@ import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
 import { getNetworkUsage } from './networkUsage.ts';
 import { requireEddyBroker } from './requireEddyBroker.ts';
 import { ResponseBuffers } from './responseBuffers.ts';
+import { isWriteRequest, requireWritable } from './writeGuard.ts';
 
 interface ConnectionPoolOptions {
   readonly clientId: string;
@@ -77,7 +78,7 @@ export class ConnectionPool {
   /**
    * Sends a request. For `'any'`, it uses the preferred broker or the first reachable one.
    * @throws {KafkaError} if there is no response: `NETWORK` (retriable), or `UNSUPPORTED` if the broker lacks
-   * the API
+   * the API, or `READ_ONLY`
    */
   async request<A extends Api>(
     api: A,
@@ -85,7 +86,7 @@ export class ConnectionPool {
     body: Encodable<A['request']>,
   ): Promise<Decoded<A['response']>> {
     try {
-      const connection = await this.#connection(destination);
+      const connection = await this.#connectionFor(api, destination, body);
       const response = await connection.request(api, negotiateVersion(connection, api), body);
       provenAddresses.get(this.#profile)?.add(addressKey(connection.address));
       return response;
@@ -100,7 +101,7 @@ export class ConnectionPool {
     destination: BrokerAddress,
     body: Encodable<A['request']>,
   ): Promise<void> {
-    const connection = await this.#connection(destination);
+    const connection = await this.#connectionFor(api, destination, body);
     await connection.request(api, negotiateVersion(connection, api), body, false);
   }
 
@@ -169,6 +170,18 @@ export class ConnectionPool {
     this.#connectRetries = createSharedController();
     for (const connection of this.#connections.values()) connection.close(reason);
     this.#connections.clear();
+  }
+
+  async #connectionFor(
+    api: Api,
+    destination: BrokerAddress | 'any',
+    body: unknown,
+  ): Promise<BrokerConnection> {
+    const isWrite = isWriteRequest(api, body);
+    if (isWrite) requireWritable(this.#profile);
+    const connection = await this.#connection(destination);
+    if (isWrite && this.#profile.beforeWrite !== undefined) await this.#profile.beforeWrite();
+    return connection;
   }
 
   async #connection(destination: BrokerAddress | 'any'): Promise<BrokerConnection> {

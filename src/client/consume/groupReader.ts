@@ -7,6 +7,7 @@ import type { IsolationOption } from '../adminService.ts';
 import type { ConsumeFrom } from '../clusterService.ts';
 import { ConnectionPool } from '../connection/connectionPool.ts';
 import { describeCluster, partitionKey } from '../connection/metadata.ts';
+import { requireWritable } from '../connection/writeGuard.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import { type GroupProtocol, Membership } from '../groups/membership.ts';
 import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.ts';
@@ -57,6 +58,7 @@ export class GroupReader {
   #closed = false;
 
   constructor(options: GroupReaderOptions, handlers: GroupReaderHandlers) {
+    requireWritable(options.profile);
     this.#options = options;
     this.#handlers = handlers;
     const { profile, clientId } = options;

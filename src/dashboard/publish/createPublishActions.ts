@@ -3,11 +3,13 @@
  * file.
  */
 
+import type { ClusterProfile } from '../../client/model.ts';
 import { loadEncoder, type RegistrationHint } from '../../client/schemas/encoder.ts';
 import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
 import { type ActionInputs, runWrite } from '../actionInputs.ts';
 import type { DashboardConnection } from '../dashboardInputs.ts';
 import { openSchema } from '../host/openSchema.ts';
+import { confirmMany } from './confirmMany.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import { pickSchema } from './pickSchema.ts';
 import { pickSchemaFile } from './pickSchemaFile.ts';
@@ -29,6 +31,8 @@ export function createPublishActions(inputs: ActionInputs) {
   };
   return {
     formSchemas,
+    confirmMany: (profile: ClusterProfile, topic: string, count: number) =>
+      confirmMany(host, profile, topic, count),
     publishFile: (topic: string | undefined) =>
       runWrite(inputs, ['eddy.topic.publishFile', topic && { topic }], (connection) =>
         pickTopicAndPublish(inputs, connection, topic),

@@ -3,6 +3,7 @@
  */
 
 import { toKafkaError } from '../../client/errors.ts';
+import type { ClusterProfile } from '../../client/model.ts';
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import { followTopic, type SendSettings } from '../../client/produce/sendSettings.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
@@ -23,6 +24,7 @@ import { DraftInspector } from './draftInspector.ts';
 import { DraftSchemas } from './draftSchemas.ts';
 import type { TopicDefaults, TopicNameRules } from './inspectDraft.ts';
 import { withIsrShortage } from './isrShortage.ts';
+import { LargeValue } from './largeValue.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
 import type { PublishedFiles } from './publishedFiles.ts';
 import { PublishHistory } from './publishHistory.ts';
@@ -45,6 +47,7 @@ export interface PublishDependencies extends AdvisorDependencies {
   openKafkaText(text: string): Promise<void>;
   /** Publishes messages from a file. Prompts for a topic if it is undefined. */
   publishFile(topic: string | undefined): Promise<void>;
+  confirmMany(profile: ClusterProfile, topic: string, count: number): Promise<boolean>;
   readonly publishedFiles: PublishedFiles;
   every(intervalMs: number, tick: () => void): () => void;
   readonly activities: Activities;
@@ -72,11 +75,7 @@ export class PublishSession implements ViewSession {
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
   readonly #history: PublishHistory;
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
-  /**
-   * The large form value, which the webview sends in parts. It is complete when `text.length` equals
-   * `length`. undefined until a value has been loaded or received.
-   */
-  #largeValue: { readonly text: string; readonly length: number } | undefined;
+  readonly #largeValue: LargeValue;
   #isClosed = false;
   /** The controllers of the sends in progress, by send ID. */
   readonly #abortControllers = new Map<string, AbortController>();
@@ -85,6 +84,7 @@ export class PublishSession implements ViewSession {
     this.#frame = frame;
     this.#deps = dependencies;
     this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
+    this.#largeValue = new LargeValue(dependencies.largeValueStore);
     this.#advisor = new DraftAdvisor(frame, dependencies);
     this.#inspector = new DraftInspector(frame, dependencies, () => this.#postDraftInfo());
     this.#history = new PublishHistory(dependencies.publishedFiles, (id) => {
@@ -99,7 +99,7 @@ export class PublishSession implements ViewSession {
   }
 
   sendInitialState(): void {
-    void this.#postLargeValue();
+    void this.#largeValue.load((value) => this.#frame.post({ type: 'largeValue', value }));
     this.#postHistory(null);
     this.#postSchedule();
   }
@@ -142,17 +142,15 @@ export class PublishSession implements ViewSession {
       case 'checkDraft':
         return await this.#advisor.check(request.id, request.draft);
       case 'publish':
+        if (!(await this.#confirm(request, request.draft.copies))) return;
         if (request.setsUp && !(await this.#setUp(request))) return;
         return await this.#publish(request);
-      case 'storeLargeValue': {
-        const { part, from, length } = request;
-        const text = (this.#largeValue?.text ?? '').slice(0, from) + part;
-        this.#largeValue = { text, length };
-        return text.length === length ? await this.#deps.largeValueStore.write(text) : undefined;
-      }
+      case 'storeLargeValue':
+        return await this.#largeValue.addPart(request);
       case 'cancelPublish':
         return this.#abortControllers.get(request.id)?.abort();
       case 'schedule':
+        if (!(await this.#confirm(request, Number.POSITIVE_INFINITY))) return;
         return await this.#startSchedule(request);
       case 'stopSchedule':
         return this.#stopSchedule();
@@ -172,14 +170,6 @@ export class PublishSession implements ViewSession {
     }
   }
 
-  async #postLargeValue(): Promise<void> {
-    const { largeValueStore } = this.#deps;
-    const stored = this.#largeValue === undefined ? await largeValueStore.read() : '';
-    this.#largeValue ??= { text: stored, length: stored.length };
-    const { text, length } = this.#largeValue;
-    if (length > 0 && text.length === length) this.#frame.post({ type: 'largeValue', value: text });
-  }
-
   #inspect({ topic, key, keyFormat }: Extract<PublishRequest, { readonly type: 'inspect' }>): void {
     if (topic !== this.#inspectedFields.topic) {
       this.#frame.clearActionError(); // The error concerned the previous topic.
@@ -187,6 +177,15 @@ export class PublishSession implements ViewSession {
     this.#inspectedFields = { topic, key, keyFormat };
     this.#inspector.expirePartitioner();
     this.#postDraftInfo();
+  }
+
+  async #confirm({ id, draft }: SendRequest, count: number): Promise<boolean> {
+    const { connection } = this.#frame;
+    if (connection === undefined) return true;
+    const isConfirmed = await this.#deps.confirmMany(connection.service.profile, draft.topic, count);
+    if (isConfirmed && this.#frame.connection === connection) return true;
+    this.#postProblems(id, []);
+    return false;
   }
 
   /** Starts the local cluster and creates the topic. Returns false after it has reported a failure. */

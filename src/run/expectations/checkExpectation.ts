@@ -152,11 +152,12 @@ async function fetchCommittedOffsets(
 async function commitOffsets(
   group: string,
   positions: Offsets,
-  { service, signal }: RunContext,
+  { service, signal, onCommit }: RunContext,
 ): Promise<void> {
   if (positions.length === 0) return;
   await retryRequest(async () => {
     const [failure] = (await service.admin.alterGroupOffsets(group, positions)).failures;
     if (failure !== undefined) throw failure.error;
   }, signal);
+  onCommit?.(group, positions);
 }

@@ -99,7 +99,7 @@ function blankCluster(): SavedCluster {
     id: nanoid(),
     name: '',
     bootstrapServers: [],
-    readOnly: false,
+    readOnly: true,
     protocol: 'PLAINTEXT',
     headerUrlencode: false,
   };

@@ -15,7 +15,7 @@ export function checkWritable({ profile }: { readonly profile: ClusterProfile })
   return false;
 }
 
-/** The message for a rejected write. The read-only service uses the same text. */
+/** The message for a rejected write. The client uses the same text. */
 export function readOnlyReason(name: string): string {
   return vscode.l10n.t('{0} is read-only. To allow changes, edit the cluster.', name);
 }

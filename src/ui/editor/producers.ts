@@ -9,6 +9,7 @@ import { PublishSchedule, type ScheduledSend } from '../../client/produce/publis
 import type { Activities } from '../../clusters/live/activities.ts';
 import { unknownTopicFailure } from '../../connection/failure.ts';
 import { createCountReporter, withDelayedProgress } from '../../dashboard/host/progress.ts';
+import { confirmMany } from '../../dashboard/publish/confirmMany.ts';
 import { findAccidentalContent } from '../../kafkaFile/findProblems.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/plan.ts';
@@ -113,7 +114,8 @@ export class Producers implements vscode.Disposable {
     const prepared = await this.#prepare(reference, () => void this.produce(reference, times));
     if (prepared === undefined) return;
     const count = typeof times === 'number' ? times : await times();
-    if (count === undefined || this.state(reference).sending) return;
+    if (count === undefined || !(await confirmBlock(prepared, count))) return;
+    if (this.state(reference).sending) return;
     const topic = prepared.plan.topic.text;
     this.#updateState(reference, { sending: true, lastResult: undefined, messagesLocation: undefined });
     try {
@@ -152,8 +154,9 @@ export class Producers implements vscode.Disposable {
    */
   async startSchedule(reference: BlockReference): Promise<void> {
     const prepared = await this.#prepare(reference, () => void this.startSchedule(reference));
-    const interval = prepared?.plan.intervalMs;
-    if (prepared === undefined || interval === undefined || this.#schedules.has(blockId(reference))) {
+    if (prepared === undefined || !(await confirmBlock(prepared, Number.POSITIVE_INFINITY))) return;
+    const interval = prepared.plan.intervalMs;
+    if (interval === undefined || this.#schedules.has(blockId(reference))) {
       return;
     }
     const scheduler = new PublishSchedule({
@@ -377,4 +380,8 @@ export class Producers implements vscode.Disposable {
 
 function activityId(reference: BlockReference): string {
   return `producer ${blockId(reference)}`;
+}
+
+function confirmBlock({ connection, plan, rows }: PreparedBlock, times: number): Promise<boolean> {
+  return confirmMany(vsCodeDialogs, connection.service.profile, plan.topic.text, times * (rows?.length ?? 1));
 }

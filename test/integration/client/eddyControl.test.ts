@@ -5,7 +5,6 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
 import type { EddyControl } from '../../../src/client/eddyControl.ts';
 import type { ClusterProfile } from '../../../src/client/model.ts';
-import { readOnlyService } from '../../../src/client/readOnly.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { controlClientId, eddyControlApi } from '../../../src/protocol/messages/eddyControl.ts';
 import { handleClusterRequest } from '../../../src/server/clusterRequests.ts';
@@ -98,13 +97,37 @@ describe('EddyControl', () => {
     assert.equal(server.nodes[0]?.state, 'running');
   });
 
+  it('rejects Kafka writes on a read-only connection, and creates no topic', async () => {
+    await start(1);
+    const writer = connect();
+    const value = Buffer.from('a');
+    await writer.produce([{ topic: 'orders', value }]);
+    const reader = connect({ readOnly: true, readOnlyReason: 'Why.' });
+    const handlers = { onRecord: () => {}, onError: assert.ifError };
+    const position = { topic: 'orders', partition: 0, offset: 1 };
+    const writes = [
+      () => reader.produce([{ topic: 'orders', value }]),
+      () => reader.produce([{ topic: 'typo', value }], { acks: 0 }),
+      () => reader.deleteTopics(['orders']),
+      () => reader.admin.createPartitions('orders', 2),
+      () => reader.admin.alterGroupOffsets('billing', [position]),
+      () => reader.consume({ groupId: 'billing', topics: ['orders'], from: 'earliest' }, handlers),
+    ];
+    for (const write of writes) await assert.rejects(write, { name: 'READ_ONLY', message: 'Why.' });
+    assert.equal((await reader.admin.deleteRecords([position])).failures[0]?.error.name, 'READ_ONLY');
+    const offsets = await reader.offsets(['orders', 'typo']);
+    assert.deepEqual(
+      offsets.map(({ topic, low, high }) => [topic, low, high]),
+      [['orders', 0, 1]],
+    );
+    assert.deepEqual(await reader.groups(), []);
+  });
+
   it('rejects changes on a read-only connection', async () => {
     await start(1);
-    for (const service of [connect({ readOnly: true }), readOnlyService(connect(), 'read-only')]) {
-      const control = await getControl(service);
-      assert.deepEqual((await control.request({ type: 'diagnose' }, 'diagnosis')).report.findings, []);
-      await assert.rejects(control.request({ type: 'reset' }, 'done'), { name: 'READ_ONLY' });
-    }
+    const control = await getControl(connect({ readOnly: true }));
+    assert.deepEqual((await control.request({ type: 'diagnose' }, 'diagnosis')).report.findings, []);
+    await assert.rejects(control.request({ type: 'reset' }, 'done'), { name: 'READ_ONLY' });
   });
 
   it('requires Describe for queries and Alter for changes', async () => {

@@ -4,13 +4,13 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { FindingsReader } from '../../../src/client/diagnosis/findingsReader.ts';
 import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
-import { readOnlyService } from '../../../src/client/readOnly.ts';
 import type { ClusterState } from '../../../src/diagnosis/clusterState.ts';
 import type { Rule } from '../../../src/diagnosis/rule.ts';
 import { ruleIds } from '../../../src/diagnosis/ruleIds.ts';
 import { rules } from '../../../src/diagnosis/ruleTable.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
+import { asOtherKafka } from './asOtherKafka.ts';
 
 /** Creates a rule that always reports what `read` returns. */
 function createRule(id: string, read: (state: ClusterState) => unknown, needsActivity = false): Rule {
@@ -59,7 +59,7 @@ describe('FindingsReader', () => {
       return new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers, security } });
     };
     [admin, guest] = [logIn('admin'), logIn('guest')];
-    withoutEddyApi = { ...readOnlyService(admin, 'the reader must not write'), eddy: async () => undefined };
+    withoutEddyApi = asOtherKafka(admin);
     const target = {
       type: 'topic',
       isPrefix: false,
@@ -136,7 +136,7 @@ describe('FindingsReader', () => {
     let readCount = 0;
     const read: ClusterService['read'] = (options, handlers) =>
       admin.read(readCount++ === 0 ? { ranges: [] } : options, handlers);
-    const evidence = await readEvidence({ ...withoutEddyApi, read }, (state) =>
+    const evidence = await readEvidence(asOtherKafka(admin, { read }), (state) =>
       readValues(state, 'orders', 0, 1),
     );
     assert.deepEqual(evidence, ['a']);
@@ -152,12 +152,11 @@ describe('FindingsReader', () => {
       return names.map((topic) => ({ topic, partition: 0, low: 0, high: 0 }));
     };
     const reader = new FindingsReader(
-      {
-        ...withoutEddyApi,
+      asOtherKafka(admin, {
         offsets,
         metadata: async () => ({ ...cluster, topics }),
         describeGroups: async () => [],
-      },
+      }),
       { rules: [createRule('test', () => 1)] },
     );
     const { omittedTopicCount } = await reader.read();

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { type Consumer, Kafka, logLevel } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
-import { readOnlyService } from '../../../src/client/readOnly.ts';
 import { type PlainFinding, toPlainFinding } from '../../../src/diagnosis/plainFinding.ts';
 import {
   confirmUntypedStalls,
@@ -16,6 +15,7 @@ import { FolderScan } from '../../../src/workspace/folderScan.ts';
 import { buildWorkspaceModel } from '../../../src/workspace/model/workspaceModel.ts';
 import { installedGrammars } from '../../unit/lint/installedGrammars.ts';
 import { TestFolder } from '../../unit/lint/testFolder.ts';
+import { asOtherKafka } from '../client/asOtherKafka.ts';
 
 const deserializer =
   'spring.kafka.consumer.value-deserializer=org.springframework.kafka.support.serializer.JsonDeserializer';
@@ -72,7 +72,7 @@ describe('a group that is stalled at a message without a type header', () => {
       readCode: async () => buildWorkspaceModel([{ ...(await scan.scan()), root: folder.root }]),
       checkTypeId: scan.checkTypeId.bind(scan),
     };
-    const service = { ...readOnlyService(client, 'the reader must not write'), eddy: async () => undefined };
+    const service = asOtherKafka(client);
     const reader = new WorkspaceFindingsReader(service, options);
     await reader.read();
     now += 20_000;

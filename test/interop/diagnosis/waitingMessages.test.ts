@@ -10,10 +10,10 @@ import fc from 'fast-check';
 import kafkajs from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
-import { readOnlyService } from '../../../src/client/readOnly.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
 import { eventually, unique } from '../../conformance/support.ts';
+import { asOtherKafka } from '../../integration/client/asOtherKafka.ts';
 
 const anyKeys = fc.array(fc.constantFrom<string>('a', 'b', 'c', 'd', 'e'), { minLength: 1, maxLength: 4 });
 const anyWriter = fc.constantFrom(0, 1);
@@ -128,10 +128,7 @@ describe('the messages that wait for a group', function () {
     );
     const groups = await Promise.all(groupIds.map((id) => client.describeGroup(id)));
     const onEddy = await reader.addProgress(groups);
-    const otherKafka = {
-      ...readOnlyService(client, 'The reader must not write.'),
-      eddy: async () => undefined,
-    };
+    const otherKafka = asOtherKafka(client);
     const onOtherKafka = await Promise.all(
       groups.map((group) => new ProgressReader(otherKafka).addProgress([group])),
     );

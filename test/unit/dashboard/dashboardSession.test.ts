@@ -132,6 +132,7 @@ describe('DashboardSession', () => {
       findPayloads: async () => undefined,
       openCode: async () => undefined,
       isExampleTopic: () => false,
+      confirmMany: async () => true,
       noProducerText: 'no producer',
       readClipboard: async () => clipboard,
       openKafkaText: async (text) => void opened.push(text),

@@ -139,7 +139,7 @@ describe('eddy ui on a cluster that is not a local Eddy cluster', function () {
     } = await eventually('a connection', () => cluster.access.current);
     const readOnly = { name: 'READ_ONLY' };
     await assert.rejects(service.admin.alterGroupOffsets('billing', []), readOnly);
-    await assert.rejects(service.admin.deleteGroups(['billing']), readOnly);
+    assert.equal((await service.admin.deleteGroups(['billing'])).get('billing')?.name, 'READ_ONLY');
     await assert.rejects(service.deleteTopics(['orders']), readOnly);
     await assert.rejects(async () => await registry?.delete('orders-value', 1, 'soft'), /read-only/);
     assert.throws(() => startConsumer({ ...practiceOptions, profile: service.profile }), readOnly);
