@@ -68,7 +68,7 @@ async function previewAndPublish(
   const foreignIds = encoders === noEncoders ? 'keep' : 'mapOrKeep';
   const schemaTarget = { topic, registry: target.registry, foreignIds } as const;
   const reading = { fileName: file.name, format, overrides, encoders, schemaTarget, findRowTypes, l10n };
-  const content = new MessageFile(file, reading);
+  const content = new MessageFile(file, { ...reading, hasPreview: true });
   let choice: FileChoice | undefined;
   try {
     choice = await confirmAndSend(target, file.name, content, settings);

@@ -21,6 +21,7 @@ describe('ambiguous spreadsheets', () => {
 
   it('names the cell that turns a column into text', async () => {
     const { values, notes } = await read('item,kg,ok\nbolt,2,?\nnut,3,true\nnail,n/a,false\n');
+    assert.match((await read('item,kg\nbolt,1.2E+03\n')).notes, /"kg" is sent as text/);
     assert.equal(values[0], '{"item":"bolt","kg":"2","ok":"?"}');
     assert.match(notes, /"kg" is sent as text, because line 4 has "n\/a".*\n.*"ok" .* line 2 has "\?"/);
   });
