@@ -46,7 +46,7 @@ export function findObjectTable(text: string, isCsv: boolean, allowsPeriods = fa
 /** A year, or a month or a date that starts or ends with its year. */
 const period = /^(?:\d\d?[-./]){0,2}(?:19|20)\d\d(?:[-./]\d\d?){0,2}$/;
 
-/** Returns true if only periods look like data in the header, and the next row has other values below them. */
+/** Returns true if only periods look like data in the header, and other values are below them. */
 function hasPeriodColumns(table: CsvTable): boolean {
   const otherNames = table.names.map((name) => (period.test(name) ? '' : name));
   if (startsWithData({ ...table, names: otherNames })) return false;
