@@ -46,6 +46,27 @@ export function decodeTextOrEmpty(bytes: Uint8Array): string {
   return decodeText(bytes)?.text ?? '';
 }
 
+const sliceBytes = 64 * 1024;
+/** The first piece must contain the header of a table. */
+const minPieceLength = 1024 * 1024;
+
+/** Decodes a large file piece by piece, with the same result as `decodeText`. */
+export function* decodePieces(blocks: readonly Buffer[], encoding: TextEncoding): Generator<string> {
+  const decoder = iconv.getDecoder(encoding);
+  const loneCr = /\r(?!\n)/g;
+  let text = '';
+  for (const block of blocks) {
+    for (let start = 0; start < block.length; start += sliceBytes) {
+      text += decoder.write(block.subarray(start, start + sliceBytes));
+      if (text.length < minPieceLength) continue;
+      const end = text.endsWith('\r') ? text.length - 1 : text.length;
+      yield text.slice(0, end).replace(loneCr, '\n');
+      text = text.slice(end);
+    }
+  }
+  yield (text + (decoder.end() ?? '')).replace(loneCr, '\n');
+}
+
 function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): DecodedText | undefined {
   const [first, second] = buffer;
   if (first === 0xff && second === 0xfe) return decodeAs(buffer, 'utf16le');

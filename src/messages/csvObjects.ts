@@ -2,6 +2,7 @@
 import { type JsonMember, type JsonNode, objectNode, stringNode } from '../schema/exactJson.ts';
 import { type CsvCell, type CsvTable, countCells, findCsvTable } from './csvText.ts';
 import { LineError } from './lineError.ts';
+import type { LargeText } from './textWindow.ts';
 
 /** Returns undefined to omit the field. */
 export type CellReader = (cell: CsvCell, column: number, line: number) => JsonNode | undefined;
@@ -29,7 +30,11 @@ export function* readCsvObjects(
  * @param allowsPeriods true if years, months and dates can be column names
  * @throws {LineError} if the header is valid only with `allowsPeriods`
  */
-export function findObjectTable(text: string, isCsv: boolean, allowsPeriods = false): CsvTable | undefined {
+export function findObjectTable(
+  text: LargeText,
+  isCsv: boolean,
+  allowsPeriods = false,
+): CsvTable | undefined {
   let table = findCsvTable(text, (names, hasTitle) => names.length > 1 && (isCsv || !hasTitle));
   // A stray separator in the last row of a single column does not make that row the header.
   if (table?.hasTitle && table.rows().next().done) table = undefined;

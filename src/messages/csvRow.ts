@@ -23,6 +23,7 @@ import {
   readTextFields,
   type TextFields,
 } from './readJsonLine.ts';
+import type { LargeText } from './textWindow.ts';
 
 export const csvHeader = 'timestamp,partition,offset,key,value,headers,size';
 export const decodedCsvHeader = `${csvHeader},exactKey,exactValue`;
@@ -118,7 +119,7 @@ const knownColumns: ReadonlySet<string> = new Set(
  * Finds the header, which has a `value` column. Below a title, a second known column is required, because the
  * line could otherwise be data in a file without a header.
  */
-export function findMessageTable(text: string): CsvTable | undefined {
+export function findMessageTable(text: LargeText): CsvTable | undefined {
   return findCsvTable(text, (names, hasTitle) => {
     const known = names.map((name) => name.toLowerCase()).filter((name) => knownColumns.has(name));
     return known.includes('value') && (!hasTitle || known.length > 1 || names.length === 1);

@@ -3,6 +3,7 @@
  * quoted cells can contain line breaks and doubled quotes. Excel's `sep=;` line and empty rows are skipped.
  */
 import { FileSyntaxError, LineError } from './lineError.ts';
+import { type LargeText, maxItemLength, maxItemMb, TextWindow } from './textWindow.ts';
 
 export interface CsvCell {
   readonly text: string;
@@ -38,9 +39,6 @@ export interface CsvTable {
 const maxHeaderCandidates = 20;
 /** Bounds the memory for a file that is one long line. */
 const maxColumns = 1_000_000;
-/** Kafka's default for `socket.request.max.bytes`. */
-const maxCellMb = 100;
-const maxCellLength = maxCellMb * 2 ** 20;
 /** Each concatenation takes about 50 bytes of heap, so longer cells are unquoted in a buffer. */
 const maxConcatenatedLength = 64 * 1024;
 
@@ -49,9 +47,10 @@ const maxConcatenatedLength = 64 * 1024;
  * CRLF, as `decodeText` returns them.
  */
 export function findCsvTable(
-  text: string,
+  source: LargeText,
   isHeader: (names: readonly string[], hasTitle: boolean) => boolean = () => true,
 ): CsvTable | undefined {
+  const { text } = new TextWindow(source);
   const declared = /^"?sep=([^\r\n])"?[,;\t]*\r?\n/i.exec(text);
   let [line, titleLines] = [0, 0];
   for (const { 0: lineText, index } of text.matchAll(/[^\n]*\n?/g)) {
@@ -59,7 +58,7 @@ export function findCsvTable(
     if ((line === 1 && declared !== null) || !/[^\s,;"]/.test(lineText)) continue;
     const first = /^(?: *"(?:[^"]|"")*" *|[^,;\t"\r\n]*)([,;\t])/.exec(text.slice(index, index + 4096))?.[1];
     for (const separator of new Set([declared?.[1] ?? first ?? ',', '|'])) {
-      const parseRows = (): Generator<CsvRow> => parseCsvRows(text, separator, index, line);
+      const parseRows = (): Generator<CsvRow> => parseCsvRows(source, separator, index, line);
       const [header] = parseRows();
       const names = header?.cells.slice(0, countCells(header)).map((cell) => cell.text.trim()) ?? [];
       const hasTitle = titleLines > 0;
@@ -122,46 +121,74 @@ function* validateRows(rows: Iterable<CsvRow>, names: readonly string[]): Genera
 }
 
 function checkCellSizes({ line, cells }: CsvRow): void {
-  const column = cells.findIndex(({ text }) => text.length > maxCellLength);
-  if (column < 0) return;
+  const column = cells.findIndex(({ text }) => text.length > maxItemLength);
+  if (column >= 0) throw oversizedCellError(line, column);
+}
+
+function oversizedCellError(line: number, column: number): LineError {
   const template = 'Cell {0} of this row is larger than {1} MB. Shorten it, or check its quotes.';
-  throw new LineError(line, template, column + 1, maxCellMb);
+  return new LineError(line, template, column + 1, maxItemMb);
 }
 
 function* parseCsvRows(
-  text: string,
+  source: LargeText,
   separator: string,
   offset: number,
   firstLine: number,
 ): Generator<CsvRow> {
+  const window = new TextWindow(source);
   let line = firstLine;
-  let position = offset;
-  while (position < text.length) {
-    const cells: CsvCell[] = [];
-    let isBroken = false;
-    const start = position;
-    for (let isLast = false; !isLast; ) {
-      const quoteIndex = skipPadding(text, position, separator);
-      const quotedEnd = text[quoteIndex] === '"' ? findQuotedEnd(text, quoteIndex) : undefined;
-      let endIndex = findCellEnd(text, quotedEnd ?? position, separator);
-      const isClosed = quotedEnd !== undefined && skipPadding(text, quotedEnd, separator) === endIndex;
-      // After a space, a quote that does not enclose the whole cell is text.
-      const startsWithQuote = text[position] === '"';
-      isBroken ||= startsWithQuote && !isClosed;
-      if (quotedEnd !== undefined && (isClosed || startsWithQuote)) {
-        const cell = { text: unquoteCell(text, quoteIndex, quotedEnd), isQuoted: true };
-        cells.push(startsWithQuote && endIndex === quotedEnd ? cell : { ...cell, isPadded: true });
-      } else {
-        if (quotedEnd !== undefined) endIndex = findCellEnd(text, position, separator);
-        cells.push({ text: text.slice(position, endIndex), isQuoted: false });
-      }
-      // `validateRows` rejects a row that is cut here.
-      isLast = text[endIndex] !== separator || cells.length > maxColumns;
-      position = endIndex + (text[endIndex] === '\r' ? 2 : 1);
+  let start = offset;
+  for (;;) {
+    const { text } = window;
+    const row = parseCsvRow(text, separator, start);
+    const isCut = row.openColumn !== undefined || row.end > text.length;
+    if (isCut && window.extend(start)) {
+      if (text.length - start > maxItemLength)
+        throw oversizedCellError(line, row.openColumn ?? row.cells.length - 1);
+      start = 0;
+      continue;
     }
-    yield { line, cells, isBroken };
-    line += countLineFeeds(text, start, position);
+    if (start >= text.length) return;
+    yield { line, cells: row.cells, isBroken: row.isBroken };
+    line += countLineFeeds(text, start, row.end);
+    start = row.end;
   }
+}
+
+interface ParsedRow extends Omit<CsvRow, 'line'> {
+  /** The index after the line ending. Without a line ending, it exceeds the length of the text. */
+  readonly end: number;
+  /** The first cell with a quote that the text does not close. */
+  readonly openColumn: number | undefined;
+}
+
+function parseCsvRow(text: string, separator: string, start: number): ParsedRow {
+  const cells: CsvCell[] = [];
+  let isBroken = false;
+  let openColumn: number | undefined;
+  let position = start;
+  for (let isLast = false; !isLast; ) {
+    const quoteIndex = skipPadding(text, position, separator);
+    const quotedEnd = text[quoteIndex] === '"' ? findQuotedEnd(text, quoteIndex) : undefined;
+    if (quotedEnd === undefined && text[quoteIndex] === '"') openColumn ??= cells.length;
+    let endIndex = findCellEnd(text, quotedEnd ?? position, separator);
+    const isClosed = quotedEnd !== undefined && skipPadding(text, quotedEnd, separator) === endIndex;
+    // After a space, a quote that does not enclose the whole cell is text.
+    const startsWithQuote = text[position] === '"';
+    isBroken ||= startsWithQuote && !isClosed;
+    if (quotedEnd !== undefined && (isClosed || startsWithQuote)) {
+      const cell = { text: unquoteCell(text, quoteIndex, quotedEnd), isQuoted: true };
+      cells.push(startsWithQuote && endIndex === quotedEnd ? cell : { ...cell, isPadded: true });
+    } else {
+      if (quotedEnd !== undefined) endIndex = findCellEnd(text, position, separator);
+      cells.push({ text: text.slice(position, endIndex), isQuoted: false });
+    }
+    // `validateRows` rejects a row that is cut here.
+    isLast = text[endIndex] !== separator || cells.length > maxColumns;
+    position = endIndex + (text[endIndex] === '\r' ? 2 : 1);
+  }
+  return { cells, isBroken, end: position, openColumn };
 }
 
 function skipPadding(text: string, start: number, separator: string): number {
@@ -194,7 +221,7 @@ function unquoteCell(text: string, start: number, end: number): string {
 
 function unquoteLongCell(content: string): string {
   // An oversized cell is not copied, because `checkCellSizes` rejects it.
-  if (content.length > maxCellLength || !content.includes('"')) return content;
+  if (content.length > maxItemLength || !content.includes('"')) return content;
   const bytes = Buffer.from(content);
   let length = 0;
   for (let index = 0; index < bytes.length; index++) {

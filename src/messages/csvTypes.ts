@@ -57,17 +57,16 @@ function findField({ fields }: RowType, column: string): RowField | undefined {
  * Columns without a name are omitted.
  * @param onMismatch called for a cell that does not have its declared type. The cell stays text.
  * @param onDoubt called at most once for each column, before this function returns
- * @throws {FileSyntaxError} at an invalid row
  */
 export function createTypedCellReader(
-  table: CsvTable,
+  table: TypedTable,
   rowType: RowType | undefined,
   onMismatch: (line: number, column: string, expected: ExpectedCell) => void,
   onDoubt: (column: string, doubt: CellDoubt) => void,
 ): CellReader {
   const trims = isPadded(table);
   const getText = ({ text, isQuoted }: CsvCell): string => (trims && !isQuoted ? text.trim() : text);
-  const { types, doubts, quotesAll } = inferTypes(table);
+  const { types, doubts, quotesAll } = table;
   // Spreadsheets separate cells with semicolons in the regions that write a decimal comma.
   const mayGroupWithPoints = table.separator === ';' || doubts.some(({ hasDecimalComma }) => hasDecimalComma);
   const readers = table.names.map((name, column) => {
@@ -109,14 +108,21 @@ function toCellType({ type, symbols }: SchemaField): CellType | undefined {
   return second === undefined ? first : undefined;
 }
 
-interface InferredTypes {
+const rowsPerStep = 10_000;
+
+export interface TypedTable extends CsvTable {
   readonly types: readonly CellType[];
   readonly doubts: readonly ColumnDoubts[];
   readonly quotesAll: boolean;
 }
 
-/** All cells of a column get one type. Quotes mark a text, unless every cell of the table has them. */
-function inferTypes(table: CsvTable): InferredTypes {
+/**
+ * All cells of a column get one type. Quotes mark a text, unless every cell of the table has them. The
+ * function yields empty batches, so that the caller can pause or stop.
+ * @throws {FileSyntaxError} at an invalid row
+ */
+export function* inferTypes(table: CsvTable): Generator<readonly never[], TypedTable> {
+  let rowCount = 0;
   const columns = table.names.map(() => ({
     types: new Set<CellType>(),
     hasQuotes: false,
@@ -124,6 +130,7 @@ function inferTypes(table: CsvTable): InferredTypes {
   }));
   let quotesAll = table.header.cells.every(({ text, isQuoted }) => isQuoted || text === '');
   for (const { line, cells } of table.rows()) {
+    if (++rowCount % rowsPerStep === 0) yield [];
     for (const [index, column] of columns.entries()) {
       const { text, isQuoted } = cells[index] as CsvCell;
       const trimmed = text.trim();
@@ -139,7 +146,7 @@ function inferTypes(table: CsvTable): InferredTypes {
   const types = columns.map(({ types: [first = 'string', second], hasQuotes }) =>
     second !== undefined || (hasQuotes && !quotesAll) ? 'string' : first,
   );
-  return { types, doubts: columns.map(({ doubts }) => doubts), quotesAll };
+  return { ...table, types, doubts: columns.map(({ doubts }) => doubts), quotesAll };
 }
 
 function inferType(text: string): CellType {

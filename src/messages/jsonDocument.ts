@@ -38,7 +38,10 @@ export function* splitJsonDocument(document: string): Generator<JsonItem> {
 }
 
 /** The error of `JSON.parse` does not always contain a position, and `parseJson` can reach a limit first. */
-function locateJsonError(text: string, error: string): { readonly offset: number; readonly reason: string } {
+export function locateJsonError(
+  text: string,
+  error: string,
+): { readonly offset: number; readonly reason: string } {
   const { problem } = parseJson(text);
   if (problem !== undefined && !problem.message.includes(' at most '))
     return { offset: problem.start, reason: problem.message.replace(/^Invalid JSON: /, '') };

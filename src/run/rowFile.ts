@@ -10,7 +10,9 @@ import { readCsvObjects } from '../messages/csvObjects.ts';
 import { findCsvTable } from '../messages/csvText.ts';
 import { detectFileLayout, formatOfName } from '../messages/fileLayout.ts';
 import { type JsonItem, splitJsonDocument } from '../messages/jsonDocument.ts';
+import { openLargeJsonDocument, shortenSample } from '../messages/largeJsonDocument.ts';
 import { LineError } from '../messages/lineError.ts';
+import { largeTextLength } from '../messages/textWindow.ts';
 import { type JsonNode, parseJson } from '../schema/exactJson.ts';
 import { readTextFile } from './textFile.ts';
 
@@ -46,12 +48,12 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
   if ('failure' in file) return file;
   const { text } = file;
   const format = formatOfName(path);
-  const isDocument = format === 'json' && detectFileLayout(text, format) === 'json';
-  const readJsonRows = isDocument ? documentRows : lineRows;
-  const readRows = format === 'csv' ? csvRows : readJsonRows;
+  const isDocument = format === 'json' && detectFileLayout(shortenSample(text), format) === 'json';
+  let readRows = format === 'csv' ? csvRows : lineRows;
   const rows = { length: 0, [Symbol.iterator]: () => readRows(text) };
   let first: JsonNode | undefined;
   try {
+    if (isDocument) readRows = await openDocumentRows(text);
     for (const { data } of rows) {
       first ??= data;
       if (++rows.length % rowsPerSlice === 0) await pause();
@@ -78,8 +80,16 @@ function* lineRows(text: string): Generator<FileRow> {
   }
 }
 
-function* documentRows(text: string): Generator<FileRow> {
-  for (const item of splitJsonDocument(text)) yield parseRow(item);
+async function openDocumentRows(text: string): Promise<() => Generator<FileRow>> {
+  if (text.length < largeTextLength) return () => itemRows(splitJsonDocument(text));
+  for (const opening = openLargeJsonDocument(text); ; await pause()) {
+    const { done, value } = opening.next();
+    if (done) return () => itemRows(value);
+  }
+}
+
+function* itemRows(items: Iterable<JsonItem>): Generator<FileRow> {
+  for (const item of items) yield parseRow(item);
 }
 
 function parseRow({ line, json }: JsonItem): FileRow {

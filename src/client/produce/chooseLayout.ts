@@ -17,7 +17,7 @@ import {
   maxSampleLines,
 } from '../../messages/fileLayout.ts';
 import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
-import { isJson, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
+import { isJson, type JsonItem } from '../../messages/jsonDocument.ts';
 import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
 import { FileSyntaxError } from '../../messages/lineError.ts';
 import type { MessageOverrides } from '../../messages/messageOverrides.ts';
@@ -87,10 +87,13 @@ export function chooseLayout(sample: string | undefined, options: LayoutOptions)
 }
 
 /** @throws {FileSyntaxError} if only the first item is not a message */
-export function detectItemFormat(text: string, options: LayoutOptions): InputFormat {
-  const isArray = /^\s*\[/.test(text);
+export function detectItemFormat(
+  document: Iterable<JsonItem>,
+  isArray: boolean,
+  options: LayoutOptions,
+): InputFormat {
   const items: JsonItem[] = [];
-  for (const item of splitJsonDocument(text)) {
+  for (const item of document) {
     if (items.push(item) === maxSampleLines) break;
     // Outside an array, the messages before an invalid one are still returned.
     if (!isArray && items.length === 1 && isMessageLine(item.json)) break;

@@ -1,15 +1,20 @@
 /**
  * Reads the start of an input for format detection, and converts the input to UTF-8. UTF-8 and legacy
- * encodings are converted block by block. UTF-16 is read into memory.
+ * encodings are converted block by block. The bytes of UTF-16, CSV and JSON documents are read into buffers
+ * outside the heap, and decoded in pieces.
  */
 import { isAscii, isUtf8 } from 'node:buffer';
-import { decodeText, encodingNames, type TextEncoding } from '../../base/decodeText.ts';
+import { decodePieces, decodeText, encodingNames, type TextEncoding } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
 import { checkFirstValue } from '../../messages/jsonDocument.ts';
+import { shortenSample } from '../../messages/largeJsonDocument.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
+import { type LargeText, largeTextLength } from '../../messages/textWindow.ts';
 import { LineCursor, maxBufferedMb, readLineBlocks } from './lineBlocks.ts';
 
 const sampleBytes = 32 * 1024;
+/** Only the start of a longer first line is used for detection. */
+const maxSampleBytes = 32 * 2 ** 20;
 const utf8Bom = Buffer.from('\uFEFF');
 /** The first bytes of gzip, ZIP (also .xlsx), .xls, Avro container files and Parquet. */
 const archiveSignature = /^(?:1f8b08|504b0304|d0cf11e0|4f626a01|5041523115)/;
@@ -41,20 +46,22 @@ export class InputText {
     for (let blockCount = 1; ; blockCount++) {
       const { value, done } = await this.#blocks.next();
       if (done) break;
-      this.#head = Buffer.concat([this.#head, value]);
+      this.#head = blockCount === 1 ? value : Buffer.concat([this.#head, value]);
       // A block can be one long line. The second block shows whether other lines follow.
       const isFull = this.#head.length >= sampleBytes && blockCount > 1;
-      if (isFull) break;
+      if (isFull || this.#head.length > maxSampleBytes) break;
       if (!this.#isStream || !/\S/.test(value.toString())) continue;
       if (!awaitsJson || checkFirstValue(this.#head.toString().trimStart()) !== 'open') break;
     }
     // In UTF-16 LE, a block ends in the middle of the line feed.
     const isSplit = this.#head.length % 2 === 1 && this.#head.at(-1) === 0x0a && this.#head.includes(0);
-    const decoded = decodeText(isSplit ? this.#head.subarray(0, -1) : this.#head);
+    const decoded = decodeText(
+      this.#head.subarray(0, Math.min(this.#head.length - Number(isSplit), maxSampleBytes)),
+    );
     if (decoded?.encoding.startsWith('utf16')) this.#encoding = decoded.encoding;
     const isUtf32 = this.#encoding !== undefined && decoded?.text.includes('\0');
     if (isUtf32 || archiveSignature.test(this.#head.toString('hex', 0, 5))) return undefined;
-    return decoded?.text ?? this.#head.toString();
+    return shortenSample(decoded?.text ?? this.#head.toString('utf8', 0, maxSampleBytes));
   }
 
   get hasUtf16Bom(): boolean {
@@ -74,11 +81,12 @@ export class InputText {
    * @param allowsBinary if true, JSON with other bytes is unchanged, unless it is text in a legacy encoding
    */
   async *readUtf8(allowsBinary = false): AsyncGenerator<Buffer> {
-    if (this.#encoding?.startsWith('utf16')) return yield Buffer.from(await this.readAll());
+    if (this.#encoding?.startsWith('utf16'))
+      return yield* readLineBlocks(this.#convertAll(), () => this.line);
     for await (const block of this.readBytes()) {
       if (isUtf8(block)) {
         if (this.#encoding === undefined && !isAscii(block)) this.#encoding = 'utf8';
-        yield hasLoneCr(block) ? Buffer.from(block.toString().replace(/\r(?!\n)/g, '\n')) : block;
+        yield hasLoneCr(block) ? replaceLoneCr(block) : block;
         continue;
       }
       const decoded =
@@ -99,7 +107,15 @@ export class InputText {
     }
   }
 
-  async readAll(): Promise<string> {
+  async *#convertAll(): AsyncGenerator<Buffer> {
+    const reading = this.readAll();
+    let step = await reading.next();
+    while (!step.done) step = await reading.next();
+    for (const piece of typeof step.value === 'string' ? [step.value] : step.value) yield Buffer.from(piece);
+  }
+
+  /** Returns the whole text. It yields an empty batch after each block, so that the caller can stop. */
+  async *readAll(): AsyncGenerator<readonly never[], LargeText> {
     const blocks = [this.#head];
     let sizeBytes = this.#head.length;
     for await (const block of this.#blocks) {
@@ -109,6 +125,11 @@ export class InputText {
         const template = 'The input is larger than {0} MB. Split it, or convert it to JSON Lines in UTF-8.';
         throw new LineError(1, template, maxBufferedMb);
       }
+      yield [];
+    }
+    if (sizeBytes > largeTextLength) {
+      const encoding = this.#detectEncoding(blocks);
+      return { [Symbol.iterator]: () => decodePieces(blocks, encoding) };
     }
     const decoded = decodeText(Buffer.concat(blocks));
     if (decoded === undefined) throw notTextError();
@@ -116,6 +137,16 @@ export class InputText {
     if (isGuessed && encoding === 'utf8') throw invalidUtf8Error(lineNumberAt(text, text.indexOf('\uFFFD')));
     if (isGuessed) this.#onGuess(encodingNames[encoding]);
     return text;
+  }
+
+  #detectEncoding(blocks: readonly Buffer[]): TextEncoding {
+    if (this.#encoding?.startsWith('utf16')) return this.#encoding;
+    if (decodeText(this.#head.subarray(0, sampleBytes)) === undefined) throw notTextError();
+    if (blocks.every((block) => isUtf8(block))) return 'utf8';
+    const encoding = decodeText(sampleNonAscii(blocks))?.encoding ?? 'utf8';
+    if (encoding === 'utf8') throw invalidUtf8Error(findInvalidLine(blocks));
+    this.#onGuess(encodingNames[encoding]);
+    return encoding;
   }
 
   /** Releases the input if it was not read to the end. */
@@ -139,6 +170,34 @@ function findInvalidLineStart(block: Buffer): number {
   for (const cursor = new LineCursor(block); cursor.next(); )
     if (!isUtf8(block.subarray(cursor.start, cursor.end))) return cursor.start;
   return 0;
+}
+
+function findInvalidLine(blocks: readonly Buffer[]): number {
+  let line = 1;
+  for (const block of blocks) {
+    const isValid = isUtf8(block);
+    for (const cursor = new LineCursor(block); cursor.next(); line++)
+      if (!isValid && !isUtf8(block.subarray(cursor.start, cursor.end))) return line;
+  }
+  return line;
+}
+
+/** Joins the first parts that can identify an encoding. */
+function sampleNonAscii(blocks: readonly Buffer[]): Buffer {
+  const parts: Buffer[] = [];
+  for (const block of blocks)
+    for (let start = 0; start < block.length; start += sampleBytes) {
+      const part = block.subarray(start, start + sampleBytes);
+      if (!isAscii(part)) parts.push(part);
+    }
+  return Buffer.concat(parts.slice(0, largeTextLength / sampleBytes));
+}
+
+function replaceLoneCr(block: Buffer): Buffer {
+  const copy = Buffer.from(block);
+  for (let index = copy.indexOf(0x0d); index !== -1; index = copy.indexOf(0x0d, index + 1))
+    if (copy[index + 1] !== 0x0a) copy[index] = 0x0a;
+  return copy;
 }
 
 function hasLoneCr(block: Buffer): boolean {

@@ -2,6 +2,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { asBuffer, trimPartialCharacter } from '../../messages/bytes.ts';
 import type { InputFormat } from '../../messages/inputFormat.ts';
+import { closeJsonArray } from '../../messages/largeJsonDocument.ts';
 import { FileSyntaxError } from '../../messages/lineError.ts';
 import { type LineMessage, type MessageReaderOptions, readMessageBatches } from './messageReader.ts';
 
@@ -16,6 +17,7 @@ export type FileReading = Omit<MessageReaderOptions, 'allowsText' | 'onWarning' 
 /** `readStart` stops at either limit, so that the time until a preview does not depend on the file's size. */
 const maxStartBytes = 512 * 1024;
 const maxStartMessages = 20_000;
+const byteOrderMark = /^(?:\uFEFF|\xEF\xBB\xBF)/;
 const chunkBytes = 64 * 1024;
 
 export class MessageFile {
@@ -93,13 +95,17 @@ export class MessageFile {
   }
 }
 
-/** Cuts after a line if possible. */
+/** Cuts after an array item or a line if possible. */
 async function* readStartBytes(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let bytes = Buffer.alloc(0);
   for await (const chunk of chunks) {
     bytes = Buffer.concat([bytes, chunk]);
     if (bytes.length >= maxStartBytes) break;
   }
+  // Latin-1 retains the bytes of every encoding in which the brackets and quotes are ASCII.
+  const encoding = bytes[0] === 0xff ? 'utf16le' : 'latin1';
+  const array = closeJsonArray(bytes.toString(encoding).replace(byteOrderMark, ''));
+  if (array !== undefined) return yield Buffer.from(array, encoding === 'latin1' ? encoding : 'utf8');
   const lineEnd = bytes.lastIndexOf('\n') + 1;
   // In UTF-16 LE, a zero byte completes the line feed.
   const end = lineEnd % 2 === 1 && bytes[lineEnd] === 0 ? lineEnd + 1 : lineEnd;

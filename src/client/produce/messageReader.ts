@@ -4,16 +4,15 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { lineNumberAt } from '../../base/lineIndex.ts';
 import { ConsoleLineReader } from '../../messages/consoleLineReader.ts';
 import { findObjectTable } from '../../messages/csvObjects.ts';
 import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../messages/csvRow.ts';
 import type { CsvTable } from '../../messages/csvText.ts';
-import type { RowType } from '../../messages/csvTypes.ts';
+import { inferTypes, type RowType, type TypedTable } from '../../messages/csvTypes.ts';
 import { formatOfName } from '../../messages/fileLayout.ts';
 import { KeyFieldError } from '../../messages/findKeyField.ts';
 import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
-import { findJsonError, splitJsonDocument } from '../../messages/jsonDocument.ts';
+import { findJsonError, type JsonItem } from '../../messages/jsonDocument.ts';
 import { isDroppedField, isUncommitted } from '../../messages/jsonLine.ts';
 import { isJsonBytes } from '../../messages/jsonScanner.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
@@ -26,8 +25,8 @@ import {
   readJsonLine,
   readJsonText,
 } from '../../messages/readJsonLine.ts';
+import type { LargeText } from '../../messages/textWindow.ts';
 import { readToolMessage } from '../../messages/tools/readToolMessage.ts';
-import { detectTool } from '../../messages/tools/toolLayouts.ts';
 import {
   chooseLayout,
   detectItemFormat,
@@ -38,6 +37,7 @@ import {
 import { ExportedSchemas, type SchemaTarget } from './exportedSchemas.ts';
 import { InputText, notTextError } from './inputText.ts';
 import { LineCursor } from './lineBlocks.ts';
+import { openDocument } from './openDocument.ts';
 import { OverridingEncoder } from './overridingEncoder.ts';
 import { encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';
 import { readRowValues } from './readRowValues.ts';
@@ -143,9 +143,9 @@ class MessageReader {
         return;
       }
       const layout = chooseLayout(sample, this.#options);
-      if (layout === 'json') return yield this.#readDocument(await input.readAll());
+      if (layout === 'json') return yield* this.#readDocument(yield* input.readAll());
       this.#options.onFormat?.(layoutFormats[layout]);
-      if (layout === 'csv') return yield await this.#readCsv(await input.readAll());
+      if (layout === 'csv') return yield* this.#readCsv(yield* input.readAll());
       const isRaw = this.#options.format === 'text' || (layout === 'text' && !input.hasUtf16Bom);
       for await (const block of isRaw ? input.readBytes() : input.readUtf8())
         yield layout === 'messageLines' ? this.#readMessageLines(block) : this.#readValues(block, layout);
@@ -161,17 +161,6 @@ class MessageReader {
       if (tool === 'kcat' && bytes.toString('latin1', 0, 2) === '% ') this.#warnAboutStatus(line);
       else if (!cursor.isBlank()) yield this.#readToolMessage(bytes, tool, line);
     }
-  }
-
-  /** A copy of the terminal after `kcat -J | jq` has status lines between the objects. */
-  #skipStatusLines(document: string): string {
-    const start = document.indexOf('\n% ') + 1;
-    if (start === 0) return document;
-    const text = document.replace(/\n% .*/g, '\n');
-    const [first] = splitJsonDocument(text);
-    if (detectTool([first?.json ?? '']) !== 'kcat') return document;
-    this.#warnAboutStatus(lineNumberAt(document, start));
-    return text;
   }
 
   #warnAboutStatus(line: number): void {
@@ -254,11 +243,15 @@ class MessageReader {
   }
 
   /** The first item decides whether the items are messages or values. */
-  *#readDocument(document: string): Generator<PendingMessage> {
-    const text = this.#skipStatusLines(document);
-    const format = this.#options.format ?? detectItemFormat(text, this.#options);
+  *#readDocument(text: LargeText): Generator<Iterable<PendingMessage>> {
+    const { items, isArray } = yield* openDocument(text, (line) => this.#warnAboutStatus(line));
+    const format = this.#options.format ?? detectItemFormat(items, isArray, this.#options);
     this.#options.onFormat?.(format);
-    for (const { line, json } of splitJsonDocument(text)) {
+    yield this.#readItems(items, format);
+  }
+
+  *#readItems(items: Iterable<JsonItem>, format: InputFormat): Generator<PendingMessage> {
+    for (const { line, json } of items) {
       if (format === 'json') yield this.#toMessage(readJsonText(json), line);
       else if (isToolFormat(format)) yield this.#readToolMessage(Buffer.from(json), format, line);
       else if (json.startsWith('"')) yield this.#toMessage(readJsonText(`{"value":${json}}`), line);
@@ -266,9 +259,9 @@ class MessageReader {
     }
   }
 
-  async #readCsv(text: string): Promise<Iterable<PendingMessage>> {
+  async *#readCsv(text: LargeText): AsyncGenerator<Iterable<PendingMessage>> {
     const { fileName = '', format, encoders, findRowTypes, l10n, onWarning } = this.#options;
-    if (text.trim() === '') return [];
+    if (typeof text === 'string' && text.trim() === '') return;
     const messageTable = format === 'values' ? undefined : findMessageTable(text);
     const table =
       messageTable ??
@@ -280,12 +273,13 @@ class MessageReader {
       );
     if (table.hasTitle)
       onWarning(l10n.t('The text above the header in line {0} is ignored.', table.header.line));
-    if (messageTable !== undefined) return this.#readMessageRows(messageTable);
+    if (messageTable !== undefined) return yield this.#readMessageRows(messageTable);
     const schema = encoders?.get('value')?.schema;
-    return this.#readObjectRows(table, schema === undefined ? await findRowTypes?.() : [toRowType(schema)]);
+    const typed = yield* inferTypes(table);
+    yield this.#readObjectRows(typed, schema === undefined ? await findRowTypes?.() : [toRowType(schema)]);
   }
 
-  *#readObjectRows(table: CsvTable, types: readonly RowType[] = []): Generator<LineMessage> {
+  *#readObjectRows(table: TypedTable, types: readonly RowType[] = []): Generator<LineMessage> {
     const { l10n, onWarning } = this.#options;
     for (const { line, json } of readRowValues(table, types, l10n, onWarning))
       yield this.#toValueMessage(Buffer.from(json), line);

@@ -3,8 +3,12 @@ import type { Localizer } from '../../base/localizer.ts';
 import { truncateText } from '../../kafkaFile/syntax.ts';
 import type { CellDoubt } from '../../messages/columnDoubts.ts';
 import { readCsvObjects } from '../../messages/csvObjects.ts';
-import type { CsvTable } from '../../messages/csvText.ts';
-import { chooseRowType, createTypedCellReader, type RowType } from '../../messages/csvTypes.ts';
+import {
+  chooseRowType,
+  createTypedCellReader,
+  type RowType,
+  type TypedTable,
+} from '../../messages/csvTypes.ts';
 import type { JsonItem } from '../../messages/jsonDocument.ts';
 import { printJson } from '../../schema/exactJson.ts';
 import { formatFields } from './chooseLayout.ts';
@@ -13,7 +17,7 @@ const maxDescribedDoubts = 5;
 
 /** @throws {FileSyntaxError} at an invalid row */
 export function* readRowValues(
-  table: CsvTable,
+  table: TypedTable,
   types: readonly RowType[],
   l10n: Localizer,
   onWarning: (text: string) => void,

@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import iconv from 'iconv-lite';
+import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
+import { MessageFile } from '../../../../src/client/produce/messageFile.ts';
+import type { PayloadEncoders } from '../../../../src/client/produce/payloadEncoders.ts';
+
+function open(fileName: string, bytes: Buffer, encoders: PayloadEncoders = new Map()) {
+  const progress = { readBytes: 0 };
+  async function* read(): AsyncGenerator<Buffer> {
+    for (let start = 0; start < bytes.length; start += 50_001) {
+      progress.readBytes = start;
+      yield bytes.subarray(start, start + 50_001);
+    }
+  }
+  return { progress, file: new MessageFile({ sizeBytes: bytes.length, read }, { fileName, encoders, l10n }) };
+}
+
+async function listValues(batches: ReturnType<MessageFile['read']>): Promise<readonly string[]> {
+  const values: string[] = [];
+  for await (const batch of batches) values.push(...batch.map(({ value }) => String(value)));
+  return values;
+}
+
+describe('MessageFile', () => {
+  const values = Array.from({ length: 600 }, (_, index) => `${index} 주문\n${'x'.repeat(4000)}`);
+  const messages = values.map((value) => ({ key: 'k', value }));
+  const csv = `key,value\r\n${values.map((value) => `k,"${value}"\r\n`).join('')}`;
+  const files = [
+    ['a.csv', 'utf8', csv],
+    ['a.csv', 'euckr', csv],
+    ['a.csv', 'utf16', csv],
+    ['line.json', 'utf8', JSON.stringify(messages)],
+    ['formatted.json', 'utf16', JSON.stringify(messages, null, 1)],
+    ['sequence.json', 'utf8', messages.map((message) => JSON.stringify(message, null, 1)).join('\n')],
+    ['a.jsonl', 'utf16', messages.map((message) => JSON.stringify(message)).join('\n')],
+  ] as const;
+
+  for (const [name, encoding, text] of files)
+    it(`previews only the start of a large ${name} in ${encoding}, and then reads all of it`, async () => {
+      const { file, progress } = open(name, iconv.encode(text, encoding));
+      const start = await listValues(file.readStart());
+      assert.deepEqual(start, values.slice(0, Math.max(start.length, 1)));
+      assert.ok(progress.readBytes < 1e6 && !file.isComplete);
+      assert.deepEqual(await listValues(file.read()), values);
+      assert.ok(file.isComplete);
+    });
+
+  it('names a damaged line at the end of a large file', async () => {
+    const { file } = open('a.csv', Buffer.concat([Buffer.from(`${csv}k,`), Buffer.of(0xff)]));
+    await assert.rejects(listValues(file.read()), { line: 1202, message: /UTF-8/ });
+  });
+
+  it('encodes the messages, previews their text, and reports each warning once', async () => {
+    const encoders = new Map([['value', { format: { name: 'short' }, isExplicit: false }]] as const);
+    const { file } = open('a.txt', Buffer.from('value,note\n7,x'), encoders);
+    for (const batches of [file.readStart(), file.read()])
+      assert.deepEqual(await listValues(batches), ['\0\x07']);
+    assert.equal(String((await file.readUnencoded(1))[0]?.value), '7');
+    assert.deepEqual([file.format, ...file.warnings], ['csv', 'These columns are ignored: note.']);
+  });
+});

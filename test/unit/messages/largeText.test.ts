@@ -1,0 +1,58 @@
+/** Tests that a text gives the same rows and items in pieces as in one string. */
+import assert from 'node:assert/strict';
+import fastCheck from 'fast-check';
+import { findCsvTable } from '../../../src/messages/csvText.ts';
+import { type JsonItem, splitJsonDocument } from '../../../src/messages/jsonDocument.ts';
+import { openLargeJsonDocument } from '../../../src/messages/largeJsonDocument.ts';
+import { LineError } from '../../../src/messages/lineError.ts';
+
+function collect(read: () => Iterable<unknown> | undefined): readonly unknown[] {
+  const items: unknown[] = [];
+  try {
+    for (const item of read() ?? []) items.push(item);
+  } catch (error) {
+    assert.ok(error instanceof LineError);
+    items.push('invalid');
+  }
+  return items;
+}
+
+function readItems(text: string): Iterable<JsonItem> {
+  return openLargeJsonDocument(text.match(/\r\n|./gs) ?? []).next().value;
+}
+
+describe('a text in pieces', () => {
+  const options = { seed: 1, numRuns: 500 };
+
+  it('has the same CSV rows', () => {
+    const token = fastCheck.constantFrom('a', ',', '"', '""', ' ', '\n', '\r\n', 'x,y\n', 'x,"', '"\n');
+    const property = fastCheck.property(fastCheck.array(token), (tokens) => {
+      const pieces = ['a,b\n', ...tokens];
+      assert.deepEqual(
+        collect(() => findCsvTable(pieces)?.rows()),
+        collect(() => findCsvTable(pieces.join(''))?.rows()),
+      );
+    });
+    fastCheck.assert(property, options);
+  });
+
+  it('has the same JSON items', () => {
+    const property = fastCheck.property(
+      fastCheck.array(fastCheck.jsonValue({ maxDepth: 2 }), { maxLength: 3 }),
+      (values) => {
+        const sequence = values.map((value) => JSON.stringify(value, null, 1)).join('\r\n');
+        for (const text of [sequence, JSON.stringify(values, null, 1), JSON.stringify(values).slice(0, -1)])
+          assert.deepEqual(
+            collect(() => readItems(text)),
+            collect(() => splitJsonDocument(text)),
+          );
+      },
+    );
+    fastCheck.assert(property, options);
+  });
+
+  it('names the line of invalid JSON', () => {
+    for (const text of ['[1,\n2\n3]', '[1,\n2,\n]', '[1,\n{"a":\nx}]', '{}\n{}\n}'])
+      assert.throws(() => [...readItems(text)], { line: 3 }, text);
+  });
+});
