@@ -75,7 +75,7 @@ export async function publish(
     await publisher.send(renderCopies(options, (key) => (firstKey ??= key)));
   } catch (thrown) {
     if (!(thrown instanceof RenderError)) throw thrown;
-    if (sent.length === 0) return { problem: thrown.problem };
+    if (sent.count === 0) return { problem: thrown.problem };
     // Templates generate random data, so a later copy can violate the schema even though many copies were
     // already published.
     error = { name: 'INVALID_RECORD', message: options.problemText(thrown.problem), retriable: false };
