@@ -24,3 +24,13 @@ export function findQuotedName(text: string, name: string): readonly number[] {
   const strings = [...text.matchAll(/(["'`])(?=([^"'`\n]+)\1)/g)];
   return strings.filter(([, , content]) => content === name).map(({ index }) => index + 1);
 }
+
+/** Returns the offsets of the name where it is the value of a variable in an `.env` or `.kafka` file. */
+export function findAssignedName(text: string, name: string): readonly number[] {
+  const assignments = [
+    ...text.matchAll(/^([ \t]*(?:@|export )?[\w.-]+[ \t]*=[ \t]*["']?)([\w.-]+)["']?[ \t]*(?:#.*)?$/gm),
+  ];
+  return assignments
+    .filter(([, , value]) => value === name)
+    .map(({ index, 1: start = '' }) => index + start.length);
+}

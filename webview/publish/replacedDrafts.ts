@@ -16,6 +16,13 @@ export function rememberInput(): void {
   replaced.value = [...replaced.value, ...listInput()].slice(-maxDrafts);
 }
 
+/** Returns true if the form still has the message that an action such as "Edit and resend" put there. */
+export function isUnchangedCopy(): boolean {
+  const copy = state.copiedDraft.value;
+  const draft = state.draft.value;
+  return copy?.topic === draft.topic && findDifferences(copy, draft).length === 0;
+}
+
 export function canUndo(): boolean {
   return findReplaced() !== undefined;
 }
@@ -50,5 +57,5 @@ function findReplaced(): Draft | undefined {
 /** An unchanged suggestion or copy is not input. */
 function listInput(): readonly Draft[] {
   const draft = state.draft.value;
-  return state.editedFields.value.size === 0 || draft === state.copiedDraft.value ? [] : [draft];
+  return state.editedFields.value.size === 0 || isUnchangedCopy() ? [] : [draft];
 }

@@ -6,7 +6,7 @@ import { asFields, stringOr } from '../saved.ts';
 import { isLarge } from './largeValue.ts';
 import { type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
-import { rememberInput } from './replacedDrafts.ts';
+import { isUnchangedCopy, rememberInput } from './replacedDrafts.ts';
 import { parseDraft } from './savedDraft.ts';
 
 interface TopicType {
@@ -16,6 +16,8 @@ interface TopicType {
 }
 
 interface TypeEdits extends TopicType {
+  /** True for a copied message that the user has not edited. */
+  readonly isCopy?: boolean;
   readonly draft: Draft;
   readonly edited: readonly TrackedField[];
   readonly sampleTopic: string;
@@ -102,7 +104,13 @@ function storeEdits(type: TopicType): void {
   if (edited.length === 0) return;
   storedEdits.value = [
     ...storedEdits.value,
-    { ...type, draft: state.draft.value, edited, sampleTopic: state.sampleTopic.value },
+    {
+      ...type,
+      draft: state.draft.value,
+      edited,
+      sampleTopic: state.sampleTopic.value,
+      isCopy: isUnchangedCopy(),
+    },
   ].slice(-maxStoredTypes);
   state.editedFields.value = new Set();
 }
@@ -112,6 +120,7 @@ function loadEdits(matches: (type: TopicType) => boolean): void {
   if (found === undefined) return;
   storedEdits.value = storedEdits.value.filter((edits) => edits !== found);
   setMessage(found.draft);
+  state.copiedDraft.value = found.isCopy ? found.draft : null;
   state.isKeyCopied.value = false;
   state.editedFields.value = new Set(found.edited);
   state.sampleTopic.value = found.sampleTopic;

@@ -1,10 +1,11 @@
 /** Gives each copy of the form's message new IDs and a new key. */
+import { addTo } from '../../base/multimap.ts';
 import { randomHex } from '../../client/formats/loadTopicShape.ts';
 import type { ProducerPlan } from '../../kafkaFile/plan.ts';
 import { renderSeededText } from '../../kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { MessageText } from '../../kafkaFile/variables/scope.ts';
-import { createId } from '../../messages/shape/createId.ts';
+import { createId, endsWithUuid } from '../../messages/shape/createId.ts';
 import { findOwnIds, isMessageId, replaceFields } from '../../messages/shape/freshExample.ts';
 import { hasIdName, listEqualFields, readKey, scalarText } from '../../messages/shape/keyField.ts';
 import {
@@ -28,6 +29,12 @@ interface MessageIds {
   readonly headers: MessageText['headers'];
 }
 
+/** The key, field or header that contains an ID. Each has its own counter, because their ranges differ. */
+interface IdPlace {
+  readonly name: string;
+  readonly recentId: string | undefined;
+}
+
 export interface Variation {
   /** The paths and header names that get new values. `key` is the message's key. */
   readonly names: readonly string[];
@@ -35,10 +42,14 @@ export interface Variation {
 }
 
 const maxCounters = 1_000;
+const maxUsedDigits = 200_000;
+/** Random texts with this many hexadecimal digits do not repeat in practice. */
+const safeRandomLength = 14;
 
 export class CopyVariation {
-  /** The last ID of each topic and prefix, so that a second send does not repeat the IDs of the first. */
+  /** The last ID of each topic, place and prefix, so that a second send repeats no ID. */
   readonly #lastIds = new Map<string, string>();
+  readonly #usedDigits = new Set<string>();
 
   /** Returns undefined for a tombstone, because new keys would delete other messages. */
   plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
@@ -48,14 +59,12 @@ export class CopyVariation {
     const { key, fields, headers } = found;
     const paths = fields.map(({ path }) => path);
     const headerNames = headers.map((header) => header.key);
-    const ids = [key, ...fields.map(scalarText), ...headers.map(({ value }) => value)];
-    const distinctIds = [...new Set(ids.flatMap((id) => id ?? []))];
+    const placesById = groupPlacesById(found, shape);
     const listVaried = (value: string | null): readonly JsonField[] =>
       paths.length === 0 ? [] : listFields(value).filter(({ path }) => paths.includes(path));
-    const recentIds = [shape?.example.key, ...listVaried(shape?.example.value ?? null).map(scalarText)];
     const apply = (text: MessageText): MessageText => {
       const next = new Map(
-        distinctIds.map((id) => [id, this.#createId(original.draft.topic, id, recentIds)]),
+        [...placesById].map(([id, places]) => [id, this.#createId(original.draft.topic, id, places)]),
       );
       const renew = (id: string | null): string => next.get(id ?? '') ?? '';
       return {
@@ -73,14 +82,51 @@ export class CopyVariation {
     return { names, apply };
   }
 
-  #createId(topic: string, id: string, recentIds: readonly (string | undefined)[]): string {
+  #createId(topic: string, id: string, places: readonly IdPlace[]): string {
     // A key such as `anna` gets a counter.
     const model = isRenewable(id) ? id : `${id}-0`;
-    const counter = `${topic} ${model.replace(/\d{1,18}$/, '')}`;
-    const next = createId(model, [...recentIds, this.#lastIds.get(counter)], randomHex);
-    this.#lastIds.set(counter, next);
+    const prefix = model.replace(/\d{1,18}$/, '');
+    const counters = places.map(({ name }) => `${topic} ${name} ${prefix}`);
+    const earlierIds = [
+      ...places.map(({ recentId }) => recentId),
+      ...counters.map((counter) => this.#lastIds.get(counter)),
+    ];
+    const next = createId(model, earlierIds, (length) => this.#createDigits(length, model));
+    for (const counter of counters) this.#lastIds.set(counter, next);
     return next;
   }
+
+  /** Six random digits would repeat about three times in 10,000 copies. */
+  #createDigits(length: number, model: string): string {
+    if (length >= safeRandomLength || endsWithUuid(model)) return randomHex(length);
+    if (this.#usedDigits.size >= maxUsedDigits) this.#usedDigits.clear();
+    this.#usedDigits.add(model.slice(-length).toLowerCase());
+    let digits = randomHex(length);
+    while (this.#usedDigits.has(digits)) digits = randomHex(length);
+    this.#usedDigits.add(digits);
+    return digits;
+  }
+}
+
+function groupPlacesById(
+  { key, fields, headers }: MessageIds,
+  shape: TopicShape | undefined,
+): ReadonlyMap<string, readonly IdPlace[]> {
+  const places = new Map<string, IdPlace[]>();
+  if (key !== undefined) addTo(places, key, { name: 'key', recentId: shape?.example.key });
+  const recentFields = listFields(shape?.example.value ?? null);
+  for (const field of fields) {
+    const recent = recentFields.find(({ path }) => path === field.path);
+    addTo(places, scalarText(field) ?? '', {
+      name: `value.${field.path}`,
+      recentId: recent && scalarText(recent),
+    });
+  }
+  for (const header of headers) {
+    const recent = shape?.example.headers.findLast((other) => other.key === header.key);
+    addTo(places, header.value, { name: `header.${header.key}`, recentId: recent?.value });
+  }
+  return places;
 }
 
 /** Takes the key from the rendered value, because a template can give each of them a different text. */

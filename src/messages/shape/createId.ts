@@ -13,10 +13,14 @@ const uuidLength = 36;
  */
 export function createId(id: string, others: readonly (string | undefined)[], randomHex: RandomHex): string {
   if (id.length > maxIdLength) return id;
-  if (isUuid(id.slice(-uuidLength)))
+  if (endsWithUuid(id))
     return `${id.slice(0, -uuidLength)}${randomHex(8)}-${randomHex(4)}-4${randomHex(3)}-8${randomHex(3)}-${randomHex(12)}`;
   if (/^(?=.*[a-f])[\da-f]{16,64}$/.test(id)) return randomHex(id.length);
   return incrementCounter(id, others) ?? renewRandomPart(id, randomHex);
+}
+
+export function endsWithUuid(id: string): boolean {
+  return isUuid(id.slice(-uuidLength));
 }
 
 function incrementCounter(id: string, others: readonly (string | undefined)[]): string | undefined {

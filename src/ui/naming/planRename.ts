@@ -1,11 +1,12 @@
 /** Finds the changes that rename a topic in the workspace, and the uses that a rename may miss. */
 import * as vscode from 'vscode';
-import { findQuotedName, listRenames } from '../../naming/listRenames.ts';
+import { packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
+import { findAssignedName, findQuotedName, listRenames } from '../../naming/listRenames.ts';
 import { mayBeOnlyUse } from '../../naming/nameHint.ts';
 import type { TopicOccurrence } from './topicOccurrences.ts';
 import { toFileUri } from './workspaceFiles.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
-import { openWithDetectedEncoding } from './workspaceText.ts';
+import { openWithDetectedEncoding, readWorkspaceText } from './workspaceText.ts';
 
 export interface RenameChange {
   readonly document: vscode.TextDocument;
@@ -22,6 +23,7 @@ interface RenamePlan {
   readonly gaps: readonly string[];
 }
 
+const maxVariableFiles = 1_000;
 const unreadReasons: ReadonlySet<string> = new Set(['failed', 'incomplete', 'unreadable']);
 
 export async function planRename(
@@ -46,15 +48,19 @@ export async function planRename(
     if (document === undefined) gaps.push(describeUnread(uri));
     else changes.push({ document, range, oldName: name, newName: replacement, kind });
   }
-  for (const document of await openReferringFiles(names, oldName)) {
+  const addTexts = (document: vscode.TextDocument, offsets: readonly number[]): void => {
     const known = changes.filter((change) => change.document === document);
-    for (const offset of findQuotedName(document.getText(), oldName)) {
+    for (const offset of offsets) {
       const start = document.positionAt(offset);
       if (known.some(({ range }) => range.contains(start))) continue;
       const range = new vscode.Range(start, start.translate(0, oldName.length));
       changes.push({ document, range, oldName, newName, kind: 'text' });
     }
-  }
+  };
+  for (const document of await openReferringFiles(names, oldName))
+    addTexts(document, findQuotedName(document.getText(), oldName));
+  for (const document of await openVariableFiles(oldName))
+    addTexts(document, findAssignedName(document.getText(), oldName));
   return { changes, gaps: [...new Set([...gaps, ...listScanGaps(names, oldName)])] };
 }
 
@@ -75,6 +81,22 @@ async function openReferringFiles(
   });
   const documents = await Promise.all(uris.map(openWithDetectedEncoding));
   return [...new Set(documents)].filter((document) => document !== undefined);
+}
+
+/** The scan skips an `.env` file that Git ignores, and does not resolve the variables of `.kafka` files. */
+async function openVariableFiles(topic: string): Promise<readonly vscode.TextDocument[]> {
+  const uris = await vscode.workspace.findFiles(
+    '**/{.env,.env.*,*.env,*.kafka}',
+    toFolderGlob(packageFolders),
+    maxVariableFiles,
+  );
+  const documents: vscode.TextDocument[] = [];
+  for (const uri of uris) {
+    if (findAssignedName((await readWorkspaceText(uri)) ?? '', topic).length === 0) continue;
+    const document = await openWithDetectedEncoding(uri);
+    if (document !== undefined) documents.push(document);
+  }
+  return documents;
 }
 
 function listScanGaps({ index }: WorkspaceNames, topic: string): readonly string[] {

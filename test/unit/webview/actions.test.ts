@@ -349,6 +349,12 @@ describe('dashboard actions', () => {
       publishing.changeDraft({ topic: 'orders' });
     });
 
+    // With a suggestion, the outer hook would start a real timer that the fake clock cannot clear.
+    afterEach(() => {
+      publishing.changeDraft({ topic: 'unused' });
+      suggest('1', '', 'unused');
+    });
+
     it('fills in an untouched form, and renews it after a publish', () => {
       assert.deepEqual(page.last('suggest'), { type: 'suggest', topic: 'orders' });
       suggest('14');
@@ -523,6 +529,15 @@ describe('dashboard actions', () => {
         assert.equal(draft.value.value, replace.name);
       }
     });
+
+    for (const topics of [['orders'], [topicName, 'orders']])
+      it(`restores typed text after many messages of ${topics.join(' and ')} were opened`, () => {
+        publishing.changeDraft({ value: 'typed' });
+        for (let index = 0; index < 12; index++)
+          for (const topic of topics) publishing.editCopy({ ...initialDraft, topic, value: `copy ${index}` });
+        undoReplacement();
+        assert.equal(draft.value.value, 'typed');
+      });
 
     it('opens the drafts that version 0.4.0 saved', () => {
       const stored = {

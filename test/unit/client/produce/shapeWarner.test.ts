@@ -74,6 +74,7 @@ describe('publishing to a topic with recent messages', () => {
       [{ headers: { via: '\0\x01\x02' } }, /^1 The header .* have it\.$/],
       [{ key: 'a' }, /^1 .* Send lines such as \{"key":…,"value":…\}\.$/],
       [{ key: long }, /^1 .*\}, with --key-format long\.$/],
+      [{ key: 'a', value: long }, /\n1 .* Add --value-format long\.$/],
       [{ value: long }, /^1 .* Add --value-format long\.$/],
     ];
     for (const [parts, expected] of cases)
