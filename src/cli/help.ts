@@ -228,6 +228,7 @@ ${exitCodes}`,
   --env NAME                environment in .eddy/environments.json; also the cluster's name for "@cluster:"
   --var name=value          override a variable or secret; can be repeated
   --junit FILE              also write the results as JUnit XML
+${sendOptions}
   --bootstrap-servers LIST  run on this cluster, given as host:port,host:port
   --config FILE             run on the cluster in this client.properties, with its TLS settings and login
   --schema-registry URL     schema registry of that cluster

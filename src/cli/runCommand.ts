@@ -9,6 +9,7 @@ import { errorMessage, UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { PartitionOffset } from '../client/model.ts';
+import { createSendSettings, type SendChoices } from '../client/produce/sendSettings.ts';
 import { serversVariable } from '../project/clusterVariables.ts';
 import type { BrokerControl } from '../run/faults.ts';
 import { type FileResults, formatJunitXml } from '../run/junit.ts';
@@ -21,9 +22,11 @@ import { type ClusterArguments, parseClusterArguments, withCluster } from './clu
 import { getTerminal, ignoreBrokenPipe, printError, writeStdout, writeStyled } from './output.ts';
 import { startOptions, startRunCluster } from './runCluster.ts';
 import { readInputs } from './runInputs.ts';
+import { parseSendChoices, printSendWarning, sendOptions } from './sendOptions.ts';
 
 const options = {
   ...startOptions,
+  ...sendOptions,
   env: { type: 'string' },
   var: { type: 'string', multiple: true },
   junit: { type: 'string' },
@@ -44,6 +47,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
 
 async function run(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
+  const sendChoices = parseSendChoices(values);
   const isExternal = (values['bootstrap-servers'] ?? values.config) !== undefined;
   const startOption = Object.keys(startOptions).find((name) => name in values);
   if (isExternal && startOption !== undefined) {
@@ -72,7 +76,7 @@ async function run(args: readonly string[]): Promise<number> {
         name: isExternal ? (name ?? values['bootstrap-servers'] ?? values.config ?? '') : 'embedded',
       },
     };
-    const { code, files } = await runAll(inputs, cluster, embedded);
+    const { code, files } = await runAll(inputs, cluster, embedded, sendChoices);
     if (isInherited && (code === 1 || code === 3))
       printError(
         `this run shared the cluster of ${serversVariable}, which keeps the data of earlier commands. For a fresh cluster, add --port 0`,
@@ -91,12 +95,17 @@ async function runAll(
   inputs: readonly RunInput[],
   cluster: ClusterArguments,
   embedded: BrokerControl | undefined,
+  sendChoices: SendChoices,
 ): Promise<{ readonly code: number; readonly files: readonly FileResults[] }> {
   const files: FileResults[] = [];
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
   const code = await withCluster(cluster, async (service, registry) => {
     await service.metadata();
+    const sendSettings = {
+      ...createSendSettings(service, sendChoices, printSendWarning),
+      awaitsRecovery: true,
+    };
     for (const { path, file, ...input } of inputs) {
       await writeStdout(`${escapeUnprintable(path)}\n`);
       const brokers = embedded ?? (await connectBrokerControl(service));
@@ -107,6 +116,7 @@ async function runAll(
         service,
         registry,
         brokers,
+        sendSettings,
         l10n: englishLocalizer,
         signal: stop.signal,
         onPublishWarning: (text: string) => printError(`warning: ${path}: ${text}`),

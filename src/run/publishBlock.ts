@@ -2,16 +2,20 @@
  * Publishes a PRODUCER block with its variables, rows and schemas. CodeLens actions, the Test Explorer and
  * the command line all use it.
  */
+
 import { basename } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../base/localizer.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
+import { describeOutcomeLines, describeOutcomes } from '../client/produce/describeOutcomes.ts';
 import type { LineMessage } from '../client/produce/messageReader.ts';
 import { PublishPipeline } from '../client/produce/publishPipeline.ts';
+import { countInDoubt } from '../client/produce/sendError.ts';
+import type { SendSettings } from '../client/produce/sendSettings.ts';
 import { SentOffsets } from '../client/produce/sentOffsets.ts';
-import { chooseBatchMessages } from '../client/produce/streamPublisher.ts';
-import type { TopicLimits } from '../client/produce/topicLimits.ts';
+import { chooseBatchMessages, type StreamPublishFailure } from '../client/produce/streamPublisher.ts';
+import { suggestCompression, type TopicLimits } from '../client/produce/topicLimits.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client/schemas/encoder.ts';
 import { describeKafkaError } from '../connection/failure.ts';
 import { type ProducerPlan, planProducer } from '../kafkaFile/plan.ts';
@@ -31,6 +35,8 @@ import { randomSeed } from './variables.ts';
 export interface PublishContext extends EncoderContext {
   readonly service: ClusterService;
   readonly l10n: Localizer;
+  /** By default, keys use murmur2 and nothing is compressed. */
+  readonly sendSettings?: SendSettings;
   /** Returns the random seed of the next block. The same seeds generate the same data. */
   readonly nextRandomSeed?: () => number;
 }
@@ -49,6 +55,8 @@ export interface PublishFailure {
   readonly problem?: KafkaFileProblem;
   readonly schema?: EncoderFailure;
   readonly error?: KafkaError;
+  /** The end of `message` that reports which messages are stored. Set only if any may be stored. */
+  readonly outcomes?: string;
   /** Set if publishing was cancelled between two requests. `sent` then counts every message that arrived. */
   readonly isCancelled?: true;
 }
@@ -166,14 +174,37 @@ export async function publishPrepared(
     if (failure === undefined && lineError === undefined) return finish();
     const wasBetweenRequests = signal?.aborted && failure?.first === 0;
     if (wasBetweenRequests) return finish(cancellationFailure(context.l10n));
-    throw failure?.error ?? lineError;
+    if (failure === undefined) throw lineError;
+    return finish(await describeSendFailure(failure, pipeline.sent, total, prepared));
   } catch (thrown) {
-    if (thrown instanceof LineError)
-      return finish({ message: withLocation(thrown.localize(context.l10n), thrown.line, prepared) });
-    const error = toKafkaError(thrown);
-    const message = await describeError(error, prepared);
-    return finish({ message: maskSecrets(message, scope.variables), error });
+    return finish(await toFailure(thrown, prepared));
   }
+}
+
+async function toFailure(thrown: unknown, prepared: PreparedProducer): Promise<PublishFailure> {
+  const { l10n, sendSettings } = prepared.context;
+  const hint = sendSettings === undefined ? '' : suggestCompression(thrown, sendSettings.compression);
+  if (thrown instanceof LineError)
+    return { message: withLocation(thrown.localize(l10n) + hint, thrown.line, prepared) };
+  const error = toKafkaError(thrown);
+  const message = await describeError(error, prepared);
+  return { message: maskSecrets(message + hint, prepared.scope.variables), error };
+}
+
+async function describeSendFailure(
+  failure: StreamPublishFailure,
+  sent: number,
+  total: number,
+  prepared: PreparedProducer,
+): Promise<PublishFailure> {
+  const { plan, rows, context } = prepared;
+  const cause = await toFailure(failure.error, prepared);
+  if (sent === 0 && countInDoubt(failure.error) === 0) return cause;
+  const sentences = [describeOutcomes(failure, sent, total, context.l10n)];
+  const hasUniqueLines = plan.rowFile !== undefined && total === rows?.length;
+  if (hasUniqueLines) sentences.push(...describeOutcomeLines(failure, context.l10n));
+  const outcomes = sentences.join(' ');
+  return { ...cause, message: `${cause.message}\n${outcomes}`, outcomes };
 }
 
 /** Returns the reason why a message of the block cannot be published. Sends nothing. */
@@ -202,7 +233,7 @@ export async function dryRunPrepared(
 
 function toPipelineOptions({ plan, context }: PreparedProducer, signal: AbortSignal | undefined) {
   const { service, registry, l10n } = context;
-  const produceOptions = { acks: plan.acks, signal };
+  const produceOptions = { ...context.sendSettings, acks: plan.acks, signal };
   return { service, registry, l10n, topic: plan.topic.text, keepsPartition: true, produceOptions };
 }
 

@@ -1,6 +1,7 @@
 /** Tests the Publish view: a new topic, schedules, the groups' progress, and suggestions from the code. */
 
 import assert from 'node:assert/strict';
+import { crc32 } from 'node:zlib';
 import kafkajs from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
 import type { ClusterClient } from '../../src/client/clusterClient.ts';
@@ -190,6 +191,19 @@ describe('the Publish view', function () {
     await selectOption(page, 'Message type', 'piano · saved (edited)');
     await waitForValue('{"weight": 301}');
     await assertAccessible(page, 'Publish with types');
+  });
+
+  it("previews and uses the partition of the topic's own hash", async () => {
+    await client.createTopic({ name: 'users', partitions: 6, replicationFactor: 3 });
+    const keys = [...'abcdefgh'].map((letter) => Buffer.from(letter));
+    await client.produce(keys.map((key) => ({ topic: 'users', key, value: key, partition: crc32(key) % 6 })));
+    await runAction('Clear form');
+    await selectTopic(page, 'users');
+    // murmur2 selects partition 4.
+    await field('Key').fill('a');
+    await page.getByText('to partition 3', { exact: true }).waitFor();
+    await page.getByRole('button', { name: 'Publish', exact: true }).click();
+    await page.getByText('Published to partition 3').first().waitFor();
   });
 
   it('reports within 3 s that publishing fails without a majority', async () => {

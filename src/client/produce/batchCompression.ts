@@ -1,7 +1,7 @@
 /** The compression of the batches that Eddy publishes. */
 import type { CompressionCodec } from '../../protocol/compression.ts';
 
-/** The values of `compression.type`, and `auto`, which compresses only a message that is otherwise too large. */
+/** The values of `compression.type`, and `auto`, which compresses only an oversized message. */
 export const compressionChoices = ['none', 'auto', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 
 export type CompressionChoice = (typeof compressionChoices)[number];

@@ -1,13 +1,14 @@
 /** Previews and sends messages that are already in memory. It shows no dialogs. */
+
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
-
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { KafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';
-
 import { Publisher } from './publisher.ts';
+import { countInDoubt } from './sendError.ts';
+import type { SendSettings } from './sendSettings.ts';
 
 export interface SendMessagesOptions {
   readonly service: Pick<ClusterService, 'produce'>;
@@ -15,6 +16,7 @@ export interface SendMessagesOptions {
   readonly messages: readonly MessageToSend[];
   /** If true, the partitions in the file are used. Otherwise, the key determines the partition. */
   readonly keepsPartitions: boolean;
+  readonly settings?: SendSettings;
   readonly signal: AbortSignal;
   onProgress(sent: number): void;
   /** Called with the index of each acknowledged message. */
@@ -39,6 +41,7 @@ export interface SendMessagesResult {
 export async function sendMessages(options: SendMessagesOptions): Promise<SendMessagesResult> {
   const { service, topic, messages, keepsPartitions, signal, onProgress } = options;
   const publisher = new Publisher<RecordToSend & { readonly index: number }>(service, {
+    ...options.settings,
     signal,
     onProgress,
     onAcknowledged: ({ index }, result) => options.onAcknowledged?.(index, result),
@@ -52,9 +55,9 @@ export async function sendMessages(options: SendMessagesOptions): Promise<SendMe
   await publisher.send(records());
   const { sent, failure } = publisher;
   if (failure === undefined || signal.aborted) return { sent };
-  const { error, batch, acknowledged } = failure;
+  const { error, acknowledged } = failure;
   const { name, message, retriable } = error;
-  return { sent, failure: { name, message, retriable, unsure: batch.length - acknowledged, acknowledged } };
+  return { sent, failure: { name, message, retriable, unsure: countInDoubt(error), acknowledged } };
 }
 
 export const maxPreviewRows = 5;

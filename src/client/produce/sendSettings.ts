@@ -12,7 +12,7 @@ export interface SendChoices {
   readonly compression?: CompressionChoice | undefined;
 }
 
-export type SendSettings = Pick<ProduceOptions, 'choosePartitioner' | 'compression'>;
+export type SendSettings = Pick<ProduceOptions, 'choosePartitioner' | 'compression' | 'awaitsRecovery'>;
 
 /** Returns the settings of the editor and the dashboard. */
 export function followTopic(service: KeySampleSource): SendSettings {

@@ -4,6 +4,7 @@
  */
 
 import { type SendMessagesResult, sendMessages } from '../../client/produce/fileMessages.ts';
+import { followTopic } from '../../client/produce/sendSettings.ts';
 import { hasErrorHeaders, toRedeliveryMessage } from '../../messages/deadLetter.ts';
 import type { MessageToSend, StoredRecord } from '../../messages/message.ts';
 import { byAge } from '../../messages/recordList.ts';
@@ -163,6 +164,7 @@ async function sendAll(
         topic,
         messages: records.map(toMessage),
         keepsPartitions: true,
+        settings: followTopic(service),
         signal,
         onProgress: (sent) => onProgress(done + sent),
         onAcknowledged: (index) => acknowledged.add(index),

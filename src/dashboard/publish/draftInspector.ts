@@ -1,4 +1,4 @@
-/** Inspects the Publish form. It detects the topic's hash in the background, to predict the key's partition. */
+/** Inspects the Publish form, and detects the topic's hash in the background for the key's partition. */
 
 import type { ClusterInfo } from '../../client/model.ts';
 import { detectPartitioner, type KeySampleSource } from '../../client/produce/detectPartitioner.ts';

@@ -72,8 +72,9 @@ async function* readValidated({ source }: FileInput): AsyncGenerator<readonly Li
 function toPublishError({ failure, lineError }: PublishReport): PublishError {
   if (failure === undefined && lineError !== undefined)
     return { name: 'UNKNOWN', message: lineError.message, retriable: false };
-  const { name, message, retriable } = failure?.error ?? cancelledError();
-  return { name, message, retriable };
+  const error = failure?.error ?? cancelledError();
+  const { name, message, retriable } = error;
+  return { name, message, retriable, possiblyStored: countInDoubt(error) };
 }
 
 function notifyResult(

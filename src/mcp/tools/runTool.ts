@@ -1,6 +1,8 @@
 /** The `run` tool: runs a `.kafka` file of the workspace. */
+
 import { z } from 'zod';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { createSendSettings } from '../../client/produce/sendSettings.ts';
 import { resultText } from '../../run/outcome.ts';
 import { readRunInput } from '../../run/readRunInput.ts';
 import { connectBrokerControl } from '../../run/remoteBrokers.ts';
@@ -8,6 +10,7 @@ import { runFile } from '../../run/runFile.ts';
 import { rejectMaskedText } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { resolveWorkspacePath } from '../workspacePath.ts';
+import { sendArguments, toArgumentNames } from './messageSupport.ts';
 
 export const runTool = defineTool({
   name: 'run',
@@ -32,9 +35,10 @@ Restricted Mode always applies: no files outside the workspace, no environment v
     path: z.string().max(1_000).endsWith('.kafka').describe('Relative to the workspace'),
     cluster: clusterArgument,
     timeoutSeconds: z.number().min(1).max(300).default(50),
+    ...sendArguments,
   }),
   annotations: { readOnlyHint: false, destructiveHint: true },
-  async run({ path, cluster, timeoutSeconds }, { clusters, root, signal: cancellation }) {
+  async run({ path, cluster, timeoutSeconds, ...choices }, { clusters, root, signal: cancellation }) {
     const absolutePath = await resolveWorkspacePath(root, path);
     const { name, service, registry, isEmbedded } = await clusters.get(cluster);
     const input = await readRunInput(absolutePath, name, new Map(), root);
@@ -44,7 +48,9 @@ Restricted Mode always applies: no files outside the workspace, no environment v
     const timeout = AbortSignal.timeout(Math.round(timeoutSeconds * 1_000));
     const signal = AbortSignal.any([cancellation, timeout]);
     const context = { ...input, root, service, registry, brokers, signal, l10n: englishLocalizer };
-    const results = await runFile(input.file, context);
+    const warnings: string[] = [];
+    const sendSettings = createSendSettings(service, choices, (text) => warnings.push(toArgumentNames(text)));
+    const results = await runFile(input.file, { ...context, sendSettings });
     const problems = results.filter(({ state }) => state === 'failed' || state === 'errored');
     return {
       passed: problems.length === 0 && !timeout.aborted,
@@ -52,12 +58,13 @@ Restricted Mode always applies: no files outside the workspace, no environment v
       note: timeout.aborted
         ? `The run was stopped after ${timeoutSeconds} s. Raise timeoutSeconds.`
         : undefined,
+      warnings: warnings.length > 0 ? warnings : undefined,
       // Problems come first, so that they remain if the list is cut.
       results: [...new Set([...problems, ...results])].map((result) => ({
         line: result.line + 1,
         title: result.title,
         state: result.state,
-        untrustedText: resultText(result),
+        untrustedText: resultText(result).replace('fit with --compression', 'fit with compression'),
       })),
     };
   },

@@ -59,11 +59,13 @@ export class FailureNotifier {
     }
   }
 
-  async showError(error: unknown, topic: string, retry: () => void): Promise<void> {
+  /** @param outcomes reports which messages are stored, so that the user can decide whether to retry */
+  async showError(error: unknown, topic: string, retry: () => void, outcomes = ''): Promise<void> {
     const kafkaError = toKafkaError(error);
     const failure = describeKafkaError(kafkaError, topic, vscode.l10n);
-    if (kafkaError.name === 'CANCELLED') await showNotice('info', failure.message);
-    else await this.show(failure, topic, retry);
+    const message = `${failure.message} ${outcomes}`.trimEnd();
+    if (kafkaError.name === 'CANCELLED') await showNotice('info', message);
+    else await this.show({ ...failure, message }, topic, retry);
   }
 
   /** Shows a problem in the file, with a button that goes to its line. */

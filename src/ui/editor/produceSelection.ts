@@ -5,8 +5,10 @@
 
 import * as vscode from 'vscode';
 import type { SentRecord } from '../../client/model.ts';
+import { describeOutcomes } from '../../client/produce/describeOutcomes.ts';
 import { EncodingError, encodeTexts, type PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
+import { countInDoubt } from '../../client/produce/sendError.ts';
 import { followTopic } from '../../client/produce/sendSettings.ts';
 import { SentOffsets } from '../../client/produce/sentOffsets.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
@@ -162,10 +164,14 @@ async function send(
     },
   );
   if (failure !== undefined) {
+    const mayHaveStored = sent.count > 0 || countInDoubt(failure.error) > 0;
     return void failures.showError(
       failure.error,
       topic,
       () => void send(connection, topic, pendingRecords, failures),
+      mayHaveStored
+        ? describeOutcomes(failure, sent.count, sent.count + pendingRecords.size, vscode.l10n)
+        : '',
     );
   }
   const statusText = vscode.l10n.t('Published to {0}: {1}', topic, summarizeSent(sent, vscode.l10n));

@@ -302,7 +302,7 @@ export class Producers implements vscode.Disposable {
     if (problem !== undefined)
       await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, openedBlock);
     else if (schema !== undefined) await this.#failures.showSchemaFailure(schema);
-    else if (error !== undefined) await this.#failures.showError(error, topic, retry);
+    else if (error !== undefined) await this.#failures.showError(error, topic, retry, failure.outcomes);
     else if (failure.isCancelled) await showNotice('info', message);
     else await showNotice('error', message);
   }

@@ -6,6 +6,7 @@
 import { homedir } from 'node:os';
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
+import { followTopic } from '../../client/produce/sendSettings.ts';
 import {
   type EncoderRequest,
   type LoadedEncoder,
@@ -51,7 +52,8 @@ export async function createProducingContext(
   { service, registry }: ClusterConnection,
   document: vscode.Uri,
 ): Promise<PublishContext> {
-  return { ...getFileAccess(document), service, registry, choices: await readWorkspaceSchemaChoices() };
+  const choices = await readWorkspaceSchemaChoices();
+  return { ...getFileAccess(document), service, registry, choices, sendSettings: followTopic(service) };
 }
 
 /** In Restricted Mode, a document cannot refer to files outside its workspace folder. */

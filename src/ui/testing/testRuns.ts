@@ -6,6 +6,7 @@
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
+import { followTopic } from '../../client/produce/sendSettings.ts';
 import { listActions } from '../../run/actions.ts';
 import { getDebugVariables } from '../../run/debugVariables.ts';
 import type { BrokerControl } from '../../run/faults.ts';
@@ -151,6 +152,7 @@ export class TestRuns {
         brokers,
         variables,
         choices,
+        sendSettings: followTopic(service),
         signal: abortController.signal,
       }
     );

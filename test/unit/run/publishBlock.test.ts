@@ -244,6 +244,7 @@ describe('publishing a block', () => {
       result.messages.map(({ value, offset }) => `${value} ${offset}`),
       ['a 7', 'c 8'],
     );
+    assert.equal(result.failure?.outcomes, 'Acknowledged: 2. Possibly stored: 0. Not sent: 1.');
     assert.equal(result.failure?.error?.name, 'NETWORK');
   });
 

@@ -64,7 +64,7 @@ describe('publishing messages from a file', () => {
   it('stops on cancellation or failure and reports how many messages were sent', async () => {
     assert.deepEqual((await send(many, { stopAt: 1 })).outcome, { sent: 500 });
     const { outcome } = await send(many, { failAt: 2 });
-    assert.deepEqual([outcome.sent, outcome.failure?.unsure], [1_000, 200]);
+    assert.deepEqual([outcome.sent, outcome.failure?.unsure], [1_000, 0]);
   });
 
   it('previews the first rows', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import {
   checkLimits,
   fetchTopicLimits,
+  suggestCompression,
   type TopicLimits,
 } from '../../../../src/client/produce/topicLimits.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
@@ -83,6 +84,22 @@ describe('the limits of a topic', () => {
       assert.throws(() => checkLimits(message, { ...noLimits, maxMessageBytes: length - 1 }, false), {
         line: 7,
       });
+    }
+  });
+
+  it('apply to the compressed size, and suggest compression', () => {
+    const message = { line: 1, value: Buffer.alloc(5_000) };
+    const limits = { ...noLimits, maxMessageBytes: 1_000 };
+    assert.throws(
+      () => checkLimits(message, limits, false),
+      (error) => suggestCompression(error).includes('--compression'),
+    );
+    for (const compression of ['auto', 'lz4'] as const) {
+      checkLimits(message, limits, false, compression);
+      assert.throws(
+        () => checkLimits(message, { ...limits, maxMessageBytes: 70 }, false, compression),
+        /The compressed message has/,
+      );
     }
   });
 

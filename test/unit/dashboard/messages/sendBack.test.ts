@@ -49,7 +49,13 @@ describe('sending dead letters back', () => {
           ? undefined
           : { topic: record.topic, partition: 0, offset: sent.push(record) - 1, inSync: 1, replicas: 1 },
       );
-      if (results.includes(undefined)) throw new SendError(localError('NETWORK', 'lost'), undefined, results);
+      if (results.includes(undefined))
+        throw new SendError(
+          localError('NETWORK', 'lost'),
+          undefined,
+          results,
+          new Set([results.indexOf(undefined)]),
+        );
       return results.filter((result) => result !== undefined);
     };
     const post = (message: DashboardUpdate): void => void posted.push(structuredClone(message));
