@@ -1,8 +1,7 @@
 /** The options of `publish` and `run` that select the partitioner and the compression. */
 import { errorMessage, UsageError } from '../base/errors.ts';
-import { compressionChoices } from '../client/produce/batchCompression.ts';
+import { compressionChoices, requireCodec } from '../client/produce/batchCompression.ts';
 import { partitionerChoices, type SendChoices } from '../client/produce/sendSettings.ts';
-import { requireZstd } from '../compression/codecs.ts';
 import { printError } from './output.ts';
 
 export const sendOptions = {
@@ -17,7 +16,7 @@ export function parseSendChoices(values: SendArguments): SendChoices {
   const partitioner = parseChoice(values, 'partitioner', partitionerChoices);
   const compression = parseChoice(values, 'compression', compressionChoices);
   try {
-    if (compression === 'zstd') requireZstd();
+    requireCodec(compression);
   } catch (error) {
     throw new UsageError(`--compression: ${errorMessage(error)}`);
   }

@@ -1,4 +1,5 @@
 /** The compression of the batches that Eddy publishes. */
+import { requireZstd } from '../../compression/codecs.ts';
 import type { CompressionCodec } from '../../protocol/compression.ts';
 
 /** The values of `compression.type`, and `auto`, which compresses only an oversized message. */
@@ -15,3 +16,8 @@ export const codecByChoice: Readonly<Record<CompressionChoice, CompressionCodec 
   lz4: 3,
   zstd: 4,
 };
+
+/** @throws if this version of Node lacks the codec */
+export function requireCodec(choice: CompressionChoice | undefined): void {
+  if (choice === 'zstd') requireZstd();
+}
