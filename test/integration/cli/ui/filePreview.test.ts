@@ -70,6 +70,14 @@ describe('the file preview', () => {
     );
   });
 
+  it('previews the start of a large file, and prompts again if the rest has a tombstone', async () => {
+    const text = `key,value\n${`k,${'v'.repeat(1000)}\n`.repeat(600)}k,\n`;
+    const { sent, previews } = await publish('a.csv', text, 'Publish', 'Publish');
+    assert.match(previews[0] ?? '', /Messages checked: 5\d\d\./);
+    assert.match(previews[1] ?? '', /Tombstones: 1/);
+    assert.equal(sent.length, 601);
+  });
+
   it('applies another format, a key field, a header and a valid partition', async () => {
     const script = [
       ['Key separator', ':'],
