@@ -5,6 +5,7 @@ import type { SchemaField } from '../schema/schema.ts';
 import { type CellDoubt, ColumnDoubts } from './columnDoubts.ts';
 import type { CellReader } from './csvObjects.ts';
 import { type CsvCell, type CsvTable, isPadded } from './csvText.ts';
+import { findCommaColumns, NumberNotation, toPointNotation } from './decimalCommas.ts';
 import type { PayloadSchema } from './shape/declaredPayload.ts';
 import { findExpectedText } from './shape/findExpectedText.ts';
 
@@ -53,6 +54,20 @@ function findField({ fields }: RowType, column: string): RowField | undefined {
   );
 }
 
+/** Returns the indexes of the columns whose numbers are read with decimal commas. */
+export function selectCommaColumns(
+  { names, notations }: TypedTable,
+  rowType: RowType | undefined,
+): ReadonlySet<number> {
+  const numberNotations = names.map((name, column) => {
+    if (name === '' || notations[column] === undefined) return undefined;
+    const field = rowType && findField(rowType, name);
+    const type = (field && toCellType(field)) ?? 'number';
+    return type === 'number' ? notations[column] : undefined;
+  });
+  return findCommaColumns(numberNotations);
+}
+
 /**
  * Columns without a name are omitted.
  * @param onMismatch called for a cell that does not have its declared type. The cell stays text.
@@ -69,14 +84,16 @@ export function createTypedCellReader(
   const { types, doubts, quotesAll } = table;
   // Spreadsheets separate cells with semicolons in the regions that write a decimal comma.
   const mayGroupWithPoints = table.separator === ';' || doubts.some(({ hasDecimalComma }) => hasDecimalComma);
+  const commaColumns = selectCommaColumns(table, rowType);
   const readers = table.names.map((name, column) => {
     if (name === '') return undefined;
     const field = rowType && findField(rowType, name);
     const declared = field && toCellType(field);
-    const type = declared ?? types[column] ?? 'string';
+    const hasCommas = commaColumns.has(column);
+    const type = hasCommas ? 'number' : (declared ?? types[column] ?? 'string');
     let doubt = declared === undefined ? doubts[column]?.findText() : undefined;
     if (type === 'number' && mayGroupWithPoints) doubt = doubts[column]?.findThousands();
-    if (doubt !== undefined) onDoubt(name, doubt);
+    if (doubt !== undefined && !hasCommas) onDoubt(name, doubt);
     const isNullable = declared === undefined || field?.type.split(' | ').includes('null');
     const allowsEmptyText = type === 'string' && !field?.symbols.length;
     return (cell: CsvCell, line: number): JsonNode | undefined => {
@@ -85,7 +102,7 @@ export function createTypedCellReader(
         if (allowsEmptyText && (!isNullable || (cell.isQuoted && !quotesAll))) return stringNode('');
         return isNullable ? toJsonNode(null) : undefined;
       }
-      const node = convertCell(text, type);
+      const node = convertCell(hasCommas ? toPointNotation(text) : text, type);
       if (node === undefined) onMismatch(line, name, { type: field?.type ?? type });
       else if (field?.codeType !== undefined && node.type === 'string') {
         const example = findExpectedText(text, field.codeType);
@@ -113,20 +130,24 @@ const rowsPerStep = 10_000;
 export interface TypedTable extends CsvTable {
   readonly types: readonly CellType[];
   readonly doubts: readonly ColumnDoubts[];
+  /** Undefined for a column that is not checked for decimal commas. */
+  readonly notations: readonly (NumberNotation | undefined)[];
   readonly quotesAll: boolean;
 }
 
 /**
  * All cells of a column get one type. Quotes mark a text, unless every cell of the table has them. The
  * function yields empty batches, so that the caller can pause or stop.
+ * @param allowsCommas true if numbers can have decimal commas, unless commas separate the cells
  * @throws {FileSyntaxError} at an invalid row
  */
-export function* inferTypes(table: CsvTable): Generator<readonly never[], TypedTable> {
+export function* inferTypes(table: CsvTable, allowsCommas = false): Generator<readonly never[], TypedTable> {
   let rowCount = 0;
   const columns = table.names.map(() => ({
     types: new Set<CellType>(),
     hasQuotes: false,
     doubts: new ColumnDoubts(),
+    notation: allowsCommas && table.separator !== ',' ? new NumberNotation() : undefined,
   }));
   let quotesAll = table.header.cells.every(({ text, isQuoted }) => isQuoted || text === '');
   for (const { line, cells } of table.rows()) {
@@ -139,6 +160,7 @@ export function* inferTypes(table: CsvTable): Generator<readonly never[], TypedT
       column.types.add(type);
       if (type === 'string') column.doubts.addText(trimmed, line);
       else column.doubts.addTyped(trimmed, line, isQuoted && !quotesAll);
+      column.notation?.add(trimmed);
       column.hasQuotes ||= isQuoted;
       quotesAll &&= isQuoted;
     }
@@ -146,7 +168,10 @@ export function* inferTypes(table: CsvTable): Generator<readonly never[], TypedT
   const types = columns.map(({ types: [first = 'string', second], hasQuotes }) =>
     second !== undefined || (hasQuotes && !quotesAll) ? 'string' : first,
   );
-  return { ...table, types, doubts: columns.map(({ doubts }) => doubts), quotesAll };
+  const notations = columns.map(({ notation, hasQuotes }) =>
+    hasQuotes && !quotesAll ? undefined : notation,
+  );
+  return { ...table, types, notations, doubts: columns.map(({ doubts }) => doubts), quotesAll };
 }
 
 function inferType(text: string): CellType {

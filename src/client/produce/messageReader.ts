@@ -275,7 +275,7 @@ class MessageReader {
       onWarning(l10n.t('The text above the header in line {0} is ignored.', table.header.line));
     if (messageTable !== undefined) return yield this.#readMessageRows(messageTable);
     const schema = encoders?.get('value')?.schema;
-    const typed = yield* inferTypes(table);
+    const typed = yield* inferTypes(table, this.#options.hasPreview);
     yield this.#readObjectRows(typed, schema === undefined ? await findRowTypes?.() : [toRowType(schema)]);
   }
 

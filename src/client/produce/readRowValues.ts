@@ -7,6 +7,7 @@ import {
   chooseRowType,
   createTypedCellReader,
   type RowType,
+  selectCommaColumns,
   type TypedTable,
 } from '../../messages/csvTypes.ts';
 import type { JsonItem } from '../../messages/jsonDocument.ts';
@@ -64,8 +65,22 @@ export function* readRowValues(
         ),
   );
   if (table.names.includes('')) onWarning(l10n.t('Columns without a name are ignored.'));
+  for (const text of describeCommaColumns(table, rowType, l10n)) onWarning(text);
   for (const text of describeDoubts(doubts, l10n)) onWarning(text);
   for (const row of readCsvObjects(table, readCell)) yield { line: row.line, json: printJson(row.data) };
+}
+
+function* describeCommaColumns(
+  table: TypedTable,
+  rowType: RowType | undefined,
+  l10n: Localizer,
+): Generator<string> {
+  const columns = selectCommaColumns(table, rowType);
+  if (columns.size === 0) return;
+  yield l10n.t(
+    'These columns are read with decimal commas, so 1.200,5 is sent as 1200.5: {0}. To send a column as text, quote only its cells.',
+    formatFields(table.names.filter((_name, column) => columns.has(column))),
+  );
 }
 
 function* describeDoubts(doubts: ReadonlyMap<string, CellDoubt>, l10n: Localizer): Generator<string> {

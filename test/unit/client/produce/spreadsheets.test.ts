@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { MessageReaderOptions } from '../../../../src/client/produce/messageReader.ts';
 import { findCsvTable } from '../../../../src/messages/csvText.ts';
+import type { RowType } from '../../../../src/messages/csvTypes.ts';
 import { type Input, readInput } from './readInput.ts';
 
 async function read(input: Input, options: Partial<MessageReaderOptions> = {}) {
@@ -18,6 +19,41 @@ describe('ambiguous spreadsheets', () => {
     assert.match(notes, /"price" is sent as text, because line 2 has "0,20"/);
     assert.match((await read('item;count\nbolt;1.200\n')).notes, /write 1200/);
   });
+
+  it('converts decimal commas for a preview, and names the columns', async () => {
+    const text = 'item;size;count;price;ids\nnut;4;15;-1.000,20;"1,2"\nbolt;8;1.200;3,50;"3"\n';
+    const { values, notes } = await read(text, { hasPreview: true });
+    assert.deepEqual(values, [
+      '{"item":"nut","size":4,"count":15,"price":-1000.20,"ids":"1,2"}',
+      '{"item":"bolt","size":8,"count":1200,"price":3.50,"ids":"3"}',
+    ]);
+    assert.match(notes, /decimal commas.*: count, price\./);
+    assert.doesNotMatch(notes, /write 1200|"price" is sent as text/);
+  });
+
+  it('converts decimal commas only in the declared numbers', async () => {
+    const fields = [
+      { name: 'code', type: 'string', symbols: [] },
+      { name: 'price', type: 'double', symbols: [] },
+    ];
+    const findRowTypes = async () => [{ name: 'Item', fields } as unknown as RowType];
+    const { values } = await read('code;price\n1.200;3,50\n', { hasPreview: true, findRowTypes });
+    assert.deepEqual(values, ['{"code":"1.200","price":3.50}']);
+  });
+
+  for (const text of [
+    'a;b\nx;1.200\n',
+    'a;b\n1,200;1.200\n',
+    'a;b;c\n3,50;1.200;2.5\n',
+    'a;b\n1,2;1.200\n1,2,3;5\n',
+    'a,b\n"1,2",1.200\n',
+    '"a","b"\n"1,2","1.200"\n',
+  ])
+    it(`does not guess decimal commas in ${JSON.stringify(text)}`, async () => {
+      const preview = await read(text, { hasPreview: true });
+      assert.deepEqual(preview, await read(text));
+      assert.match(preview.notes, /write 1200/);
+    });
 
   it('names the cell that turns a column into text', async () => {
     const { values, notes } = await read('item,kg,ok\nbolt,2,?\nnut,3,true\nnail,n/a,false\n');
