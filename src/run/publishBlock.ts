@@ -45,6 +45,8 @@ export interface PublishOptions {
   /** How many times to publish the block with all its rows. Defaults to 1. */
   readonly count?: number;
   readonly signal?: AbortSignal | undefined;
+  /** If true, the topic's frames are not read, because a request could use up an injected fault. */
+  readonly hasFaults?: boolean | undefined;
   readonly onProgress?: (done: number, total: number) => void;
 }
 
@@ -90,6 +92,8 @@ export interface PreparedProducer {
 const batchSize = 500;
 const maxBatchBytes = 1024 * 1024;
 const maxListedMessages = 200;
+/** A file run or a schedule has one context. */
+const frameCheckedTopics = new WeakMap<PublishContext, Set<string>>();
 
 /** `line` is the line in the data file, or else the number of the message. */
 interface BlockMessage extends LineMessage {
@@ -141,6 +145,7 @@ export async function publishPrepared(
   const recentMessages: PublishedMessage[] = [];
   const pipeline = new PublishPipeline({
     ...toPipelineOptions(prepared, signal),
+    comparesFrames: !options.hasFaults && claimFrameCheck(prepared),
     maxBatchMessages: chooseBatchMessages(total),
     onWarning: ({ line, text }) => warnings.push(withLocation(text, line, prepared)),
     onProgress: (done) => onProgress?.(done, total),
@@ -179,6 +184,15 @@ export async function publishPrepared(
   } catch (thrown) {
     return finish(await toFailure(thrown, prepared));
   }
+}
+
+/** Returns true only for the first block of a context that publishes with a schema to its topic. */
+function claimFrameCheck({ plan, context }: PreparedProducer): boolean {
+  if (plan.encoders?.key === undefined && plan.encoders?.value === undefined) return false;
+  const topics = frameCheckedTopics.get(context) ?? new Set<string>();
+  if (topics.has(plan.topic.text)) return false;
+  frameCheckedTopics.set(context, topics.add(plan.topic.text));
+  return true;
 }
 
 async function toFailure(thrown: unknown, prepared: PreparedProducer): Promise<PublishFailure> {

@@ -152,6 +152,19 @@ function testRoundTrip(): void {
     assert.match(await mcp.fail('publish', { topic: 'orders', messages: [edited] }), /No message was sent/);
   });
 
+  it('keeps a foreign schema ID with a warning, or replaces it with mapSchemaIds', async () => {
+    const [message] = await readMessages(await fillTopic([{ value: Buffer.from(userHex, 'hex') }]));
+    const foreign = Buffer.from(userHex, 'hex').fill(9, 4, 5);
+    const input = {
+      topic: 'users',
+      messages: [{ ...message, exactValue: { base64: foreign.toString('base64') } }],
+    };
+    assert.match(JSON.stringify(await mcp.call('publish', input)), /does not exist.*set mapSchemaIds/);
+    assert.equal(await readLastValue('users', 'hex'), foreign.toString('hex'));
+    await mcp.call('publish', { ...input, mapSchemaIds: true });
+    assert.equal(await readLastValue('users', 'hex'), userHex);
+  });
+
   it('is rejected with a misspelt field', async () => {
     assert.match(await mcp.fail('publish', { topic: 'orders', messages: [{ kye: 1, value: 1 }] }), /"kye"/);
   });

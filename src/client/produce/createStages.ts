@@ -1,4 +1,5 @@
 /** The checks and transformations between encoding and sending. Every front end uses this list. */
+import { createFrameStage } from './frameStage.ts';
 import type { LineMessage } from './messageReader.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
 import { createRetryHeaderStage } from './retryHeaderStage.ts';
@@ -11,6 +12,7 @@ type BatchCheck = (batch: readonly LineMessage[]) => void;
 export function createStages(context: StageContext): readonly PublishStage[] {
   const stages: PublishStage[] = [createRetryHeaderStage(context)];
   if (context.comparesShape) stages.push(createShapeStage(context));
+  if (context.comparesShape || context.comparesFrames) stages.push(createFrameStage(context));
   stages.push(createTimestampStage(context));
   return stages;
 }

@@ -26,6 +26,8 @@ export interface PipelineOptions {
   readonly retryHeaders?: 'remove' | 'removeIfSentBack' | undefined;
   /** If true, messages that differ from the topic's recent ones get a warning in English. */
   readonly comparesShape?: boolean;
+  /** If true, the schema frames are compared even without `comparesShape`. */
+  readonly comparesFrames?: boolean;
   /** The folder that contains `.eddy`. By default, the search starts in the working directory. */
   readonly root?: string | undefined;
   /** If undefined, the pipeline requests the limits when it needs them. */

@@ -11,14 +11,29 @@ interface FrameWarning {
   readonly values: readonly string[];
 }
 
-/** A side has a style only if all its messages agree. */
+/**
+ * A side has a style if all its messages agree. Up to half of them can have Confluent's prefix instead,
+ * because Eddy may have published those.
+ */
 export function findFrameStyles(records: readonly ReceivedRecord[]): FrameStyles {
   const find = (side: RecordSide): FrameStyle | undefined => {
     const present = records.filter((record) => record[side] !== null);
-    const styles = new Set(present.map((record) => readFrameStyle(record, side)));
-    return styles.size === 1 ? [...styles][0] : undefined;
+    const styles = present
+      .map((record) => readFrameStyle(record, side))
+      .filter((style) => style !== 'prefix');
+    if (styles.length * 2 < present.length) return undefined;
+    return new Set(styles).size === 1 ? styles[0] : undefined;
   };
   return { key: find('key'), value: find('value') };
+}
+
+/** Returns true if the key or the value has a frame that Eddy writes. */
+export function hasIdPrefix(message: MessageToSend): boolean {
+  return isPrefix(readFrameStyle(message, 'key')) || isPrefix(readFrameStyle(message, 'value'));
+}
+
+function isPrefix(style: FrameStyle | undefined): boolean {
+  return style === 'prefix' || style === 'longPrefix';
 }
 
 export function checkFrameStyles(message: MessageToSend, styles: FrameStyles = {}): readonly FrameWarning[] {
@@ -27,7 +42,7 @@ export function checkFrameStyles(message: MessageToSend, styles: FrameStyles = {
     const expected = styles[field];
     if (expected === undefined || expected === 'prefix') continue;
     const actual = readFrameStyle(message, field);
-    if (actual === expected || (actual !== 'prefix' && actual !== 'longPrefix')) continue;
+    if (actual === expected || !isPrefix(actual)) continue;
     if (expected === 'longPrefix') {
       const template =
         'The schema ID of "{0}" has 4 bytes, but the topic uses 8. Publish from the editor, with "8 bytes" in the registry settings.';

@@ -83,7 +83,7 @@ export function useFolderFixture() {
           updates.findLast(
             (update): update is Extract<DashboardUpdate, { type: Type }> => update.type === type,
           );
-        return { session, last, getOutput: () => JSON.stringify(output) };
+        return { session, host, last, getOutput: () => JSON.stringify(output) };
       };
       return { ...services.getInputs(createAgreeingHost([])), warnings, openTab };
     },

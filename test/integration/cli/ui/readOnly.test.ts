@@ -130,6 +130,25 @@ describe('eddy ui on a cluster that is not a local Eddy cluster', function () {
     });
   }
 
+  it('publishes many messages only after one confirmation with the name of the cluster', async () => {
+    const { client, profile } = await onOtherMachine(() => startEddy());
+    const { openTab, cluster } = await open(profile, { allowsWrites: true });
+    await eventually('a connection', () => cluster.access.current);
+    const { session, host, last } = openTab();
+    const prompts: string[] = [];
+    // The user cancels the first prompt.
+    host.confirm = async ({ message, actions }) => (prompts.push(message) > 1 ? actions[0] : undefined);
+    await session.receive({ type: 'ready', view: 'publish' });
+    const publish = (id: string) => session.receive({ type: 'publish', id, draft: { ...draft, copies: 11 } });
+    await publish('cancelled');
+    assert.equal(last('draftProblems')?.id, 'cancelled');
+    await publish('confirmed');
+    await publish('repeated');
+    const prompt = `Publish 11 messages to orders on ${profile.bootstrapServers[0]}?`;
+    assert.deepEqual(prompts, [prompt, prompt]);
+    assert.equal((await client.offsets(['orders']))[0]?.high, 22);
+  });
+
   it('rejects changes below the views', async () => {
     const { cluster } = await open((await startSharedCluster()).profile);
     const {

@@ -1,0 +1,71 @@
+/** Tests the warning about a topic whose serializers write a frame that Eddy cannot write. */
+import assert from 'node:assert/strict';
+import { englishLocalizer as l10n } from '../../../src/base/localizer.ts';
+import { PublishPipeline } from '../../../src/client/produce/publishPipeline.ts';
+import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
+import { noChoices } from '../../../src/client/schemas/topicChoices.ts';
+import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import { runFile } from '../../../src/run/runFile.ts';
+import { createRunVariables } from '../../../src/run/variables.ts';
+import { countingFunctions } from '../../unit/kafkaFile/countingFunctions.ts';
+import { useFolderFixture } from '../cli/ui/folderFixture.ts';
+
+const topic = 'orders';
+const framed = Buffer.from('00000000010e', 'hex');
+const headers = [{ key: 'apicurio.value.globalId', value: Buffer.from('0000000000000004', 'hex') }];
+
+describe('publishing to a topic with the frame of Apicurio', function () {
+  this.timeout(30_000);
+  const { startEddy, folder } = useFolderFixture();
+
+  /** The topic has a copy of an application's message, and an earlier message with Eddy's frame. */
+  async function start() {
+    const { client, server } = await startEddy({ schemaRegistryPort: 0 });
+    await client.produce([
+      { topic, value: Buffer.from([14]), headers },
+      { topic, value: framed },
+    ]);
+    return { service: client, registry: new RegistryClient({ url: server.schemaRegistry?.url ?? '' }), l10n };
+  }
+
+  it('warns although Eddy has published all its messages', async () => {
+    const warnings: string[] = [];
+    const pipeline = new PublishPipeline({
+      ...(await start()),
+      topic,
+      keepsPartition: false,
+      comparesShape: true,
+      produceOptions: {},
+      onWarning: ({ line, text }) => warnings.push(`${line} ${text}`),
+    });
+    const { sent } = await pipeline.send(() => [[{ line: 1, value: null }], [{ line: 2, value: framed }]]);
+    assert.equal(sent, 2);
+    assert.match(warnings.join('\n'), /^2 The topic uses the Apicurio frame.*$/);
+  });
+
+  it('warns once in a .kafka file', async () => {
+    const target = await start();
+    await fetch(`${target.registry.url}/subjects/orders-value/versions`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ schema: '"int"' }),
+    });
+    await target.service.produce([{ topic, value: Buffer.from([14]), headers }]);
+    const block = 'PRODUCER\ntopic: orders\nvalue-format: avro\n7\n';
+    const warnings: string[] = [];
+    const results = await runFile(parseKafkaFile(`${block}\n###\n${block}`), {
+      ...target,
+      choices: noChoices,
+      folder: folder.root,
+      brokers: undefined,
+      variables: createRunVariables({ functions: countingFunctions() }),
+      signal: new AbortController().signal,
+      onPublishWarning: (text) => warnings.push(text),
+    });
+    assert.deepEqual(
+      results.map(({ state }) => state),
+      ['passed', 'passed'],
+    );
+    assert.match(warnings.join('\n'), /^The topic uses the Apicurio frame.*$/);
+  });
+});
