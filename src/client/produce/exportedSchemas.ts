@@ -200,7 +200,7 @@ export class ExportedSchemas {
     const { foreignIds, mapAdvice = '' } = this.#target;
     const exists = await schemas.hasSchema(frame.schema, side);
     const decoded = exists ? await schemas.decode(message, side) : undefined;
-    if (this.#isSameSchema(decoded, exported, frame)) return undefined;
+    if (await this.#isSameSchema(schemas, decoded, exported, frame)) return undefined;
     const mapped = foreignIds === 'keep' ? undefined : await this.#mapId(schemas, message, exported, frame);
     if (mapped !== undefined) {
       if (foreignIds === 'mapOrKeep')
@@ -231,13 +231,21 @@ export class ExportedSchemas {
     return undefined;
   }
 
-  #isSameSchema(decoded: DecodedPayload | undefined, exported: ExportedPayload, frame: SchemaFrame): boolean {
+  async #isSameSchema(
+    schemas: TargetSchemas,
+    decoded: DecodedPayload | undefined,
+    exported: ExportedPayload,
+    frame: SchemaFrame,
+  ): Promise<boolean> {
     if (decoded?.schema === undefined) return false;
     const { kind, name, subject } = decoded.schema;
     if ((exported.kind ?? kind) !== kind || (exported.name ?? name) !== name) return false;
     // Every JSON Schema decodes to the same text, so only the subject distinguishes those without a title.
-    if (kind === 'JSON' && name === undefined && subject !== undefined && exported.subject !== undefined)
-      return subject === exported.subject || subject === this.#getSubject(exported.side);
+    if (kind === 'JSON' && name === undefined && subject !== undefined && exported.subject !== undefined) {
+      if (subject === exported.subject || subject === this.#getSubject(exported.side)) return true;
+      // Several subjects can share an ID, and the decoder reports only one of them.
+      return await schemas.isInSubject(frame.schema, exported.subject);
+    }
     // The window of a windowed key follows the schema's data, so the schema alone cannot decode the key.
     if (decoded.json === undefined) return exported.side === 'key' && exported.json.includes('"windowStart"');
     // A schema that the user selected for the export can produce other JSON than the writer's schema.

@@ -39,6 +39,17 @@ export class TargetSchemas {
     return exists;
   }
 
+  /** @throws {RegistryError} */
+  async isInSubject(identifier: SchemaIdentifier, subject: string): Promise<boolean> {
+    const key = JSON.stringify([identifier, subject]);
+    let isRegistered = this.#knownIds.get(key);
+    if (isRegistered === undefined) {
+      isRegistered = (await this.#registry.findSchema(identifier, subject))?.subject === subject;
+      this.#knownIds.set(key, isRegistered);
+    }
+    return isRegistered;
+  }
+
   /** Decodes a key or value as the topic's consumers would. */
   decode({ key, value, headers = [] }: MessageToSend, side: RecordSide): Promise<DecodedPayload | undefined> {
     return this.#decoder.decode({ topic: this.#topic, key: key ?? null, value, headers }, side);

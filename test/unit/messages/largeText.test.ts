@@ -5,6 +5,7 @@ import { findCsvTable } from '../../../src/messages/csvText.ts';
 import { type JsonItem, splitJsonDocument } from '../../../src/messages/jsonDocument.ts';
 import { openLargeJsonDocument } from '../../../src/messages/largeJsonDocument.ts';
 import { LineError } from '../../../src/messages/lineError.ts';
+import { TextWindow } from '../../../src/messages/textWindow.ts';
 
 function collect(read: () => Iterable<unknown> | undefined): readonly unknown[] {
   const items: unknown[] = [];
@@ -34,6 +35,25 @@ describe('a text in pieces', () => {
       );
     });
     fastCheck.assert(property, options);
+  });
+
+  it('is read only as far as the requested CSV row', () => {
+    function* readPieces(): Generator<string> {
+      yield 'a,b\n1,"2"\n';
+      assert.fail('The next piece was read.');
+    }
+    assert.equal(
+      findCsvTable({ [Symbol.iterator]: readPieces })
+        ?.rows()
+        .next().value?.line,
+      2,
+    );
+  });
+
+  it('doubles its window for a long item, so that parsing takes linear time', () => {
+    const window = new TextWindow(['abcd', ...'efghijklmnop']);
+    window.extend(0);
+    assert.equal(window.text, 'abcdefghi');
   });
 
   it('has the same JSON items', () => {

@@ -71,6 +71,11 @@ describe('the type of an exported message', () => {
     );
   });
 
+  it('selects a union branch that refers to a named type', async () => {
+    const refund = record('Refund', 'cents', { name: 'payment', type: JSON.parse(record('Payment')) });
+    assert.equal(await encode(payment, { 't-value': `[${refund},"Payment"]` }), '0000000001020e');
+  });
+
   it('warns if the export does not name its Protobuf message', async () => {
     const unnamed = exportLine('000000000102020807', '{"id":7}', undefined);
     assert.match(await encode(unnamed, { 't-value': proto }), /no type name, .* as Created/);
@@ -95,6 +100,30 @@ describe('the schema ID of an exported message', () => {
     const registry = createRegistry({ payments: record('Payment'), 't-value': record('Payment') });
     for (const mode of ['keep', 'map', 'mapOrKeep'] as const)
       assert.equal(await publish(payment, registry, mode), '00000000010e');
+  });
+
+  it('is unchanged if several subjects share a JSON Schema without a title', async () => {
+    const schema = { kind: 'JSON', text: '{}', id: 1, version: 1, references: [] } as const;
+    const registry: RegistryService = {
+      ...createRegistry({}),
+      findSchema: async (_name, subject) => ({
+        ...schema,
+        subject: subject === 'second' ? subject : 'first',
+      }),
+    };
+    const publishFrom = (subject: string): Promise<string> =>
+      publish(exportLine('00000000017b7d', '{}', { kind: 'JSON', id: 1, subject }), registry, 'mapOrKeep');
+    assert.equal(await publishFrom('second'), '00000000017b7d');
+    assert.match(await publishFrom('foreign'), /different schema/);
+  });
+
+  it('is not reported after a tool has formatted the JSON', async () => {
+    const registry = createRegistry({ 't-value': record('Payment').replace('"int"', '"long"') });
+    const hex = '0000000001feffffffffffffffff01';
+    assert.equal(
+      await publish(exportLine(hex, '{ "cents": 9223372036854775807 }', undefined), registry, 'keep'),
+      hex,
+    );
   });
 
   it('is not reported for a long integer that MCP has quoted', async () => {
