@@ -173,6 +173,8 @@ export function readName(bytes: Buffer, start: number, end: number): string {
   if (recent.length === length && skipWord(bytes, start + 1, recent) !== invalid) return recent;
   const name: string = JSON.parse(bytes.toString('utf8', start, end));
   // Only an ASCII name without escapes has one character per byte, and can be compared with bytes.
-  if (name.length === length && length <= maxCachedNameLength) recentNames[slot] = name;
+  if (name.length !== length || length > maxCachedNameLength) return name;
+  // V8 interns property names, and compares interned strings by their address.
+  recentNames[slot] = Object.keys({ [name]: true })[0] ?? name;
   return name;
 }

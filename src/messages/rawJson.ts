@@ -19,12 +19,19 @@ const maxExactDigits = 15;
 /** A slice is copied if it would keep more than this many times its size in memory, and at least 1 KB. */
 const maxRetainedRatio = 8;
 
+const poolBytes = 64 * 1024;
+/** Unescaped strings share this buffer, so that each needs only one view. A full pool is replaced. */
+let pool = Buffer.alloc(0);
+let poolEnd = 0;
+
 /** Valid JSON in UTF-8, with the positions of its top-level entries. */
 export class RawJson {
   readonly entries: readonly JsonEntry[];
   readonly isObject: boolean;
   readonly #bytes: Buffer;
   readonly #sizeBytes: number;
+  /** One bit for the length of each name, modulo 32. Most lookups are for a member that is absent. */
+  readonly #nameLengths: number = 0;
 
   /** Returns undefined for invalid JSON. */
   static scan(bytes: Buffer, start = 0, end = bytes.length): RawJson | undefined {
@@ -37,10 +44,12 @@ export class RawJson {
     this.isObject = bytes[skipSpace(bytes, start, end)] === 0x7b;
     this.#bytes = bytes;
     this.#sizeBytes = end - start;
+    for (const { name } of entries) this.#nameLengths |= 1 << name.length;
   }
 
   /** As in `JSON.parse`, the last of duplicate members is used. */
   find(name: string): JsonEntry | undefined {
+    if ((this.#nameLengths & (1 << name.length)) === 0) return undefined;
     for (let index = this.entries.length - 1; index >= 0; index--) {
       const entry = this.entries[index] as JsonEntry;
       if (entry.name === name) return entry;
@@ -117,17 +126,23 @@ export class RawJson {
     while (position < contentEnd && bytes[position] !== backslash) position++;
     if (position === contentEnd) return this.slice(start + 1, contentEnd);
     // Escapes make the content shorter than its source.
-    const content = Buffer.allocUnsafe(contentEnd - start);
-    let length = 0;
+    if (end - start > pool.length - poolEnd) {
+      pool = Buffer.allocUnsafe(Math.max(poolBytes, end - start));
+      poolEnd = 0;
+    }
+    const content = pool;
+    const first = poolEnd;
+    let next = first;
     for (position = start + 1; position < contentEnd; position++) {
       let byte = bytes[position] as number;
       if (byte === backslash) {
         byte = escapedBytes[bytes[++position] as number] as number;
         if (byte === 0) return undefined;
       }
-      content[length++] = byte;
+      content[next++] = byte;
     }
-    return content.subarray(0, length);
+    poolEnd = next;
+    return content.subarray(first, next);
   }
 
   /** Returns a view of the input. A small part of a large text is copied, so that the text can be freed. */
