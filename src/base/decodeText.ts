@@ -37,8 +37,7 @@ export const encodingNames: Readonly<Record<TextEncoding, string>> = {
  */
 export function decodeText(bytes: Uint8Array, legacyEncoding?: TextEncoding): DecodedText | undefined {
   const decoded = decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength), legacyEncoding);
-  if (decoded?.text.includes('\r') !== true) return decoded;
-  return { ...decoded, text: decoded.text.replaceAll(/\r(?!\n)/g, '\n') };
+  return decoded && { ...decoded, text: convertLoneCr(decoded.text) };
 }
 
 /** Returns only the text. The text of a binary file is empty. */
@@ -53,18 +52,21 @@ const minPieceLength = 1024 * 1024;
 /** Decodes a large file piece by piece, with the same result as `decodeText`. */
 export function* decodePieces(blocks: readonly Buffer[], encoding: TextEncoding): Generator<string> {
   const decoder = iconv.getDecoder(encoding);
-  const loneCr = /\r(?!\n)/g;
   let text = '';
   for (const block of blocks) {
     for (let start = 0; start < block.length; start += sliceBytes) {
       text += decoder.write(block.subarray(start, start + sliceBytes));
       if (text.length < minPieceLength) continue;
       const end = text.endsWith('\r') ? text.length - 1 : text.length;
-      yield text.slice(0, end).replace(loneCr, '\n');
+      yield convertLoneCr(text.slice(0, end));
       text = text.slice(end);
     }
   }
-  yield (text + (decoder.end() ?? '')).replace(loneCr, '\n');
+  yield convertLoneCr(text + (decoder.end() ?? ''));
+}
+
+function convertLoneCr(text: string): string {
+  return text.includes('\r') ? text.replaceAll(/\r(?!\n)/g, '\n') : text;
 }
 
 function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): DecodedText | undefined {

@@ -125,7 +125,7 @@ function toCellType({ type, symbols }: SchemaField): CellType | undefined {
   return second === undefined ? first : undefined;
 }
 
-const rowsPerStep = 10_000;
+const rowsPerStep = 2000;
 
 export interface TypedTable extends CsvTable {
   readonly types: readonly CellType[];
