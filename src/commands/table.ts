@@ -26,6 +26,13 @@ const composeFile = 'resourceFilename =~ /compose.*[.]ya?ml$/';
 const kafkaFile = 'resourceLangId == kafka';
 const jsonFile = 'resourceLangId =~ /^jsonl?$/';
 const publishedFile = 'resourcePath in eddy.publishedPaths';
+const toolFileNames =
+  '[.].*|package(-lock)?|[jt]sconfig.*|composer|deno|biome|angular|nx|turbo|nest-cli|renovate|manifest|launch|tasks|' +
+  '(app|launch)?settings.*|.*[.](config|schema)';
+const messageFile =
+  `${jsonFile} && !(resourceFilename =~ /^(${toolFileNames})[.]json$/i)` +
+  ' && !(resourceDirname =~ /[.](eddy|vscode)$|node_modules/)';
+const newMessageFile = `${running} && ${messageFile} && resourcePath not in eddy.publishedPaths`;
 const schemaFile = 'resourceScheme != eddy-schema && resourceFilename =~ /[.](avsc|proto|schema[.]json)$/';
 
 // Context values of tree rows.
@@ -227,6 +234,8 @@ export const commandTable = {
       menu('view/item/context', 'view == eddy.workspaceTopics && viewItem == workspaceTopic', '2_copy@1')] },
   'eddy.topic.findInCode': { title: 'Find in Code', icon: 'references', target: 'row', palette: false,
     menus: [onlyIf('!virtualWorkspace', rowItem(anyTopic, '1_topic@4'))] },
+  'eddy.topic.renameInCode': { title: 'Rename in Code…', target: 'row', palette: false,
+    menus: [onlyIf(hasFolder, rowItem(userTopic, '1_topic@5'))] },
   'eddy.topic.messages': { title: 'View Messages', icon: 'list-flat', target: 'topic',
     menus: [rowItem(anyTopic, 'inline@0', '1_topic@0')] },
   'eddy.topic.publish': { title: 'Publish to Topic', icon: 'send', target: 'topic',
@@ -339,8 +348,10 @@ export const commandTable = {
     palette: false,
     menus: [menu('editor/context', publishedFile, 'eddy@2'),
       menu('editor/title', publishedFile, 'navigation@7')] },
-  'eddy.produceFile': { title: 'Publish File to Topic…', writes: true, refreshes: false, palette: jsonFile,
-    menus: [menu('editor/context', jsonFile, 'eddy@3'), menu('editor/title', jsonFile, 'eddy@1')] },
+  'eddy.produceFile': { title: 'Publish File to Topic…', icon: 'send', writes: true, refreshes: false,
+    palette: jsonFile,
+    menus: [menu('editor/context', jsonFile, 'eddy@3'), menu('editor/title', jsonFile, 'eddy@1'),
+      menu('editor/title', newMessageFile, 'navigation@7')] },
 
   'eddy.naming.checkWorkspace': { title: 'Check Topic Names in Workspace', enablement: hasFolder },
   'eddy.naming.renameEverywhere': { title: 'Rename Topic in Workspace…', enablement: hasFolder },

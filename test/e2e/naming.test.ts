@@ -167,6 +167,23 @@ describe('topic name linter in the workbench', function () {
     await page.locator('.tab.active', { hasText: 'orders.js' }).waitFor();
   });
 
+  it('renames a topic from its row, and offers to create the new topic', async () => {
+    const newName = renamed.replace('v1', 'v2');
+    await runContextMenuItem(page, renamed, 'Rename in Code…');
+    const title = page.locator('.quick-input-title');
+    const input = page.locator('.quick-input-widget input[type="text"]');
+    await title.getByText(`Rename ${renamed} everywhere`).waitFor();
+    await input.fill(newName);
+    await input.press('Enter');
+    await title.getByText(newName).waitFor();
+    await input.press('Enter');
+    const offer = page.getByRole('dialog').filter({ hasText: `messages stay in the topic ${renamed}` });
+    await offer.getByRole('button', { name: 'Create Topic' }).click();
+    await title.getByText('Create Topic').waitFor();
+    assert.equal(await input.inputValue(), newName);
+    await input.press('Escape');
+  });
+
   it('selects the placeholder in a suggested name so that typing replaces it', async () => {
     await runCommand(page, 'Eddy: Create Topic');
     const input = page.locator('.quick-input-widget input[type="text"]');
@@ -205,7 +222,7 @@ describe('topic name linter in the workbench', function () {
       await consumer.subscribe({ topic, fromBeginning: true });
       await consumer.run({ eachMessage: async ({ message }) => void keys.push(String(message.key)) });
       await createAndOpen('paid.json', '{"orderId":"o-9001"}');
-      await runCommand(page, 'Eddy: Publish File to Topic');
+      await page.getByRole('button', { name: 'Publish File to Topic' }).click();
       await pickItem(page, 'Publish the whole file to a topic on Embedded cluster', topic);
       await received('o-9001');
       await page.locator('.view-line', { hasText: 'o-9001' }).click();

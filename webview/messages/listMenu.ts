@@ -17,7 +17,7 @@ import { renderPartitionPicker } from './partitionPicker.ts';
 
 export function renderListMenu(partitionCount: number): TemplateResult {
   const { topic, partitions } = state.query.value;
-  const { retained = 0, shown = 0 } = state.records.value ?? {};
+  const { retained = 0, hasDeadLetters } = state.records.value ?? {};
   return moreMenu({
     id: 'records-menu',
     label: l10n.t('List options'),
@@ -29,7 +29,7 @@ export function renderListMenu(partitionCount: number): TemplateResult {
       ${menuItem({ label: l10n.t('Saved and recent filters'), icon: 'history', onPress: chooseFilter, disabled: topic === '' })}
       <hr />
       ${menuItem({ label: l10n.t('Export…'), icon: 'export', onPress: exportRecords, disabled: retained === 0 })}
-      ${menuItem({ label: l10n.t('Send the shown messages back to their original topics…'), icon: 'reply', onPress: sendAllBack, disabled: shown === 0 })}`,
+      ${hasDeadLetters ? menuItem({ label: l10n.t('Send the shown messages back to their original topics…'), icon: 'reply', onPress: sendAllBack }) : nothing}`,
   });
 }
 

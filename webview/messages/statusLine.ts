@@ -208,13 +208,13 @@ export function describeActionResult(result: MessagesActionResult, numberFormatt
       );
     case 'exportingMatches':
       return l10n.t(
-        'Exporting matches: {0} ({1}% searched)…',
+        'Exporting messages: {0} ({1}% read)…',
         numberFormatter.count(result.count),
         Math.floor(result.fraction * 100),
       );
     case 'exportCancelled':
       return l10n.t(
-        'Export cancelled. {1} has only the first matches ({0}).',
+        'Export cancelled. {1} has only the first messages ({0}).',
         numberFormatter.count(result.count),
         result.file,
       );

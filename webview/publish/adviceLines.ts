@@ -19,6 +19,7 @@ import {
   isFixCurrent,
   openSuggestionSource,
   selectType,
+  showsCopiedMessage,
 } from './adviceState.ts';
 import { applyFix, editCopy, focusValue } from './publishActions.ts';
 import * as state from './publishState.ts';
@@ -54,6 +55,7 @@ export function renderSuggestionSource(): TemplateResult | typeof nothing {
       ? html`<button type="button" class="link" @click=${openSuggestionSource}>${source}</button>`
       : html`<span>${source}</span>`;
   const link = html`<button type="button" class="link" title=${l10n.t('Replaces the key, the value and the headers')} @click=${acceptSuggestion}>${l10n.t('Reset to suggestion')}</button>`;
+  if (showsCopiedMessage() && !hasEarlierEdits()) return link;
   return html`<span class="fact source">${icon('info')}${label}</span>
     ${hasEarlierEdits() ? html`<span>${l10n.t('Your earlier edits were kept.')}</span>` : nothing}
     ${differsFromSuggestion() ? link : nothing}`;

@@ -88,6 +88,12 @@ export function differsFromSuggestion(): boolean {
   return findDifferences(state.draft.value, getSuggestedFields()).length > 0;
 }
 
+/** Returns true if the form's content came from an action such as "Edit and resend". */
+export function showsCopiedMessage(): boolean {
+  const isCopied = state.copiedDraft.value?.topic === state.draft.value.topic;
+  return isCopied && state.sampleTopic.value === '' && differsFromSuggestion();
+}
+
 /** Returns true if the form shows older input in place of the suggestion. */
 export function hasEarlierEdits(): boolean {
   return state.hadEdits.value && differsFromSuggestion();

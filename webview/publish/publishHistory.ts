@@ -45,7 +45,7 @@ export function renderPublishHistory({
       ${iconButton({ icon: 'trash', label: l10n.t('Clear list'), disabled: all.length === 0, onPress: clearSends })}</div>
     ${
       sends.length === 0
-        ? html`<p class="muted none">${l10n.t('Nothing published yet. Published messages appear here with their partition and offset.')}</p>`
+        ? html`<p class="muted none">${l10n.t('Messages that you publish with this form appear here with their partition and offset.')}</p>`
         : html`<div class="sends" role="list" aria-label=${l10n.t('Publish history')}>
             ${sends.map((send) => renderEntry(send, numbers))}
           </div>`

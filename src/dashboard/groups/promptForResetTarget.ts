@@ -18,7 +18,7 @@ export async function promptForResetTarget(
   // A short number is more likely an offset than a year.
   const itemsForText = (text: string): readonly PositionItem[] =>
     /^\d{4}$/.test(text) ? [] : createTimeItems(text, l10n);
-  const choice = await promptStep({ title, step: 1, total: 3 }, (header) =>
+  const choice = await promptStep({ title, step: 1, total: 2 }, (header) =>
     host.pick(listPositions(l10n), { ...header, placeholder, itemsForText }),
   );
   if (choice.kind !== 'next') return undefined;

@@ -9,6 +9,7 @@ import { createTargetFinder } from './createTargetFinder.ts';
 import type { DeliveryDependencies } from './deliveries/deliveryWatcher.ts';
 import type { RecordPosition } from './messagesRequests.ts';
 import { type SendBackDialogs, sendBack } from './sendBack.ts';
+import { showsFailure } from './showsFailure.ts';
 
 export interface DeadLetterDependencies extends Pick<DeliveryDependencies, 'live'> {
   readonly sendBackDialogs: SendBackDialogs;
@@ -29,6 +30,7 @@ export class DeadLetters {
 
   /** Returns the topic to which the record would be sent back, if it is a dead letter. */
   findTarget(record: StoredRecord): string | undefined {
+    if (!showsFailure(record)) return undefined;
     const topics = this.#frame.cluster?.topics.map(({ name }) => name) ?? [];
     return createTargetFinder(topics, this.#listGroupIds())(record)?.topic;
   }

@@ -1,5 +1,5 @@
 /**
- * Finds the time range of the histogram. For an active topic, it is the last few minutes. For other topics,
+ * Finds the time range of the histogram. For an active topic, it covers the listed records. For other topics,
  * it covers nearly all records. Outliers, such as timestamps in microseconds or in 1970, are excluded. They
  * would stretch the range so far that almost all bars are empty.
  */
@@ -38,8 +38,9 @@ interface ChartRange {
 
 type BoundaryLookup = (time: number) => Promise<ReadonlyMap<number, number>>;
 
-/** The time range that is shown for an active topic. */
+/** The minimum time range that is shown for an active topic. */
 export const recentWindowMs = 5 * 60_000;
+const maxLiveWindowMs = 24 * 3_600_000;
 /** The largest plausible error of a producer's clock. */
 const maxClockSkewMs = 24 * 3_600_000;
 /** The fraction of the topic's records that may be excluded from the range. */
@@ -83,16 +84,24 @@ export async function findChartRange(
   const latest = plausibleTimes.reduce((max, time) => Math.max(max, time), from);
   const until = last.items.length === 0 ? await estimateMaxTimestamp(service, query, future, latest) : latest;
   if (live && !isWholeTopic && now - until < recentWindowMs && until <= now + recentWindowMs) {
-    const end = Math.max(now, until);
-    return {
-      range: { from: Math.max(from, end - recentWindowMs), until: end },
-      live: true,
-      future,
-      earlyOutlierCount: 0,
-    };
+    return { ...findLiveRange(from, Math.max(now, until), query.records), live: true, future };
   }
   const trimmed = await trimEarlyOutliers({ from, until: until + 1 }, offsets, future, offsetsAtTime);
   return { ...trimmed, live: false, future };
+}
+
+/** Extends the last few minutes to the oldest listed record. */
+function findLiveRange(
+  topicStart: number,
+  until: number,
+  listed: readonly StoredRecord[],
+): Pick<ChartRange, 'range' | 'earlyOutlierCount'> {
+  const charted = listed.filter(({ timestamp }) => timestamp >= until - maxLiveWindowMs);
+  const from = charted.reduce((min, { timestamp }) => Math.min(min, timestamp), until - recentWindowMs);
+  return {
+    range: { from: Math.max(topicStart, from), until },
+    earlyOutlierCount: listed.length - charted.length,
+  };
 }
 
 async function findFutureOutliers(

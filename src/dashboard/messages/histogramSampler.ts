@@ -128,7 +128,14 @@ export class HistogramSampler {
       }
     }
     if (time < now - settleTimeMs) this.#boundaries.set(key, boundary);
-    return new Map([...boundary].map(([partition, { offset }]) => [partition, offset]));
+    // The record at a cached offset may have been deleted.
+    const starts = new Map(offsets.map(({ partition, low }) => [partition, low]));
+    return new Map(
+      [...boundary].map(([partition, { offset }]) => [
+        partition,
+        Math.max(offset, starts.get(partition) ?? 0),
+      ]),
+    );
   }
 
   #evictBoundaries(): void {

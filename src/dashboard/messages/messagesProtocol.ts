@@ -91,6 +91,7 @@ export interface MessagesState {
   readonly selected: SelectedRecord | null;
   /** True if a topic has several message types, so that the table has a column for them. */
   readonly hasTypes: boolean;
+  readonly hasDeadLetters?: boolean;
   /** The expressions of the custom columns. */
   readonly columns: readonly string[];
   /** The validation error of the requested filter. While it is set, the previous filter stays active. */

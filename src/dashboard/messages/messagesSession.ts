@@ -32,6 +32,7 @@ import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore, type StoreBounds } from './recordStore.ts';
 import { toRecordDetail, toRecordRow } from './recordViews.ts';
 import { refreshHistogram } from './refreshHistogram.ts';
+import { removeDeleted } from './removeDeleted.ts';
 import { SearchController } from './search/searchController.ts';
 import { MessageTrace, type TraceDependencies } from './trace/messageTrace.ts';
 import type { TraceField } from './trace/traceFields.ts';
@@ -89,7 +90,7 @@ export class MessagesSession implements ViewSession {
     this.#source = new MessagesSource({
       frame,
       decoder: this.#decoder,
-      findGroup: (id) => dependencies.live.snapshot?.groups.find(({ groupId }) => groupId === id),
+      live: dependencies.live,
       createStore: (bounds) => this.#createStore(bounds),
       onChange: () => this.#schedulePost(),
     });
@@ -142,7 +143,7 @@ export class MessagesSession implements ViewSession {
   }
 
   onMetadataUpdate(): void {
-    if (!this.#source.followMetadata()) return;
+    if (!this.#source.followMetadata()) return void this.#removeDeleted();
     this.#search.followMetadata();
     this.#histogram.reset();
     if (!this.#trace.isOpen) this.#clearSelection();
@@ -205,7 +206,8 @@ export class MessagesSession implements ViewSession {
       case 'filterByField':
         return await this.#actions.filterByField(this.#find(request.position), request.names);
       case 'exportRecords':
-        return await this.#export();
+        if (this.#trace.isOpen) return await this.#actions.exportTrace(this.#trace.records, this.#selected);
+        return await this.#actions.exportList(this.#source, this.#search.current, this.#selected);
       case 'cancelExport':
         return this.#actions.cancelExport();
       case 'sendBack':
@@ -275,13 +277,10 @@ export class MessagesSession implements ViewSession {
     this.#select(position ?? null, false);
   }
 
-  async #export(): Promise<void> {
-    const { topic } = this.#source.query;
-    if (!this.#trace.isOpen)
-      return await this.#actions.export(topic, this.#list, this.#selected, this.#search.current?.allMatches);
-    const { records } = this.#trace;
-    const topics = [...new Set(records.map((record) => record.topic))].join(', ');
-    await this.#actions.export(topics, { all: records, shown: records }, this.#selected);
+  async #removeDeleted(): Promise<void> {
+    if (!(await removeDeleted(this.#source, this.#search))) return;
+    if (this.#selected !== undefined && this.#find(this.#selected) === undefined) this.#setPaused(false);
+    else this.#postAll();
   }
 
   /** @param positions The records to send back, or null for all records that are shown. */

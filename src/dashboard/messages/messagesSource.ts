@@ -4,10 +4,11 @@
  */
 
 import type { HistoryService } from '../../client/history/historyReader.ts';
-import type { GroupDetail } from '../../client/model.ts';
+import type { PartitionOffsets } from '../../client/model.ts';
 import type { RecordTest } from '../../messages/filter.ts';
 import type { RecordBounds, RecordOrder } from '../../messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
+import type { DeliveryDependencies } from './deliveries/deliveryWatcher.ts';
 import { findExceptional, findPending } from './deliveries/findSubset.ts';
 import { SubsetReader } from './deliveries/subsetReader.ts';
 import type { MessagesDecoder } from './messagesDecoder.ts';
@@ -17,10 +18,9 @@ import { fetchPartitionBounds } from './partitionBounds.ts';
 import { findQueriedTopics, type QueriedTopics } from './queriedTopics.ts';
 import type { RecordStore, StoreBounds } from './recordStore.ts';
 
-interface MessagesSourceOptions {
+interface MessagesSourceOptions extends DeliveryDependencies {
   readonly frame: DashboardFrame;
   readonly decoder: MessagesDecoder;
-  findGroup(groupId: string): GroupDetail | undefined;
   createStore(bounds: StoreBounds): RecordStore;
   /** Called when the records or the state of reading change. */
   onChange(): void;
@@ -88,6 +88,17 @@ export class MessagesSource {
 
   get isActive(): boolean {
     return this.#isActive;
+  }
+
+  get polledOffsets(): readonly PartitionOffsets[] {
+    return (
+      this.#options.live.snapshot?.offsets?.filter(({ topic }) => this.#topics.names.includes(topic)) ?? []
+    );
+  }
+
+  /** Returns no offsets on failure. The reader and the poll report connection errors. */
+  async fetchOffsets(): Promise<readonly PartitionOffsets[]> {
+    return (await this.#options.frame.connection?.service.offsets(this.#topics.names).catch(() => [])) ?? [];
   }
 
   /** Reading pauses while the source is not active. */
@@ -227,7 +238,11 @@ export class MessagesSource {
     if (from.kind === 'pending')
       return new SubsetReader(
         options,
-        (bounds) => findPending(this.#options.findGroup(from.group), bounds),
+        (bounds) =>
+          findPending(
+            this.#options.live.snapshot?.groups.find(({ groupId }) => groupId === from.group),
+            bounds,
+          ),
         isScheduled,
       );
     return new MessagesReader({ ...options, idleWaitMs: isScheduled ? sharedIdleWaitMs : undefined });

@@ -2,12 +2,16 @@
 
 import { getUncommittedStatus } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
+import { findOriginHeader } from '../../messages/readFailure.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { ActiveFilter } from './activeFilter.ts';
 import { SubsetReader } from './deliveries/subsetReader.ts';
 import type { MessagesState, TimeRange } from './messagesProtocol.ts';
 import type { MessagesSource } from './messagesSource.ts';
 import type { TopicSearch } from './search/topicSearch.ts';
+import { showsFailure } from './showsFailure.ts';
+
+const deadLetterSampleSize = 50;
 
 interface SummaryInput {
   readonly source: MessagesSource;
@@ -55,6 +59,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
           },
     columns,
     hasTypes,
+    hasDeadLetters: mayHaveDeadLetters(list),
     filterError: filter.error,
     filtering: filter.isFiltering,
     unevaluated: filter.summarizeUnevaluated(store.list.all),
@@ -89,6 +94,12 @@ function isPartial(source: MessagesSource): boolean {
     return false;
   if (reader.phase === 'loading') return reader.total >= store.bounds.records;
   return !hasWholeTopic(source);
+}
+
+/** Checks only both ends of the list, because it runs for every update. */
+function mayHaveDeadLetters({ shown }: RecordList): boolean {
+  const sample = [...shown.slice(0, deadLetterSampleSize), ...shown.slice(-deadLetterSampleSize)];
+  return sample.some((record) => showsFailure(record) || findOriginHeader(record.headers) !== undefined);
 }
 
 /** Returns the earliest and latest timestamps, or null if no record has one. */

@@ -7,18 +7,20 @@ import { isErrorHeader } from '../../messages/deadLetter.ts';
 import { decodedText } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { toProducerText } from '../../messages/producerForm.ts';
-import type { RecordList } from '../../messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
+import { createTopicSource } from './createTopicSource.ts';
 import type { DeadLetters } from './deadLetters.ts';
 import { createFieldExpression } from './fieldExpressions.ts';
 import type { InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';
 import type { RecordPart } from './messagesRequests.ts';
-import { type ExportChoices, type MatchSource, type OpenExport, runExport } from './runExport.ts';
+import type { MessagesSource } from './messagesSource.ts';
+import { type ExportableRecords, type ExportChoices, type OpenExport, runExport } from './runExport.ts';
+import type { TopicSearch } from './search/topicSearch.ts';
 import type { TraceDependencies } from './trace/messageTrace.ts';
 import { findFields, type TraceField } from './trace/traceFields.ts';
 
-export interface RecordActionsDependencies extends Pick<TraceDependencies, 'traceDialogs'> {
+export interface RecordActionsDependencies extends Pick<TraceDependencies, 'traceDialogs' | 'topicSchemas'> {
   copyText(text: string): Promise<void>;
   /** Prompts for the scope and the target file. Returns undefined if the user cancels. */
   chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
@@ -72,14 +74,25 @@ export class RecordActions {
     this.#frame.post({ type: 'filterChosen', filter: { text, mode: 'expression', matchCase: false } });
   }
 
-  async export(
-    topic: string,
-    { all, shown }: Pick<RecordList, 'all' | 'shown'>,
+  async exportList(
+    { query: { topic }, visibleStore }: MessagesSource,
+    search: TopicSearch | undefined,
     selected: StoredRecord | undefined,
-    matches?: MatchSource,
   ): Promise<void> {
+    const { all, shown } = search?.options.list ?? visibleStore.list;
+    const newer = search === undefined ? visibleStore.newer : 0;
+    const wholeTopic = createTopicSource(this.#frame, this.#deps.topicSchemas, topic);
+    await this.#export({ topic, all, shown, selected, newer, wholeTopic, matches: search?.allMatches });
+  }
+
+  async exportTrace(records: readonly StoredRecord[], selected: StoredRecord | undefined): Promise<void> {
+    const topic = [...new Set(records.map((record) => record.topic))].join(', ');
+    await this.#export({ topic, all: records, shown: records, selected });
+  }
+
+  async #export(records: ExportableRecords): Promise<void> {
     await runExport(
-      { topic, all, shown, selected, matches, signal: this.#exportController.signal },
+      { ...records, signal: this.#exportController.signal },
       (choice) => this.#deps.chooseExport(choice),
       (result) => this.#report(result),
     );

@@ -128,6 +128,12 @@ export class RecordStore {
     this.retainUnlessFrozen(test);
   }
 
+  /** Removes deleted records, and no longer counts them as read. */
+  forget(isDeleted: (record: StoredRecord) => boolean): void {
+    this.#addedCount -= this.retained.filter(isDeleted).length;
+    this.retain((record) => !isDeleted(record));
+  }
+
   /** Like `retain`, but a paused list keeps its rows. */
   retainUnlessFrozen(test: (record: StoredRecord) => boolean): void {
     if (!this.#isPaused) this.list.retain(test);

@@ -5,9 +5,9 @@ import type { StoredRecord } from '../../messages/message.ts';
 import { type ExportFormat, type ExportTarget, ExportWriter, writeRecords } from './exportRecords.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';
 
-export type ExportScope = 'shown' | 'all' | 'selected' | 'matches';
+export type ExportScope = 'shown' | 'all' | 'selected' | 'matches' | 'topic';
 
-/** All matches of a search, which need not fit in memory. */
+/** All matches of a search or all messages of a topic, which need not fit in memory. */
 export interface MatchSource {
   readonly includesUncommitted: boolean;
   read(
@@ -26,6 +26,9 @@ export interface ExportChoices {
   readonly selected: RecordLocation | undefined;
   /** True if a search can have more matches than the list. */
   readonly hasMoreMatches?: boolean;
+  readonly canReadTopic?: boolean;
+  /** The number of messages that a paused list does not show yet. */
+  readonly newer?: number;
 }
 
 interface RecordLocation {
@@ -41,13 +44,15 @@ export interface OpenExport extends ExportTarget {
   close(): Promise<void>;
 }
 
-interface ExportableRecords {
+export interface ExportableRecords {
   readonly topic: string;
   readonly all: readonly StoredRecord[];
   readonly shown: readonly StoredRecord[];
   readonly selected: StoredRecord | undefined;
   readonly matches?: MatchSource | undefined;
-  /** Cancels the export of `matches`. */
+  readonly wholeTopic?: MatchSource | undefined;
+  readonly newer?: number;
+  /** Cancels the export of `matches` or `wholeTopic`. */
   readonly signal?: AbortSignal;
 }
 
@@ -57,10 +62,19 @@ export async function runExport(
   choose: (choices: ExportChoices) => Promise<OpenExport | undefined>,
   report: (result: MessagesActionResult) => void,
 ): Promise<void> {
-  const { topic, all, shown, selected } = records;
+  const { topic, all, shown, selected, newer = 0 } = records;
+  const canReadTopic = records.wholeTopic !== undefined;
   const hasMoreMatches = records.matches !== undefined;
   try {
-    const target = await choose({ topic, all: all.length, shown: shown.length, selected, hasMoreMatches });
+    const target = await choose({
+      topic,
+      all: all.length,
+      shown: shown.length,
+      selected,
+      hasMoreMatches,
+      canReadTopic,
+      newer,
+    });
     if (target === undefined) return;
     report(await writeScope(records, target, report).finally(() => target.close()));
   } catch (error) {
@@ -69,14 +83,16 @@ export async function runExport(
 }
 
 async function writeScope(
-  { topic, all, shown, selected, matches, signal }: ExportableRecords,
+  { topic, all, shown, selected, matches, wholeTopic, signal }: ExportableRecords,
   target: OpenExport,
   report: (result: MessagesActionResult) => void,
 ): Promise<MessagesActionResult> {
   const { scope, format, name: file } = target;
   const includesTopic = isTopicList(topic);
-  if (scope === 'matches' && matches !== undefined) {
-    const { includesUncommitted } = matches;
+  if (scope === 'matches' || scope === 'topic') {
+    const source = scope === 'topic' ? wholeTopic : matches;
+    if (source === undefined) throw new Error(`The export scope "${scope}" is not available.`);
+    const { includesUncommitted } = source;
     // The CSV header is written first, and any later match can be decoded.
     const writer = new ExportWriter(target, {
       format,
@@ -84,7 +100,7 @@ async function writeScope(
       includesUncommitted,
       includesDecoded: true,
     });
-    const { hasDeleted } = await matches.read(
+    const { hasDeleted } = await source.read(
       (records) => writer.write(records),
       (fraction) => report({ kind: 'exportingMatches', count: writer.count, fraction }),
       signal,
@@ -93,7 +109,7 @@ async function writeScope(
     if (signal?.aborted) return { kind: 'exportCancelled', count: writer.count, file };
     return { kind: hasDeleted ? 'exportIncomplete' : 'exported', count: writer.count, file };
   }
-  const records = { all, shown, matches: shown, selected: selected === undefined ? [] : [selected] }[scope];
+  const records = { all, shown, selected: selected === undefined ? [] : [selected] }[scope];
   const onProgress = (done: number): void => report({ kind: 'exporting', done, total: records.length });
   await writeRecords(records, format, target, onProgress, includesTopic);
   return { kind: 'exported', count: records.length, file };

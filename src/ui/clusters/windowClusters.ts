@@ -70,9 +70,9 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     return (this.#selection.current ?? this.local).connection;
   }
 
-  /** True while there is no connection, and the secrets of a saved cluster are being loaded. */
+  /** True while there is no connection, and the local cluster starts or a saved cluster loads its secrets. */
   get isConnecting(): boolean {
-    return this.current === undefined && this.#selection.isOpening;
+    return this.current === undefined && (this.#selection.isOpening || this.local.status.kind === 'starting');
   }
 
   /** `embedded`, or the ID of a saved cluster. */
@@ -110,7 +110,7 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
   get choices(): ClusterAccess['choices'] {
     const embedded = { id: embeddedId, name: vscode.l10n.t('Embedded cluster'), readOnly: false };
     const savedClusters = this.#remotes.list.map(({ id, name, readOnly }) => ({ id, name, readOnly }));
-    const connectingId = this.isConnecting ? this.#attempt?.id : undefined;
+    const connectingId = this.isConnecting && this.#selection.isOpening ? this.#attempt?.id : undefined;
     return { selected: connectingId ?? this.selected, all: [embedded, ...savedClusters] };
   }
 

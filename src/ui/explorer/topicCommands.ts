@@ -44,8 +44,8 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
     'eddy.explorer.editFocus': () => explorer.editFocus(),
     'eddy.topic.pin': (topics) => explorer.setPinned(topics, true),
     'eddy.topic.unpin': (topics) => explorer.setPinned(topics, false),
-    'eddy.topic.create': (target, name) =>
-      createTopic(dependencies, target, typeof name === 'string' ? name : ''),
+    'eddy.topic.create': (target, name, partitions) =>
+      createTopic(dependencies, target, typeof name === 'string' ? name : '', partitions),
     'eddy.topic.delete': (topics, row) =>
       row === undefined ? pickAndDeleteTopic(dependencies, l10n) : deleteTopics(dependencies, topics, l10n),
     'eddy.topic.reveal': (name) => (typeof name === 'string' ? explorer.showTopic(name) : undefined),
@@ -84,8 +84,10 @@ async function createTopic(
   { clusters, explorer, nameRules }: TopicCommandDependencies,
   { service }: TargetOf<'cluster'>,
   name: string,
+  partitions: unknown,
 ): Promise<string | undefined> {
-  const defaults = clusters.topicDefaults;
+  const defaults = { ...clusters.topicDefaults };
+  if (typeof partitions === 'number') defaults.partitions = partitions;
   const topic = await promptForTopic(vsCodeDialogs, { service, rules: nameRules(), defaults, name });
   if (topic === undefined) return undefined;
   await withViewProgress(() => service.createTopic(topic));

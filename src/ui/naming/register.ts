@@ -34,6 +34,7 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
     'eddy.naming.ignore': (name, resource) => ignoreName(sources, name, resource),
     'eddy.naming.renameEverywhere': (name, suggestion, isAccepted) =>
       renameEverywhere(sources, name, suggestion, isAccepted === true),
+    'eddy.topic.renameInCode': ({ topic }) => renameEverywhere(sources, topic, undefined, false),
     'eddy.naming.adopt': (resource) => adoptConvention(sources, resource),
     'eddy.naming.checkWorkspace': () => checkWorkspace(sources.names),
   } satisfies Handlers;

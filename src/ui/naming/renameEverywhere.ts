@@ -4,6 +4,7 @@ import { findPlaceholder } from '../../naming/validity.ts';
 import { showInputBox } from '../common/inputBox.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { confirmGaps, previewChanges } from './confirmRename.ts';
+import { offerNewTopic } from './offerNewTopic.ts';
 import { planRename, type RenameChange } from './planRename.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
@@ -42,7 +43,10 @@ export async function renameEverywhere(
   const isCertain = isAccepted && changes.every(({ kind }) => kind === 'topic');
   const selected = isCertain ? changes : await previewChanges(oldName, newName, changes);
   if (selected === undefined || selected.length === 0) return;
-  if (await applyChanges(selected)) return void reportRename(oldName, selected);
+  if (await applyChanges(selected)) {
+    void reportRename(oldName, selected);
+    return await offerNewTopic(sources.topics, oldName, newName);
+  }
   void showNotice(
     'error',
     vscode.l10n.t('Nothing was renamed, because a file has changed or is read-only. Check it and try again.'),

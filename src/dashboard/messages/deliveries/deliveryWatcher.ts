@@ -4,14 +4,18 @@ import { errorMessage } from '../../../base/errors.ts';
 import { Poller } from '../../../base/poller.ts';
 import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader } from '../../../client/history/historyReader.ts';
-import type { GroupDetail } from '../../../client/model.ts';
+import type { GroupDetail, PartitionOffsets } from '../../../client/model.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
 import type { DeliveriesState, GroupDelivery, MessageHistory, ShownHistory } from './deliveriesProtocol.ts';
 import { RangeSet, toRanges } from './rangeSet.ts';
 
 export interface DeliveryDependencies {
-  readonly live: { readonly snapshot: { readonly groups: readonly GroupDetail[] } | undefined };
+  readonly live: {
+    readonly snapshot:
+      | { readonly groups: readonly GroupDetail[]; readonly offsets?: readonly PartitionOffsets[] }
+      | undefined;
+  };
 }
 
 export interface WatchedMessages {

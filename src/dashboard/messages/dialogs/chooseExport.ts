@@ -30,12 +30,14 @@ export async function chooseExport(
 }
 
 function exportItems(
-  { shown, all, selected, hasMoreMatches }: ExportChoices,
+  { shown, all, selected, hasMoreMatches, canReadTopic, newer }: ExportChoices,
   l10n: Localizer,
 ): readonly PickItem<ExportSelection>[] {
   const scopes = new Map<ExportScope, string>([['shown', l10n.t('Messages shown ({0})', shown)]]);
+  if (newer) scopes.set('shown', l10n.t('Messages shown ({0}), without {1} new', shown, newer));
   if (hasMoreMatches) scopes.set('matches', l10n.t('All matches (searches again)'));
   if (all !== shown) scopes.set('all', l10n.t('All loaded messages ({0})', all));
+  if (canReadTopic) scopes.set('topic', l10n.t('Whole topic, without filters'));
   if (selected !== undefined) {
     scopes.set(
       'selected',

@@ -221,6 +221,6 @@ export class TopicSearch {
   }
 }
 
-function describeLeaderless({ topic, partition }: TopicPartition): string {
+export function describeLeaderless({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}: LEADER_NOT_AVAILABLE`;
 }

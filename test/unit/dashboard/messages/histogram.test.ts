@@ -56,6 +56,15 @@ describe('message histogram', () => {
     assert.ok(cluster.requestCount - before < 12, `${cluster.requestCount - before} requests`);
   });
 
+  it('covers the listed messages of an active topic, and counts those that are too old', async () => {
+    const cluster = new FakeCluster();
+    cluster.topics.set('orders', [0, 0]);
+    const records = [5, now - 400_000, now - 1_000].map((timestamp, offset) => record(offset, { timestamp }));
+    await cluster.add(records);
+    const histogram = await new HistogramSampler(cluster.connection.service).sample({ ...request, records });
+    assert.deepEqual([histogram?.counts.filter(Boolean), histogram?.outliers], [[1, 1], 1]);
+  });
+
   it('caches the buckets of an idle partition until it grows', async () => {
     const cluster = new FakeCluster();
     cluster.topics.set('orders', [0, 0]);

@@ -1,7 +1,7 @@
 /** A Messages session on a fake cluster, with the updates that it has posted to its webview. */
 import assert from 'node:assert/strict';
 import type { AdminService } from '../../../../src/client/adminService.ts';
-import type { GroupDetail } from '../../../../src/client/model.ts';
+import type { GroupDetail, PartitionOffsets } from '../../../../src/client/model.ts';
 import type { ClusterControl } from '../../../../src/clusters/embedded/clusterControl.ts';
 import type {
   DashboardRequest,
@@ -29,7 +29,9 @@ export class MessagesPage {
   control: Pick<ClusterControl, 'findPublishers'> | undefined;
   /** Lets pending work finish, and lets the session post its next update. */
   readonly settle: () => Promise<void>;
-  readonly #snapshot: { groups: readonly GroupDetail[] } = { groups: [] };
+  readonly snapshot: { groups: readonly GroupDetail[]; offsets?: readonly PartitionOffsets[] } = {
+    groups: [],
+  };
   readonly #posted: DashboardUpdate[] = [];
   readonly #frame: { -readonly [Key in keyof DashboardFrame]: DashboardFrame[Key] };
 
@@ -65,7 +67,7 @@ export class MessagesPage {
       }),
       sendBackDialogs: this.sendBackDialogs,
       traceDialogs,
-      live: { snapshot: this.#snapshot },
+      live: { snapshot: this.snapshot },
       control: () => this.control as ClusterControl | undefined,
       workspaceState: { get: () => undefined, update: async () => undefined },
       pickColumn: async () => undefined,
@@ -90,7 +92,7 @@ export class MessagesPage {
 
   async refreshMetadata(): Promise<void> {
     this.#frame.cluster = await this.cluster.connection.service.metadata();
-    this.#snapshot.groups = await this.cluster.connection.service.describeGroups();
+    this.snapshot.groups = await this.cluster.connection.service.describeGroups();
     this.session.onMetadataUpdate();
     await this.settle();
   }

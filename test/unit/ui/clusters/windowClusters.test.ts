@@ -57,6 +57,10 @@ describe('a command without a running cluster', () => {
     assert.deepEqual(options, { modal: true });
   });
 
+  it('is connecting while the local cluster starts', () => {
+    assert.equal(openWith({ connection: undefined, status: { kind: 'starting' } }).isConnecting, true);
+  });
+
   it('waits for a start that is in progress', async () => {
     const connection = {};
     const local = { connection: undefined };
