@@ -278,8 +278,9 @@ export class DashboardSession implements DashboardFrame {
   }
 
   #getDemand(): Demand {
-    if (!this.isScheduled) return {};
     const demands = this.#views.flatMap((view) => view.getDemand?.() ?? []);
+    // Messages needs the start offsets of its topics to detect deleted messages.
+    if (!this.isScheduled) return { topics: demands.flatMap(({ openedTopics }) => openedTopics ?? []) };
     const merged = Object.entries(mergeDemands(demands));
     return Object.fromEntries(merged.map(([key, names]) => [key, [...names]]));
   }

@@ -138,4 +138,13 @@ describe('the Messages view', function () {
       Array.from({ length: 24 }, (_, index) => index + 1),
     );
   });
+
+  it('removes the rows and the detail when the topic is emptied', async () => {
+    await messageRows(page).first().click();
+    await button(page, 'Edit and resend').waitFor();
+    const partitions = await client.offsets(['payment-orders']);
+    await client.admin.deleteRecords(partitions.map((partition) => ({ ...partition, offset: -1 })));
+    await button(page, 'Edit and resend').waitFor({ state: 'detached' });
+    await messageRows(page).first().waitFor({ state: 'detached' });
+  });
 });
