@@ -186,10 +186,9 @@ export class RecordSender {
     let hasRenewedProducer = false;
     for (let attempt = 0; ; attempt++) {
       const { failed, error, replacements } = await this.#attempt(pending, options, cluster, progress);
-      for (const position of [0, 1]) {
-        const smaller = replacements.flatMap((parts) => parts[position] ?? []);
-        if (smaller.length > 0) await this.#deliver(smaller, options, cluster, progress);
-      }
+      await this.#deliverReplacements(replacements, options, cluster, progress).catch((reason: unknown) => {
+        throw this.#abandon([...failed, ...replacements.flat()], toKafkaError(reason));
+      });
       if (error === undefined) {
         return;
       }
@@ -201,6 +200,19 @@ export class RecordSender {
       await cancellation.pause(backoffMs(attempt));
       if (cancellation.reason === undefined) cluster = await this.#refreshMetadata(topics, cluster);
       if (cancellation.reason !== undefined) throw this.#abandon(failed, cancellation.reason);
+    }
+  }
+
+  /** Delivers all first halves before the second halves, which retains the order in each partition. */
+  async #deliverReplacements(
+    replacements: AttemptResult['replacements'],
+    options: SendContext,
+    cluster: ClusterInfo,
+    progress: SendProgress,
+  ): Promise<void> {
+    for (const position of [0, 1]) {
+      const smaller = replacements.flatMap((parts) => parts[position] ?? []);
+      if (smaller.length > 0) await this.#deliver(smaller, options, cluster, progress);
     }
   }
 

@@ -283,6 +283,13 @@ describe('the delivery of records', () => {
     await assert.rejects(send(toPartitions(0, 0)), { inDoubt: new Set([1]) });
   });
 
+  it('never reuses the sequence of a batch in doubt if the half of another batch fails', async () => {
+    pool.batchOutcomes = ['REQUEST_TIMED_OUT', 'MESSAGE_TOO_LARGE', 'MESSAGE_TOO_LARGE'];
+    await assert.rejects(send(toPartitions(0, 1, 1)), { inDoubt: new Set([0]) });
+    await send();
+    assert.equal(pool.transcript.at(-1), '1 to t-0, producer 2, sequence 0');
+  });
+
   it('has no doubt about records for a leader that it cannot connect to', async () => {
     pool.connectOutcomes = always('NETWORK');
     await assert.rejects(send(), { name: 'NETWORK', inDoubt: new Set() });
