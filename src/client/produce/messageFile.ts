@@ -3,7 +3,8 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { asBuffer, trimPartialCharacter } from '../../messages/bytes.ts';
 import type { InputFormat } from '../../messages/inputFormat.ts';
 import { closeJsonArray } from '../../messages/largeJsonDocument.ts';
-import { FileSyntaxError } from '../../messages/lineError.ts';
+import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
+import { ChunkVerifier, FileChangedError } from './chunkVerifier.ts';
 import { type LineMessage, type MessageReaderOptions, readMessageBatches } from './messageReader.ts';
 
 export interface FileContent {
@@ -18,11 +19,11 @@ export type FileReading = Omit<MessageReaderOptions, 'allowsText' | 'onWarning' 
 const maxStartBytes = 512 * 1024;
 const maxStartMessages = 20_000;
 const byteOrderMark = /^(?:\uFEFF|\xEF\xBB\xBF)/;
-const chunkBytes = 64 * 1024;
 
 export class MessageFile {
   readonly #content: FileContent;
   readonly #reading: FileReading;
+  readonly #verifier = new ChunkVerifier();
   readonly warnings = new Set<string>();
   /** The detected or chosen format. */
   format: InputFormat | undefined;
@@ -35,7 +36,7 @@ export class MessageFile {
     this.format = reading.format;
   }
 
-  /** @throws {LineError} at the first invalid line */
+  /** @throws {LineError} at the first invalid line, or if the file has changed since an earlier pass */
   async *read(): AsyncGenerator<readonly LineMessage[]> {
     yield* this.#readBatches(this.#readChunks());
     this.isComplete = true;
@@ -82,16 +83,24 @@ export class MessageFile {
         this.format = format;
       },
     };
-    for await (const batch of readMessageBatches(chunks, options)) {
-      yield batch;
-      await turn();
+    let lastLine = 0;
+    try {
+      for await (const batch of readMessageBatches(chunks, options)) {
+        lastLine = batch.at(-1)?.line ?? lastLine;
+        yield batch;
+        await turn();
+      }
+    } catch (error) {
+      if (!(error instanceof FileChangedError)) throw error;
+      throw new LineError(
+        lastLine + 1,
+        'The file has changed since Eddy checked it. Publish the unsent messages again.',
+      );
     }
   }
 
-  async *#readChunks(): AsyncGenerator<Buffer> {
-    for await (const bytes of this.#content.read())
-      for (let start = 0; start < bytes.length; start += chunkBytes)
-        yield asBuffer(bytes).subarray(start, start + chunkBytes);
+  #readChunks(): AsyncGenerator<Buffer> {
+    return this.#verifier.read(this.#content.read());
   }
 }
 
