@@ -45,7 +45,7 @@ export interface PublishOptions {
   /** How many times to publish the block with all its rows. Defaults to 1. */
   readonly count?: number;
   readonly signal?: AbortSignal | undefined;
-  /** If true, the topic's frames are not read, because a request could use up an injected fault. */
+  /** If true, the topic is not read for warnings, because a request could use up an injected fault. */
   readonly hasFaults?: boolean | undefined;
   readonly onProgress?: (done: number, total: number) => void;
 }
@@ -144,7 +144,7 @@ export async function publishPrepared(
   const warnings: string[] = [];
   const recentMessages: PublishedMessage[] = [];
   const pipeline = new PublishPipeline({
-    ...toPipelineOptions(prepared, signal),
+    ...toPipelineOptions(prepared, options),
     comparesFrames: !options.hasFaults && claimFrameCheck(prepared),
     maxBatchMessages: chooseBatchMessages(total),
     onWarning: ({ line, text }) => warnings.push(withLocation(text, line, prepared)),
@@ -228,7 +228,7 @@ export async function dryRunPrepared(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const { name, plan, scope, context } = prepared;
-  const options = { ...toPipelineOptions(prepared, signal), limits, isDryRun: true, onWarning: () => {} };
+  const options = { ...toPipelineOptions(prepared, { signal }), limits, isDryRun: true, onWarning: () => {} };
   // Later blocks can refer to a message's position, so it gets a placeholder.
   const position = { topic: plan.topic.text, offset: plan.acks === '0' ? -1 : 0 };
   const setResult = (_count: number, batch: readonly LineMessage[]): void => {
@@ -245,9 +245,10 @@ export async function dryRunPrepared(
   return signal.aborted ? cancellationFailure(context.l10n).message : undefined;
 }
 
-function toPipelineOptions({ plan, context }: PreparedProducer, signal: AbortSignal | undefined) {
+function toPipelineOptions({ plan, context }: PreparedProducer, { signal, hasFaults }: PublishOptions) {
   const { service, registry, l10n } = context;
   const produceOptions = { ...context.sendSettings, acks: plan.acks, signal };
+  if (hasFaults && produceOptions.onlyWarnsAboutHash) produceOptions.choosePartitioner = undefined;
   return { service, registry, l10n, topic: plan.topic.text, keepsPartition: true, produceOptions };
 }
 

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
+import { partitionForKey } from '../../src/client/produce/partitioner.ts';
 import { PublishedFiles } from '../../src/dashboard/publish/publishedFiles.ts';
 import { publishFile } from '../../src/dashboard/publish/publishFile.ts';
 import { ScriptedHost } from '../unit/dashboard/host/scriptedHost.ts';
@@ -159,6 +160,23 @@ describe('publishing in every front end', function () {
     await client.close();
     await mcp.close();
     rmSync(folder, { recursive: true, force: true });
+  });
+
+  it('applies the partitioner and compression arguments of the MCP tools', async () => {
+    const topic = 'hashed';
+    const configs = { 'max.message.bytes': '2000' };
+    await client.createTopic({ name: topic, partitions: 6, replicationFactor: 1, configs });
+    const value = 'a'.repeat(3_000);
+    const messages = [...'abcdefgh'].map((key) => ({ key, value }));
+    assert.match(await mcp.fail('publish', { topic, messages }), /It may fit with compression gzip/);
+    const choices = { partitioner: 'crc32', compression: 'auto' };
+    await mcp.call('publish', { topic, messages, ...choices });
+    const blocks = messages.map(({ key }) => `PRODUCER\ntopic: ${topic}\nkey: ${key}\n${value}`);
+    writeFileSync(join(folder, 'keys.kafka'), blocks.join('\n###\n'));
+    await mcp.call('run', { path: 'keys.kafka', ...choices });
+    const stored = await sampleTopic(client, topic, { readTimeoutMs: 30_000 });
+    assert.equal(stored.length, 16);
+    for (const { key, partition } of stored) assert.equal(partition, key && partitionForKey(key, 6, 'crc32'));
   });
 
   for (const [index, input] of cases.entries())

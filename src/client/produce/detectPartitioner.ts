@@ -5,11 +5,16 @@
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { sampleTopic } from '../formats/loadTopicShape.ts';
-import { type PartitionerName, partitionerNames, partitionForKey } from './partitioner.ts';
+import { hashKey, type PartitionerName, partitionerNames, partitionForKey } from './partitioner.ts';
 
 export type KeySampleSource = Pick<ClusterService, 'offsets' | 'read' | 'listOwnRanges'>;
 
 type Detection = Promise<PartitionerName | undefined>;
+
+interface KeyPlacement {
+  readonly key: Uint8Array;
+  readonly partition: number;
+}
 
 const timeoutMs = 3_000;
 /** Lets a preview and its send, or the blocks of a `.kafka` file, share one sample. */
@@ -63,7 +68,7 @@ export function inferPartitioner(
   sample: readonly Pick<StoredRecord, 'key' | 'value' | 'partition'>[],
   partitionCount: number,
 ): PartitionerName | undefined {
-  const placements = new Map<string, { readonly key: Uint8Array; readonly partition: number }>();
+  const placements = new Map<string, KeyPlacement>();
   for (const { key, value, partition } of sample) {
     // A tombstone may be an earlier deletion that missed its key. librdkafka does not hash an empty key.
     if (value === null || !key?.length) continue;
@@ -78,7 +83,21 @@ export function inferPartitioner(
   const matchCount = Math.max(...matchCounts);
   if (matchCount <= placements.size / 2) return undefined;
   if (estimateChance(matchCount, placements.size, partitionCount) > maxChance) return undefined;
-  return partitionerNames[matchCounts.indexOf(matchCount)];
+  const best = partitionerNames[matchCounts.indexOf(matchCount)];
+  if (best === 'murmur2') return best;
+  // If the topic has grown, another hash can match by chance. It would move the keys of a Java producer.
+  return countEarlierMatches([...placements.values()], partitionCount) < matchCount ? best : undefined;
+}
+
+/** Returns the highest number of keys that murmur2 explains with a smaller partition count. */
+function countEarlierMatches(placements: readonly KeyPlacement[], partitionCount: number): number {
+  const hashed = placements.map(({ key, partition }) => ({ hash: hashKey(key), partition }));
+  let maxMatchCount = 0;
+  for (let earlierCount = 1; earlierCount < partitionCount; earlierCount++) {
+    const matches = hashed.filter(({ hash, partition }) => hash % earlierCount === partition);
+    maxMatchCount = Math.max(maxMatchCount, matches.length);
+  }
+  return maxMatchCount;
 }
 
 /** Returns an upper bound for the probability that an unrelated hash matches this many keys. */

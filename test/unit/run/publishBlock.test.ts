@@ -8,6 +8,7 @@ import fastCheck from 'fast-check';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { localError } from '../../../src/client/errors.ts';
 import { SendError } from '../../../src/client/produce/sendError.ts';
+import { createSendSettings } from '../../../src/client/produce/sendSettings.ts';
 import { SentOffsets } from '../../../src/client/produce/sentOffsets.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { createBlockScope } from '../../../src/kafkaFile/variables/scope.ts';
@@ -28,7 +29,7 @@ const blockHeader = 'PRODUCER\ntopic: t\n';
 const environment = { name: 'dev', values: new Map([['a', 'environment']]), secrets: ['token'] };
 let folder: string;
 
-interface RunOptions extends VariableSources, PublishOptions {
+interface RunOptions extends VariableSources, PublishOptions, Pick<PublishContext, 'sendSettings'> {
   readonly root?: string;
   readonly produce?: PublishContext['service']['produce'];
 }
@@ -55,6 +56,7 @@ async function run(text: string, options: RunOptions = {}) {
     service: service as PublishContext['service'],
     choices,
     folder,
+    sendSettings: options.sendSettings ?? {},
     root: options.root,
     registry: undefined,
     l10n: englishLocalizer,
@@ -95,6 +97,25 @@ describe('publishing a block', () => {
     const text = `-- @var a = file/{{a}}\n${blockHeader}-- @var a = inside\n{{a}}\n###\n-- @var a = above\n${blockHeader}{{a}}\n###\n${blockHeader}{{a}}`;
     assert.deepEqual((await run(text)).values, ['inside', 'above', 'file/environment']);
     assert.deepEqual((await run(text, { overrides: new Map([['a', 'x']]) })).values, ['x', 'x', 'x']);
+  });
+
+  it('does not use up an injected fault only to warn about the hash', async () => {
+    const sampled: string[] = [];
+    const produce: RunOptions['produce'] = async (_records, options) => {
+      await options?.choosePartitioner?.('t', 6);
+      return [];
+    };
+    for (const partitioner of [undefined, 'auto'] as const)
+      for (const hasFaults of [false, true]) {
+        const fail = async (): Promise<never> => {
+          sampled.push(`${partitioner} ${hasFaults}`);
+          throw new Error('An injected fault.');
+        };
+        const source = { offsets: fail, read: fail, listOwnRanges: fail };
+        const sendSettings = createSendSettings(source, { partitioner }, () => {});
+        await run(`${blockHeader}key: a\nb`, { sendSettings, hasFaults, produce });
+      }
+    assert.deepEqual(sampled, ['undefined false', 'auto false', 'auto true']);
   });
 
   it('evaluates a variable once per run and a function once per message', async () => {

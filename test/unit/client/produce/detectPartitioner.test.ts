@@ -36,6 +36,16 @@ describe("the detection of a topic's partitioner", () => {
       assert.equal(inferPartitioner(sample, 6), undefined);
   });
 
+  it('never finds another hash in a few murmur2 keys from before partitions were added', () => {
+    for (const earlierCount of [1, 2, 4, 5]) {
+      const records = place('murmur2', 300, earlierCount);
+      const wrong = records
+        .map((_, start) => inferPartitioner(records.slice(start, start + 5), 6) ?? 'murmur2')
+        .filter((name) => name !== 'murmur2');
+      assert.deepEqual(wrong, []);
+    }
+  });
+
   it('uses murmur2 for an unreadable topic, and reports that once for auto', async () => {
     const deny = () => Promise.reject(new Error('No permission.'));
     const service = { offsets: deny, read: deny, listOwnRanges: deny };
