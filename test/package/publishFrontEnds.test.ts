@@ -111,7 +111,7 @@ const frontEnds: Readonly<Record<string, FrontEnd>> = {
         registry: undefined,
         project: { folders: () => [folder] },
         publishedFiles: new PublishedFiles(),
-        findPayloads: async () => [],
+        findPayloads: async () => undefined,
         showMessages: () => {},
       });
       return JSON.stringify([host.confirmations, host.messages]);

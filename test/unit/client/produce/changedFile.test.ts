@@ -13,7 +13,7 @@ async function readAgain(text: string): Promise<{ readonly values: string[]; rea
   async function* read(): AsyncGenerator<Buffer> {
     for (const piece of pieces) yield Buffer.from(piece);
   }
-  const reading = { fileName: 'a.jsonl', format: undefined, l10n: englishLocalizer };
+  const reading = { fileName: 'a.jsonl', encoders: undefined, l10n: englishLocalizer };
   const file = new MessageFile({ sizeBytes: original.length, read }, reading);
   let checkedCount = 0;
   for await (const batch of file.read()) checkedCount += batch.length;

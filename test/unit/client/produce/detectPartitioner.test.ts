@@ -46,6 +46,23 @@ describe("the detection of a topic's partitioner", () => {
     }
   });
 
+  it('follows the detected hash with auto, and only warns about it by default', async () => {
+    const service = {
+      offsets: async () => [{ partition: 0, low: 0, high: 30 }],
+      listOwnRanges: async () => [],
+      async read(_request: unknown, { onRecords }: { onRecords(records: readonly object[]): void }) {
+        onRecords(place('crc32', 30));
+        return { done: Promise.resolve(), close: async () => {} };
+      },
+    };
+    const events: unknown[] = [];
+    for (const partitioner of ['auto', undefined] as const) {
+      const settings = createSendSettings(service as never, { partitioner }, () => events.push('warning'));
+      events.push(await settings.choosePartitioner?.('users', 6));
+    }
+    assert.deepEqual(events, ['crc32', 'warning', 'murmur2']);
+  });
+
   it('uses murmur2 for an unreadable topic, and reports that once for auto', async () => {
     const deny = () => Promise.reject(new Error('No permission.'));
     const service = { offsets: deny, read: deny, listOwnRanges: deny };

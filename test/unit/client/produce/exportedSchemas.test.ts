@@ -79,6 +79,10 @@ describe('the type of an exported message', () => {
   it('warns if the export does not name its Protobuf message', async () => {
     const unnamed = exportLine('000000000102020807', '{"id":7}', undefined);
     assert.match(await encode(unnamed, { 't-value': proto }), /no type name, .* as Created/);
+    assert.equal(
+      await encode(unnamed, { 't-value': proto }, { 'value-message': 'Cancelled' }),
+      '000000000102020807',
+    );
   });
 
   it('warns if the target lacks the type, or if an option selects another one', async () => {

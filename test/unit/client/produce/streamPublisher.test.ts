@@ -29,6 +29,26 @@ describe('StreamPublisher', () => {
     assert.ok(Math.max(...calls) <= 12 && calls.length < 50, `${calls}`);
   });
 
+  it('reports each offset, and waits for a recovery only after the first acknowledgement', async () => {
+    const events: unknown[] = [];
+    const produce: ClusterService['produce'] = async (_records, options) => {
+      const offset = events.push(options?.awaitsRecovery);
+      return [{ topic: 'orders', partition: 0, offset, inSync: 1, replicas: 1 }];
+    };
+    const publisher = new StreamPublisher(
+      { produce, producePacked: () => assert.fail() },
+      {
+        topic: 'orders',
+        keepsPartition: false,
+        maxBatchMessages: 1,
+        onAcknowledged: ({ line }, { offset }) => events.push(`line ${line} at ${offset}`),
+      },
+    );
+    await publisher.add([message(7), message(8)]);
+    await publisher.end();
+    assert.deepEqual(events, [false, 'line 7 at 1', true, 'line 8 at 3']);
+  });
+
   /** Returns a publisher and the number of messages in each of its sends. */
   function createPublisher(onSend = () => {}, signal?: AbortSignal) {
     const counts: number[] = [];

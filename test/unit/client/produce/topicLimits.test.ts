@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
+import { brokerError } from '../../../../src/client/errors.ts';
 import {
   checkLimits,
   fetchTopicLimits,
   suggestCompression,
   type TopicLimits,
 } from '../../../../src/client/produce/topicLimits.ts';
+import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
 
 const noLimits: TopicLimits = {
@@ -101,6 +103,13 @@ describe('the limits of a topic', () => {
         /The compressed message has/,
       );
     }
+  });
+
+  it('suggest compression only if a broker rejects the size of an uncompressed batch', () => {
+    const tooLarge = brokerError(errorCodes.MESSAGE_TOO_LARGE);
+    assert.match(suggestCompression(tooLarge), /--compression/);
+    assert.equal(suggestCompression(tooLarge, 'gzip'), '');
+    assert.equal(suggestCompression(brokerError(errorCodes.INVALID_RECORD)), '');
   });
 
   it('require a key for compaction', () => {
