@@ -13,7 +13,9 @@ export function describeOutcomes(
   l10n: Localizer,
 ): string {
   const possiblyStored = countInDoubt(error);
-  const unsent = messageCount === undefined ? l10n.t('all others') : messageCount - sent - possiblyStored;
+  // A file can grow after its messages were counted.
+  const isCounted = messageCount !== undefined && messageCount >= sent + possiblyStored;
+  const unsent = isCounted ? messageCount - sent - possiblyStored : l10n.t('all others');
   return l10n.t('Acknowledged: {0}. Possibly stored: {1}. Not sent: {2}.', sent, possiblyStored, unsent);
 }
 

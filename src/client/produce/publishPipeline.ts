@@ -35,6 +35,7 @@ export class PublishPipeline {
   #limits: Promise<TopicLimits | undefined> | undefined;
   /** True if the validated input fits into the publisher's queue, so that it is not read again. */
   #isQueued = false;
+  #validatedCount: number | undefined;
 
   constructor(options: PipelineOptions & PublishTarget) {
     this.#options = options;
@@ -80,6 +81,7 @@ export class PublishPipeline {
       onBatch?.(messageCount, batch);
       isQueued &&= this.#publisher.hold(batch);
     }
+    this.#validatedCount = messageCount;
     this.#isQueued = isQueued;
     return messageCount;
   }
@@ -90,6 +92,7 @@ export class PublishPipeline {
     const lineError = this.#isQueued ? undefined : await this.#sendSource(source);
     await this.#publisher.end();
     const { sent, sentTombstones, failure } = this.#publisher;
+    if (failure === undefined && lineError === undefined) this.#warnIfCountChanged();
     return { sent, sentTombstones, failure, lineError };
   }
 
@@ -112,6 +115,18 @@ export class PublishPipeline {
     let batch = encoded;
     for (const stage of this.#stages) if (batch.length > 0) batch = await stage(batch);
     return batch;
+  }
+
+  #warnIfCountChanged(): void {
+    const { l10n, produceOptions } = this.#options;
+    const checked = this.#validatedCount;
+    if (checked === undefined || checked === this.sent || produceOptions.signal?.aborted) return;
+    const text = l10n.t(
+      'The file changed during publishing. Messages checked: {0}. Messages sent: {1}.',
+      checked,
+      this.sent,
+    );
+    this.#warnOnce({ kind: 'note', line: 1, text });
   }
 
   #warnOnce(warning: PublishWarning): void {

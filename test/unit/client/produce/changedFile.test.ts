@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { localError } from '../../../../src/client/errors.ts';
+import { describeOutcomes } from '../../../../src/client/produce/describeOutcomes.ts';
 import { MessageFile } from '../../../../src/client/produce/messageFile.ts';
+import { PublishPipeline } from '../../../../src/client/produce/publishPipeline.ts';
 import { LineError } from '../../../../src/messages/lineError.ts';
 
 /** The length is a power of two, so that a change can start exactly at the end of a chunk. */
@@ -46,4 +49,36 @@ describe('the second pass over a message file', () => {
       assert.equal(error.line, values.length + 1);
       assert.ok(original.startsWith(values.join('')));
     });
+});
+
+describe('an input that is too large for the queue', () => {
+  it('causes a warning if its second pass has another number of messages', async () => {
+    const message = { line: 1, value: Buffer.alloc(3 * 2 ** 20) };
+    const warnings: string[] = [];
+    for (const secondPass of [[], [message], [message, message]]) {
+      const pipeline = new PublishPipeline({
+        service: { metadata: () => Promise.reject(new Error('Denied.')), produce: async () => [] } as never,
+        registry: undefined,
+        topic: 't',
+        l10n: englishLocalizer,
+        keepsPartition: false,
+        produceOptions: {},
+        onAcknowledged: () => {},
+        onWarning: ({ text }) => warnings.push(text),
+      });
+      await pipeline.validate(() => [[message]]);
+      await pipeline.send(() => [secondPass]);
+    }
+    assert.deepEqual(
+      warnings,
+      [0, 2].map(
+        (sent) => `The file changed during publishing. Messages checked: 1. Messages sent: ${sent}.`,
+      ),
+    );
+  });
+
+  it('never has a negative number of unsent messages', () => {
+    const failure = { error: localError('NETWORK', 'The connection was lost.') };
+    assert.match(describeOutcomes(failure, 5, 3, englishLocalizer), /Not sent: all others/);
+  });
 });
