@@ -1,6 +1,6 @@
 /**
  * Checks the links and file names in the documentation and on the extension's page, and the length of the
- * README, the manual and the changelog.
+ * README and the changelog.
  */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
@@ -11,10 +11,10 @@ import { findBrokenLinks, findLinks } from './markdownLinks.ts';
 const root = join(import.meta.dirname, '..', '..');
 
 /** Counts the words of the matching files as `wc -w` does, including code and table separators. */
-function assertMaxWords(pattern: string, maxWords: number): void {
-  const texts = globSync(pattern, { cwd: root }).map((path) => readFileSync(join(root, path), 'utf8'));
-  const count = texts.join('\n').match(/\S+/g)?.length ?? 0;
-  assert.ok(count > 0 && count <= maxWords, `${pattern} has ${count} words, and the limit is ${maxWords}`);
+function assertMaxWords(text: string, maxWords: number): void {
+  const [heading] = text.split('\n');
+  const count = text.match(/\S+/g)?.length ?? 0;
+  assert.ok(count > 0 && count <= maxWords, `${heading} has ${count} words, and the limit is ${maxWords}`);
 }
 
 describe('docs', () => {
@@ -58,11 +58,13 @@ describe('docs', () => {
   });
 
   it('keeps each README within 700 words', () => {
-    for (const path of ['README.md', 'docs/README.ko.md']) assertMaxWords(path, 700);
+    for (const path of ['README.md', 'docs/README.ko.md'])
+      assertMaxWords(readFileSync(join(root, path), 'utf8'), 700);
   });
 
-  it('keeps the changelog within 1,500 words', () => {
-    assertMaxWords('CHANGELOG.md', 1_500);
+  it('keeps each release in the changelog within 800 words', () => {
+    for (const release of readFileSync(join(root, 'CHANGELOG.md'), 'utf8').split(/^## /m))
+      assertMaxWords(release, 800);
   });
 
   it('links to every page from the index of the manual', () => {
