@@ -57,7 +57,8 @@ export function* decodePieces(blocks: readonly Buffer[], encoding: TextEncoding)
     for (let start = 0; start < block.length; start += sliceBytes) {
       text += decoder.write(block.subarray(start, start + sliceBytes));
       if (text.length < minPieceLength) continue;
-      const end = text.endsWith('\r') ? text.length - 1 : text.length;
+      // A piece must not end inside a CRLF or a surrogate pair.
+      const end = /[\r\uD800-\uDBFF]/.test(text.slice(-1)) ? text.length - 1 : text.length;
       yield convertLoneCr(text.slice(0, end));
       text = text.slice(end);
     }

@@ -1,6 +1,7 @@
 /** Tests that a text gives the same rows and items in pieces as in one string. */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
+import { decodePieces } from '../../../src/base/decodeText.ts';
 import { findCsvTable } from '../../../src/messages/csvText.ts';
 import { type JsonItem, splitJsonDocument } from '../../../src/messages/jsonDocument.ts';
 import { openLargeJsonDocument } from '../../../src/messages/largeJsonDocument.ts';
@@ -54,6 +55,13 @@ describe('a text in pieces', () => {
     const window = new TextWindow(['abcd', ...'efghijklmnop']);
     window.extend(0);
     assert.equal(window.text, 'abcdefghi');
+  });
+
+  it('does not split a surrogate pair', () => {
+    const text = `a${'😀'.repeat(600_000)}`;
+    const pieces = [...decodePieces([Buffer.from(text, 'utf16le').swap16()], 'utf16be')];
+    assert.ok(pieces.length > 1);
+    assert.ok(Buffer.concat(pieces.map((piece) => Buffer.from(piece))).equals(Buffer.from(text)));
   });
 
   it('has the same JSON items', () => {
