@@ -164,6 +164,16 @@ describe('time parsing and formatting', () => {
     isUtc.value = true;
     try {
       assert.equal(parseTime('2026-11-21 9:30', now), Date.UTC(2026, 10, 21, 9, 30));
+      for (const text of [
+        '2026/11/21 9:30',
+        'Nov 21, 2026 9:30 AM',
+        '2026-11-21T09:30:00.000123',
+        '2026-11-21T09:30:00Z',
+        '2026-11-21 04:30:00.000 -0500',
+        '21 Nov 2026 04:30 EST',
+        '21 Nov 2026 18:30 GMT+0900',
+      ])
+        assert.equal(parseTime(text, now), Date.UTC(2026, 10, 21, 9, 30), text);
       assert.equal(parseTime('14:05', Date.UTC(2026, 10, 22, 23)), Date.UTC(2026, 10, 22, 14, 5));
       assert.equal(formatTimeOfDay(Date.UTC(2026, 10, 22, 14, 7, 21, 47)), '14:07:21.047');
       assert.equal(formatTimestamp(Date.UTC(2026, 10, 22, 14, 7, 21, 47)), '2026-11-22 14:07:21.047');
