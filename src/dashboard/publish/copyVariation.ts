@@ -14,6 +14,7 @@ import {
   listValueFields,
   type TopicShape,
 } from '../../messages/shape/topicShape.ts';
+import type { DashboardHost } from '../host/dashboardHost.ts';
 import type { Draft } from './publishRequests.ts';
 
 interface Original {
@@ -41,21 +42,42 @@ export interface Variation {
   apply(text: MessageText): MessageText;
 }
 
-const maxCounters = 1_000;
+const storageKey = 'publish.lastIds';
+const maxCounters = 100;
 const maxUsedDigits = 200_000;
 /** Random texts with this many hexadecimal digits do not repeat in practice. */
 const safeRandomLength = 14;
 
 export class CopyVariation {
+  readonly #workspaceState: DashboardHost['state'];
   /** The last ID of each topic, place and prefix, so that a second send repeats no ID. */
-  readonly #lastIds = new Map<string, string>();
+  #savedIds: ReadonlyMap<string, string> = new Map();
+  readonly #unsavedIds = new Map<string, string>();
   readonly #usedDigits = new Set<string>();
+
+  constructor(workspaceState: DashboardHost['state']) {
+    this.#workspaceState = workspaceState;
+  }
+
+  /** Persists the most recently used counters, so that a reopened dashboard continues them. */
+  async saveCounters(): Promise<void> {
+    if (this.#unsavedIds.size === 0) return;
+    const others = [...this.#loadCounters()].filter(([counter]) => !this.#unsavedIds.has(counter));
+    this.#savedIds = new Map([...others, ...this.#unsavedIds].slice(-maxCounters));
+    this.#unsavedIds.clear();
+    await this.#workspaceState.update(storageKey, Object.fromEntries(this.#savedIds));
+  }
+
+  #loadCounters(): ReadonlyMap<string, string> {
+    const entries = Object.entries(this.#workspaceState.get(storageKey) ?? {});
+    return new Map(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
+  }
 
   /** Returns undefined for a tombstone, because new keys would delete other messages. */
   plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
     const found = original.draft.tombstone ? undefined : findIds(original, shape);
     if (found === undefined) return undefined;
-    if (this.#lastIds.size > maxCounters) this.#lastIds.clear();
+    this.#savedIds = this.#loadCounters();
     const { key, fields, headers } = found;
     const paths = fields.map(({ path }) => path);
     const headerNames = headers.map((header) => header.key);
@@ -89,10 +111,10 @@ export class CopyVariation {
     const counters = places.map(({ name }) => `${topic} ${name} ${prefix}`);
     const earlierIds = [
       ...places.map(({ recentId }) => recentId),
-      ...counters.map((counter) => this.#lastIds.get(counter)),
+      ...counters.flatMap((counter) => [this.#savedIds.get(counter), this.#unsavedIds.get(counter)]),
     ];
     const next = createId(model, earlierIds, (length) => this.#createDigits(length, model));
-    for (const counter of counters) this.#lastIds.set(counter, next);
+    for (const counter of counters) this.#unsavedIds.set(counter, next);
     return next;
   }
 
@@ -150,19 +172,28 @@ function findIds(
   const keyId = plan.keyFormat.name === 'schema' ? draft.key.replace(/^"(.*)"$/, '$1') : draft.key;
   const isWord = plan.keyFormat.name === 'string' && /^[A-Za-z][\w-]{0,60}$/.test(keyId);
   const variesKey = !isBytes(draft.keyFormat) && (isRenewable(keyId) || isWord) && !keyId.includes('{{');
-  const key = variesKey ? keyId : undefined;
   const ownIds = findOwnIds(fields, draft.topic).filter((field) => isRenewable(scalarText(field) ?? ''));
-  const equalFields = listEqualFields(fields, key);
+  const equalFields = variesKey ? listEqualFields(fields, keyId) : [];
+  const isTopicKey = ({ path }: JsonField): boolean => path === shape?.keyField?.path;
+  const equalIds = equalFields.filter(isIdLike);
   const keyField =
-    equalFields.find(({ path }) => path === shape?.keyField?.path) ??
-    equalFields.find((field) => ownIds.includes(field)) ??
-    equalFields.find((field) => hasIdName(field) || field.node.type === 'string');
+    equalIds.find(isTopicKey) ?? equalIds.find((field) => ownIds.includes(field)) ?? equalIds[0];
+  // A country such as `US` has no valid variants, and the key must still equal it.
+  // A number can equal the key by chance.
+  const repeatsData =
+    keyField === undefined && equalFields.some((field) => isTopicKey(field) || field.node.type === 'string');
+  const key = variesKey && !repeatsData ? keyId : undefined;
   const headers = draft.headers.filter(({ key: name, value, format }) => {
     if (isBytes(format) || value.includes('{{')) return false;
     const repeatsKey = value === key && /(?:id|key)$/i.test(name);
     return repeatsKey || (isMessageId(name) && isRenewable(value));
   });
   return { key, fields: fields.filter((field) => field === keyField || ownIds.includes(field)), headers };
+}
+
+function isIdLike(field: JsonField): boolean {
+  if (hasIdName(field) || endsWithUuid(scalarText(field) ?? '')) return true;
+  return /(?:key|number|identifier|ref|reference|[_-]no)$/i.test(field.name) || field.name.endsWith('No');
 }
 
 function isRenewable(id: string): boolean {

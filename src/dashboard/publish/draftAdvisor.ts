@@ -22,6 +22,7 @@ import type { TopicShape } from '../../messages/shape/topicShape.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
+import type { DashboardHost } from '../host/dashboardHost.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import { CopyVariation, type Variation, withKeyFromField } from './copyVariation.ts';
 import type { FormSchemas } from './draftSchemas.ts';
@@ -37,6 +38,7 @@ import {
 
 export interface AdvisorDependencies {
   readonly formSchemas: FormSchemas;
+  readonly workspaceState: DashboardHost['state'];
   readonly flowCode: { onDidChange(listener: () => void): Disposable };
   /** Creates a decoder that detects formats. Never rejects. */
   createDecoder(topic: string): Promise<{ readonly decoder: RecordDecoder }>;
@@ -70,7 +72,7 @@ export class DraftAdvisor {
   readonly #frame: Frame;
   readonly #deps: AdvisorDependencies;
   readonly #encoderCache = new RecentEncoders();
-  readonly #variation = new CopyVariation();
+  readonly #variation: CopyVariation;
   #sample: { connection: SessionConnection; topic: string; shape: TopicShape | undefined } | undefined;
   /** The types in the code do not depend on the connection. `loaded` resolves when `payloads` is set. */
   #declared: { topic: string; payloads: readonly DeclaredPayload[]; loaded: Promise<unknown> } | undefined;
@@ -94,6 +96,7 @@ export class DraftAdvisor {
   constructor(frame: Frame, dependencies: AdvisorDependencies) {
     this.#frame = frame;
     this.#deps = dependencies;
+    this.#variation = new CopyVariation(dependencies.workspaceState);
   }
 
   /** Reads the topic and the code again, and posts a suggestion. It also works without a cluster. */
@@ -186,6 +189,10 @@ export class DraftAdvisor {
     const variation = varies ? this.#variation.plan(planned, this.#getShape(planned.draft.topic)) : undefined;
     const templateField = isTemplate(planned.draft.key) ? keyField : undefined;
     return (text) => withKeyFromField(variation?.apply(text) ?? text, templateField);
+  }
+
+  saveCounters(): Promise<void> {
+    return this.#variation.saveCounters();
   }
 
   /** Compares a draft with what `suggest` has read. It sends no request, so it never delays publishing. */

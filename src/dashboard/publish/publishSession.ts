@@ -144,7 +144,7 @@ export class PublishSession implements ViewSession {
       case 'publish':
         if (!(await this.#confirm(request, request.draft.copies))) return;
         if (request.setsUp && !(await this.#setUp(request))) return;
-        return await this.#publish(request);
+        return await this.#publish(request).finally(() => this.#advisor.saveCounters());
       case 'storeLargeValue':
         return await this.#largeValue.addPart(request);
       case 'cancelPublish':

@@ -5,7 +5,14 @@ import { planProducerText } from '../../../../src/kafkaFile/producerText.ts';
 import { summarizeShape, type TopicShape } from '../../../../src/messages/shape/topicShape.ts';
 import { initialDraft } from '../../../../webview/publish/publishState.ts';
 
-function vary(fields: Partial<Draft>, copies = new CopyVariation(), shape?: TopicShape) {
+function createCopies(stored = new Map<string, unknown>()): CopyVariation {
+  return new CopyVariation({
+    get: (key) => stored.get(key),
+    update: async (key, value) => void stored.set(key, JSON.parse(JSON.stringify(value))),
+  });
+}
+
+function vary(fields: Partial<Draft>, copies = createCopies(), shape?: TopicShape) {
   const draft = { ...initialDraft, topic: 'orders', ...fields };
   const planned = planProducerText(draft);
   assert.ok('plan' in planned);
@@ -27,15 +34,41 @@ describe('CopyVariation', () => {
   });
 
   it('continues a counter in the next send', () => {
-    const copies = new CopyVariation();
+    const copies = createCopies();
     assert.deepEqual(
       ['anna', 'anna', 'o-9', 'o-9'].map((key) => vary({ key }, copies)?.key),
       ['anna-1', 'anna-2', 'o-10', 'o-11'],
     );
   });
 
+  it('continues a counter in another dashboard', async () => {
+    const stored = new Map<string, unknown>();
+    const [first, second] = [createCopies(stored), createCopies(stored)];
+    const keys: unknown[] = [];
+    for (const copies of [first, second, first]) {
+      keys.push(vary({ key: 'o-9' }, copies)?.key);
+      await copies.saveCounters();
+    }
+    assert.deepEqual(keys, ['o-10', 'o-11', 'o-12']);
+  });
+
+  it('retains a key that repeats a field other than an ID', () => {
+    for (const key of ['US', 'us-east-1'])
+      assert.deepEqual(vary({ key, value: `{"id":1,"region":"${key}"}` }), {
+        names: ['id'],
+        key,
+        value: `{"id":2,"region":"${key}"}`,
+        headers: initialDraft.headers,
+      });
+  });
+
+  it('varies a key together with a field that is named like an ID', () => {
+    for (const name of ['customerId', 'orderNumber', 'order_no', 'key'])
+      assert.deepEqual(vary({ key: 'a-1', value: `{"note":"a-1","${name}":"a-1"}` })?.names, ['key', name]);
+  });
+
   it('counts each ID separately, so that a small ID stays within its type', () => {
-    const copies = new CopyVariation();
+    const copies = createCopies();
     const shape = summarizeShape([], { ...initialDraft, value: '{"id":20,"eventId":1700000000005}' });
     const send = () => vary({ value: '{"id":7,"eventId":1700000000000}' }, copies, shape)?.value;
     assert.deepEqual(
@@ -48,10 +81,7 @@ describe('CopyVariation', () => {
     const draft = { ...initialDraft, topic: 'parcels', key: 'parcel_9f3a1c' };
     const planned = planProducerText(draft);
     assert.ok('plan' in planned);
-    const variation = new CopyVariation().plan(
-      { draft, plan: planned.plan, functions: undefined },
-      undefined,
-    );
+    const variation = createCopies().plan({ draft, plan: planned.plan, functions: undefined }, undefined);
     const keys = Array.from({ length: 20_000 }, () => variation?.apply(draft).key);
     assert.equal(new Set(keys).size, keys.length);
   });

@@ -40,6 +40,7 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
     openCode: async (location) => void opened.push(location),
     flowCode: { onDidChange: () => ({ dispose: () => undefined }) },
     isExampleTopic: () => false,
+    workspaceState: { get: () => undefined, update: async () => undefined },
   });
   const suggest = async (topic: string) => {
     await advisor.suggest(topic);
