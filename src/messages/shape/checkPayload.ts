@@ -111,7 +111,7 @@ function checkParts(
   }
   const typeId = findHeader(typeIdHeader);
   const [needed] = payload.typeId?.values ?? [];
-  if (typeId === undefined && payload.typeId?.isRequired) {
+  if (typeId === undefined && payload.typeId?.isRequired && !payload.typeId.mayUseDefaultType) {
     const fix =
       needed === undefined
         ? undefined

@@ -68,6 +68,11 @@ export interface DeclaredTypeId {
   readonly values: readonly string[];
   /** False if the listener also works without the header. */
   readonly isRequired: boolean;
+  /**
+   * True if the default type is a supertype or unknown, so that `isRequired` is uncertain. A sample has the
+   * header, but a message without it gets no warning.
+   */
+  readonly mayUseDefaultType?: boolean;
   /** True if the listener does not read the header, so that any value works. */
   readonly isIgnored: boolean;
 }

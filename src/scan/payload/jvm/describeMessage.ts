@@ -41,7 +41,9 @@ export function describeMessage(
     const className = resolved ? getBinaryName(resolved) : concrete.scope.file.imports.get(concrete.name);
     if (className === undefined || value.kind === 'list') return site;
     if (role === 'writes') return { ...site, typeId: findPublisherTypeId(className, properties) };
-    const typeId = findListenerTypeId(className, properties);
+    const ancestors = resolved ? index.listAncestors({ declared: resolved, arguments: [] }) : [];
+    const supertypes = ancestors.map((ancestor) => getBinaryName(ancestor.declared));
+    const typeId = findListenerTypeId(className, properties, supertypes);
     // The header names only the raw class, so it would replace a default type that has type arguments.
     const losesArguments = concrete.arguments.length > 0 && typeId?.isRequired === false;
     return { ...site, typeId: losesArguments ? { ...typeId, values: [] } : typeId };

@@ -23,6 +23,7 @@ export function getTypeSettings({ values }: ClientProperties): TypeSettings {
 export function findListenerTypeId(
   className: string,
   properties: ClientProperties,
+  supertypes: readonly string[] = [],
 ): DeclaredTypeId | undefined {
   if (properties.mayUseSpringJson) return { values: [className], isRequired: false, isIgnored: false };
   if (!usesSpringJson(properties, 'deserializer')) return undefined;
@@ -34,11 +35,16 @@ export function findListenerTypeId(
   const mayBeTrusted = [...settings.trustedPackages, ...settings.defaultTypes].some(isUnknown);
   const isLoadable =
     !settings.mappings.has(className) && (mayBeTrusted || isTrustedType(className, settings));
-  return {
+  const typeId: DeclaredTypeId = {
     values: [...listTokens(className, settings), ...(isLoadable ? [className] : [])],
     isRequired: !settings.defaultTypes.includes(className),
     isIgnored: false,
   };
+  // Jackson can select a subtype of the default type, for example with `@JsonTypeInfo`.
+  const mayUseDefaultType = settings.defaultTypes.some(
+    (name) => isUnknown(name) || supertypes.includes(name),
+  );
+  return typeId.isRequired && mayUseDefaultType ? { ...typeId, mayUseDefaultType } : typeId;
 }
 
 export function findPublisherTypeId(

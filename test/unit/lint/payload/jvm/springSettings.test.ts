@@ -1,5 +1,7 @@
 /** The key, the headers, the type ID and the naming strategy that a Spring listener's settings require. */
 import assert from 'node:assert/strict';
+import { checkPayload } from '../../../../../src/messages/shape/checkPayload.ts';
+import { createTypeSample } from '../../../../../src/messages/shape/createTypeSample.ts';
 import { scanPayloads } from '../scanPayloads.ts';
 import { formatPayload, java, kotlin, listener, resources, scanShapes, springJson } from './jvmProject.ts';
 
@@ -36,6 +38,28 @@ describe('the type ID of a Spring listener', () => {
   ] as const)
     it(`follows ${setting}`, async () => {
       assert.deepEqual((await read(properties(jsonDeserializer, json(setting)))).typeId, expected);
+    });
+
+  for (const [defaultType, warningCount] of [
+    ['shop.Event', 0],
+    [`\${EVENT_TYPE}`, 0],
+    ['shop.Refund', 1],
+  ] as const)
+    it(`is in the sample, and causes ${warningCount} warnings if it is missing with the default type ${defaultType}`, async () => {
+      const payloads = [
+        await read(
+          java('@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type") interface Event {}'),
+          java('record Order(int orderId) implements Event {}'),
+          properties(jsonDeserializer, json(`value.default.type=${defaultType}`)),
+        ),
+      ];
+      const warnings = checkPayload({ value: Buffer.from('{"type":"Order","orderId":1}') }, payloads);
+      assert.equal(warnings.length, warningCount);
+      const created = createTypeSample('orders', { payloads, useCount: 1, unreadCount: 0 }, undefined, {
+        now: 0,
+      });
+      assert.ok(created.origin === 'code');
+      assert.match(JSON.stringify(created.sample), /"key":"__TypeId__","value":"shop.Order"/);
     });
 
   it("reads YAML through an error handler, and ignores the producer's mapping, tests and other modules", async () => {
