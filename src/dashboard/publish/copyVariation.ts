@@ -6,7 +6,7 @@ import { renderSeededText } from '../../kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { MessageText } from '../../kafkaFile/variables/scope.ts';
 import { createId, endsWithUuid } from '../../messages/shape/createId.ts';
-import { findOwnIds, isMessageId, replaceFields } from '../../messages/shape/freshExample.ts';
+import { findOwnIds, isMessageId, isProcessId, replaceFields } from '../../messages/shape/freshExample.ts';
 import { hasIdName, listEqualFields, readKey, scalarText } from '../../messages/shape/keyField.ts';
 import {
   type JsonField,
@@ -183,12 +183,19 @@ function findIds(
   const repeatsData =
     keyField === undefined && equalFields.some((field) => isTopicKey(field) || field.node.type === 'string');
   const key = variesKey && !repeatsData ? keyId : undefined;
+  const varied = fields.filter((field) => field === keyField || ownIds.includes(field));
+  // A new order starts a new saga. A reply that only gets a new event ID still belongs to the existing one.
+  const hasNewEntity = varied.some(({ name }) => /^_?id$/i.test(name) || !isMessageId(name));
+  const isNewProcess = (name: string, id = ''): boolean =>
+    hasNewEntity && isProcessId(name) && isRenewable(id);
+  const isVaried = (field: JsonField): boolean =>
+    varied.includes(field) || (!field.path.includes('[]') && isNewProcess(field.name, scalarText(field)));
   const headers = draft.headers.filter(({ key: name, value, format }) => {
     if (isBytes(format) || value.includes('{{')) return false;
     const repeatsKey = value === key && /(?:id|key)$/i.test(name);
-    return repeatsKey || (isMessageId(name) && isRenewable(value));
+    return repeatsKey || isNewProcess(name, value) || (isMessageId(name) && isRenewable(value));
   });
-  return { key, fields: fields.filter((field) => field === keyField || ownIds.includes(field)), headers };
+  return { key, fields: fields.filter(isVaried), headers };
 }
 
 function isIdLike(field: JsonField): boolean {

@@ -25,6 +25,7 @@ import type { RecordSide } from '../../schema/wire.ts';
 import type { DashboardHost } from '../host/dashboardHost.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import { CopyVariation, type Variation, withKeyFromField } from './copyVariation.ts';
+import { describeCopiedIds } from './describeCopiedIds.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft, SendRequest } from './publishRequests.ts';
@@ -316,7 +317,8 @@ export class DraftAdvisor {
         // A schema replaces the sample's value and its notes.
         noted: value === undefined ? selected.noted : [],
       };
-    const copyNotes = selected.notes.map(({ template, values }) => l10n.t(template, ...values));
+    const notes = [...selected.notes, ...describeCopiedIds(selected.shape)];
+    const copyNotes = notes.map(({ template, values }) => l10n.t(template, ...values));
     return { ...suggestFromMessages(selected.shape, { key, value }, l10n), copyNotes, ...choices };
   }
 

@@ -26,6 +26,10 @@ import {
 const messageIdWords =
   /^(?:x|ce|kafka)?(?:|uu|gu|event|message|msg|request|correlation|trace|transaction|idempotency)$/;
 
+/** Words that, followed by "id", identify the process that handles one entity. */
+const processIdWords =
+  /^(?:x|ce)?(?:saga|workflow|process|orchestration|execution|conversation|command)(?:instance|run)?$/;
+
 /** The type name of an event or a command, such as `OrderShipped`, `order.paid` or `ShipOrderCommand`. */
 const actionNames = /(?:ed|[Pp]aid|[Ss]ent|[Ss]old|Command)(?![a-z])|(?:ED|PAID|SENT|SOLD)(?![A-Z])/;
 /** The actions that introduce a new ID. */
@@ -176,6 +180,10 @@ export function findOwnIds(fields: readonly JsonField[], topic: string): readonl
 
 export function isMessageId(name: string): boolean {
   return messageIdWords.test(getIdWord(name) ?? '-');
+}
+
+export function isProcessId(name: string): boolean {
+  return processIdWords.test(getIdWord(name) ?? '');
 }
 
 /** Returns `order` for `order_id`, and undefined for a name that is not an ID. */

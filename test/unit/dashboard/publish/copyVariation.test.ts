@@ -33,6 +33,26 @@ describe('CopyVariation', () => {
     );
   });
 
+  it('renews and names the IDs of a process if its entity is new', () => {
+    const value = '{"sagaId":"s-4","orderId":1,"customerId":1}';
+    assert.deepEqual(
+      vary({ topic: 'stock', key: '1', value, headers: [{ key: 'X-Workflow-Id', value: 'w-1' }] }),
+      {
+        names: ['key', 'sagaId', 'orderId', 'X-Workflow-Id'],
+        key: '2',
+        value: '{"sagaId":"s-5","orderId":2,"customerId":1}',
+        headers: [{ key: 'X-Workflow-Id', value: 'w-2' }],
+      },
+    );
+    assert.deepEqual(vary({ value })?.names, ['sagaId', 'orderId']);
+  });
+
+  it('retains the saga of a reply whose entity stays', () => {
+    const value = '{"eventId":3,"sagaId":"s-4","orderId":1}';
+    assert.deepEqual(vary({ topic: 'replies', value })?.names, ['eventId']);
+    assert.deepEqual(vary({ topic: 'replies', key: '3', value })?.names, ['key', 'eventId']);
+  });
+
   it('continues a counter in the next send', () => {
     const copies = createCopies();
     assert.deepEqual(
