@@ -2,7 +2,7 @@
  * The state of the dashboard frame, and the handler that updates it from the host's messages. Each view has
  * its own state module. User actions are in `actions.ts`.
  */
-import { computed, signal } from '@preact/signals-core';
+import { computed, type Signal, signal } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import type {
   ClusterChoices,
@@ -43,6 +43,17 @@ export const selectedTopic = signal('');
 export const error = signal<DashboardError | null>(null);
 /** Incremented when the theme changes, so that canvases resolve their colours again. */
 export const theme = signal(0);
+
+const selectedCluster = computed(() => clusters.value.selected);
+
+/** Creates a signal for the result of an action. It is cleared when another cluster is selected. */
+export function createResultSignal<Result>(): Signal<Result | null> {
+  const result = signal<Result | null>(null);
+  selectedCluster.subscribe(() => {
+    result.value = null;
+  });
+  return result;
+}
 
 /** Returns true if the host has the capability. A control that needs a missing one is not rendered. */
 export function hostCan(capability: HostCapability): boolean {

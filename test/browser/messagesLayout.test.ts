@@ -130,6 +130,22 @@ describe('the layout of the Messages view', function () {
     await row.getByRole('button', { name: /^Trace "long/ }).waitFor();
   });
 
+  it('shows the whole name of the topic that a dead letter returns to', async () => {
+    const { page, client } = cluster;
+    await selectTopic(page, 'orders-dlt');
+    for (const topic of ['inventory-command-topic', 'warehouse.inventory.reservation.commands.v1']) {
+      const headers = [{ key: 'kafka_dlt-original-topic', value: Buffer.from(topic) }];
+      await client.produce([{ topic: 'orders-dlt', value: Buffer.from(topic), headers }]);
+      await messageRows(page).filter({ hasText: topic }).click();
+      await assertInView(button(page, `Send back to ${topic}`));
+      await capture(page, `layout-messages-${topic}`);
+      const label = page.locator('.send-back [part="content"]');
+      assert.equal(await label.evaluate((text) => text.scrollWidth - text.clientWidth), 0);
+      await button(page, 'Go to latest').click();
+    }
+    await selectTopic(page, 'notes');
+  });
+
   it('shows the reason of a dead letter below its value, and opens the rest by keyboard', async () => {
     const { page, client } = cluster;
     const headers = Object.entries({

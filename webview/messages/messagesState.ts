@@ -19,6 +19,7 @@ import type {
   TimeRange,
   TraceState,
 } from '../../src/dashboard/dashboardProtocol.ts';
+import { createResultSignal } from '../state.ts';
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';
 
@@ -39,6 +40,7 @@ export interface TopicFilter {
 
 export const rowHeight = 22;
 const prefetchRows = 100;
+const confirmationMs = 10_000;
 
 /** The query that the user has selected. */
 export const query = signal<MessagesQuery>({
@@ -76,7 +78,7 @@ export const selectedHistory = computed(() => {
 });
 export const histogram = signal<Histogram | null>(null);
 export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
-export const result = signal<MessagesActionResult | null>(null);
+export const result = createResultSignal<MessagesActionResult>();
 export const pauseReason = signal<PauseReason>(null);
 /** The index of the row to select as soon as it arrives. */
 export const pendingSelection = signal<number | null>(null);
@@ -170,6 +172,15 @@ function measureCells(items: readonly RecordRow[]): void {
   };
 }
 
+/** A confirmation expires. A problem stays until the user's next action. */
+function showResult(shown: MessagesActionResult | null): void {
+  result.value = shown;
+  if (shown?.kind !== 'exported' && shown?.kind !== 'copied') return;
+  setTimeout(() => {
+    if (result.value === shown) result.value = null;
+  }, confirmationMs);
+}
+
 /** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
@@ -194,7 +205,7 @@ export function receive(message: DashboardUpdate): void {
       histogramError.value = message.error;
       break;
     case 'recordsResult':
-      result.value = message.result;
+      showResult(message.result);
       break;
     default:
       break;

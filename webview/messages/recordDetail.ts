@@ -32,6 +32,9 @@ import { renderSchemaLine } from './schemaLine.ts';
 import { selectStep, startTrace } from './traceActions.ts';
 import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';
 
+/** With a longer topic, the title and the buttons of a dead letter do not fit in one row beside an editor. */
+const maxInlineTopicLength = 6;
+
 export interface DetailInput {
   readonly numbers: NumberFormatter;
   readonly detail: RecordDetail;
@@ -75,7 +78,7 @@ function renderSendBack(detail: RecordDetail): TemplateResult | typeof nothing {
   const label = hasOthers
     ? l10n.t('Send back selected ({0})', count)
     : l10n.t('Send back to {0}', originalTopic);
-  return html`<span class="send-back">${button({ label, appearance: 'primary', onPress: sendBack, tooltip: `${label} (B)` })}</span>`;
+  return html`<span class="send-back" ?data-long=${originalTopic.length > maxInlineTopicLength}>${button({ label, appearance: 'primary', onPress: sendBack, tooltip: `${label} (B)` })}</span>`;
 }
 
 function renderMenu(input: DetailInput): TemplateResult {

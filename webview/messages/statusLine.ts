@@ -181,6 +181,13 @@ export function renderResult({
   if (result.kind === 'exportingMatches')
     return html`<span>${describeActionResult(result, numberFormatter)}
       <button type="button" class="mini" @click=${() => post({ type: 'cancelExport' })}>${l10n.t('Cancel')}</button></span>`;
+  if (result.kind === 'exported') {
+    const text = describeActionResult(
+      { ...result, file: result.file.replace(/^.*[\\/]/, '') },
+      numberFormatter,
+    );
+    return html`<span class="exported" title=${describeActionResult(result, numberFormatter)}><span class="cut">${text}</span></span>`;
+  }
   return html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, numberFormatter)}</span>`;
 }
 

@@ -10,6 +10,7 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
+import { createResultSignal } from '../state.ts';
 import type { TrackedField } from './mergeSuggestion.ts';
 
 /** The content of the form while nothing is known about the topic's messages. */
@@ -68,8 +69,8 @@ export const sends = signal<readonly PublishResult[]>([]);
 export const sending = signal<{ readonly id: string; readonly sent: number; readonly total: number } | null>(
   null,
 );
-/** The result shown below the form. It is cleared when the topic changes. */
-export const result = signal<PublishResult | null>(null);
+/** The result shown below the form. It is cleared when the topic changes or a file is published. */
+export const result = createResultSignal<PublishResult>();
 /** The problems that prevented publishing. They are cleared when the form changes. */
 export const problems = signal<readonly DraftProblem[]>([]);
 /** The running schedule, or null. */
@@ -115,6 +116,8 @@ export function receive(message: DashboardUpdate): void {
       if (message.finished !== null && isInProgress(message.finished)) {
         sending.value = null;
         result.value = message.sends.find((send) => send.id === message.finished) ?? null;
+      } else if (message.sends.some(({ id, file }) => id === message.finished && file !== undefined)) {
+        result.value = null;
       }
       break;
     default:

@@ -3,9 +3,11 @@ import type { GroupTopicSnapshot, LagPoint } from '../../../src/dashboard/dashbo
 import { Announcer } from '../../../webview/announcer.ts';
 import * as groups from '../../../webview/groups/groupsState.ts';
 import { parseHostMessage } from '../../../webview/host.ts';
+import * as messages from '../../../webview/messages/messagesState.ts';
 import * as watched from '../../../webview/practice/watchedGroup.ts';
 import * as publishing from '../../../webview/publish/publishState.ts';
 import { parseDraft } from '../../../webview/publish/savedDraft.ts';
+import { clusters } from '../../../webview/state.ts';
 import { useFakeClock } from '../fakeClock.ts';
 import {
   draft,
@@ -118,6 +120,39 @@ describe('dashboard state', () => {
     publishing.receive({ type: 'sends', sends, finished: 'a' });
     publishing.receive({ type: 'schedule', schedule: null });
     assert.equal(publishing.result.value, sends[0]);
+  });
+});
+
+describe('the result of an action', () => {
+  const clock = useFakeClock();
+  const failure = { kind: 'exportFailed', message: 'disk full' } as const;
+
+  it('is cleared when another cluster is selected', () => {
+    const original = clusters.value;
+    publishing.result.value = sends[0] ?? null;
+    messages.result.value = failure;
+    clusters.value = { ...original };
+    assert.deepEqual([publishing.result.value, messages.result.value], [sends[0], failure]);
+    clusters.value = { ...original, selected: 'other' };
+    clusters.value = original;
+    assert.deepEqual([publishing.result.value, messages.result.value], [null, null]);
+  });
+
+  it('is cleared when a file is published', () => {
+    publishing.result.value = sends[0] ?? null;
+    const files = sends.map((send) => ({ ...send, id: 'file', file: { name: 'a.json', tombstoneCount: 0 } }));
+    publishing.receive({ type: 'sends', sends: files, finished: 'file' });
+    assert.equal(publishing.result.value, null);
+  });
+
+  it('expires in Messages, unless it is a problem', async () => {
+    const exported = { kind: 'exported', count: 1, file: 'a.csv' } as const;
+    messages.receive({ type: 'recordsResult', result: exported });
+    await clock.advance(10_000);
+    assert.equal(messages.result.value, null);
+    for (const result of [exported, failure]) messages.receive({ type: 'recordsResult', result });
+    await clock.advance(10_000);
+    assert.equal(messages.result.value, failure);
   });
 });
 
