@@ -287,7 +287,7 @@ describe('packaged extension', function () {
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
     await page.locator('.squiggly-warning').first().waitFor();
     const name = page.locator('.view-line', { hasText: 'topic: couponIssued' });
-    const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'Change only this occurrence' });
+    const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'Use the existing name' });
     await repeatUntil(
       page,
       async () => {
@@ -297,8 +297,12 @@ describe('packaged extension', function () {
       },
       () => fix.waitFor({ timeout: 3_000 }),
     );
-    await fix.click();
+    await page.keyboard.press('Enter');
+    await page.locator('.quick-input-message', { hasText: 'the two topics would become one' }).waitFor();
+    await page.locator('.quick-input-box input').press('Enter');
     await page.locator('.view-line', { hasText: 'ecommerce.coupon.event.issued.v1' }).waitFor();
+    await page.locator('.notification-list-item', { hasText: 'Renamed in 1 file' }).waitFor();
+    await runCommand(page, 'Notifications: Clear All Notifications');
   });
 
   it('names the publishers in the trace of an order', async () => {

@@ -55,7 +55,7 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
       });
       actions.push(
         ...renames.filter(({ isPreferred }) => isPreferred),
-        ...existingNames.map((name) => useExistingAction(document, occurrence, name)),
+        ...existingNames.map((name) => useExistingAction(document, occurrence, name, isOnDisk)),
         ...renames.filter(({ isPreferred }) => !isPreferred),
       );
     }
@@ -80,15 +80,15 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
 /** The action is never preferred, because only the user knows whether both names mean the same topic. */
 function useExistingAction(
   document: vscode.TextDocument,
-  { range }: TopicOccurrence,
-  name: string,
+  { name, range }: TopicOccurrence,
+  existingName: string,
+  isOnDisk: boolean,
 ): vscode.CodeAction {
-  const action = new vscode.CodeAction(
-    vscode.l10n.t('Use the existing name {0}', name),
-    vscode.CodeActionKind.QuickFix,
-  );
+  const title = vscode.l10n.t('Use the existing name {0}', existingName);
+  if (isOnDisk) return commandAction(title, 'eddy.naming.renameEverywhere', [name, existingName, true]);
+  const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
   action.edit = new vscode.WorkspaceEdit();
-  action.edit.replace(document.uri, range, name);
+  action.edit.replace(document.uri, range, existingName);
   return action;
 }
 

@@ -95,18 +95,20 @@ async function promptForNewName(
   otherNames: ReadonlySet<string>,
 ): Promise<string | undefined> {
   const { start, end } = findPlaceholder(suggestion) ?? { start: 0, end: suggestion.length };
+  const describeMerge = (name: string): string =>
+    vscode.l10n.t('The workspace already uses {0}. With that name, the two topics would become one.', name);
+  const scopeNote = vscode.l10n.t(
+    'This changes the name in your files only. The topic in Kafka is not renamed, and its messages are not moved.',
+  );
   const input = await showInputBox({
     title: vscode.l10n.t('Rename {0} everywhere', oldName),
-    prompt: vscode.l10n.t(
-      'This changes the name in your files only. The topic in Kafka is not renamed, and its messages are not moved.',
-    ),
+    // VS Code does not validate the initial value.
+    prompt: otherNames.has(suggestion) ? describeMerge(suggestion) : scopeNote,
     value: suggestion,
     valueSelection: [start, end],
     validateInput: (value) => {
       if (otherNames.has(value.trim())) {
-        const message = vscode.l10n.t(
-          'The workspace already uses this name. The two topics would become one.',
-        );
+        const message = describeMerge(value.trim());
         return { message, severity: vscode.InputBoxValidationSeverity.Warning };
       }
       const [finding] = sources.conventions.check(value.trim(), [], uri);
