@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { clientsPagePath, readResults, renderClientsPage } from '../interop/clients/clientTable.ts';
 
-describe('docs/clients.md', () => {
+describe('docs/reference/clients.md', () => {
   it('contains the table that the interop tests generated', () => {
     assert.equal(readFileSync(clientsPagePath, 'utf8'), renderClientsPage(readResults()));
   });

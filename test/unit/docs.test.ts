@@ -4,17 +4,23 @@
  */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { buildShippedDocs } from '../../scripts/shippedDocs.ts';
+import { basename, join, posix } from 'node:path';
+import { buildShippedDocs, listManualPages } from '../../scripts/shippedDocs.ts';
 import { findBrokenLinks, findLinks } from './markdownLinks.ts';
 
 const root = join(import.meta.dirname, '..', '..');
+const manualPages = listManualPages(root);
 
 /** Counts the words of the matching files as `wc -w` does, including code and table separators. */
 function assertMaxWords(text: string, maxWords: number): void {
   const [heading] = text.split('\n');
   const count = text.match(/\S+/g)?.length ?? 0;
   assert.ok(count > 0 && count <= maxWords, `${heading} has ${count} words, and the limit is ${maxWords}`);
+}
+
+/** Adds the page's folder to an argument of `eddy.manual.open`, such as `connect.md#java`. */
+function toRepositoryLink(location: string): string {
+  return location.replace(/^[^#]+/, (name) => manualPages.find((path) => basename(path) === name) ?? name);
 }
 
 describe('docs', () => {
@@ -66,10 +72,19 @@ describe('docs', () => {
     for (const release of readFileSync(join(root, 'CHANGELOG.md'), 'utf8').split(/^## /m))
       assertMaxWords(release, 800);
   });
+});
+
+describe('the shipped docs', () => {
+  it('has a unique file name for every page, because the VSIX has them in one folder', () => {
+    const names = manualPages.map((path) => basename(path));
+    assert.deepEqual(names, [...new Set(names)]);
+  });
 
   it('links to every page from the index of the manual', () => {
     const links = findLinks(readFileSync(join(root, 'docs/README.md'), 'utf8'));
-    const pages = globSync('*.md', { cwd: join(root, 'docs') }).filter((name) => name !== 'README.md');
+    const pages = manualPages
+      .map((path) => posix.relative('docs', path))
+      .filter((name) => name !== 'README.md');
     assert.deepEqual(
       pages.filter((page) => !links.includes(page)),
       [],
@@ -81,7 +96,7 @@ describe('docs', () => {
       const links = readFileSync(join(root, path), 'utf8').matchAll(/command:eddy\.manual\.open\?([^)]+)/g);
       const locations = [...links].flatMap(([, query = '']) => JSON.parse(decodeURIComponent(query)));
       assert.ok(locations.length > 5);
-      assert.deepEqual(findBrokenLinks(join(root, 'docs/README.md'), locations), []);
+      assert.deepEqual(findBrokenLinks(join(root, 'README.md'), locations.map(toRepositoryLink)), []);
     });
   }
 

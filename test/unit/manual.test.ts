@@ -9,9 +9,9 @@ import { commandNames, helpText } from '../../src/cli/help.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-const paths = globSync(['README.md', 'media/*.md', 'docs/*.md'], { cwd: root }).map((path) =>
-  path.replaceAll('\\', '/'),
-);
+const paths = globSync(['README.md', 'media/*.md', 'docs/*.md', 'docs/{guide,reference}/*.md'], {
+  cwd: root,
+}).map((path) => path.replaceAll('\\', '/'));
 const pages = new Map(paths.map((path) => [path, read(path)]));
 const koreanReadme = 'docs/README.ko.md';
 const manual = [...pages].flatMap(([path, text]) => (path === koreanReadme ? [] : text)).join('\n');
@@ -38,7 +38,7 @@ describe('the manual', () => {
       .flat()
       .flatMap(({ properties }) => Object.entries(properties));
     const rows = [
-      ...`${pages.get('docs/settings.md')}${pages.get('docs/security.md')}`.matchAll(
+      ...`${pages.get('docs/reference/settings.md')}${pages.get('docs/reference/security.md')}`.matchAll(
         /^\| `(eddy\.[\w.]+)` \| ([^|]*) \|/gm,
       ),
     ];
@@ -62,7 +62,7 @@ describe('the manual', () => {
   });
 
   it('lists exactly the existing command-line options', () => {
-    const commandPages = ['docs/command-line.md', 'docs/lint.md']
+    const commandPages = ['docs/reference/command-line.md', 'docs/reference/lint.md']
       .map((path) => pages.get(path) ?? '')
       .join('\n');
     const options = (text: string): ReadonlySet<string> =>
@@ -80,7 +80,10 @@ describe('the manual', () => {
     const known = findAll(code, /(?:\.key === |case )'([^']+)'/g).map((key) =>
       key === ' ' ? 'space' : key.toLowerCase(),
     );
-    const rows = findAll(pages.get('docs/settings.md')?.split('## Keys')[1] ?? '', /^\| (`.*?) \|/gm);
+    const rows = findAll(
+      pages.get('docs/reference/settings.md')?.split('## Keys')[1] ?? '',
+      /^\| (`.*?) \|/gm,
+    );
     const keys = rows.flatMap((row) => findAll(row, /`(?:\w+\+)?([^`]+)`/g)).map((key) => key.toLowerCase());
     assert.ok(keys.length > 5);
     assert.deepEqual(

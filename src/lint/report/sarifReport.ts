@@ -185,7 +185,7 @@ function toSarifMessage(text: string): { readonly text: string } {
 
 function toSarifRule(code: FindingCode): object {
   const { name, shortDescription, help, helpUri } = rules[code];
-  const section = `docs/naming-rules.md#${code}`;
+  const section = `docs/reference/naming-rules.md#${code}`;
   return {
     id: code,
     name,

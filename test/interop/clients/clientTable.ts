@@ -1,5 +1,5 @@
 /**
- * Generates the client table in docs/clients.md from results.json, which records the features that each
+ * Generates the client table in docs/reference/clients.md from results.json, which records the features that each
  * client was tested with. Only the tests write these files.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ export interface ClientResult {
 type ClientResults = Readonly<Record<string, ClientResult>>;
 
 const resultsFile = join(import.meta.dirname, 'results.json');
-export const clientsPagePath = join(import.meta.dirname, '../../../docs/clients.md');
+export const clientsPagePath = join(import.meta.dirname, '../../../docs/reference/clients.md');
 /** Matches the whole table. No other lines start with a vertical bar. */
 const tablePattern = /(^\|.*\n)+/m;
 

@@ -41,7 +41,7 @@ async function startPaymentService(cluster: Cluster, isIdempotent: boolean): Pro
 function runManualExample({ bootstrapServers }: Cluster): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'eddy-faults-'));
   const example =
-    /```kafka\n(.*?)```/s.exec(readFileSync(join(root, 'docs', 'faults.md'), 'utf8'))?.[1] ?? '';
+    /```kafka\n(.*?)```/s.exec(readFileSync(join(root, 'docs', 'reference', 'faults.md'), 'utf8'))?.[1] ?? '';
   writeFileSync(join(folder, 'idempotent.kafka'), example);
   const args = [
     join(root, 'dist', 'cli.cjs'),

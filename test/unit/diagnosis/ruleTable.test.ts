@@ -10,7 +10,7 @@ const ids = explainedRules.map(({ id }) => id).sort();
 
 describe('the table of diagnosis rules', () => {
   it('has a section in the manual for each rule, and no other', () => {
-    const headings = Array.from(read('docs/diagnosis.md').matchAll(/^### (.+)$/gm), ([, id]) => id);
+    const headings = Array.from(read('docs/reference/diagnosis.md').matchAll(/^### (.+)$/gm), ([, id]) => id);
     assert.deepEqual(headings.sort(), ids);
   });
 

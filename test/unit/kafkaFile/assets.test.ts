@@ -62,7 +62,7 @@ describe('property and pragma reference', () => {
   const terms = [...propertyTerms, ...pragmaTerms];
 
   it('has a row in the manual for each term', () => {
-    const manual = readFileSync(join(media, '..', 'docs', 'kafka-files.md'), 'utf8');
+    const manual = readFileSync(join(media, '..', 'docs', 'reference', 'kafka-files.md'), 'utf8');
     const rows = terms.map(
       ({ example, locations, description }) =>
         `| \`${example}\` | ${locations.join(', ')} | ${description} |`,

@@ -203,9 +203,10 @@ describe('suggested names in a project', () => {
 
   it('every rule has a section in the manual, and its SARIF help refers to it', async () => {
     const { rules } = JSON.parse(await lint({}, 'sarif')).runs[0].tool.driver;
-    const page = readFileSync(join(import.meta.dirname, '../../../docs/naming-rules.md'), 'utf8');
+    const page = readFileSync(join(import.meta.dirname, '../../../docs/reference/naming-rules.md'), 'utf8');
     const sections = [...page.matchAll(/^## (.*)$/gm)].map(([, code]) => code);
     assert.deepEqual(sections.toSorted(), rules.map(({ id }: { id: string }) => id).toSorted());
-    for (const { id, help } of rules) assert.ok(help.text.includes(`docs/naming-rules.md#${id}`), id);
+    for (const { id, help } of rules)
+      assert.ok(help.text.includes(`docs/reference/naming-rules.md#${id}`), id);
   });
 });

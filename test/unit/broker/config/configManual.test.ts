@@ -1,5 +1,5 @@
 /**
- * Checks that `docs/broker-configs.md` matches the config definitions, and that a config is marked as
+ * Checks that `docs/reference/broker-configs.md` matches the config definitions, and that a config is marked as
  * implemented only if the code reads it. Set `EDDY_REWRITE=1` to regenerate the tables.
  */
 import assert from 'node:assert/strict';
@@ -13,9 +13,9 @@ import { topicConfigs } from '../../../../src/broker/config/topicConfigDefinitio
 
 const root = join(import.meta.dirname, '../../../..');
 const definitions = join(root, 'src/broker/config');
-const manual = join(root, 'docs/broker-configs.md');
+const manual = join(root, 'docs/reference/broker-configs.md');
 
-describe('docs/broker-configs.md', () => {
+describe('docs/reference/broker-configs.md', () => {
   it('lists the implemented configs and those that are only stored', async () => {
     const before = readFileSync(manual, 'utf8');
     const [intro = ''] = before.split(/^## /m);
