@@ -77,11 +77,11 @@ async function apply(
   }
   const deleting = plan.changes.filter(canDeleteMessages);
   for (const change of deleting)
-    printError(escapeUnprintable(`warning: this change can delete messages: ${formatChange(change)}`));
+    printError(`warning: this change can delete messages: ${formatChange(change)}`);
   const risk = deleting.length > 0 ? ', although it can delete messages' : '';
   if (!(await confirm(`Apply this plan to ${servers}${risk}?`, yes))) return 1;
   await applyPlan(plan, target);
-  if (seed) for (const warning of await seedCluster(file, target)) printError(escapeUnprintable(warning));
+  if (seed) for (const warning of await seedCluster(file, target)) printError(warning);
   if (!isJson) await writeStdout('Applied the plan.\n');
   return 0;
 }
@@ -90,7 +90,7 @@ async function apply(
 function reportError(error: unknown): number {
   const isInvalidFile = error instanceof ClusterFileError || error instanceof SchemaError;
   if (!isInvalidFile && !(error instanceof ApplyError || error instanceof SeedError)) throw error;
-  for (const line of error.message.split('\n')) printError(escapeUnprintable(line));
+  for (const line of error.message.split('\n')) printError(line);
   return isInvalidFile ? 2 : 3;
 }
 

@@ -1,7 +1,7 @@
 /** The entry point of the command line. It selects the command; each command has its own file. */
 import { errorMessage, UsageError } from '../base/errors.ts';
 import { hasHelpOption } from './helpOption.ts';
-import { exitOnBrokenPipe, getTerminal, printError } from './output.ts';
+import { exitOnBrokenPipe, getTerminal, printError, printErrorLines } from './output.ts';
 
 /** Each command returns its exit code. Commands are loaded on demand, to keep the startup fast. */
 const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>> = new Map([
@@ -61,7 +61,7 @@ async function main(args: readonly string[]): Promise<void> {
 
 /** Resolves when the command has ended, or when the cluster of `broker` is ready (see `codeCache.ts`). */
 export const warmedUp = main(process.argv.slice(2)).catch((error: unknown) => {
-  printError(errorMessage(error));
+  printErrorLines(errorMessage(error));
   if (error instanceof UsageError) process.stderr.write('Try --help.\n');
   process.exit(error instanceof UsageError ? 2 : 1);
 });

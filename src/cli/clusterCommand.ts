@@ -18,7 +18,7 @@ import type { RecordToSend } from '../messages/message.ts';
 import { serversVariable } from '../project/clusterVariables.ts';
 import { defaultPort } from '../project/mergeServerOptions.ts';
 import { checkClusterOwner } from './checkClusterOwner.ts';
-import { getTerminal, printError } from './output.ts';
+import { getTerminal, printError, printErrorLines } from './output.ts';
 import { findReadOnlyReason, readOnlyOption } from './readOnlyOption.ts';
 import {
   type ClusterSelection,
@@ -148,7 +148,7 @@ export async function withRegistry(
   try {
     return await work(new RegistryClient(registry, findReadOnlyReason(cluster)));
   } catch (error) {
-    printError(errorMessage(error));
+    printErrorLines(errorMessage(error));
     return error instanceof UsageError ? 2 : 3;
   }
 }

@@ -111,7 +111,7 @@ Several topics, or a pattern such as 'orders*', are merged by time, and each mes
   --follow                  also print new messages, until Ctrl+C, including those of new partitions and topics
   --uncommitted             also print the messages of open and aborted transactions; JSON marks them
   --deliveries              add the publisher, and whether each group has received, committed or skipped the message
-  --latest-per-key          print only the last message of each key; a tombstone removes the key
+  --latest-per-key          print the last message of each key and partition, unless it is a tombstone
   --format text             text, json or csv; eddy publish accepts the JSON and the CSV as input
   --key-format FORMAT       decode keys in this format; --value-format does the same for values
   --header-format NAME=FORMAT

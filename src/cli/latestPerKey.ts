@@ -1,7 +1,7 @@
 /** Implements `read --latest-per-key`: retains the last message of each key, as log compaction would. */
 import { copyRecord } from '../client/consume/copyRecord.ts';
-import { asBuffer } from '../messages/bytes.ts';
 import type { StoredRecord } from '../messages/message.ts';
+import { toCompactionId } from '../messages/toCompactionId.ts';
 
 export const maxLatestMebibytes = 512;
 /** The approximate memory use of an entry in addition to its data, and of each of its headers. */
@@ -31,14 +31,14 @@ export class LatestPerKey {
     return [...this.#records.values()];
   }
 
-  /** Adds messages, oldest first. Each topic has its own keys. A tombstone removes its key. */
+  /** Adds messages, oldest first. Each partition has its own keys. A tombstone removes its key. */
   add(records: readonly StoredRecord[]): void {
     for (const record of records) {
       if (record.key === null) {
         this.#keylessCount += 1;
         continue;
       }
-      const key = `${record.topic}/${asBuffer(record.key).toString('latin1')}`;
+      const key = toCompactionId(record);
       const previous = this.#records.get(key);
       if (previous !== undefined) this.#remainingBytes += estimateBytes(previous);
       this.#records.delete(key);

@@ -6,8 +6,10 @@ import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import type { RecordWithHistory } from '../client/history/historyJson.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../messages/bytes.ts';
-import { type DecodedPayload, decodedSummary, decodedText } from '../messages/decoded.ts';
+import { decodedText } from '../messages/decoded.ts';
 import type { StoredRecord } from '../messages/message.ts';
+import { summarizeSide } from '../messages/summarizeSide.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { formatHistorySuffix } from './historyText.ts';
 import type { TerminalInfo } from './output.ts';
 
@@ -33,7 +35,6 @@ export function createTextFormatter(
   const labelWidths: number[] = [];
   const formatLine =
     terminal === undefined ? formatTabSeparated : createTerminalFormatter(terminal, labelWidths);
-  const toText = terminal === undefined ? decodedText : decodedSummary;
   return (records) => {
     for (const record of terminal === undefined ? [] : records) {
       for (const [column, label] of listLabels(record).entries())
@@ -41,39 +42,29 @@ export function createTextFormatter(
     }
     return records
       .map((record) => {
-        const line = formatLine(withDecodedText(record, toText), listLabels(record));
+        const line = formatLine(record, listLabels(record));
         return `${line}${formatHistorySuffix(record, terminal)}\n`;
       })
       .join('');
   };
 }
 
-/** Replaces a decoded key or value with its text. */
-function withDecodedText(
-  record: StoredRecord,
-  toText: (decoded: DecodedPayload | undefined) => string | undefined,
-): StoredRecord {
-  const [key, value] = [toText(record.decoded?.key), toText(record.decoded?.value)];
-  if (key === undefined && value === undefined) return record;
-  return {
-    ...record,
-    key: key === undefined ? record.key : Buffer.from(key),
-    value: value === undefined ? record.value : Buffer.from(value),
-  };
+/** Returns the decoded text of a key or value, or else its bytes. */
+function readSide(record: StoredRecord, side: RecordSide): Uint8Array | null {
+  const text = decodedText(record.decoded?.[side]);
+  return text === undefined ? record[side] : Buffer.from(text);
 }
 
 /** Formats the fields without truncation. */
-function formatTabSeparated(
-  { timestamp, partition, offset, key, value }: StoredRecord,
-  labels: readonly string[],
-): string {
+function formatTabSeparated(record: StoredRecord, labels: readonly string[]): string {
+  const { timestamp, partition, offset } = record;
   const fields = [
     formatDateTime(timestamp),
     ...labels,
     partition,
     offset,
-    formatKeyOrValue(key),
-    formatKeyOrValue(value),
+    formatKeyOrValue(readSide(record, 'key')),
+    formatKeyOrValue(readSide(record, 'value')),
   ];
   return fields.join('\t');
 }
@@ -87,7 +78,10 @@ function createTerminalFormatter(terminal: TerminalInfo, labelWidths: readonly n
   let keyWidth = 0;
   const styled = (style: 'dim' | 'cyan', text: string): string =>
     terminal.isColoured ? styleText(style, text, { validateStream: false }) : text;
-  return ({ timestamp, partition, offset, key, value, decoded }, labels) => {
+  return (record, labels) => {
+    const { timestamp, partition, offset, decoded } = record;
+    const { bytes: key } = summarizeSide(record, 'key');
+    const { bytes: value, operation } = summarizeSide(record, 'value');
     const { columns } = terminal;
     const time = columns < minColumnsForDate ? formatClockTime(timestamp) : formatDateTime(timestamp);
     const position = `${partition}:${offset}`;
@@ -103,16 +97,15 @@ function createTerminalFormatter(terminal: TerminalInfo, labelWidths: readonly n
       columns,
     );
     const keyColumn = truncateToWidth(`${padToWidth(keyText, keyWidth)}  `, columns - displayWidth(prefix));
-    const text = truncateToWidth(
-      formatKeyOrValue(value, columns),
-      columns - displayWidth(prefix) - displayWidth(keyColumn),
-    );
-    return `${styled('dim', prefix)}${styled('cyan', keyColumn)}${value === null ? styled('dim', text) : text}`;
+    const valueWidth = columns - displayWidth(prefix) - displayWidth(keyColumn);
+    const tag = operation === undefined ? '' : truncateToWidth(`(${operation}) `, valueWidth);
+    const text = truncateToWidth(formatKeyOrValue(value, columns), valueWidth - displayWidth(tag));
+    return `${styled('dim', prefix)}${styled('cyan', keyColumn)}${tag && styled('dim', tag)}${value === null ? styled('dim', text) : text}`;
   };
 }
 
 /** @param columns the maximum number of columns that will be shown */
-function formatKeyOrValue(bytes: Uint8Array | null, columns = Number.POSITIVE_INFINITY): string {
+export function formatKeyOrValue(bytes: Uint8Array | null, columns = Number.POSITIVE_INFINITY): string {
   if (bytes === null) return 'null';
   // A UTF-8 character has at most four bytes.
   const visibleBytes =

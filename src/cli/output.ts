@@ -37,7 +37,13 @@ export async function writeStyled(text: string | Uint8Array): Promise<void> {
   await new Promise<void>((resolve) => process.stdout.write(text, () => resolve()));
 }
 
+/** Prints one line. Line breaks are escaped, because the IDs of groups and clients can contain them. */
 export function printError(message: string): void {
+  printErrorLines(escapeUnprintable(message));
+}
+
+/** Prints a text that has its own line breaks, such as a stack trace or the problems of a file. */
+export function printErrorLines(message: string): void {
   clearProgress();
   process.stderr.write(`eddy: ${escapeControls(message)}\n`);
 }

@@ -101,7 +101,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       onFormat: format === undefined ? printDetectedFormat : () => {},
       encoders: await loadPublishEncoders({ ...values, onImplicitRegistry }, topic, registry),
       l10n: englishLocalizer,
-      onWarning: (text) => printError(`warning: ${escapeUnprintable(text)}`),
+      onWarning: (text) => printError(`warning: ${text}`),
     };
     const topicNames = service.metadata().then(
       ({ topics }) => topics.map(({ name }) => name),
@@ -129,7 +129,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
 }
 
 function printWarning({ kind, line, text }: PublishWarning): void {
-  printError(`warning: line ${line}: ${escapeUnprintable(text)}${warningHints[kind] ?? ''}`);
+  printError(`warning: line ${line}: ${text}${warningHints[kind] ?? ''}`);
 }
 
 async function validateAndPublish(publishing: Publishing): Promise<number> {

@@ -9,12 +9,14 @@ import type { RecordTest } from '../messages/filter.ts';
 import { compileFilter, type MessageFilter } from '../messages/filter.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
+import { describeRepeatedOptions } from './describeRepeatedOptions.ts';
 import { parseFormatOption, parseHeaderFormats } from './formatOptions.ts';
 import { parseFormat } from './formats.ts';
 import { schemaOptions } from './schemaOptions.ts';
 
 export interface ReadArguments extends ReadScope, SelectionQuery {
   readonly cluster: ClusterArguments;
+  readonly warnings: readonly string[];
   readonly follow: boolean;
   /** If true, the messages of open and aborted transactions are read too. */
   readonly uncommitted: boolean;
@@ -38,10 +40,10 @@ interface SideOptions {
 const options = {
   from: { type: 'string', default: 'earliest' },
   to: { type: 'string', default: 'latest' },
-  partition: { type: 'string' },
+  partition: { type: 'string', multiple: true },
   key: { type: 'string' },
-  where: { type: 'string' },
-  search: { type: 'string' },
+  where: { type: 'string', multiple: true },
+  search: { type: 'string', multiple: true },
   max: { type: 'string' },
   follow: { type: 'boolean', default: false },
   uncommitted: { type: 'boolean', default: false },
@@ -75,20 +77,21 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
     if (format !== undefined) parseFormatOption(`--${side}-format`, format);
     return { format, schema: values[`${side}-schema`], message: values[`${side}-message`] };
   };
+  const partition = values.partition?.at(-1);
+  const where = values.where?.at(-1);
+  const search = values.search?.at(-1);
   return {
     cluster: values,
+    warnings: describeRepeatedOptions(values),
     topics,
     isMultiTopic: topics.length > 1 || topics.some(isPattern),
     from: parseReadPosition(values.from, '--from', now),
     to,
-    partitions: values.partition === undefined ? undefined : parsePartitions(values.partition),
-    tests: [
-      ...compileTests(values.where, 'expression', '--where'),
-      ...compileTests(values.search, 'text', '--search'),
-    ],
+    partitions: partition === undefined ? undefined : parsePartitions(partition),
+    tests: [...compileTests(where, 'expression', '--where'), ...compileTests(search, 'text', '--search')],
     key: values.key,
-    where: values.where,
-    search: values.search,
+    where,
+    search,
     max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount('--max', values.max),
     follow: values.follow,
     uncommitted: values.uncommitted,

@@ -35,6 +35,7 @@ const historiesPerWrite = 250;
 
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());
+  for (const warning of query.warnings) printError(warning);
   limitYoungGeneration();
   return await withCluster(query.cluster, (service, registry) => read(service, registry, query));
 }

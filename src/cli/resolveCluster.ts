@@ -18,7 +18,7 @@ import { parseClusterFile } from '../project/parseClusterFile.ts';
 import { recoverPorts } from '../project/recoverPorts.ts';
 import { readTextFile } from '../run/textFile.ts';
 import { readClientConfig } from './clientConfig.ts';
-import { printError } from './output.ts';
+import { printErrorLines } from './output.ts';
 import { findReadOnlyReason, type ReadOnlyArguments } from './readOnlyOption.ts';
 
 export interface ClusterSelection extends ReadOnlyArguments {
@@ -54,7 +54,7 @@ const host = '127.0.0.1';
 const defaultServer = `${host}:${defaultPort}`;
 
 export function getProcessContext(): ResolverContext {
-  return { folder: process.cwd(), environment: process.env, isPortClosed, warn: printError };
+  return { folder: process.cwd(), environment: process.env, isPortClosed, warn: printErrorLines };
 }
 
 /** @throws {UsageError} if an option, a variable or the cluster file is invalid */

@@ -8,7 +8,7 @@ import type { BrokerControl } from '../run/faults.ts';
 import type { FindingHistory } from '../server/monitor/findingHistory.ts';
 import { applyNodeRequest } from '../server/nodeRequests.ts';
 import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
-import { printError } from './output.ts';
+import { printErrorLines } from './output.ts';
 import {
   parsePort,
   parseSchema,
@@ -51,7 +51,7 @@ export async function startRunCluster(values: StartOptionValues): Promise<RunClu
     { file, options, schemas },
     {
       onFailure: (error) => {
-        printError(`the cluster failed: ${errorStack(error)}`);
+        printErrorLines(`the cluster failed: ${errorStack(error)}`);
         process.exit(3);
       },
       log: () => {},

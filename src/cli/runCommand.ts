@@ -19,7 +19,14 @@ import type { RunInput } from '../run/readRunInput.ts';
 import { connectBrokerControl } from '../run/remoteBrokers.ts';
 import { notRunResult, runFile } from '../run/runFile.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
-import { getTerminal, ignoreBrokenPipe, printError, writeStdout, writeStyled } from './output.ts';
+import {
+  getTerminal,
+  ignoreBrokenPipe,
+  printError,
+  printErrorLines,
+  writeStdout,
+  writeStyled,
+} from './output.ts';
 import { startOptions, startRunCluster } from './runCluster.ts';
 import { readInputs } from './runInputs.ts';
 import { parseSendChoices, printSendWarning, sendOptions } from './sendOptions.ts';
@@ -40,7 +47,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   return await run(args).catch((error: unknown) => {
     if (error instanceof UsageError) throw error;
     // Exit code 1 is reserved for failed expectations.
-    printError(errorMessage(error));
+    printErrorLines(errorMessage(error));
     return 3;
   });
 }
@@ -161,7 +168,7 @@ async function printResult(path: string, result: ActionResult): Promise<void> {
 
 function printCommit(groupId: string, offsets: readonly PartitionOffset[]): void {
   const positions = offsets.map(({ topic, partition, offset }) => `${topic}-${partition} at ${offset}`);
-  printError(`committed offsets of the group ${escapeUnprintable(groupId)}: ${positions.join(', ')}`);
+  printError(`committed offsets of the group ${groupId}: ${positions.join(', ')}`);
 }
 
 function formatSummary(results: readonly ActionResult[]): string {

@@ -9,6 +9,7 @@ import { LatestPerKey, maxLatestMebibytes } from './latestPerKey.ts';
 import { printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
+import { SplitKeys } from './splitKeys.ts';
 
 export interface ReadPipeline extends Pick<ScanRequest, 'prefilter' | 'select' | 'onMatches'> {
   /** Returns true if no more messages will be selected. */
@@ -82,9 +83,13 @@ async function scanLatestPerKey(
     max: Number.POSITIVE_INFINITY,
   });
   const latest = new LatestPerKey();
+  const splitKeys = new SplitKeys();
   const result = await scan(service, plan, {
     select: (records) => timeRange.select(records),
-    onMatches: (records) => latest.add(records),
+    onMatches: (records) => {
+      latest.add(records);
+      splitKeys.add(records);
+    },
     isFull: () => latest.isOverLimit || timeRange.isFull,
   });
   if (latest.isOverLimit)
@@ -93,6 +98,7 @@ async function scanLatestPerKey(
     );
   if (latest.keylessCount > 0) printError(`messages without a key were skipped: ${latest.keylessCount}`);
   const { records } = latest;
+  for (const warning of splitKeys.listWarnings(records)) printError(warning);
   for (let start = 0; start < records.length; start += recordsPerWrite)
     if (!(await runPipeline(pipeline, records.slice(start, start + recordsPerWrite)))) break;
   return result;

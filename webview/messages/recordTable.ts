@@ -7,6 +7,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { createRef, ref } from 'lit-html/directives/ref.js';
 import type {
+  ChangeOperation,
   MessagesState,
   RecordRow,
   RecordSide,
@@ -185,10 +186,17 @@ function renderUndecodedIcon(reason: string | undefined): TemplateResult | typeo
     : html`<span class="undecoded" role="img" aria-label=${reason}>${icon('warning', 'warn')}</span>`;
 }
 
+/** The operations are database terms, and are not translated. */
+function renderOperationTag(operation: ChangeOperation | undefined): TemplateResult | typeof nothing {
+  if (operation === undefined) return nothing;
+  const title = l10n.t('The operation of this change event, from its "op" field');
+  return html`<span class="tag" title=${title}>${operation}</span> `;
+}
+
 export function renderRowValue(row: RecordRow): TemplateResult {
   switch (row.kind) {
     case 'text':
-      return html`<span class="mono">${row.value}</span>`;
+      return html`${renderOperationTag(row.operation)}<span class="mono">${row.value}</span>`;
     case 'binary':
       return html`<span class="tag">${l10n.t('binary')}</span> <span class="mono muted">${row.value}</span>`;
     case 'tombstone':

@@ -1,6 +1,7 @@
 /** The `group` command: describes or deletes one consumer group, or resets or deletes its offsets. */
 
 import { UsageError } from '../../base/errors.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
 import {
   deleteTopicOffsets,
   listTopicOffsets,
@@ -134,7 +135,8 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   const rows = await planGroupReset(service, detail, { topic: info, partitions, target });
   if (partitions === undefined && rows.length < info.partitions.length)
     printPreview('Partitions without a committed offset are not shifted.\n');
-  if (detail.state === 'Dead') printPreview(`The group ${group} does not exist. The reset creates it.\n`);
+  if (detail.state === 'Dead')
+    printPreview(`The group ${escapeUnprintable(group)} does not exist. The reset creates it.\n`);
   for (const row of rows) {
     const note = row.clamped ? ' (limited to the available offsets)' : '';
     printPreview(`${topic}-${row.partition}: ${row.from ?? 'none'} -> ${row.to}${note}, lag ${row.lag}\n`);
@@ -144,7 +146,7 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   await printResult(
     request.format,
     rows.map((row) => ({ group, ...row, from: row.from ?? null })),
-    `Reset the offsets of ${group} in ${countOf(rows.length, 'partition')} of ${topic}.\n`,
+    `Reset the offsets of ${escapeUnprintable(group)} in ${countOf(rows.length, 'partition')} of ${topic}.\n`,
   );
   return 0;
 }
@@ -174,7 +176,7 @@ async function deleteOffsets(
   await printResult(
     format,
     [{ group, topic, deleted: true }],
-    `Deleted the offsets of ${group} for ${topic}.\n`,
+    `Deleted the offsets of ${escapeUnprintable(group)} for ${topic}.\n`,
   );
   return 0;
 }
@@ -185,7 +187,9 @@ function previewDeletion(detail: GroupDetail): void {
     detail,
     process.stderr.isTTY ? { columns: process.stderr.columns || 80, isColoured: false } : undefined,
   );
-  printPreview(`${table}${detail.groupId} has offsets for ${count}. They cannot be restored.\n`);
+  printPreview(
+    `${table}${escapeUnprintable(detail.groupId)} has offsets for ${count}. They cannot be restored.\n`,
+  );
 }
 
 async function deleteGroup(service: ClusterService, request: GroupRequest): Promise<number> {
@@ -197,7 +201,7 @@ async function deleteGroup(service: ClusterService, request: GroupRequest): Prom
   if (!(await confirm(`Delete the group ${group}?`, yes))) return 1;
   const error = (await service.admin.deleteGroups([group])).get(group);
   if (error !== undefined) throw error;
-  await printResult(format, [{ group, deleted: true }], `Deleted the group ${group}.\n`);
+  await printResult(format, [{ group, deleted: true }], `Deleted the group ${escapeUnprintable(group)}.\n`);
   return 0;
 }
 

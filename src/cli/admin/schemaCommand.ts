@@ -8,7 +8,7 @@ import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
 import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { parseClusterArguments, withRegistry } from '../clusterCommand.ts';
 import { parseFormat } from '../formats.ts';
-import { getTerminal, ignoreBrokenPipe, printError } from '../output.ts';
+import { getTerminal, ignoreBrokenPipe, printErrorLines } from '../output.ts';
 import { formatTable } from '../table.ts';
 import { type OutputFormat, parseCount, printResult, printTables, selectSubcommand } from './subcommands.ts';
 
@@ -87,7 +87,7 @@ async function registerSchema(registry: RegistryAdmin, request: SchemaRequest): 
     return 0;
   } catch (error) {
     if (!(error instanceof RegistryError && error.failure === 'incompatible')) throw error;
-    printError(error.message);
+    printErrorLines(error.message);
     return 1;
   }
 }

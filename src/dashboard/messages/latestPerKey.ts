@@ -2,8 +2,8 @@
  * Applies log compaction to the records that are read. As in Kafka, a record replaces the earlier records
  * with the same key in its partition, and a tombstone only removes them.
  */
-import { asBuffer } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
+import { toCompactionId } from '../../messages/toCompactionId.ts';
 
 export class LatestPerKey {
   readonly #maxKeys: number;
@@ -27,13 +27,13 @@ export class LatestPerKey {
    */
   compact(records: readonly StoredRecord[]): readonly StoredRecord[] {
     const keyed = records.filter(({ key }) => key !== null);
-    return [...new Map(keyed.map((record) => [toKeyId(record), record])).values()];
+    return [...new Map(keyed.map((record) => [toCompactionId(record), record])).values()];
   }
 
   /** Marks the earlier records with these keys as outdated. */
   update(records: readonly StoredRecord[]): void {
     for (const record of records) {
-      const keyId = toKeyId(record);
+      const keyId = toCompactionId(record);
       const previous = this.#offsets.get(keyId);
       if (previous !== undefined) this.#markOutdated(record, previous);
       this.#offsets.delete(keyId);
@@ -61,8 +61,4 @@ export class LatestPerKey {
     partitions[partition] = (partitions[partition] ?? new Set()).add(offset);
     this.#outdated.set(topic, partitions);
   }
-}
-
-function toKeyId({ topic, partition, key }: StoredRecord): string {
-  return `${topic} ${partition} ${key && asBuffer(key).toString('latin1')}`;
 }

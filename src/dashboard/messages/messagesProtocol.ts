@@ -5,6 +5,7 @@ import type { TimeRange } from '../../messages/buckets.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { EvaluationFailure, FilterWarning } from '../../messages/evaluationFailure.ts';
 import type { FilterError } from '../../messages/filter.ts';
+import type { ChangeOperation } from '../../messages/summarizeSide.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
 import type { SubsetGap } from './deliveries/deliveriesProtocol.ts';
@@ -15,6 +16,7 @@ export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
 export type { EvaluationFailure, FilterWarning } from '../../messages/evaluationFailure.ts';
 export type { FilterError, MessageFilter } from '../../messages/filter.ts';
+export type { ChangeOperation } from '../../messages/summarizeSide.ts';
 export type { RecordSide } from '../../schema/wire.ts';
 export type { SearchState } from './search/searchProtocol.ts';
 
@@ -172,6 +174,8 @@ export interface RecordRow extends RecordPosition {
   /** The start of the value on one line, as text or hex. */
   readonly value: string;
   readonly kind: ValueKind;
+  /** Set for a change event. `value` is then its table row, if it has one. */
+  readonly operation?: ChangeOperation;
   /** The reason why a key or value that seems to have a schema could not be decoded. */
   readonly undecoded?: { readonly [side in RecordSide]: string | undefined };
   /** The formats that the key and the value were decoded with. */

@@ -2,7 +2,7 @@
 
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
 import { findOriginalTopic } from '../../messages/deadLetter.ts';
-import { type DecodedPayload, decodedSummary, decodedText } from '../../messages/decoded.ts';
+import { type DecodedPayload, decodedText } from '../../messages/decoded.ts';
 import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
 import { getUncommittedStatus } from '../../messages/jsonLine.ts';
 import type { RecordHeader, StoredRecord } from '../../messages/message.ts';
@@ -12,6 +12,7 @@ import {
   readFailureOrigin,
   readFailureReason,
 } from '../../messages/readFailure.ts';
+import { summarizeSide } from '../../messages/summarizeSide.ts';
 import { isDeadLetterName } from '../../naming/derivedTopics.ts';
 import type { InspectedSides } from './messagesDecoder.ts';
 import type {
@@ -42,8 +43,8 @@ export function toRecordRow(
   sentBack = false,
 ): RecordRow {
   const { topic, partition, offset, timestamp, headers, size, decoded } = record;
-  const key = previewDecoded(decoded?.key) ?? record.key;
-  const value = previewDecoded(decoded?.value) ?? record.value;
+  const { bytes: key } = summarizeSide(record, 'key');
+  const { bytes: value, operation } = summarizeSide(record, 'value');
   const undecoded = { key: decoded?.key?.reason, value: decoded?.value?.reason };
   const formats = { key: toFormatLabel(decoded?.key), value: toFormatLabel(decoded?.value) };
   const binaryKey = key !== null && !isReadableText(key);
@@ -63,6 +64,7 @@ export function toRecordRow(
           ? formatHex(value, maxHexBytes)
           : toSingleLine(value, maxValueLength),
     kind,
+    ...(operation && { operation }),
     ...((undecoded.key ?? undecoded.value) && { undecoded }),
     ...((formats.key ?? formats.value) && { formats }),
     cells,
@@ -117,11 +119,6 @@ function toFailureDetail(record: StoredRecord): FailureDetail | undefined {
   let stackTrace = trace && decodeUtf8(trimPartialCharacter(trace.subarray(0, maxStackTraceBytes)));
   if (trace !== undefined && trace.length > maxStackTraceBytes) stackTrace += '…';
   return { reason, stackTrace, original, group: readFailedGroup(headers) };
-}
-
-function previewDecoded(decoded: DecodedPayload | undefined): Uint8Array | undefined {
-  const text = decodedSummary(decoded);
-  return text === undefined ? undefined : Buffer.from(text.slice(0, maxValueLength));
 }
 
 function toFormatLabel(decoded: DecodedPayload | undefined): FormatLabel | undefined {

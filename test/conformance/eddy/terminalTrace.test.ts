@@ -118,4 +118,25 @@ describe('several topics in the terminal', () => {
     ]);
     assert.deepEqual(await readTimes(orders, '--latest-per-key', '--search', 'NEW'), [[undefined, 10]]);
   });
+
+  it('uses the last of repeated filters, and warns about each', async () => {
+    const filters =
+      '--where false --where true --search NEW --search CONFIRMED --partition 9 --partition 0-2';
+    const result = await run(['read', orders, ...filters.split(' ')]);
+    assert.equal(outputLines(result).length, 1);
+    assert.deepEqual(result.stderr.match(/\w+(?= is repeated)/g), ['where', 'search', 'partition']);
+  });
+
+  it('prints a group ID with a line break on one line', async () => {
+    const group = `${orders}\nnight`;
+    for (const args of [
+      ['reset', group, '--topic', orders, '--to', 'earliest', '--yes'],
+      ['delete', group, '--yes'],
+      ['describe', group],
+    ]) {
+      const { stdout, stderr } = await run(['group', ...args]);
+      assert.match(`${stdout}${stderr}`, /\\nnight/);
+      assert.doesNotMatch(`${stdout}${stderr}`, /\nnight/);
+    }
+  });
 });
