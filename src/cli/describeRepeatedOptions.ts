@@ -1,4 +1,4 @@
-/** Warns about filters of `read` that are ignored. Scripts may rely on the last value overriding the others. */
+/** Warns about ignored filters of `read`. Scripts may rely on the last value overriding the others. */
 
 const combinationHints = [
   ['where', 'To require all conditions, join them: --where "(A) && (B)"'],

@@ -1,5 +1,6 @@
 /** Distinguishes a topic that the user may not describe from one that does not exist. */
 import { englishLocalizer, type Localizer } from '../base/localizer.ts';
+import { isPattern } from '../base/wildcard.ts';
 import type { AdminService } from './adminService.ts';
 
 export interface TopicAccessService {
@@ -17,6 +18,22 @@ export async function explainDeniedTopics(
 ): Promise<string | undefined> {
   const [name] = await admin.listDeniedTopics(names);
   return name === undefined ? undefined : formatDeniedTopic(name, l10n);
+}
+
+/**
+ * Returns an error text if missing permissions can explain why a pattern matches no topic. A broker does not
+ * list denied topics, but it reports the denial for any name, so one matching name is checked per pattern.
+ */
+export async function explainDeniedPatterns(
+  { admin }: TopicAccessService,
+  unmatched: readonly string[],
+): Promise<string | undefined> {
+  const patternsByName = new Map(
+    unmatched.filter(isPattern).map((pattern) => [pattern.replaceAll('*', 'x'), pattern]),
+  );
+  const [name] = await admin.listDeniedTopics([...patternsByName.keys()]);
+  if (name === undefined) return undefined;
+  return `No visible topic matches "${patternsByName.get(name)}". The cluster hides the topics for which you have no Describe permission. Check the pattern, or ask an administrator of the cluster.`;
 }
 
 /** The name may also be misspelt, because a broker does not reveal whether a denied topic exists. */

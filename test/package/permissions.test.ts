@@ -22,7 +22,11 @@ describe('a user with few permissions', () => {
     folder = await mkdtemp(join(tmpdir(), 'eddy-permissions-'));
     cluster = await startCluster({
       brokers: 1,
-      topics: { 'shop.orders': { partitions: 2 }, salaries: { partitions: 1 } },
+      topics: {
+        'shop.orders': { partitions: 2 },
+        salaries: { partitions: 1 },
+        'audit.logins': { partitions: 1 },
+      },
       sasl: { mechanisms: ['PLAIN'], users: { admin: 'secret', anna: 'secret' } },
       authorizer: { superUsers: ['admin'] },
     });
@@ -33,6 +37,8 @@ describe('a user with few permissions', () => {
     const target = { name: 'shop.', isPrefix: true, principal: 'User:anna', host: '*', isDenied: false };
     for (const type of ['topic', 'group'] as const)
       await client.admin.createAcls({ ...target, type }, ['Read']);
+    await client.admin.createAcls({ ...target, type: 'topic', name: 'audit.' }, ['Describe']);
+    await client.produce([{ topic: 'audit.logins', value: Buffer.from('login') }]);
     await client.close();
     await writeFile(
       join(folder, 'anna.properties'),
@@ -57,6 +63,8 @@ describe('a user with few permissions', () => {
   for (const [command, message] of [
     ['read salaries', denied],
     ['topic describe salaries', denied],
+    ['read sal*', /No visible topic matches "sal\*".*Describe permission/],
+    ['read shop.ref*', /topic not found: shop\.ref\*/],
     ['groups payroll', /No Describe permission on group "payroll"/],
     ['read shop.refunds', /topic not found: shop\.refunds/],
     ['groups shop.billing', /consumer group not found: shop\.billing/],
@@ -67,6 +75,12 @@ describe('a user with few permissions', () => {
       assert.equal(code, 2);
     });
   }
+
+  it('read names the topic of a pattern that the user may not read', async () => {
+    const { code, stderr } = await runEddy('read audit.*');
+    assert.match(stderr, /No Read permission on topic "audit\.logins"/);
+    assert.equal(code, 3);
+  });
 
   it('topic describe prints the partitions without the configs', async () => {
     const { code, stdout, stderr } = await runEddy('topic describe shop.orders --format json');

@@ -3,7 +3,7 @@
 import { UsageError } from '../../base/errors.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { partitionKey } from '../connection/metadata.ts';
-import { explainDeniedTopics } from '../explainDeniedTopics.ts';
+import { explainDeniedPatterns, explainDeniedTopics } from '../explainDeniedTopics.ts';
 import type { PartitionOffsets, TopicInfo, TopicPartition } from '../model.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
 import { type ReadPosition, rejectEpochSeconds } from './readPosition.ts';
@@ -46,7 +46,8 @@ export async function planRead(service: ReadService, query: ReadScope): Promise<
   const { from, to } = query;
   const { selected, skipped, unmatched } = selectTopics((await service.metadata()).topics, query.topics);
   if (unmatched.length > 0) {
-    const denial = await explainDeniedTopics(service, unmatched);
+    const denial =
+      (await explainDeniedTopics(service, unmatched)) ?? (await explainDeniedPatterns(service, unmatched));
     throw new UsageError(denial ?? `topic not found: ${unmatched.join(', ')}`);
   }
   const partitions = selectPartitions(selected, query);
