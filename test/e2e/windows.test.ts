@@ -160,7 +160,7 @@ async function checkManual({ root, page }: Workbench): Promise<void> {
   );
   await runCommand(page, 'Eddy: Open Manual');
   const preview = dashboardFrame(page);
-  await preview.getByRole('link', { name: 'Trace a message' }).click();
+  await preview.getByRole('link', { name: 'Read messages' }).click();
   // The promise is rejected if the picture cannot be loaded.
   await preview.locator('img[src*="trace"]').evaluate((picture: HTMLImageElement) => picture.decode());
 }
