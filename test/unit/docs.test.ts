@@ -11,7 +11,7 @@ import { findBrokenLinks, findLinks } from './markdownLinks.ts';
 const root = join(import.meta.dirname, '..', '..');
 const manualPages = listManualPages(root);
 
-/** Counts the words of the matching files as `wc -w` does, including code and table separators. */
+/** Counts the words as `wc -w` does, including code and table separators. */
 function assertMaxWords(text: string, maxWords: number): void {
   const [heading] = text.split('\n');
   const count = text.match(/\S+/g)?.length ?? 0;
@@ -74,12 +74,7 @@ describe('docs', () => {
   });
 });
 
-describe('the shipped docs', () => {
-  it('has a unique file name for every page, because the VSIX has them in one folder', () => {
-    const names = manualPages.map((path) => basename(path));
-    assert.deepEqual(names, [...new Set(names)]);
-  });
-
+describe('the structure of the manual', () => {
   it('links to every page from the index of the manual', () => {
     const links = findLinks(readFileSync(join(root, 'docs/README.md'), 'utf8'));
     const pages = manualPages
@@ -89,6 +84,38 @@ describe('the shipped docs', () => {
       pages.filter((page) => !links.includes(page)),
       [],
     );
+  });
+
+  for (const path of manualPages.filter((page) => page.startsWith('docs/guide/'))) {
+    it(`has steps, an example, a picture and a link to the reference in ${path}`, () => {
+      const text = readFileSync(join(root, path), 'utf8');
+      assert.match(text, /^1\. /m);
+      assert.match(text, /^ *```|For example/m);
+      assert.match(text, /^!\[/m);
+      assert.match(text, /\]\(\.\.\/reference\//);
+    });
+  }
+});
+
+describe('the shipped docs', () => {
+  it('has every page of the manual, and every file that a page links to', () => {
+    const files = buildShippedDocs(root, false);
+    const names = manualPages.map((path) => basename(path));
+    const links = names.flatMap((name) => findLinks(String(files.get(`docs/${name}`))));
+    const targets = new Set(links.map((link) => link.replace(/#.*/, '')).filter((target) => target !== ''));
+    assert.deepEqual(
+      [...targets].filter((target) => !files.has(`docs/${target}`)),
+      [],
+    );
+    assert.deepEqual(
+      names.filter((name) => !targets.has(name)),
+      [],
+    );
+  });
+
+  it('has a unique file name for every page, because the VSIX has them in one folder', () => {
+    const names = manualPages.map((path) => basename(path));
+    assert.deepEqual(names, [...new Set(names)]);
   });
 
   for (const path of ['package.nls.json', 'package.nls.ko.json']) {
