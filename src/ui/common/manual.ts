@@ -1,6 +1,6 @@
 /**
  * Opens the bundled manual in VS Code's Markdown preview. A location in the manual is the file name of a page
- * with an optional heading, such as `connect.md#java`. The VSIX has the guide and the reference in one folder.
+ * with an optional heading, such as `connect.md#java`. The VSIX has all pages in one folder.
  */
 import * as vscode from 'vscode';
 import type { CommandId } from '../../commands/table.ts';
