@@ -11,17 +11,28 @@ import { withSystemAuthorities } from '../../client/auth/systemAuthorities.ts';
  * @param proxy a URL or `host:port`. Errors never contain it, because it can contain a password.
  * @param target `host:port`
  */
-export async function openTunnel(proxy: string, target: string, timeoutMs: number): Promise<Socket> {
+export async function openTunnel(
+  proxy: string,
+  target: string,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<Socket> {
   const address = proxy.includes('://') ? proxy : `http://${proxy}`;
   if (!/^https?:/i.test(address) || !URL.canParse(address))
     throw new Error('it is not a valid http:// or https:// URL');
   const [{ statusCode }, socket] = await withSystemAuthorities({}, () => {
+    signal.throwIfAborted();
     const request = createRequest(new URL(address), target).end();
     const timer = setTimeout(
       () => request.destroy(new Error(`no response in ${timeoutMs / 1000} s`)),
       timeoutMs,
     );
-    return once(request, 'connect').finally(() => clearTimeout(timer));
+    const cancel = (): void => void request.destroy(signal.reason);
+    signal.addEventListener('abort', cancel);
+    return once(request, 'connect').finally(() => {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', cancel);
+    });
   });
   if (statusCode >= 200 && statusCode < 300) return socket;
   socket.destroy();

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import https from 'node:https';
 import { isIPv6, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls';
 import { errorCode, errorMessage } from '../../base/errors.ts';
 import { mayLackAuthority } from '../../client/auth/systemAuthorities.ts';
@@ -16,13 +17,15 @@ import { openTunnel } from './openTunnel.ts';
 export interface ProxyOptions {
   readonly proxy: string;
   readonly noProxy: string;
-  /** The limit for the tunnel, and for a handshake. */
+  /** The time after which a direct connection is also tried, and the limit for a direct probe. */
   readonly timeoutMs?: number;
   warn(message: string): void;
 }
 
 /** Leaves time for a direct connection within the 10 s of a token request. */
 const defaultTimeoutMs = 4_000;
+/** The limit for a tunnel or its handshake. It ends before the 15 s of a registry request. */
+const maxWaitMs = 14_000;
 const localHosts = 'localhost,127.0.0.1,::1';
 /** Some servers accept only certain client addresses. */
 const forbidden = 403;
@@ -64,37 +67,69 @@ class ProxyAgent extends https.Agent {
   }
 
   async #connect(options: ConnectionOptions): Promise<Socket> {
-    const { proxy, noProxy, timeoutMs = defaultTimeoutMs } = this.#settings;
+    const { noProxy, timeoutMs = defaultTimeoutMs } = this.#settings;
     const { host = 'localhost', port } = options;
     if (matchesNoProxy(`${localHosts},${noProxy}`, host, Number(port))) return connect(options);
     const target = isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
-    const connectDirectly = (): TLSSocket =>
-      connect(options)
-        .once('secureConnect', () => this.#directTargets.add(target))
-        .once('error', () => this.#directTargets.delete(target));
-    if (this.#directTargets.has(target)) return connectDirectly();
+    if (this.#directTargets.has(target)) return this.#connectDirectly(target, options);
+    const race = new AbortController();
+    const { signal } = race;
+    const proxied = this.#connectThroughProxy(target, options, signal);
+    // A slow proxy may be the only route, so its attempt continues during the direct one.
+    const direct = sleep(timeoutMs, undefined, { signal }).then(async () => {
+      try {
+        const socket = await completeHandshake(this.#connectDirectly(target, options), maxWaitMs, signal);
+        this.#warn(target, new Error(`no response in ${timeoutMs / 1000} s`));
+        return socket;
+      } catch (error) {
+        if (mayLackAuthority(error)) throw error;
+        return await proxied;
+      }
+    });
+    return await Promise.race([proxied, direct]).finally(() => race.abort());
+  }
+
+  #connectDirectly(target: string, options: ConnectionOptions): TLSSocket {
+    return connect(options)
+      .once('secureConnect', () => this.#directTargets.add(target))
+      .once('error', () => this.#directTargets.delete(target));
+  }
+
+  /** Falls back to a direct connection if the proxy fails. */
+  async #connectThroughProxy(
+    target: string,
+    options: ConnectionOptions,
+    signal: AbortSignal,
+  ): Promise<Socket> {
+    const { proxy, timeoutMs = defaultTimeoutMs } = this.#settings;
     let tunnel: Socket;
     try {
-      tunnel = await openTunnel(proxy, target, timeoutMs);
+      tunnel = await openTunnel(proxy, target, maxWaitMs, signal);
     } catch (error) {
+      signal.throwIfAborted();
       this.#warn(target, error);
-      return connectDirectly();
+      return this.#connectDirectly(target, options);
     }
     try {
       const socket: ProxiedSocket & TLSSocket = await completeHandshake(
         connect({ ...options, socket: tunnel }),
-        timeoutMs,
+        maxWaitMs,
+        signal,
       );
       const fingerprint = socket.getPeerCertificate().fingerprint256;
       socket.findDirectAgent = (status) => this.#findDirectAgent(target, options, status, fingerprint);
+      socket.reportProxyError = (status) => this.#warn(target, new Error(`HTTP ${status}`));
       return socket;
     } catch (error) {
       tunnel.destroy();
+      signal.throwIfAborted();
       // A proxy that inspects TLS presents its own certificate. The caller needs the certificate error of
       // either route to load the system's CAs.
-      const socket = await completeHandshake(connectDirectly(), timeoutMs).catch((directError: unknown) => {
-        throw mayLackAuthority(directError) ? directError : error;
-      });
+      const socket = await completeHandshake(this.#connectDirectly(target, options), timeoutMs, signal).catch(
+        (directError: unknown) => {
+          throw mayLackAuthority(directError) ? directError : error;
+        },
+      );
       this.#warn(target, error);
       return socket;
     }
@@ -114,7 +149,6 @@ class ProxyAgent extends https.Agent {
     if (route === undefined) return undefined;
     const isFromServer = route.fingerprint === proxiedFingerprint;
     if (isFromServer && status !== forbidden) return undefined;
-    this.#warn(target, new Error(`HTTP ${status}`));
     return new https.Agent();
   }
 
@@ -142,9 +176,20 @@ async function findDirectRoute(
   }
 }
 
-async function completeHandshake(socket: TLSSocket, timeoutMs: number): Promise<TLSSocket> {
+async function completeHandshake(
+  socket: TLSSocket,
+  timeoutMs: number,
+  signal?: AbortSignal,
+): Promise<TLSSocket> {
   const message = `No TLS handshake through HTTPS_PROXY in ${timeoutMs / 1000} s.`;
   const timer = setTimeout(() => socket.destroy(new Error(message)), timeoutMs);
-  await once(socket, 'secureConnect').finally(() => clearTimeout(timer));
-  return socket;
+  try {
+    await once(socket, 'secureConnect', { signal });
+    return socket;
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  } finally {
+    clearTimeout(timer);
+  }
 }

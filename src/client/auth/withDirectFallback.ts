@@ -6,6 +6,8 @@ import type { Socket } from 'node:net';
 export interface ProxiedSocket extends Socket {
   /** Present on a connection through the proxy. Returns undefined if a direct request cannot help. */
   findDirectAgent?(status: number): Promise<Agent | undefined>;
+  /** Reports a status that the direct request did not receive. */
+  reportProxyError?(status: number): void;
 }
 
 /** The request must be idempotent, because the server may have received it before a gateway error. */
@@ -14,8 +16,11 @@ export async function withDirectFallback(
 ): Promise<IncomingMessage> {
   const response = await send();
   const socket: ProxiedSocket = response.socket;
-  const agent = await socket.findDirectAgent?.(response.statusCode ?? 0);
+  const status = response.statusCode ?? 0;
+  const agent = await socket.findDirectAgent?.(status);
   if (agent === undefined) return response;
   response.resume();
-  return await send({ agent });
+  const directResponse = await send({ agent });
+  if (directResponse.statusCode !== status) socket.reportProxyError?.(status);
+  return directResponse;
 }

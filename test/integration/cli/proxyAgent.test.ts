@@ -71,6 +71,28 @@ describe('a registry behind a proxy', () => {
     for (const server of servers.splice(0)) server.close();
   });
 
+  it('waits for a slow proxy if the direct connection fails', async () => {
+    const { port, access } = await startRegistry();
+    const firewall = createServer().on('connection', (socket) => socket.destroy());
+    const directAttempt = once(firewall, 'connection');
+    const slow = createServer().on('connect', async (_, socket) => {
+      await directAttempt;
+      socket.write('HTTP/1.1 200 OK\r\n\r\n');
+      pipeline(socket, connect(port, host), socket, () => socket.destroy());
+    });
+    const { warnings } = await startProxy('', { proxy: `${host}:${await listen(slow)}`, timeoutMs: 1 });
+    const profile = { url: `https://${host}:${await listen(firewall)}`, tls: access };
+    assert.equal((await sendRegistryRequest(profile, 'GET', '/subjects')).text, '[]');
+    assert.deepEqual(warnings, []);
+  });
+
+  it('reports its own 403 without a warning about the proxy', async () => {
+    const { server, port, read } = await startRegistry();
+    server.removeAllListeners('request').on('request', (_, response) => response.writeHead(403).end('no'));
+    const { warnings } = await startProxy(port);
+    assert.deepEqual([await read(), warnings], ['no', []]);
+  });
+
   it('is reached with a proxy login and a client certificate', async () => {
     const { port, read } = await startRegistry();
     const proxy = await startProxy(port);
