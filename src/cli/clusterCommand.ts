@@ -6,7 +6,6 @@ import { englishLocalizer } from '../base/localizer.ts';
 import { parseOptions } from '../base/parseOptions.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService, ProduceOptions } from '../client/clusterService.ts';
-import { hasResponded } from '../client/connection/connectionPool.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
 import type { ClusterProfile } from '../client/model.ts';
 import { type ConnectionFinding, probeConnection } from '../client/probeConnection.ts';
@@ -200,24 +199,15 @@ export function isUnreachable({ name }: KafkaError): boolean {
   return ['NETWORK', 'AUTHENTICATION', 'UNKNOWN'].includes(name) || name.includes('SASL');
 }
 
-/** The probe guesses these from a connection that closes early, which also happens during an outage. */
-const guessedKinds: ReadonlySet<ConnectionFinding['kind']> = new Set([
-  'connectionClosed',
-  'tlsRequired',
-  'plaintextRequired',
-  'tlsFailed',
-  'clientCertificateRequired',
-]);
-
-/** Returns true for advice about the security settings of a connection that has worked. */
-function isRefuted(finding: ConnectionFinding, profile: ClusterProfile): boolean {
-  if (finding.kind === 'advertised') return isRefuted(finding.cause, profile);
-  return guessedKinds.has(finding.kind) && 'server' in finding && hasResponded(profile, finding.server);
+/** Returns false if the command's own error is more informative than the finding. */
+function isExplanation(finding: ConnectionFinding): boolean {
+  if (finding.kind === 'advertised') return isExplanation(finding.cause);
+  return finding.kind !== 'connected' && finding.kind !== 'interrupted';
 }
 
 async function explainError(error: KafkaError, profile: ClusterProfile): Promise<readonly string[]> {
   const findings = isUnreachable(error) ? await probeConnection(profile) : [];
-  const problems = findings.filter((finding) => finding.kind !== 'connected' && !isRefuted(finding, profile));
+  const problems = findings.filter(isExplanation);
   return problems.length === 0
     ? [error.message]
     : problems.map((problem) => formatFinding(problem, englishLocalizer));

@@ -3,6 +3,7 @@
  * the login and finally the advertised broker addresses. Findings are returned as data, and the views convert
  * them to text.
  */
+
 import { lookup } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,7 +11,7 @@ import { connect as connectTls } from 'node:tls';
 import { unknownAuthorityCodes, withSystemAuthorities } from './auth/systemAuthorities.ts';
 import { toNodeTlsOptions } from './auth/tlsOptions.ts';
 import { ClusterClient } from './clusterClient.ts';
-import { parseBrokerAddress } from './connection/connectionPool.ts';
+import { hasResponded, parseBrokerAddress } from './connection/connectionPool.ts';
 import {
   apiVersionsRequest,
   readOfferedMechanisms,
@@ -27,6 +28,8 @@ export type ConnectionFinding =
   | { readonly kind: 'noSuchHost' | 'dnsTimeout'; readonly server: string }
   | { readonly kind: 'refused' | 'timedOut'; readonly server: string }
   | { readonly kind: 'unreachable'; readonly server: string; readonly reason: string }
+  /** The server closes the connection, but it has responded to the same settings before. */
+  | { readonly kind: 'interrupted'; readonly server: string }
   /** A broker advertises an address that is unreachable from this machine. */
   | {
       readonly kind: 'advertised';
@@ -71,6 +74,15 @@ export type CertificateFinding =
 
 const defaultStepTimeoutMs = 4_000;
 
+/** The probe guesses these from a connection that closes early, which also happens during an outage. */
+const guessedKinds: ReadonlySet<ConnectionFinding['kind']> = new Set([
+  'connectionClosed',
+  'tlsRequired',
+  'plaintextRequired',
+  'tlsFailed',
+  'clientCertificateRequired',
+]);
+
 interface ProbeOptions {
   /** Resolves a host name. Rejects like Node's `dns.lookup`. */
   lookup(host: string): Promise<unknown>;
@@ -85,7 +97,12 @@ export async function probeConnection(
   profile: ClusterProfile,
   options: ProbeOptions = { lookup, timeoutMs: defaultStepTimeoutMs },
 ): Promise<readonly ConnectionFinding[]> {
-  const probe = (server: string) => probeServer(server, profile, options);
+  const probe = async (server: string): Promise<ConnectionFinding | undefined> => {
+    const finding = await probeServer(server, profile, options);
+    const isRefuted =
+      finding !== undefined && guessedKinds.has(finding.kind) && hasResponded(profile, server);
+    return isRefuted ? { kind: 'interrupted', server } : finding;
+  };
   const servers = await Promise.all(profile.bootstrapServers.map(probe));
   const problems = servers.filter((finding) => finding !== undefined);
   if (problems.length === servers.length) return problems;

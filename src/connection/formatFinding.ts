@@ -22,6 +22,11 @@ export function formatFinding(finding: ConnectionTestResult, l10n: Localizer): s
         '{0}: Connection timed out. A firewall may block it, or the address may belong to another network.',
         finding.server,
       );
+    case 'interrupted':
+      return l10n.t(
+        '{0} closed the connection, but these settings worked before. Check the broker and your network.',
+        finding.server,
+      );
     case 'unreachable':
       return l10n.t('Cannot reach {0}: {1}', finding.server, finding.reason);
     case 'advertised':

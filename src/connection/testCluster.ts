@@ -2,6 +2,7 @@
  * Tests the connection to a saved cluster: it loads the local files and secrets, then probes the brokers
  * and the registry. It does not depend on VS Code.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { errorMessage } from '../base/errors.ts';
 import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
 import {
@@ -34,6 +35,17 @@ export async function testCluster(
   } catch (error) {
     return [errorToResult(error)];
   }
+}
+
+/** Returns a probe that takes into account which brokers have responded to an open connection. */
+export function createProbe(openProfile: ClusterProfile | undefined): typeof probeConnection {
+  return (profile) => {
+    const hasSameSettings =
+      openProfile !== undefined &&
+      isDeepStrictEqual(openProfile.bootstrapServers, profile.bootstrapServers) &&
+      isDeepStrictEqual(openProfile.security, profile.security);
+    return probeConnection(hasSameSettings ? openProfile : profile);
+  };
 }
 
 async function testRegistry(profile: RegistryProfile | undefined): Promise<readonly ConnectionTestResult[]> {

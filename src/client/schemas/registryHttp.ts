@@ -25,6 +25,8 @@ export interface RegistryResponse {
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutSeconds = 15;
 const maxMebibytes = 32;
+/** The profiles that have received a response, so their protocol and port are correct. */
+const provenProfiles = new WeakSet<RegistryProfile>();
 
 /**
  * @param path appended to the registry's URL without normalization, so a subject named `..` cannot change the
@@ -64,6 +66,7 @@ export async function sendRegistryRequest(
   };
   try {
     const response = await withSystemAuthorities(profile.tls ?? {}, () => withDirectFallback(send));
+    provenProfiles.add(profile);
     const status = response.statusCode ?? 0;
     const received = await readBody(response);
     const text = status < 400 ? received : maskCredentials(received, listSecrets(profile, login));
@@ -71,7 +74,7 @@ export async function sendRegistryRequest(
   } catch (error) {
     const reason = signal?.aborted
       ? `No response in ${timeoutSeconds} seconds.`
-      : explainNetworkError(error as NodeJS.ErrnoException);
+      : explainNetworkError(error as NodeJS.ErrnoException, provenProfiles.has(profile));
     throw new RegistryError('unreachable', `Cannot reach the schema registry ${profile.url}. ${reason}`);
   }
 }
@@ -180,6 +183,8 @@ const reasons: readonly (readonly [code: RegExp, reason: string])[] = [
   ],
 ];
 
-function explainNetworkError({ code = '', message }: NodeJS.ErrnoException): string {
+function explainNetworkError({ code = '', message }: NodeJS.ErrnoException, hasWorked: boolean): string {
+  if (hasWorked && /ECONNRESET|EPROTO/.test(code))
+    return 'The connection was closed. Check the registry and your network.';
   return reasons.find(([pattern]) => pattern.test(code))?.[1] ?? (message || code);
 }

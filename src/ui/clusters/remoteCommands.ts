@@ -7,7 +7,7 @@ import { formatFinding } from '../../connection/formatFinding.ts';
 import { toRegistryDraft } from '../../connection/registryDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../../connection/savedLocation.ts';
-import { testCluster } from '../../connection/testCluster.ts';
+import { createProbe, testCluster } from '../../connection/testCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
@@ -22,7 +22,8 @@ export function remoteCommands(
   remotes: RemoteClusters,
   log: vscode.LogOutputChannel,
 ) {
-  const runTest = (saved: SavedCluster, draft?: ClusterDraft) => testConnection(remotes, saved, draft, log);
+  const runTest = (saved: SavedCluster, draft?: ClusterDraft) =>
+    testConnection(clusters, remotes, saved, draft, log);
   return {
     'eddy.cluster.add': async () => {
       const method = await pickAddMethod();
@@ -220,6 +221,7 @@ async function pickCluster(clusters: WindowClusters, remotes: RemoteClusters): P
 }
 
 async function testConnection(
+  clusters: WindowClusters,
   remotes: RemoteClusters,
   saved: SavedCluster,
   draft: ClusterDraft | undefined,
@@ -227,8 +229,9 @@ async function testConnection(
 ): Promise<ConnectionTestResult> {
   const title = vscode.l10n.t('Connecting to {0}…', saved.name);
   const options = { location: vscode.ProgressLocation.Notification, title };
+  const probe = createProbe(clusters.current?.service.profile);
   const findings = await vscode.window.withProgress(options, () =>
-    testCluster(() => remotes.loadProfile(saved, draft?.secrets, vscode.l10n)),
+    testCluster(() => remotes.loadProfile(saved, draft?.secrets, vscode.l10n), probe),
   );
   const isHealthy = findings.some(({ kind }) => kind === 'connected');
   const locationHint = isHealthy

@@ -39,6 +39,14 @@ describe('RegistryClient', () => {
 
   afterEach(() => void server.close());
 
+  it('suggests HTTPS only if the registry has never responded', async () => {
+    const client = await createClient({ 'GET /subjects': [] });
+    await client.subjects();
+    server.removeAllListeners('request').on('request', ({ socket }) => socket.destroy());
+    await assert.rejects(client.subjects(), /Check the registry and your network/);
+    await assert.rejects(new RegistryClient({ url: client.url }).subjects(), /requires https/);
+  });
+
   it('encodes a subject as one path segment after the base path', async () => {
     const url = await serve({
       'GET /sr/subjects/a%2Fb.proto/versions': [1],
