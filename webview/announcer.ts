@@ -12,7 +12,7 @@ export class Announcer {
   #quietUntil = 0;
   readonly #now: () => number;
 
-  constructor(now: () => number = () => Date.now()) {
+  constructor(now: () => number = () => performance.now()) {
     this.#now = now;
   }
 

@@ -1,4 +1,5 @@
 /** Adds their histories to the messages of `--deliveries`, and reports once why something is unknown. */
+import { monotonicNow } from '../base/clock.ts';
 import { toKafkaError } from '../client/errors.ts';
 import { listGapNotes, type RecordWithHistory } from '../client/history/historyJson.ts';
 import { HistoryReader, type HistoryService } from '../client/history/historyReader.ts';
@@ -24,13 +25,13 @@ export class HistoryLookup {
 
   /** Never rejects, so that the messages are still printed and `--follow` survives an outage. */
   async addHistories(records: readonly StoredRecord[]): Promise<readonly RecordWithHistory[]> {
-    if (Date.now() >= (this.#retryAt ?? 0)) {
+    if (monotonicNow() >= (this.#retryAt ?? 0)) {
       try {
         const result = await this.#reader.addHistories(records);
         for (const note of listGapNotes(result)) this.#reportOnce(note);
         return result;
       } catch (error) {
-        this.#retryAt = Date.now() + pauseAfterFailureMs;
+        this.#retryAt = monotonicNow() + pauseAfterFailureMs;
         this.#reportOnce(`cannot read the deliveries of some messages: ${toKafkaError(error).message}`);
       }
     }

@@ -1,4 +1,5 @@
 /** Holds the connections to a cluster and a short-lived metadata cache, which all client calls share. */
+import { monotonicNow } from '../base/clock.ts';
 import { pollUntil, retry } from '../base/retry.ts';
 import { metadataApi } from '../protocol/messages/metadata.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
@@ -82,7 +83,7 @@ export class OpenCluster {
   async cachedMetadata(topics?: readonly string[]): Promise<ClusterInfo> {
     const cached = this.#cached;
     if (cached === undefined) return await this.metadata();
-    if (Date.now() - cached.at < metadataMaxAgeMs) return cached.cluster;
+    if (monotonicNow() - cached.at < metadataMaxAgeMs) return cached.cluster;
     if (!this.#isPartial(topics)) return await this.metadata();
     try {
       const { clusterId, brokers, topics: merged } = await this.#describe(topics);
@@ -163,7 +164,7 @@ export class OpenCluster {
 
   #store(cluster: ClusterInfo, topics: readonly string[] | undefined): void {
     const completeAt = this.#isPartial(topics) ? this.#cached?.at : undefined;
-    this.#cached = { at: completeAt ?? Date.now(), cluster };
+    this.#cached = { at: completeAt ?? monotonicNow(), cluster };
   }
 }
 

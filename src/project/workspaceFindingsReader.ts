@@ -3,7 +3,9 @@
  * the MCP server use it. The cluster reports only where groups are stalled, and this class reads those
  * messages.
  */
+
 import { BoundedMap } from '../base/boundedMap.ts';
+import { monotonicNow } from '../base/clock.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { FindingsReader, type FindingsReport } from '../client/diagnosis/findingsReader.ts';
 import type { KnownState } from '../client/diagnosis/knownState.ts';
@@ -83,12 +85,12 @@ export class WorkspaceFindingsReader extends FindingsReader {
       const key = stall.groupId;
       const verdictKey = `${stall.topic} ${typeId} ${key}`;
       let verdict = verdicts.get(verdictKey) ?? this.#verdicts.get(verdictKey);
-      if (verdict === undefined || Date.now() - verdict.at > verdictLifetimeMs) {
+      if (verdict === undefined || monotonicNow() - verdict.at > verdictLifetimeMs) {
         code ??= await this.#options.readCode();
         // The editor has no references until its first scan has ended.
         if (code.references.length === 0) break;
         const evidence = await findUnreadableType(subject, typeId, code, this.#options.checkTypeId);
-        verdict = { evidence, at: Date.now() };
+        verdict = { evidence, at: monotonicNow() };
       }
       verdicts.set(verdictKey, verdict);
       const evidence = toEvidence(stall, verdict.evidence);

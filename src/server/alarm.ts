@@ -6,7 +6,7 @@
  * cluster's history, because `Cluster.advanceTo` runs each deadline at its scheduled time, and does so before
  * any new input.
  */
-import type { Clock } from './clock.ts';
+import type { Clock } from '../base/clock.ts';
 
 /** The maximum delay of a Node.js timer. For a later deadline, the alarm is set again after it fires. */
 const maxTimerMs = 2 ** 31 - 1;

@@ -3,6 +3,7 @@
  * randomness, and one timer for the next deadline. This file contains no Kafka logic.
  */
 
+import { Clock } from '../base/clock.ts';
 import { Cluster } from '../broker/cluster.ts';
 import { ClusterInspector } from '../broker/clusterInspector.ts';
 import type { ClusterObserver } from '../broker/clusterObserver.ts';
@@ -14,7 +15,6 @@ import { validateDelay, validateFault } from '../faults/faultValidation.ts';
 import { schemasTopic } from '../schema/schemasTopic.ts';
 import { Alarm } from './alarm.ts';
 import { ClientSockets } from './clientSockets.ts';
-import { Clock } from './clock.ts';
 import { ClusterEventLog, findActiveController } from './clusterEventLog.ts';
 import { newClusterId } from './clusterId.ts';
 import type {

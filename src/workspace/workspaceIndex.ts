@@ -3,7 +3,9 @@
  * caller needs the code. A caller with a file watcher uses `startScan` and `invalidate`, a view without one
  * uses `refresh`, and a command uses `read`. After a failed scan, the previous model remains.
  */
+
 import { basename } from 'node:path';
+import { monotonicNow } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
 import { errorMessage } from '../base/errors.ts';
 import { retry } from '../base/retry.ts';
@@ -155,9 +157,9 @@ export class WorkspaceIndex {
   invalidate(root: string): void {
     const [folder] = this.#listScannable(root);
     if (folder === undefined || (isUnscanned(folder) && folder.backgroundScan === undefined)) return;
-    folder.changedAtMs ??= Date.now();
+    folder.changedAtMs ??= monotonicNow();
     const backoffMs = folder.failure === undefined ? 0 : folder.nextRefreshAtMs - performance.now();
-    if (Date.now() - folder.changedAtMs < maxDebounceMs)
+    if (monotonicNow() - folder.changedAtMs < maxDebounceMs)
       this.#schedule(folder, Math.max(debounceMs, backoffMs));
   }
 

@@ -1,4 +1,5 @@
 /** Identifies the cluster behind an address. Another cluster can take over the address at any time. */
+import { monotonicNow } from '../../base/clock.ts';
 import { isPortClosed } from '../../base/isPortClosed.ts';
 import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
@@ -58,10 +59,13 @@ export class ClusterProbe {
 
   /** Requests no topics, because the cluster may be a large one behind a tunnel. */
   async #identifyOther(): Promise<ClusterIdentity> {
-    if (this.#other === undefined || Date.now() - this.#other.at >= maxOtherAgeMs) {
+    if (this.#other === undefined || monotonicNow() - this.#other.at >= maxOtherAgeMs) {
       const { clusterId, brokers } = await this.#control.describeBrokers();
       this.#updateServers(brokers);
-      this.#other = { identity: { clusterId, isLocalEddy: false, registryUrl: undefined }, at: Date.now() };
+      this.#other = {
+        identity: { clusterId, isLocalEddy: false, registryUrl: undefined },
+        at: monotonicNow(),
+      };
     }
     return this.#other.identity;
   }

@@ -3,6 +3,7 @@
  * WebSocket, which requires the token. The token is never a cookie, because all ports of a host share
  * cookies.
  */
+
 import { randomBytes } from 'node:crypto';
 import {
   createServer,
@@ -13,6 +14,7 @@ import {
 } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { monotonicNow } from '../../base/clock.ts';
 import { errorMessage, errorStack } from '../../base/errors.ts';
 import { listenOnLoopback } from '../../server/loopback.ts';
 import { deriveToken, isSameToken } from './accessToken.ts';
@@ -77,7 +79,7 @@ export class UiServer {
    */
   createLaunchLink(): string {
     const path = launchPrefix + randomBytes(24).toString('hex');
-    this.#launch = { path, expiresAtMs: Date.now() + launchLinkLifetimeMs };
+    this.#launch = { path, expiresAtMs: monotonicNow() + launchLinkLifetimeMs };
     return `http://127.0.0.1:${this.#port}${path}`;
   }
 
@@ -137,7 +139,7 @@ export class UiServer {
     const launch = this.#launch;
     if (launch === undefined || !isSameToken(path, launch.path)) return false;
     this.#launch = undefined;
-    return Date.now() < launch.expiresAtMs;
+    return monotonicNow() < launch.expiresAtMs;
   }
 
   #upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {

@@ -3,6 +3,7 @@
  * that are already committed when the copy starts. The copy therefore finishes even if producers keep
  * writing.
  */
+import { monotonicNow } from '../../base/clock.ts';
 import type { RecordToSend, StoredRecord } from '../../messages/message.ts';
 import type { ConfigEntry, PartitionFailure } from '../adminService.ts';
 import type { ClusterService, Reading } from '../clusterService.ts';
@@ -147,7 +148,7 @@ async function copy(
   let records = 0;
   let bytes = 0;
   let failure: KafkaError | undefined;
-  let lastProgressMs = Date.now();
+  let lastProgressMs = monotonicNow();
   let reading: Reading | undefined;
   const stop = (): void => void reading?.close();
   const fail = (error: KafkaError): void => {
@@ -161,7 +162,7 @@ async function copy(
     );
     records += chunk.length;
     bytes += chunk.reduce((sum, record) => sum + record.size, 0);
-    lastProgressMs = Date.now();
+    lastProgressMs = monotonicNow();
     options.onProgress?.({ records, bytes, total });
   };
   reading = await source.service.read(
@@ -176,7 +177,7 @@ async function copy(
         }
       },
       onError: (error) => {
-        if (isRecoverable(error) && Date.now() - lastProgressMs < stallTimeoutMs) return;
+        if (isRecoverable(error) && monotonicNow() - lastProgressMs < stallTimeoutMs) return;
         fail(error);
       },
     },

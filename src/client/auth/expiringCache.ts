@@ -2,6 +2,7 @@
  * Caches a value that expires, such as a token. All callers share the value, and it is reloaded shortly
  * before it expires.
  */
+import { monotonicNow } from '../../base/clock.ts';
 
 interface ExpiringValue<Value> {
   readonly value: Value;
@@ -20,7 +21,7 @@ export class ExpiringCache<Value> {
   readonly #load: () => Promise<ExpiringValue<Value>>;
   readonly #failureTtlMs: number;
   #current: Promise<Value> | undefined;
-  /** Milliseconds since the epoch. Infinite while the value is loading. */
+  /** A time from `monotonicNow`. Infinite while the value is loading. */
   #refreshAtMs = 0;
 
   /** @param failureTtlMs how long a failure is cached */
@@ -31,7 +32,7 @@ export class ExpiringCache<Value> {
 
   /** @throws the error of `load`. The first call after `failureTtlMs` tries again. */
   async get(): Promise<Value> {
-    if (this.#current === undefined || Date.now() >= this.#refreshAtMs) {
+    if (this.#current === undefined || monotonicNow() >= this.#refreshAtMs) {
       this.#refreshAtMs = Number.POSITIVE_INFINITY;
       this.#current = this.#refresh();
     }
@@ -43,7 +44,8 @@ export class ExpiringCache<Value> {
       const { value, expiresAtMs } = await this.#load();
       const now = Date.now();
       this.#refreshAtMs =
-        now + (expiresAtMs === undefined ? defaultLifetimeMs : refreshFraction * (expiresAtMs - now));
+        monotonicNow() +
+        (expiresAtMs === undefined ? defaultLifetimeMs : refreshFraction * (expiresAtMs - now));
       return value;
     } catch (error) {
       // The failure is cached for `failureTtlMs`. A timer clears it instead of a timestamp check, because the

@@ -2,9 +2,11 @@
  * A connection to one broker: socket, TLS, version negotiation, SASL login and request correlation. When it
  * closes, pending requests fail with the reason. It never reconnects: `ConnectionPool` opens a new one.
  */
+
 import { connect as connectPlain, type OnReadOpts, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
+import { monotonicNow } from '../../base/clock.ts';
 import { Reader } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../protocol/frames.ts';
@@ -16,7 +18,7 @@ import { logIn } from '../auth/login.ts';
 import { toNodeTlsOptions } from '../auth/tlsOptions.ts';
 import { brokerError, type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
-import type { NetworkUsage } from './networkUsage.ts';
+import { carriesMessages, countRequest, type NetworkUsage } from './networkUsage.ts';
 import type { ResponseBuffers } from './responseBuffers.ts';
 import { watchSilence } from './watchSilence.ts';
 
@@ -102,7 +104,7 @@ export class BrokerConnection {
   /** The time at which a new login is due (KIP-368). */
   #sessionExpiresAtMs = Number.POSITIVE_INFINITY;
   /** From the system clock, because the monotonic clock can stop while the computer is suspended. */
-  #lastRequestAtMs = Date.now();
+  #lastRequestAtMs = monotonicNow();
   #lastReceivedAtMs = 0;
   #lastResponseId = 0;
   /** The missing part of the response that is being received. */
@@ -131,7 +133,7 @@ export class BrokerConnection {
   /** True if the connection is open or opening, has not been idle too long, and no new login is due. */
   get isUsable(): boolean {
     const usableUntilMs = Math.min(this.#sessionExpiresAtMs, this.#lastRequestAtMs + maxIdleMs);
-    return this.#closeReason === undefined && Date.now() < usableUntilMs;
+    return this.#closeReason === undefined && monotonicNow() < usableUntilMs;
   }
 
   /**
@@ -155,7 +157,7 @@ export class BrokerConnection {
     body: Encodable<A['request']>,
     expectsResponse = true,
   ): Promise<Decoded<A['response']>> {
-    this.#lastRequestAtMs = Date.now();
+    this.#lastRequestAtMs = monotonicNow();
     const throttleDelayMs = this.#throttledUntilMs - performance.now();
     if (throttleDelayMs > 0) await sleep(throttleDelayMs);
     if (this.#closeReason !== undefined) throw toKafkaError(this.#closeReason);
@@ -167,7 +169,8 @@ export class BrokerConnection {
       this.#responseTimeoutMs,
       `The broker did not respond to ${api.name}`,
     );
-    this.#countRequest(api, parts);
+    const { usage } = this.#options;
+    if (usage !== undefined) countRequest(usage, api, parts);
     this.#socket.cork();
     for (const part of parts) this.#socket.write(part);
     // The callback of this empty write runs after the request has been written, and resolves `pendingFrame`.
@@ -177,8 +180,7 @@ export class BrokerConnection {
     this.#socket.uncork();
     const frame = await pendingFrame;
     if (!expectsResponse) return undefined as never;
-    const { usage } = this.#options;
-    if (usage !== undefined && api.name === 'Fetch') usage.fetchedBytes += frame.length;
+    if (usage !== undefined && carriesMessages(api)) usage.messageBytes += frame.length;
     const reader = new Reader(frame);
     decodeResponseHeader(reader, api, version);
     const response = api.response.read(version, reader) as Decoded<A['response']>;
@@ -223,14 +225,6 @@ export class BrokerConnection {
         },
       });
     });
-  }
-
-  #countRequest(api: Api, parts: readonly Uint8Array[]): void {
-    const { usage } = this.#options;
-    if (usage === undefined) return;
-    usage.requests += 1;
-    if (api.name === 'Fetch') usage.fetchRequests += 1;
-    for (const part of parts) usage.sentBytes += part.length;
   }
 
   #settle(correlationId: number, frame: Buffer): void {
@@ -324,7 +318,7 @@ export class BrokerConnection {
       if (response.errorCode !== errorCodes.NONE)
         throw toLoginError(response.errorCode, response.errorMessage);
       if (response.sessionLifetimeMs > 0) {
-        this.#sessionExpiresAtMs = Date.now() + response.sessionLifetimeMs * sessionRenewalFraction;
+        this.#sessionExpiresAtMs = monotonicNow() + response.sessionLifetimeMs * sessionRenewalFraction;
       }
       return response.authBytes;
     });

@@ -3,7 +3,9 @@
  * the controller, so DescribeQuorum is used. That request can be slow during an election, so callers wait
  * only briefly.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { monotonicNow } from '../../base/clock.ts';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
 import { toKafkaError } from '../errors.ts';
 import type { BrokerAddress } from './brokerConnection.ts';
@@ -60,10 +62,9 @@ export class ControllerWatch {
    * @param maxAgeMs no query is sent if a leader was reported within this time
    */
   async leader(brokers: readonly BrokerAddress[], maxAgeMs = 0): Promise<number | 'denied' | undefined> {
-    const isRecent =
-      this.#noLeaderSinceMs === undefined && Math.abs(Date.now() - this.#queriedAtMs) < maxAgeMs;
+    const isRecent = this.#noLeaderSinceMs === undefined && monotonicNow() - this.#queriedAtMs < maxAgeMs;
     if (!this.#isDenied && !isRecent) {
-      this.#queriedAtMs = Date.now();
+      this.#queriedAtMs = monotonicNow();
       const initialServers = this.#serversToQuery(brokers);
       await this.#awaitFirstResponse(initialServers);
       // If the first queries found all bootstrap servers down, the list now includes the other brokers.
@@ -81,11 +82,11 @@ export class ControllerWatch {
    * then probably down.
    */
   get isSilent(): boolean {
-    return this.#noLeaderSinceMs !== undefined && Date.now() - this.#noLeaderSinceMs > maxElectionMs;
+    return this.#noLeaderSinceMs !== undefined && monotonicNow() - this.#noLeaderSinceMs > maxElectionMs;
   }
 
   get #isDenied(): boolean {
-    return Date.now() - this.#deniedAtMs < deniedRetryMs;
+    return monotonicNow() - this.#deniedAtMs < deniedRetryMs;
   }
 
   /** Returns the bootstrap servers, plus all brokers if none of those servers is reachable. */
@@ -100,8 +101,9 @@ export class ControllerWatch {
    */
   async #awaitFirstResponse(servers: readonly string[]): Promise<void> {
     const pending = servers.map((server) => this.#queryOnce(server));
-    this.#firstQueryAtMs ??= Date.now();
-    const remainingMs = this.#leaderByServer.size === 0 ? this.#firstQueryAtMs + firstWaitMs - Date.now() : 0;
+    this.#firstQueryAtMs ??= monotonicNow();
+    const remainingMs =
+      this.#leaderByServer.size === 0 ? this.#firstQueryAtMs + firstWaitMs - monotonicNow() : 0;
     await Promise.race([
       Promise.any(pending),
       sleep(Math.max(waitMs, remainingMs), undefined, { ref: false }),
@@ -121,7 +123,7 @@ export class ControllerWatch {
   /** @throws {KafkaError} if the server returns no usable response */
   async #query(server: string): Promise<void> {
     const topics = [{ topicName: metadataTopic, partitions: [{ partitionIndex: 0 }] }];
-    this.#noLeaderSinceMs ??= Date.now();
+    this.#noLeaderSinceMs ??= monotonicNow();
     try {
       const response = await this.#pool.request(describeQuorumApi, parseBrokerAddress(server), { topics });
       this.#unreachable.delete(server);
@@ -135,7 +137,7 @@ export class ControllerWatch {
       // Most errors do not delete the last known leader, because elections are short.
       const { name } = toKafkaError(error);
       const isDenied = name === 'CLUSTER_AUTHORIZATION_FAILED';
-      if (isDenied) this.#deniedAtMs = Date.now();
+      if (isDenied) this.#deniedAtMs = monotonicNow();
       if (isDenied || name === 'UNSUPPORTED') this.#noLeaderSinceMs = undefined;
       if (isDenied || name === 'NETWORK') this.#leaderByServer.delete(server);
       if (name === 'NETWORK') this.#unreachable.add(server);

@@ -1,4 +1,5 @@
 /** Counts the requests and bytes of each cluster, so that pollers can stay within a budget. */
+import type { Api } from '../../protocol/schema.ts';
 import type { ClusterProfile } from '../model.ts';
 
 /** Running totals of Kafka frames, including those of logins. The overhead of TCP and TLS is not counted. */
@@ -7,10 +8,10 @@ export interface NetworkUsage {
   sentBytes: number;
   /** Grows while a response arrives. */
   receivedBytes: number;
-  /** The part of `requests` that reads messages. */
-  fetchRequests: number;
-  /** The size of the complete responses to `fetchRequests`. */
-  fetchedBytes: number;
+  /** The part of `requests` that reads or publishes messages. */
+  messageRequests: number;
+  /** The size of `messageRequests` and of their complete responses. */
+  messageBytes: number;
   /** The time of the last received byte, from `performance.now`. */
   lastReceivedAtMs: number;
 }
@@ -28,11 +29,24 @@ export function getNetworkUsage(profile: ClusterProfile): NetworkUsage {
       requests: 0,
       sentBytes: 0,
       receivedBytes: 0,
-      fetchRequests: 0,
-      fetchedBytes: 0,
+      messageRequests: 0,
+      messageBytes: 0,
       lastReceivedAtMs: 0,
     };
     usages.set(profile, usage);
   }
   return usage;
+}
+
+export function carriesMessages({ name }: Api): boolean {
+  return name === 'Fetch' || name === 'Produce';
+}
+
+export function countRequest(usage: NetworkUsage, api: Api, parts: readonly Uint8Array[]): void {
+  const sizeBytes = parts.reduce((sum, part) => sum + part.length, 0);
+  usage.requests += 1;
+  usage.sentBytes += sizeBytes;
+  if (!carriesMessages(api)) return;
+  usage.messageRequests += 1;
+  usage.messageBytes += sizeBytes;
 }

@@ -2,7 +2,9 @@
  * Fetches partitions from their leaders, with one loop per broker, and follows leader changes. Group
  * membership and commits are left to the caller.
  */
+
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { monotonicNow } from '../../base/clock.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
@@ -130,9 +132,9 @@ export class FetchLoop {
 
   #dropMissing(errors: ReadonlyMap<string, KafkaError>, since: Map<string, number>): void {
     for (const [topic, error] of errors) {
-      const start = since.get(topic) ?? Date.now();
+      const start = since.get(topic) ?? monotonicNow();
       since.set(topic, start);
-      if (!error.retriable || Date.now() - start > missingTopicGraceMs) {
+      if (!error.retriable || monotonicNow() - start > missingTopicGraceMs) {
         const missing = [...this.#positions.values()].filter((position) => position.topic === topic);
         const { code, name, message } = topicError(error, topic, 'Read');
         this.#report(new KafkaError({ code, name, retriable: false, message }, error));

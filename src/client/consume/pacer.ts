@@ -2,6 +2,7 @@
  * A rate limiter whose rate can change at any time, even while callers are waiting. The clock is injected, so
  * tests do not have to wait.
  */
+import { monotonicNow } from '../../base/clock.ts';
 
 export interface PacerClock {
   now(): number;
@@ -83,7 +84,7 @@ export class Pacer {
 }
 
 const systemClock: PacerClock = {
-  now: () => Date.now(),
+  now: monotonicNow,
   after(delayMs, callback) {
     const timer = setTimeout(callback, delayMs);
     return () => clearTimeout(timer);

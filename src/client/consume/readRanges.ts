@@ -1,5 +1,6 @@
 /** Reads partition ranges to their ends. Retriable errors are tolerated for a limited time. */
 
+import { monotonicNow } from '../../base/clock.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ClusterService, ReadHandlers } from '../clusterService.ts';
 import type { KafkaError } from '../errors.ts';
@@ -33,7 +34,7 @@ export async function readRanges(
   { take, partitionBytes, responseBytes, ...handlers }: ReadingOptions,
 ): Promise<boolean> {
   let failure: KafkaError | undefined;
-  let lastProgressMs = Date.now();
+  let lastProgressMs = monotonicNow();
   let isComplete = true;
   const reading = await service.read(
     { ranges, isolation: 'read_committed', maxBytes: responseBytes, maxPartitionBytes: partitionBytes },
@@ -42,11 +43,11 @@ export async function readRanges(
       onRecords: async (records) => {
         if (!(await take(records))) void reading.close();
         // Updated after `take` returns, so that time spent waiting for slow output does not count as a stall.
-        lastProgressMs = Date.now();
+        lastProgressMs = monotonicNow();
       },
       onError: (error) => {
         if (error.name === 'OFFSET_OUT_OF_RANGE') isComplete = false;
-        else if (!error.retriable || Date.now() - lastProgressMs > stallTimeoutMs) {
+        else if (!error.retriable || monotonicNow() - lastProgressMs > stallTimeoutMs) {
           failure ??= error;
           void reading.close();
         }

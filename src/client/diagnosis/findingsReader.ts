@@ -3,6 +3,7 @@
  * runs the rules that need only offsets, groups, transactions and messages.
  */
 
+import { hasElapsed } from '../../base/clock.ts';
 import { Diagnoser } from '../../diagnosis/diagnoser.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
@@ -122,7 +123,7 @@ export class FindingsReader {
   #selectSampledTopics(known: KnownState | undefined, now: number): (topic: string) => boolean {
     if (known === undefined) return () => true;
     this.#sampledAt ??= now;
-    if (now - this.#sampledAt < sampleIntervalMs) return () => false;
+    if (!hasElapsed(sampleIntervalMs, this.#sampledAt, now)) return () => false;
     this.#sampledAt = now;
     return known.isWatched;
   }
@@ -130,7 +131,7 @@ export class FindingsReader {
   #continuePolling(rules: readonly Rule[], at: number): Polling {
     const ruleIds = rules.map(({ id }) => id).join();
     const previous = this.#polling;
-    const canContinue = previous?.ruleIds === ruleIds && at - previous.at <= maxGapMs;
+    const canContinue = previous?.ruleIds === ruleIds && Math.abs(at - previous.at) <= maxGapMs;
     this.#polling = canContinue
       ? { ...previous, at }
       : {

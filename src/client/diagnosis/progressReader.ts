@@ -62,16 +62,20 @@ const maxStalledGroups = 1_000;
 /** A control request has a size limit. Above this length, the counts of all topics are requested. */
 const maxTopicListLength = 3_000;
 
+/** Time synchronization can set the clock back slightly, which does not affect the results. */
+const clockToleranceMs = 2_000;
+
 /** It retains how long messages have waited, so each connection needs its own reader. */
 export class ProgressReader {
   readonly blocked: BlockedPartitions;
   readonly #service: ProgressService;
   readonly #now: () => number;
-  readonly #model = new ProgressModel();
-  readonly #counter: BacklogCounter;
+  #model = new ProgressModel();
+  #counter: BacklogCounter;
   readonly #stalls = new BoundedMap<string, WaitingPartition[]>(maxStalledGroups);
   #hasMeasured = false;
   #firstPolledAt: number | undefined;
+  #checkedClockAt = 0;
   #nextStallReadAt = 0;
   #nextWatchedReadAt = 0;
   /** Updates of the model must not overlap. */
@@ -113,6 +117,7 @@ export class ProgressReader {
     { readsMessages = true, polled }: PollOptions = {},
   ): Promise<ConsumerState> {
     return this.#enqueue(async () => {
+      this.#restartIfClockWentBack();
       const consumers = await (polled
         ? this.#measurePolled(groups, polled)
         : this.#measure(groups, readsMessages));
@@ -169,6 +174,7 @@ export class ProgressReader {
       const ranges = await loadRanges(this.#service, offsets);
       const getRange: ProgressSource['getRange'] = (partition) => ranges.get(formatPartition(partition));
       const backlogs = offsets.map(({ topic, partition, low }) => ({ topic, partition, from: low }));
+      this.#restartIfClockWentBack();
       await this.#counter.read(backlogs, { now: this.#now(), getRange });
       return backlogs.flatMap(({ from, ...partition }) => {
         const range = getRange(partition);
@@ -248,6 +254,19 @@ export class ProgressReader {
           state.getRange({ topic, partition })?.lastStable ?? from,
         ),
     };
+  }
+
+  /** The history cannot use a monotonic clock, because its times are compared with message timestamps. */
+  #restartIfClockWentBack(): void {
+    const previous = this.#checkedClockAt;
+    this.#checkedClockAt = this.#now();
+    if (this.#checkedClockAt >= previous - clockToleranceMs) return;
+    this.#model = new ProgressModel();
+    this.#counter = new BacklogCounter(this.#service);
+    this.#stalls.clear();
+    this.#firstPolledAt = undefined;
+    this.#nextStallReadAt = 0;
+    this.#nextWatchedReadAt = 0;
   }
 
   #enqueue<Result>(action: () => Promise<Result>): Promise<Result> {

@@ -2,6 +2,7 @@
  * A member of a classic group, which uses JoinGroup, SyncGroup and Heartbeat. The group leader assigns the
  * partitions, and all members stop during a rebalance.
  */
+import { monotonicNow } from '../../base/clock.ts';
 import { pause } from '../../base/retry.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
@@ -145,7 +146,7 @@ export class ClassicMember implements MemberProtocol {
   async #runHeartbeats(generation: Generation): Promise<void> {
     const { coordinator, options, signal } = this.#context;
     const heartbeats = new Heartbeats(options);
-    let lastCheckMs = Date.now();
+    let lastCheckMs = monotonicNow();
     for (;;) {
       await pause(options.heartbeatIntervalMs, signal);
       if (signal.aborted) return;
@@ -153,8 +154,8 @@ export class ClassicMember implements MemberProtocol {
         const request = { ...this.#identity, generationId: generation.id };
         coordinator.check((await coordinator.request(heartbeatApi, request)).errorCode);
       });
-      if (generation.leader && Date.now() - lastCheckMs > partitionCheckIntervalMs) {
-        lastCheckMs = Date.now();
+      if (generation.leader && monotonicNow() - lastCheckMs > partitionCheckIntervalMs) {
+        lastCheckMs = monotonicNow();
         if (await this.#partitionsChanged(generation)) return;
       }
     }

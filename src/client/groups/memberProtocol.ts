@@ -2,6 +2,7 @@
  * The interface between `membership.ts`, which has the shared member logic, and the two group protocols in
  * `classicMember.ts` and `consumerMember.ts`.
  */
+import { monotonicNow } from '../../base/clock.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
@@ -53,7 +54,7 @@ export interface MemberProtocol {
  */
 export class Heartbeats {
   readonly #sessionTimeoutMs: number;
-  #lastResponseMs = Date.now();
+  #lastResponseMs = monotonicNow();
 
   constructor({ sessionTimeoutMs }: MembershipOptions) {
     this.#sessionTimeoutMs = sessionTimeoutMs;
@@ -63,11 +64,11 @@ export class Heartbeats {
   async beat<Response>(send: () => Promise<Response>): Promise<Response | undefined> {
     try {
       const response = await send();
-      this.#lastResponseMs = Date.now();
+      this.#lastResponseMs = monotonicNow();
       return response;
     } catch (error) {
       const reason = toKafkaError(error);
-      const isExpired = Date.now() - this.#lastResponseMs > this.#sessionTimeoutMs;
+      const isExpired = monotonicNow() - this.#lastResponseMs > this.#sessionTimeoutMs;
       if (isExpired || !reason.retriable) throw reason;
       return undefined;
     }

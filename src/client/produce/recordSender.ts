@@ -6,6 +6,7 @@
  * their sequence numbers and never create duplicates.
  */
 
+import { monotonicNow } from '../../base/clock.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
@@ -143,8 +144,8 @@ export class RecordSender {
         return cluster;
       }
       const [name, error] = failed;
-      deadline ??= Date.now() + topicCreationTimeoutMs;
-      if (!error.retriable || Date.now() > deadline) {
+      deadline ??= monotonicNow() + topicCreationTimeoutMs;
+      if (!error.retriable || monotonicNow() > deadline) {
         throw topicError(error, name, 'Write');
       }
       await options.cancellation.pause(Math.min(10 * 2 ** attempt, 100));
@@ -153,7 +154,7 @@ export class RecordSender {
 
   async #describeTopics(topics: readonly string[], options: SendContext): Promise<ClusterDescription> {
     const { awaitsRecovery, cancellation, onRetry } = options;
-    const deadline = Date.now() + deliveryTimeoutMs;
+    const deadline = monotonicNow() + deliveryTimeoutMs;
     for (let attempt = 0; ; attempt++) {
       cancellation.throwIfCancelled();
       try {
@@ -164,7 +165,7 @@ export class RecordSender {
         // If the broker has closed an idle connection, the next request on it fails.
         if (attempt === 0) continue;
         const hasResponded = this.#pool.brokers.length > 0;
-        if (!awaitsRecovery || !hasResponded || Date.now() > deadline) throw error;
+        if (!awaitsRecovery || !hasResponded || monotonicNow() > deadline) throw error;
         onRetry?.(error);
         await cancellation.pause(backoffMs(attempt - 1));
       }
@@ -179,7 +180,7 @@ export class RecordSender {
     progress: SendProgress,
   ): Promise<void> {
     const { onRetry, cancellation } = options;
-    const deadline = Date.now() + deliveryTimeoutMs;
+    const deadline = monotonicNow() + deliveryTimeoutMs;
     const topics = [...new Set(batches.map(({ topic }) => topic))];
     let cluster = initialCluster;
     let pending = batches;
@@ -192,7 +193,7 @@ export class RecordSender {
       if (error === undefined) {
         return;
       }
-      const isFinal = cancellation.reason !== undefined || !error.retriable || Date.now() > deadline;
+      const isFinal = cancellation.reason !== undefined || !error.retriable || monotonicNow() > deadline;
       if (producerStateErrors.has(error.name) && !hasRenewedProducer) hasRenewedProducer = true;
       else if (isFinal) throw this.#abandon(failed, error);
       onRetry?.(error);

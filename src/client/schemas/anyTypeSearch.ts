@@ -3,7 +3,9 @@
  * schema file, the files under `protoPaths`, and the latest versions in the registry. Encoding and decoding
  * are synchronous, so the candidates are loaded in advance, and only for a schema that imports `Any`.
  */
+
 import { dirname } from 'node:path';
+import { monotonicNow } from '../../base/clock.ts';
 import { listFiles } from '../../base/listFiles.ts';
 import type { AnyTypeFinder } from '../../schema/protobuf/anyTypes.ts';
 import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
@@ -46,7 +48,7 @@ export class AnyTypeSearch {
   #expiresAtMs = Number.POSITIVE_INFINITY;
   #wasUsed = false;
 
-  constructor(scope: AnyTypeScope, registry: RegistryService | undefined, now: () => number = Date.now) {
+  constructor(scope: AnyTypeScope, registry: RegistryService | undefined, now: () => number = monotonicNow) {
     this.#scope = scope;
     this.#registry = registry;
     this.#now = now;

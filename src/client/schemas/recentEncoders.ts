@@ -12,7 +12,7 @@ export class RecentEncoders {
 
   /** @param key all inputs of the result, as JSON-serializable data */
   get(key: unknown, now: number, load: () => Promise<LoadedEncoder>): Promise<LoadedEncoder> {
-    if (now - this.#loadedAtMs > maxAgeMs) this.clear();
+    if (Math.abs(now - this.#loadedAtMs) > maxAgeMs) this.clear();
     if (this.#loaded.size === 0) this.#loadedAtMs = now;
     const cacheKey = JSON.stringify(key);
     const loaded = this.#loaded.get(cacheKey) ?? load();

@@ -5,6 +5,7 @@
  */
 
 import { basename } from 'node:path';
+import { monotonicNow } from '../../base/clock.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { Schema, SchemaSource } from '../../schema/schema.ts';
@@ -83,7 +84,7 @@ export class SchemaCache {
 
   constructor(options: CacheOptions) {
     this.#options = options;
-    this.#now = options.now ?? Date.now;
+    this.#now = options.now ?? monotonicNow;
   }
 
   /** @param subject the topic's subject, which selects the context of the ID */

@@ -7,6 +7,7 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { monotonicNow } from '../../base/clock.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import { isRunningLocally, lockFileName, readLockHolder } from '../../base/lockHolder.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
@@ -41,7 +42,7 @@ export async function requestHandOver(directory: string): Promise<readonly strin
   if (!(await isLockedByOtherProcess(directory))) return [];
   try {
     await writeFile(path, '');
-    for (const deadline = Date.now() + ownerTimeoutMs; Date.now() < deadline; ) {
+    for (const deadline = monotonicNow() + ownerTimeoutMs; monotonicNow() < deadline; ) {
       await sleep(pollIntervalMs / 2);
       const response = await readFile(path, 'utf8');
       if (response !== '') return response.split(',');

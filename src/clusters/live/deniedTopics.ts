@@ -2,6 +2,7 @@
  * Caches which of the names that a remote cluster does not list are denied to the user. Brokers log each
  * denial, so a name is checked rarely, and only while a view shows it.
  */
+import { monotonicNow } from '../../base/clock.ts';
 import { Emitter } from '../../base/emitter.ts';
 import type { TopicAccessService } from '../../client/explainDeniedTopics.ts';
 import { validateTopicName } from '../../naming/validity.ts';
@@ -51,9 +52,9 @@ export class DeniedTopics {
     if (this.#service === undefined) return false;
     const entry = this.#entries.get(name) ?? this.#addIfSettled(name);
     if (entry === undefined) return undefined;
-    entry.shownAtMs = Date.now();
-    if (Date.now() >= entry.expiresAtMs) {
-      entry.expiresAtMs = Date.now() + retryDelayMs;
+    entry.shownAtMs = monotonicNow();
+    if (monotonicNow() >= entry.expiresAtMs) {
+      entry.expiresAtMs = monotonicNow() + retryDelayMs;
       if (this.#queued.size === 0) queueMicrotask(() => void this.#check());
       this.#queued.set(name, entry);
     }
@@ -64,7 +65,7 @@ export class DeniedTopics {
   listMissing(): readonly string[] {
     this.#followService();
     return [...this.#entries]
-      .filter(([, { isDenied, shownAtMs }]) => isDenied === false && Date.now() - shownAtMs < maxIdleMs)
+      .filter(([, { isDenied, shownAtMs }]) => isDenied === false && monotonicNow() - shownAtMs < maxIdleMs)
       .map(([name]) => name)
       .filter((name) => validateTopicName(name) === undefined);
   }
@@ -114,7 +115,7 @@ export class DeniedTopics {
     for (const [name, entry] of queued) {
       hasChanged ||= entry.isDenied !== denied.has(name);
       entry.isDenied = denied.has(name);
-      entry.expiresAtMs = Date.now() + maxAgeMs;
+      entry.expiresAtMs = monotonicNow() + maxAgeMs;
     }
     if (hasChanged) this.#changed.fire();
   }

@@ -3,6 +3,7 @@
  * share the same snapshot. Polling stops while no view is watching.
  */
 
+import { monotonicNow, toWallTime } from '../../base/clock.ts';
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { defaultPollIntervalMs, Poller } from '../../base/poller.ts';
@@ -155,7 +156,7 @@ export class LiveCluster {
    * @throws {KafkaError}
    */
   async refreshTopics(maxAgeMs: number): Promise<void> {
-    if (this.#metadata !== undefined && Date.now() - this.#metadata.at < maxAgeMs) return;
+    if (this.#metadata !== undefined && monotonicNow() - this.#metadata.at < maxAgeMs) return;
     if (maxAgeMs > 0 && this.#scheduler?.isTopicListDue === false) return;
     // A maximum age of 0 requires a new request, because one that is already in flight could return stale
     // data.
@@ -175,7 +176,7 @@ export class LiveCluster {
   async describeGroup(groupId: string): Promise<GroupDetail> {
     const service = this.#clusters.current?.service;
     if (service === undefined) throw localError('CLOSED', 'The connection was closed.');
-    const at = Date.now();
+    const at = monotonicNow();
     const described = await service.describeGroup(groupId);
     const [group = described] = await this.#getProgressReader(service)
       .addProgress([described])
@@ -185,7 +186,7 @@ export class LiveCluster {
       this.#scheduler?.storeGroup(group, at);
       this.#details = {
         ...this.#details,
-        groups: groups.map((other) => (other.groupId === groupId ? { ...group, at } : other)),
+        groups: groups.map((other) => (other.groupId === groupId ? { ...group, at: toWallTime(at) } : other)),
       };
       this.#fireChange();
     }
@@ -227,7 +228,7 @@ export class LiveCluster {
   #getPollIntervalMs(): number {
     if (this.#clusters.remote === undefined) return defaultPollIntervalMs;
     if (this.#scheduler === undefined || this.#failure !== undefined) return remotePollIntervalMs;
-    return Math.max(this.#scheduler.nextRoundAt - Date.now(), defaultPollIntervalMs);
+    return Math.max(this.#scheduler.nextRoundAt - monotonicNow(), defaultPollIntervalMs);
   }
 
   async #read(service: ReadableCluster): Promise<void> {
@@ -302,7 +303,7 @@ export class LiveCluster {
   /** Returns false, without storing anything, if another cluster has been selected. */
   #storeMetadata(service: ReadableCluster, cluster: ClusterInfo): boolean {
     if (this.#clusters.current?.service !== service) return false;
-    this.#metadata = { cluster, at: Date.now() };
+    this.#metadata = { cluster, at: monotonicNow() };
     return true;
   }
 
@@ -332,7 +333,7 @@ export class LiveCluster {
         ...this.#details,
         cluster,
         topicDetails: this.#topicDetails.details,
-        at: this.#metadata.at,
+        at: toWallTime(this.#metadata.at),
         withoutMajority: !hasMajority(cluster, nodes),
       };
     this.#changed.fire();

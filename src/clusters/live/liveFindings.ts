@@ -2,6 +2,7 @@
  * Polls the findings of the selected cluster once for all views. A local cluster is always polled, so that
  * the Problems panel is current. A remote cluster is polled only while a view is watching.
  */
+import { monotonicNow } from '../../base/clock.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { errorMessage } from '../../base/errors.ts';
@@ -60,7 +61,7 @@ export class LiveFindings {
   /** Fires only if `state` has changed. */
   readonly onDidChange = this.#changed.event;
 
-  constructor(now: () => number = Date.now) {
+  constructor(now: () => number = monotonicNow) {
     this.#now = now;
   }
 

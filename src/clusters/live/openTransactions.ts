@@ -2,6 +2,7 @@
  * Reads the long-running transactions of a cluster and the partitions that they block, for the cluster
  * snapshot.
  */
+import { hasElapsed } from '../../base/clock.ts';
 import type { AdminService, OpenTransaction } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
@@ -43,7 +44,7 @@ export async function readTransactions(
   idleIntervalMs = idlePollIntervalMs,
 ): Promise<OpenTransactions> {
   const at = Date.now();
-  if (previous !== undefined && previous.open.length === 0 && at - previous.at < idleIntervalMs)
+  if (previous !== undefined && previous.open.length === 0 && !hasElapsed(idleIntervalMs, previous.at, at))
     return previous;
   try {
     const open = await service.admin.describeOpenTransactions(minAgeMs);

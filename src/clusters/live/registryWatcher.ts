@@ -2,6 +2,7 @@
  * Caches the selected cluster's schema registry for the tree. The registry is not polled. It is read once per
  * connection, when the topic `_schemas` grows, and on request.
  */
+import { hasElapsed } from '../../base/clock.ts';
 import {
   type RegistryAdmin,
   RegistryError,
@@ -86,7 +87,7 @@ export class RegistryWatcher {
     const isDue =
       lastRefresh === undefined ||
       endOffset !== this.#endOffset ||
-      (isUnreachable && now - lastRefresh.at >= retryDelayMs);
+      (isUnreachable && hasElapsed(retryDelayMs, lastRefresh.at, now));
     this.#endOffset = endOffset;
     if (isDue) await this.refresh();
   }

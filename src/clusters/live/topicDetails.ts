@@ -1,4 +1,5 @@
 /** Reads the size and the retention of topics. */
+import { monotonicNow } from '../../base/clock.ts';
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';
 import { findTopicInfo, partitionKey } from '../../client/connection/metadata.ts';
 import type { KafkaError } from '../../client/errors.ts';
@@ -7,6 +8,7 @@ import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
 /** A value is undefined if it is unknown. */
 export interface TopicDetails {
   /** The time of the request, in milliseconds since the epoch. */
+  /** A time from `monotonicNow`. */
   readonly at: number;
   /** The size of the leader replicas. It requires the Describe permission on the cluster. */
   readonly sizeBytes: number | 'denied' | undefined;
@@ -49,7 +51,7 @@ export class TopicDetailsCache {
   ): Promise<void> {
     const isExpired = this.#isExpired;
     this.#isExpired = false;
-    const getAgeMs = (name: string): number => Date.now() - (this.#details.get(name)?.at ?? -maxAgeMs);
+    const getAgeMs = (name: string): number => monotonicNow() - (this.#details.get(name)?.at ?? -maxAgeMs);
     const topics = [...names].flatMap((name) => findTopicInfo(cluster, name) ?? []);
     if (!isExpired && topics.every(({ name }) => getAgeMs(name) < maxAgeMs)) return;
     // All visible topics are read together, so that they are next due in the same request.
@@ -67,7 +69,7 @@ async function readTopicDetails(
 ): Promise<ReadonlyMap<string, TopicDetails>> {
   const details = new Map<string, TopicDetails>();
   if (topics.length === 0) return details;
-  const at = Date.now();
+  const at = monotonicNow();
   const names = topics.map(({ name }) => name);
   const [logDirs, configs] = await Promise.all([
     admin.describeLogDirs(names).catch(() => undefined),

@@ -2,7 +2,9 @@
  * The host side of the Cluster view. Reports brokers and clients, injects faults, and forwards the embedded
  * cluster's events.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { toMonotonic } from '../../base/clock.ts';
 import type { AdminService, QuorumInfo } from '../../client/adminService.ts';
 import { ClientWatcher } from '../../clusters/embedded/clientWatcher.ts';
 import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
@@ -43,6 +45,7 @@ const sharedQuorumIntervalMs = 30_000;
 
 export class ClusterSession implements ViewSession {
   readonly #frame: DashboardFrame;
+  readonly #monotonicNow = toMonotonic(() => this.#frame.now());
   readonly #deps: ClusterDependencies;
   readonly #rates = new RequestRates();
   readonly #clients = new ClientWatcher();
@@ -101,7 +104,7 @@ export class ClusterSession implements ViewSession {
     const { cluster, view } = this.#frame;
     if (cluster === undefined || view !== 'cluster') return;
     const counts = await this.#deps.control()?.refreshNodes();
-    if (counts !== undefined) this.#rates.add(this.#frame.now(), counts);
+    if (counts !== undefined) this.#rates.add(this.#monotonicNow(), counts);
     const embedded = this.#deps.embedded();
     const control = this.#deps.control();
     const embeddedInfo = control && {
@@ -134,13 +137,13 @@ export class ClusterSession implements ViewSession {
    * respond, and that must not delay the rest of the view.
    */
   async #refreshQuorum(admin: Pick<AdminService, 'describeQuorum'>): Promise<void> {
-    if (this.#quorumRequest === undefined || this.#frame.now() >= this.#quorumExpiresAt) {
+    if (this.#quorumRequest === undefined || this.#monotonicNow() >= this.#quorumExpiresAt) {
       this.#quorumExpiresAt = Number.POSITIVE_INFINITY;
       this.#quorumRequest = admin
         .describeQuorum()
         .catch(() => undefined)
         .finally(() => {
-          this.#quorumExpiresAt = this.#frame.isScheduled ? this.#frame.now() + sharedQuorumIntervalMs : 0;
+          this.#quorumExpiresAt = this.#frame.isScheduled ? this.#monotonicNow() + sharedQuorumIntervalMs : 0;
         });
     }
     this.#quorum = await Promise.race([

@@ -1,4 +1,5 @@
 /** Supplies the watched group of a shared cluster from the scheduler's snapshot. */
+import { hasElapsed } from '../../base/clock.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
 import { isStale, type PolledGroup } from '../../clusters/live/clusterSnapshot.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
@@ -31,7 +32,7 @@ export class ScheduledGroupSource {
   async describeGroup(groupId: string, now: number): Promise<PolledGroup> {
     const polled = this.find(groupId);
     if (polled !== undefined) return polled;
-    if (this.#lookup?.groupId !== groupId || now - this.#lookup.at >= lookupIntervalMs) {
+    if (this.#lookup?.groupId !== groupId || hasElapsed(lookupIntervalMs, this.#lookup.at, now)) {
       const result = this.#live.describeGroup(groupId).then((group) => ({ ...group, at: now }));
       this.#lookup = { groupId, at: now, result };
     }

@@ -3,6 +3,7 @@
  * time minus the offset at its start time. Offsets for past times are cached, and no time is looked up while
  * the topic is unchanged. `histogramRange.ts` finds the time range.
  */
+import { hasElapsed } from '../../base/clock.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
 import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../messages/buckets.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -69,7 +70,7 @@ export class HistogramSampler {
       requested.has(partition),
     );
     const key = JSON.stringify([{ ...query, now: 0, records: records.length }, offsets]);
-    const isStale = this.#last?.histogram?.live === true && now - this.#last.at >= recentWindowMs;
+    const isStale = this.#last?.histogram?.live === true && hasElapsed(recentWindowMs, this.#last.at, now);
     if (this.#last?.key !== key || isStale) {
       this.#last = { key, at: now, histogram: await this.#count(query, offsets) };
     }

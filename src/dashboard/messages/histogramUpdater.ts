@@ -1,4 +1,5 @@
 /** Keeps the webview's histogram up to date. Runs at most one query at a time. */
+import { hasElapsed } from '../../base/clock.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
@@ -67,7 +68,7 @@ export class HistogramUpdater {
     const targetKey = JSON.stringify(target);
     const isIdle = count !== undefined && count === this.#recordCount && this.#error === null;
     const intervalMs = this.#frame.isScheduled ? sharedRefreshIntervalMs : refreshIntervalMs;
-    const isDue = now - this.#refreshedAt >= (isIdle ? recentWindowMs : intervalMs);
+    const isDue = hasElapsed(isIdle ? recentWindowMs : intervalMs, this.#refreshedAt, now);
     if ((targetKey !== this.#targetKey || isDue) && !this.#isRefreshing) {
       this.#targetKey = targetKey;
       this.#recordCount = count;

@@ -3,6 +3,7 @@
  * rows to the webview. It reads from the topics only while the view is active.
  */
 
+import { toMonotonic } from '../../base/clock.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import type { RecordField } from '../../client/schemas/topicChoices.ts';
 import type { Demand } from '../../clusters/live/demand.ts';
@@ -54,6 +55,7 @@ const orders: Readonly<Record<MessagesOrder, RecordOrder>> = { time: byTime, off
 
 export class MessagesSession implements ViewSession {
   readonly #frame: DashboardFrame;
+  readonly #monotonicNow = toMonotonic(() => this.#frame.now());
   readonly #viewState: DashboardViewState;
   readonly #decoder: MessagesDecoder;
   readonly #saveSubscription: Disposable;
@@ -154,7 +156,7 @@ export class MessagesSession implements ViewSession {
     if (isActive) this.#deliveries.refresh();
     if (isActive && query.uncommitted) {
       this.#postAll(); // Post even if no record arrived, because the status of a transaction can change without a new record.
-    } else if (this.#frame.now() > this.#rowsDueAt) {
+    } else if (this.#monotonicNow() > this.#rowsDueAt) {
       this.#postRows();
     }
     refreshHistogram(this.#histogram, this.#source);
@@ -256,7 +258,7 @@ export class MessagesSession implements ViewSession {
 
   #createStore(bounds: StoreBounds): RecordStore {
     const decode = (records: readonly StoredRecord[]) => this.#decoder.decode(records);
-    return new RecordStore(bounds, this.#filter.test, orders[this.#order], () => this.#frame.now(), decode);
+    return new RecordStore(bounds, this.#filter.test, orders[this.#order], this.#monotonicNow, decode);
   }
 
   async #startTrace(position: RecordPosition, names: TraceField['names'] | null): Promise<void> {
@@ -383,7 +385,7 @@ export class MessagesSession implements ViewSession {
       typeName: this.#typeColumn.getName(record),
     }));
     const hasNewRows = items.some(({ isNew }) => isNew);
-    this.#rowsDueAt = hasNewRows ? this.#frame.now() + streamIntervalMs : Number.POSITIVE_INFINITY;
+    this.#rowsDueAt = hasNewRows ? this.#monotonicNow() + streamIntervalMs : Number.POSITIVE_INFINITY;
     this.#frame.postIfChanged({ type: 'recordRows', rows: { first, total: list.shown.length, items } });
   }
 

@@ -1,5 +1,6 @@
 /** Validates a file, or its start, in the publish pipeline, with progress and cancellation. */
 
+import { monotonicNow } from '../../base/clock.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { LineMessage } from '../../client/produce/messageReader.ts';
 import type { PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
@@ -77,8 +78,8 @@ export function checkFile(target: FileTarget, input: FileInput): Promise<FileSum
     let reportedMs = 0;
     await pipeline.validate(input.source, (count, batch) => {
       for (const message of batch) addToSummary(summary, message);
-      if (Date.now() - reportedMs < progressIntervalMs) return;
-      reportedMs = Date.now();
+      if (monotonicNow() - reportedMs < progressIntervalMs) return;
+      reportedMs = monotonicNow();
       progress.report({ message: l10n.t('Messages checked: {0}', l10n.count(count)), increment: 0 });
     });
     return signal.aborted ? undefined : summary;

@@ -1,5 +1,7 @@
 /** Sends the messages of a file, and reports the result in a notification and in the publish history. */
+
 import { randomUUID } from 'node:crypto';
+import { monotonicNow } from '../../base/clock.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
 import type { LineMessage } from '../../client/produce/messageReader.ts';
@@ -18,7 +20,7 @@ import { ensurePeriod } from './topicEncoding.ts';
 export async function sendFile(target: FileTarget, input: FileInput, messageCount: number): Promise<void> {
   const { host, topic, publishedFiles } = target;
   const { l10n } = host;
-  const startMs = Date.now();
+  const startMs = monotonicNow();
   const offsets = new SentOffsets();
   const retries: string[] = [];
   const result = await host.withProgress(l10n.t('Publishing to {0}', topic), (signal, progress) =>
@@ -46,7 +48,7 @@ export async function sendFile(target: FileTarget, input: FileInput, messageCoun
     copies: messageCount,
     file: { name: input.name, tombstoneCount },
     partitions: offsets.ranges,
-    durationMs: Date.now() - startMs,
+    durationMs: monotonicNow() - startMs,
     acks: 'all',
     replicas: offsets.smallestIsr,
     retries: { count: retries.length, reasons: [...new Set(retries)] },

@@ -3,7 +3,9 @@
  * in the code, and provides the quick fixes. It uses only a connection that is already open, and reads a
  * topic only when a document is checked, never on a timer.
  */
+
 import * as vscode from 'vscode';
+import { monotonicNow } from '../../base/clock.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { readTopicShape } from '../../dashboard/publish/readTopicShape.ts';
@@ -170,7 +172,7 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
         },
         loadPayloads: async (topic) => (isChecked(topic) ? await this.#getPayloads(topic) : []),
         loadEncoder: (request) =>
-          this.#encoders.get([request, uri.toString(), isConnected], Date.now(), () =>
+          this.#encoders.get([request, uri.toString(), isConnected], monotonicNow(), () =>
             loadWorkspaceEncoder(request, isConnected ? registry : undefined, uri),
           ),
       });
@@ -181,26 +183,27 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
 
   #getPayloads(topic: string): Promise<readonly DeclaredPayload[]> {
     for (const [name, { expiresAtMs }] of this.#payloads)
-      if (expiresAtMs <= Date.now()) this.#payloads.delete(name);
+      if (expiresAtMs <= monotonicNow()) this.#payloads.delete(name);
     const cached = this.#payloads.get(topic);
     if (cached !== undefined) return cached.payloads;
     const payloads = this.#dependencies.payloads.find(topic).then((found) => found?.payloads ?? []);
-    this.#payloads.set(topic, { payloads, expiresAtMs: Date.now() + maxPayloadsAgeMs });
+    this.#payloads.set(topic, { payloads, expiresAtMs: monotonicNow() + maxPayloadsAgeMs });
     return payloads;
   }
 
   #getShape(connection: ClusterConnection, topic: string): Promise<TopicShape | undefined> {
     for (const [name, { expiresAtMs }] of this.#shapes)
-      if (expiresAtMs <= Date.now()) this.#shapes.delete(name);
+      if (expiresAtMs <= monotonicNow()) this.#shapes.delete(name);
     const cached = this.#shapes.get(topic);
     if (cached !== undefined) return cached.shape;
     const entry = {
       shape: readTopicShape(createWorkspaceScope(), connection, topic),
-      expiresAtMs: Date.now() + maxShapeAgeMs,
+      expiresAtMs: monotonicNow() + maxShapeAgeMs,
     };
     this.#shapes.set(topic, entry);
     void entry.shape.then((shape) => {
-      if ((shape?.sampleSize ?? 0) < smallSample.size) entry.expiresAtMs = Date.now() + smallSample.maxAgeMs;
+      if ((shape?.sampleSize ?? 0) < smallSample.size)
+        entry.expiresAtMs = monotonicNow() + smallSample.maxAgeMs;
     });
     return entry.shape;
   }

@@ -4,6 +4,7 @@
  */
 
 import * as vscode from 'vscode';
+import { monotonicNow } from '../../base/clock.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
@@ -145,8 +146,8 @@ export class SchemaFiles {
     source: SchemaSource,
     uri: vscode.Uri,
   ): Promise<SchemaFileState> {
-    if (this.#search === undefined || Date.now() - this.#search.createdAtMs > searchCacheTtlMs) {
-      this.#search = { createdAtMs: Date.now(), subjects: new SubjectSearch(registry) };
+    if (this.#search === undefined || monotonicNow() - this.#search.createdAtMs > searchCacheTtlMs) {
+      this.#search = { createdAtMs: monotonicNow(), subjects: new SubjectSearch(registry) };
     }
     let subjects = explicitSubjects;
     try {

@@ -1,7 +1,7 @@
 /** Tests when the alarm fires, with a cluster that has a deadline every 10 ms. */
 import assert from 'node:assert/strict';
+import { Clock } from '../../../src/base/clock.ts';
 import { Alarm } from '../../../src/server/alarm.ts';
-import { Clock } from '../../../src/server/clock.ts';
 import { useFakeClock } from '../fakeClock.ts';
 
 describe('Alarm', () => {

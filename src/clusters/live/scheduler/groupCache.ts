@@ -1,4 +1,5 @@
 /** Retains the groups of a shared cluster, and reads those that are due. */
+import { toWallTime } from '../../../base/clock.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import type { GroupState, ListedGroup } from '../../../client/groups/groups.ts';
 import type { GroupDetail } from '../../../client/model.ts';
@@ -15,6 +16,7 @@ interface CachedGroup {
   description?: GroupState | undefined;
   describedAt?: number;
   readAt?: number;
+  storedAt?: number;
   /** The time at which a changed commit was last seen. */
   committedAt?: number;
   /** True if a list should have contained the group. It is now empty, deleted or on another coordinator. */
@@ -94,12 +96,13 @@ export class GroupCache {
 
   store(group: GroupDetail, at: number): void {
     const entry = this.#entries.get(group.groupId);
-    if (entry === undefined || at < (entry.group.at ?? 0)) return;
+    if (entry === undefined || at < (entry.storedAt ?? 0)) return;
+    entry.storedAt = at;
     if (entry.group.failure === undefined && sumCommits(entry.group) !== sumCommits(group))
       entry.committedAt = at;
     // The group was described outside a round, so the cached members may be older.
     if (group.members !== entry.description?.members) entry.description = undefined;
-    entry.group = { ...group, at };
+    entry.group = { ...group, at: toWallTime(at) };
   }
 
   /** Returns the state if it is usable. */

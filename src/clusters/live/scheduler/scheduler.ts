@@ -1,4 +1,5 @@
 /** Polls a shared cluster for the data that views declare, within a budget of requests and bytes. */
+import { monotonicNow, toWallTime } from '../../../base/clock.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { findPartitionInfo, findTopicInfo } from '../../../client/connection/metadata.ts';
 import { getNetworkUsage } from '../../../client/connection/networkUsage.ts';
@@ -53,7 +54,7 @@ export class Scheduler {
   #cluster: ClusterInfo;
   #demand = mergeDemands([]);
   #operations: Pick<ClusterDetails, 'reassignments' | 'transactions'> = {};
-  #topicsAt = Date.now();
+  #topicsAt = monotonicNow();
   #roundAt = never;
   #fullRoundAt = never;
   #isReloadRequested = false;
@@ -67,12 +68,15 @@ export class Scheduler {
     this.#offsets = new OffsetCache(service.polling);
   }
 
+  /** A time from `monotonicNow`, like all times of the scheduler except those that `poll` returns. */
   get nextRoundAt(): number {
     return Math.max(this.#roundAt + getRoundIntervalMs(this.#cluster), this.#budget.availableAt);
   }
 
   get isTopicListDue(): boolean {
-    return Date.now() - this.#topicsAt >= Math.max(getTopicListIntervalMs(this.#cluster), maxMetadataAgeMs);
+    return (
+      monotonicNow() - this.#topicsAt >= Math.max(getTopicListIntervalMs(this.#cluster), maxMetadataAgeMs)
+    );
   }
 
   /** Makes the next poll a full round with complete lists, regardless of the budget. */
@@ -82,7 +86,7 @@ export class Scheduler {
 
   /** @param cluster the complete metadata, which the caller has just read */
   setTopicList(cluster: ClusterInfo): void {
-    this.#topicsAt = Date.now();
+    this.#topicsAt = monotonicNow();
     this.#absentTopics.clear();
     this.#setCluster(cluster);
   }
@@ -103,17 +107,25 @@ export class Scheduler {
       this.#host.progressReader.suspendWaits();
       throw error;
     }
-    // A user who reads messages must not use up the budget. Automatic fetches have their own limits.
+    // Reading and publishing messages must not use up the budget. Automatic fetches have their own limits.
     const spent = (key: keyof typeof usage): number => usage[key] - before[key];
-    const requests = spent('requests') - spent('fetchRequests');
-    const bytes = Math.max(0, spent('sentBytes') + spent('receivedBytes') - spent('fetchedBytes'));
-    this.#budget.spend({ requests, bytes }, this.#cluster.brokers.length, Date.now());
-    const { offsets, times: offsetsAt } = this.#offsets;
+    const requests = spent('requests') - spent('messageRequests');
+    const bytes = Math.max(0, spent('sentBytes') + spent('receivedBytes') - spent('messageBytes'));
+    this.#budget.spend({ requests, bytes }, this.#cluster.brokers.length, monotonicNow());
+    const { offsets, times } = this.#offsets;
+    const offsetsAt = new Map([...times].map(([topic, at]) => [topic, toWallTime(at)]));
     const messageCounts = await this.#host.progressReader
       .countMessages(offsets, { readsMessages: false })
       .catch(() => []);
     const { groups } = this.#groups;
-    return { ...this.#operations, groups, offsets, offsetsAt, messageCounts, topicsAt: this.#topicsAt };
+    return {
+      ...this.#operations,
+      groups,
+      offsets,
+      offsetsAt,
+      messageCounts,
+      topicsAt: toWallTime(this.#topicsAt),
+    };
   }
 
   /** Stores a group that was described outside a round. */
@@ -122,7 +134,7 @@ export class Scheduler {
   }
 
   async #runRound(): Promise<void> {
-    const now = Date.now();
+    const now = monotonicNow();
     const round = { kind: this.#selectKind(now), now, hasReserve: this.#budget.hasReserve(now) };
     if (round.kind !== 'missing') {
       this.#roundAt = now;

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import { toWallTime } from '../../../../../src/base/clock.ts';
 import { withLag } from '../../../../../src/client/groups/groups.ts';
 import { type Demand, mergeDemands } from '../../../../../src/clusters/live/demand.ts';
 import { GroupCache } from '../../../../../src/clusters/live/scheduler/groupCache.ts';
@@ -90,7 +91,7 @@ describe('GroupCache', () => {
     cache.store(await fake.service.describeGroup('g500'), now);
     assert.deepEqual(
       [findGroup()?.partitions[0]?.committed, findGroup()?.at, findGroup('g500')],
-      [4, now, undefined],
+      [4, toWallTime(now), undefined],
     );
   });
 

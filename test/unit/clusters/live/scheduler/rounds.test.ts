@@ -272,8 +272,8 @@ describe('the rounds on a shared cluster', () => {
     const cases: readonly (readonly [string, Partial<NetworkUsage>, number])[] = [
       ['counts requests', { requests: 1_000 }, 0],
       ['counts sent bytes', { sentBytes: 9_000_000 }, 0],
-      ['does not count fetch requests', { requests: 1_000, fetchRequests: 1_000 }, 3],
-      ['does not count fetched messages', { receivedBytes: 9_000_000, fetchedBytes: 9_000_000 }, 3],
+      ['does not count fetch requests', { requests: 1_000, messageRequests: 1_000 }, 3],
+      ['does not count fetched messages', { receivedBytes: 9_000_000, messageBytes: 9_000_000 }, 3],
     ];
     for (const [title, usage, roundCount] of cases) {
       it(title, async () => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import { monotonicNow } from '../../../../../src/base/clock.ts';
 import { getNetworkUsage } from '../../../../../src/client/connection/networkUsage.ts';
 import type { Demand } from '../../../../../src/clusters/live/demand.ts';
 import type { LiveCluster } from '../../../../../src/clusters/live/liveCluster.ts';
@@ -33,6 +34,25 @@ describe('the scheduler of a shared cluster', () => {
   }
 
   afterEach(() => live.dispose());
+
+  it('continues to read the lag after the clock is set back, and reports the new time', async () => {
+    await start({ groups: ['g0'], topics: ['t0'] }, 3, 3);
+    const { now } = Date;
+    const elapsed = performance.now;
+    Date.now = () => now() - 600_000;
+    // The fake clock derives `performance.now` from the date.
+    performance.now = () => elapsed() + 600_000;
+    try {
+      Object.assign(fake, { committed: 7, end: 507 });
+      await advanceSeconds(20);
+      assert.equal(findGroup('g0')?.partitions[0]?.lag, 500);
+      for (const at of [findGroup('g0')?.at, live.snapshot?.at, live.snapshot?.offsetsAt?.get('t0')])
+        assert.ok(Math.abs(Date.now() - (at ?? 0)) <= 20_000);
+    } finally {
+      Date.now = now;
+      performance.now = elapsed;
+    }
+  });
 
   it('reads visible items and groups with members in every round, and no messages', async () => {
     await start({ topics: ['t900'], groups: ['g298'] });
@@ -200,7 +220,7 @@ describe('the scheduler of a shared cluster', () => {
   it('requests sizes once per minute, and leaves them unknown after an error', async () => {
     await start({ detailedTopics: ['t1'] });
     assert.deepEqual(live.snapshot?.topicDetails?.get('t1'), {
-      at: Date.now(),
+      at: monotonicNow(),
       sizeBytes: undefined,
       retention: undefined,
     });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Clock } from '../../../src/server/clock.ts';
+import { Clock } from '../../../src/base/clock.ts';
 
 describe('Clock', () => {
   it('follows the system clock forward, including jumps', () => {
