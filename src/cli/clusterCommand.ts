@@ -35,6 +35,7 @@ const clusterOptions = {
   'bootstrap-servers': { type: 'string' },
   config: { type: 'string' },
   'schema-registry': { type: 'string' },
+  'apicurio-id': { type: 'string' },
 } as const;
 
 export interface ClusterArguments extends ClusterSelection {

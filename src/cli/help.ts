@@ -4,7 +4,7 @@ import { findSimilarName } from '../base/findSimilarName.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
 import { groupHelp, schemaHelp, topicHelp } from './help/adminHelp.ts';
 import { applyHelp } from './help/applyHelp.ts';
-import { type CommandHelp, connectionOptions, readOnlyHelp } from './help/commandHelp.ts';
+import { apicurioIdHelp, type CommandHelp, connectionOptions, readOnlyHelp } from './help/commandHelp.ts';
 import { completionHelp } from './help/completionHelp.ts';
 import { faultHelp, resetHelp, statusHelp } from './help/controlHelp.ts';
 import { doctorHelp } from './help/doctorHelp.ts';
@@ -23,7 +23,8 @@ const sendOptions = `  --partitioner auto|murmur2|crc32|fnv1a|kafkajs-legacy|mur
 
 const schemaOptions = `  --value-message NAME      Protobuf message type; --key-schema and --key-message do the same for keys
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
-                            EDDY_SCHEMA_REGISTRY_URL or the nearest .eddy/cluster.json`;
+                            EDDY_SCHEMA_REGISTRY_URL or the nearest .eddy/cluster.json
+${apicurioIdHelp}`;
 
 const formatList = `FORMAT is string, string(hex), string(base64), short, integer, long, float, double, uuid, msgpack, avro,
 protobuf or json-schema.`;
@@ -153,6 +154,7 @@ A traceparent or B3 header matches by its trace ID. Standard error lists what wa
   --format text             text, or json with one line per message
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
                             EDDY_SCHEMA_REGISTRY_URL or the nearest .eddy/cluster.json
+${apicurioIdHelp}
 ${connectionOptions}
 
 A value that looks unique, such as a UUID, always matches any key, header or field.
@@ -232,6 +234,7 @@ ${sendOptions}
   --bootstrap-servers LIST  run on this cluster, given as host:port,host:port
   --config FILE             run on the cluster in this client.properties, with its TLS settings and login
   --schema-registry URL     schema registry of that cluster
+${apicurioIdHelp}
 ${readOnlyHelp}
 
 Without --bootstrap-servers or --config, it uses EDDY_BOOTSTRAP_SERVERS. Without that variable, or with one of

@@ -3,6 +3,7 @@
  * the editor window of the terminal, the nearest cluster file, and the default port. The registry of one
  * cluster is never used with the brokers of another.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../base/errors.ts';
 import { isPortClosed } from '../base/isPortClosed.ts';
@@ -20,10 +21,12 @@ import { readTextFile } from '../run/textFile.ts';
 import { readClientConfig } from './clientConfig.ts';
 import { printErrorLines } from './output.ts';
 import { findReadOnlyReason, type ReadOnlyArguments } from './readOnlyOption.ts';
+import { withApicurioId } from './withApicurioId.ts';
 
 export interface ClusterSelection extends ReadOnlyArguments {
   readonly 'bootstrap-servers'?: string | undefined;
   readonly 'schema-registry'?: string | undefined;
+  readonly 'apicurio-id'?: string | undefined;
   readonly config?: string | undefined;
   /** A cluster file that the command has read. The ports that it sets are used even if they are closed. */
   readonly project?: ClusterFile | undefined;
@@ -65,7 +68,10 @@ export async function resolveCluster(
   const readOnlyReason = findReadOnlyReason(selection, context.environment);
   const access = readOnlyReason === undefined ? {} : { readOnly: true, readOnlyReason };
   const { profile, ...origin } = await findBrokers(selection, context);
-  const schemaRegistry = selectRegistry(selection, profile.schemaRegistry, context);
+  const schemaRegistry = withApicurioId(
+    selectRegistry(selection, profile.schemaRegistry, context),
+    selection['apicurio-id'],
+  );
   return { ...origin, profile: { ...profile, ...access, ...(schemaRegistry && { schemaRegistry }) } };
 }
 

@@ -35,7 +35,7 @@ export async function sampleCommand(args: readonly string[]): Promise<number> {
   if (!topic) throw new UsageError('sample requires a topic, for example: sample orders');
   if (extra.length > 0) throw new UsageError(`sample takes one topic; unexpected: ${extra.join(' ')}`);
   if (values.list && values.type !== undefined) throw new UsageError('use either --list or --type');
-  for (const name of ['bootstrap-servers', 'config', 'schema-registry'] as const)
+  for (const name of ['bootstrap-servers', 'config', 'schema-registry', 'apicurio-id'] as const)
     if (values[name] !== undefined && !values['from-cluster'])
       throw new UsageError(`--${name} requires --from-cluster`);
   const folder = resolve(values.workspace);

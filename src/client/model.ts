@@ -40,6 +40,8 @@ export interface RegistryProfile {
   readonly identityPool?: string | undefined;
   /** Apicurio 2 writes 8-byte schema IDs. */
   readonly idBytes?: 8 | undefined;
+  /** The Apicurio ID in a message's prefix. By default, it is the global ID only if it has 8 bytes. */
+  readonly idKind?: 'contentId' | 'globalId' | undefined;
 }
 
 /**

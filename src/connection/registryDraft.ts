@@ -7,6 +7,7 @@ import type { ClusterDraft } from './clusterDraft.ts';
 import type { SavedCluster } from './savedCluster.ts';
 import {
   asRegistrySecrets,
+  isApicurio,
   parseRegistryUrl,
   pickRegistrySecrets,
   registrySecretFields,
@@ -57,12 +58,9 @@ export function withRegistryUrl(draft: ClusterDraft, text: string): ClusterDraft
     ...previous,
     url,
     idBytes: isApicurio(url) ? previous?.idBytes : undefined,
+    idKind: isApicurio(url) ? previous?.idKind : undefined,
     ...(login && { auth: 'basic', username: login.username }),
   };
   const secrets = { ...draft.secrets, ...(login && { 'registry.password': login.password }) };
   return { ...draft, saved: { ...saved, schemaRegistry }, secrets };
-}
-
-export function isApicurio(url: string): boolean {
-  return url.includes('/apis/ccompat/');
 }

@@ -145,10 +145,11 @@ async function buildRegistryProfile(
   secrets: ClusterSecrets,
   l10n: Localizer,
 ): Promise<RegistryProfile> {
-  const { url, auth, username = '', logicalCluster, identityPool, idBytes } = saved;
+  const { url, auth, username = '', logicalCluster, identityPool, idBytes, idKind } = saved;
   return {
     url,
     ...(idBytes && { idBytes }),
+    ...(idKind && { idKind }),
     ...(auth === 'basic' && { login: { username, password: secrets.password ?? '' } }),
     ...(auth === 'bearer' && { login: buildBearerOptions(saved, secrets), logicalCluster, identityPool }),
     ...(url.startsWith('https:') &&

@@ -11,6 +11,8 @@ export interface SavedRegistry extends SavedAccess {
   readonly identityPool?: string;
   /** Apicurio 2 writes 8-byte schema IDs. */
   readonly idBytes?: 8 | undefined;
+  /** The Apicurio ID in a message's prefix. By default, it is the global ID only if it has 8 bytes. */
+  readonly idKind?: 'contentId' | 'globalId' | undefined;
 }
 
 /** These are stored with the cluster's secrets under a prefix, such as `registry.password`. */
@@ -56,4 +58,8 @@ export function parseRegistryUrl(text: string): RegistryAddress | undefined {
   return username === ''
     ? { url }
     : { url, login: { username: unescapeUrl(username), password: unescapeUrl(password) } };
+}
+
+export function isApicurio(url: string): boolean {
+  return url.includes('/apis/ccompat/');
 }

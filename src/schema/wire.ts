@@ -29,6 +29,8 @@ export interface SchemaFrame {
   readonly compressed?: true;
   /** Set if the body is JSON text even though the schema has another type. */
   readonly json?: true;
+  /** The name of the Protobuf message type, if a header contains it. It can lack the package. */
+  readonly message?: string;
   /**
    * Protobuf's message indexes, if the schema identifier is in a record header. They are the bytes after the
    * identifier.
@@ -145,7 +147,13 @@ function readApicurioHeader(
   for (const type of ['contentId', 'globalId'] as const) {
     const value = lastHeader(headers, `apicurio.${side}.${type}`);
     const id = value?.length === 8 ? idAt(value, 0, 8) : undefined;
-    if (id !== undefined) return { schema: { type, id }, body, ...json };
+    if (id === undefined) continue;
+    const frame: SchemaFrame = { schema: { type, id }, body, ...json };
+    const message = lastHeader(
+      headers,
+      side === 'key' ? 'apicurio.protobuf.type.key' : 'apicurio.protobuf.type',
+    );
+    return message === undefined ? frame : { ...frame, message: decodeUtf8(message) };
   }
   return undefined;
 }

@@ -21,3 +21,6 @@ ${readOnlyHelp}`;
 
 export const yesOption =
   '  --yes                     do not prompt for confirmation; required without a terminal';
+
+export const apicurioIdHelp = `  --apicurio-id content-4|content-8|global-4|global-8
+                            the kind of Apicurio's schema ID before the data, and its size in bytes`;

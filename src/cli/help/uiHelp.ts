@@ -1,6 +1,6 @@
 /** The help of the `ui` command, and the options of `broker --ui`. */
 import { defaultUiPort } from '../uiArguments.ts';
-import { type CommandHelp, connectionOptions } from './commandHelp.ts';
+import { apicurioIdHelp, type CommandHelp, connectionOptions } from './commandHelp.ts';
 
 export const uiHelp: CommandHelp = {
   summary: 'open the dashboard of a cluster in the browser',
@@ -14,6 +14,7 @@ secret token. Flow and test messages use the code in the current folder.
   --allow-writes            allow changes to a cluster that is not a local Eddy; default: it is read-only
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
                             EDDY_SCHEMA_REGISTRY_URL or the nearest .eddy/cluster.json
+${apicurioIdHelp}
 ${connectionOptions}`,
   examples: ['--port 0 --no-open', '--config staging.properties'],
 };

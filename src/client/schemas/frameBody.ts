@@ -38,7 +38,11 @@ export function extractFrameBody(
     const isConfluent = frame !== undefined && isConfluentFrame(frame) && !hasLongId;
     return { schema: (isConfluent && schema.inConfluentFrame) || schema, bytes };
   }
-  const namedBody = frame && (readGlueMessage(schema, frame, bytes) ?? readApicurioMessage(schema, bytes));
+  const namedBody =
+    frame &&
+    (readHeaderMessage(schema, frame) ??
+      readGlueMessage(schema, frame, bytes) ??
+      readApicurioMessage(schema, bytes));
   const indexedBody =
     frame && namedBody === undefined && isConfluentFrame(frame) ? readMessageIndexes(frame) : undefined;
   const body = namedBody?.body ?? indexedBody?.body ?? bytes;
@@ -80,12 +84,26 @@ function readGlueMessage(
   return { name, body: bytes.subarray(low < 0x80 ? 1 : 2) };
 }
 
+function readHeaderMessage(schema: ProtobufSchema, { message, body }: SchemaFrame): NamedBody | undefined {
+  if (message === undefined) return undefined;
+  // An unknown name is retained, so that decoding reports it. The data may also start with the name.
+  const name = findMessage(schema.messages, message) ?? message;
+  const prefixed = readApicurioMessage(schema, body);
+  return prefixed?.name === name ? prefixed : { name, body };
+}
+
+/** Prefers a top-level message to a nested one with the same short name. */
+function findMessage(messages: readonly string[], shortName: string): string | undefined {
+  const matches = messages.filter((fullName) => `.${fullName}`.endsWith(`.${shortName}`));
+  return matches.sort((a, b) => a.length - b.length)[0];
+}
+
 /** Apicurio writes a length-prefixed message whose first field is the type's short name. */
 function readApicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): NamedBody | undefined {
   const [length = 0, tag, nameLength] = bytes;
   if (tag !== 0x0a || nameLength !== length - 2) return undefined;
   const shortName = decodeUtf8(bytes.subarray(3, 1 + length));
-  const name = messages.find((fullName) => `.${fullName}`.endsWith(`.${shortName}`));
+  const name = findMessage(messages, shortName);
   return name === undefined ? undefined : { name, body: bytes.subarray(1 + length) };
 }
 

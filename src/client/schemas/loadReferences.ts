@@ -16,16 +16,23 @@ const maxReferences = 1_000;
  * Each reference is listed after its own dependencies.
  * @throws {RegistryError} if a reference is not in the registry
  */
-export async function loadReferences(schema: RegisteredSchema, find: VersionFinder): Promise<SchemaSource> {
+export async function loadReferences(
+  schema: RegisteredSchema,
+  find: VersionFinder,
+  findArtifact?: (path: string) => Promise<RegisteredSchema | undefined>,
+): Promise<SchemaSource> {
   const seen = new Set<string>();
   const references: SchemaReference[] = [];
   const follow = async (parent: RegisteredSchema): Promise<void> => {
     for (const reference of parent.references) {
-      const { name, subject, version } = reference;
+      const { name, subject, version, artifactPath } = reference;
       if (seen.has(name)) continue;
       if (seen.add(name).size > maxReferences)
         throw new RegistryError('rejected', `The schema has more than ${maxReferences} references.`);
-      const referenced = await findReferenced(reference, parent.subject, find);
+      const referenced =
+        artifactPath === undefined
+          ? await findReferenced(reference, parent.subject, find)
+          : await findArtifact?.(artifactPath);
       if (referenced === undefined)
         throw new RegistryError(
           'rejected',

@@ -46,14 +46,22 @@ const maxVersionRequests = 20;
 export class RegistryClient implements RegistryAdmin {
   readonly url: string;
   readonly idBytes: 4 | 8;
+  readonly detectsIdFormat: boolean;
+  readonly #usesGlobalIds: boolean;
   readonly #profile: RegistryProfile;
+  readonly #nativeProfile: RegistryProfile;
   readonly #readOnlyReason: string | undefined;
 
   /** @param readOnlyReason if set, every change is rejected with this message */
   constructor(profile: RegistryProfile, readOnlyReason?: string) {
     this.url = profile.url;
     this.idBytes = profile.idBytes ?? 4;
+    const isApicurio = apicurioPath.test(profile.url);
+    const idKind = profile.idKind ?? (profile.idBytes === 8 ? 'globalId' : undefined);
+    this.detectsIdFormat = isApicurio && idKind === undefined;
+    this.#usesGlobalIds = isApicurio && idKind === 'globalId';
     this.#profile = profile;
+    this.#nativeProfile = { ...profile, url: profile.url.replace(apicurioPath, '/apis/registry/v2') };
     this.#readOnlyReason = readOnlyReason;
   }
 
@@ -101,12 +109,12 @@ export class RegistryClient implements RegistryAdmin {
   async findSchema(name: SchemaIdentifier, subject?: string): Promise<RegisteredSchema | undefined> {
     switch (name.type) {
       case 'id':
-      case 'contentId': {
-        // The 8-byte IDs of Apicurio 2 are global IDs.
-        if (name.type === 'id' && this.idBytes === 8 && apicurioPath.test(this.url))
-          return await this.#fetchByGlobalId(name.id);
+        if (this.#usesGlobalIds) return await this.#fetchByGlobalId(name.id);
+        if (this.detectsIdFormat && subject !== undefined)
+          return await this.#fetchByEitherId(name.id, subject);
         return await this.#fetchById(name.id, subject);
-      }
+      case 'contentId':
+        return await this.#fetchById(name.id, subject);
       case 'guid': {
         const response = await this.#get(`/schemas/guids/${name.guid}`);
         return isNotFound(response)
@@ -122,7 +130,7 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   async findFrameId({ id, subject, version }: SubjectVersion): Promise<number> {
-    if (this.idBytes !== 8 || !apicurioPath.test(this.url)) return id;
+    if (!this.#usesGlobalIds) return id;
     const artifactPath = `/groups/default/artifacts/${encodeURIComponent(subject)}`;
     // The native API finds a version by its label, which can differ from its number. The second path
     // describes the latest version.
@@ -136,12 +144,16 @@ export class RegistryClient implements RegistryAdmin {
     }
     throw new RegistryError(
       'rejected',
-      `Apicurio has no global ID for version ${version} of ${subject}, which an 8-byte schema ID requires. Check that the artifact is in the default group.`,
+      `Apicurio has no global ID for version ${version} of ${subject}. Check that the artifact is in the default group.`,
     );
   }
 
   loadSource(schema: RegisteredSchema): Promise<SchemaSource> {
-    return loadReferences(schema, (subject, version) => this.version(subject, version, true));
+    return loadReferences(
+      schema,
+      (subject, version) => this.version(subject, version, true),
+      (path) => this.#fetchArtifact(path),
+    );
   }
 
   async lookUp(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined> {
@@ -242,11 +254,37 @@ export class RegistryClient implements RegistryAdmin {
     return { ...schema, references };
   }
 
+  /**
+   * A 4-byte ID of Apicurio can be a content ID or a global ID. If these are different schemas, the subject
+   * decides. If it has both, the content ID is used, which is the default of Apicurio 3.
+   */
+  async #fetchByEitherId(id: number, subject: string): Promise<RegisteredSchema | undefined> {
+    const byContentId = await this.#fetchById(id, subject);
+    if (byContentId?.subject === subject) return byContentId;
+    // A gateway or a login may allow only the Confluent-compatible API.
+    const byGlobalId = await this.#fetchByGlobalId(id).catch(() => undefined);
+    if (byContentId === undefined || byGlobalId === undefined) return byContentId ?? byGlobalId;
+    if (byContentId.text === byGlobalId.text) return byContentId;
+    const latest = await this.version(subject, 'latest').catch(() => undefined);
+    if (latest?.id === id) return byContentId;
+    if (latest?.text === byGlobalId.text) return byGlobalId;
+    throw new RegistryError(
+      'rejected',
+      `Schema ID ${id} is ambiguous: Apicurio has different schemas with this content ID and this global ID. Select the kind in the cluster's registry settings, with --apicurio-id, or with apicurio.registry.use-id in the properties file.`,
+    );
+  }
+
   /** Apicurio's Confluent-compatible API uses content IDs. Only its native API resolves global IDs. */
   async #fetchByGlobalId(globalId: number): Promise<RegisteredSchema | undefined> {
     if (!apicurioPath.test(this.url)) return undefined;
-    const get = (rest: string) => this.#getNative(`/ids/globalIds/${globalId}${rest}`);
-    const [content, references] = await Promise.all([get(''), get('/references')]);
+    return await this.#fetchArtifact(`/ids/globalIds/${globalId}`);
+  }
+
+  async #fetchArtifact(path: string): Promise<RegisteredSchema | undefined> {
+    const [content, references] = await Promise.all([
+      this.#getNative(path),
+      this.#getNative(`${path}/references`),
+    ]);
     if (isNotFound(content)) return undefined;
     return {
       kind: this.#read(content, detectKind),
@@ -256,8 +294,7 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   #getNative(path: string): Promise<RegistryResponse> {
-    const url = this.url.replace(apicurioPath, '/apis/registry/v2');
-    return sendRegistryRequest({ ...this.#profile, url }, 'GET', path);
+    return sendRegistryRequest(this.#nativeProfile, 'GET', path);
   }
 
   #get(path: string): Promise<RegistryResponse> {

@@ -30,8 +30,11 @@ const readReference: ResponseReader<SubjectReference> = (json) => {
 
 /** Apicurio's native API uses artifacts instead of subjects, and strings for versions. */
 export const readArtifactReference: ResponseReader<SubjectReference> = (json) => {
-  const { name, artifactId, version }: Fields = Object(json);
-  return readReference({ name, subject: artifactId, version: Number(version) });
+  const { name, groupId, artifactId, version }: Fields = Object(json);
+  const reference = readReference({ name, subject: artifactId, version: Number(version) });
+  if (reference === undefined || typeof groupId !== 'string' || groupId === 'default') return reference;
+  const segments = ['groups', groupId, 'artifacts', reference.subject, 'versions', String(version)];
+  return { ...reference, artifactPath: `/${segments.map(encodeURIComponent).join('/')}` };
 };
 
 export const readRegistered: ResponseReader<RegisteredSchema> = (json) => {

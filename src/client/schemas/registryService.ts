@@ -10,6 +10,8 @@ export interface RegistryService {
   readonly url: string;
   /** The size of a schema ID in a frame. It is 8 for Apicurio 2. */
   readonly idBytes: 4 | 8;
+  /** True for an Apicurio registry whose kind and size of IDs the user has not selected. */
+  readonly detectsIdFormat?: boolean;
   subjects(): Promise<readonly string[]>;
   /** Returns an empty list if the subject does not exist. */
   versions(subject: string): Promise<readonly number[]>;
@@ -25,7 +27,7 @@ export interface RegistryService {
    * @param subject selects the context of the ID. It is also the subject to report if the schema has several.
    */
   findSchema(name: SchemaIdentifier, subject?: string): Promise<RegisteredSchema | undefined>;
-  /** Returns the ID to write in a frame. With 8 bytes, Apicurio's consumers expect the global ID. */
+  /** Returns the ID to write in a frame. For Apicurio, it can be the global ID. */
   findFrameId(version: SubjectVersion): Promise<number>;
   /** Returns the schema with the text of all its transitive references. */
   loadSource(schema: RegisteredSchema): Promise<SchemaSource>;
@@ -69,6 +71,8 @@ export interface SubjectReference {
   readonly name: string;
   readonly subject: string;
   readonly version: number;
+  /** The path of the version in Apicurio's native API, for an artifact outside the default group. */
+  readonly artifactPath?: string;
 }
 
 /** A schema from a registry. Some registries do not report its ID, subject or version. */

@@ -91,7 +91,7 @@ export class SchemaDecoder {
    */
   peekSources(topic: string, side: RecordSide, bytes: Uint8Array): readonly SchemaSource[] | undefined {
     const { choices, registry } = this.#options;
-    const name = readFrame(side, bytes, [], registry?.idBytes)?.schema;
+    const name = this.#detectFrame(side, bytes, [])?.schema;
     if (name !== undefined && name.type !== 'id') return undefined;
     const sources: (SchemaSource | undefined)[] = [];
     if (this.hasChosenSchema(side)) sources.push(this.cache.peekByChoice(choices[side] ?? {}));
@@ -110,10 +110,20 @@ export class SchemaDecoder {
   }
 
   #readFrame(record: RecordData, side: RecordSide): SchemaFrame | undefined {
-    const { choices, registry } = this.#options;
+    const { choices } = this.#options;
     const bytes = record[side];
     if (bytes === null || choices[side]?.frame === 'none') return undefined;
-    return readFrame(side, bytes, record.headers, registry?.idBytes);
+    return this.#detectFrame(side, bytes, record.headers);
+  }
+
+  #detectFrame(side: RecordSide, bytes: Uint8Array, headers: RecordData['headers']): SchemaFrame | undefined {
+    const { registry } = this.#options;
+    const frame = readFrame(side, bytes, headers, registry?.idBytes);
+    if (frame !== undefined || !registry?.detectsIdFormat) return frame;
+    // The first half of an 8-byte ID is 0, which is not a valid ID. Apicurio 2 writes global IDs by default.
+    const longFrame = readFrame(side, bytes, headers, 8);
+    if (longFrame?.schema.type !== 'id') return undefined;
+    return { ...longFrame, schema: { type: 'globalId', id: longFrame.schema.id } };
   }
 
   /**

@@ -1,14 +1,17 @@
 /**
  * Imports the schema registry's URL, login and TLS settings from the properties of Confluent's serializers.
  */
+
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import {
   asRegistrySecrets,
+  isApicurio,
   parseRegistryUrl,
   type RegistryAddress,
   type SavedRegistry,
 } from '../savedRegistry.ts';
 import type { ImportedCluster } from './clientProperties.ts';
+import { apicurioIdKeys, importApicurioId } from './importApicurioId.ts';
 import { importTls } from './importTls.ts';
 import { normalizeKeyword } from './oddValues.ts';
 import type { ClientSettings } from './settings.ts';
@@ -22,7 +25,7 @@ export interface ImportedRegistry extends Omit<ImportedCluster, 'connection'> {
 }
 
 export function isRegistryKey(key: string): boolean {
-  return /^(schema\.registry|basic\.auth|bearer\.auth)\./.test(key);
+  return /^(schema\.registry|basic\.auth|bearer\.auth)\./.test(key) || apicurioIdKeys.includes(key);
 }
 
 /** @param cluster the imported broker connection. The registry may inherit its login. */
@@ -37,6 +40,7 @@ export function importRegistry(settings: ClientSettings, cluster: ImportedCluste
   const entries = [...settings].filter(([key]) => isRegistryKey(key));
   const registrySettings = new Map(entries.map(([key, value]) => [key.replace(prefix, ''), value]));
   const tls = importTls(address.url.startsWith('https:') ? registrySettings : new Map());
+  const id = importApicurioId(isApicurio(address.url) ? settings : new Map());
   const login =
     importBearerLogin(registrySettings, cluster) ??
     importBasicLogin(registrySettings, address, cluster) ??
@@ -46,10 +50,10 @@ export function importRegistry(settings: ClientSettings, cluster: ImportedCluste
     const isKnown = name.endsWith('.credentials.source')
       ? credentialSources.test(normalizeKeyword(value))
       : supportedKeys.test(name);
-    return isKnown || tls.used.includes(name) ? [] : [key];
+    return isKnown || tls.used.includes(name) || id.used.includes(name) ? [] : [key];
   });
   return {
-    connection: { url: address.url, ...tls.connection, ...login.connection },
+    connection: { url: address.url, ...tls.connection, ...login.connection, ...id.connection },
     secrets: { ...tls.secrets, ...login.secrets },
     notes: [
       ...tls.notes,

@@ -5,13 +5,8 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
-import {
-  isApicurio,
-  toRegistryDraft,
-  withRegistryDraft,
-  withRegistryUrl,
-} from '../../connection/registryDraft.ts';
-import { parseRegistryUrl, type SavedRegistry } from '../../connection/savedRegistry.ts';
+import { toRegistryDraft, withRegistryDraft, withRegistryUrl } from '../../connection/registryDraft.ts';
+import { isApicurio, parseRegistryUrl, type SavedRegistry } from '../../connection/savedRegistry.ts';
 import {
   mapStepResult,
   promptChoice,
@@ -36,6 +31,7 @@ export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
     cloudStep('logicalCluster', l10n.t('ID of the registry in Confluent Cloud (lsrc-…)')),
     cloudStep('identityPool', l10n.t('ID of the identity pool (pool-…)')),
     idLengthStep(l10n),
+    idKindStep(l10n),
   ].map((step) => ({
     ...step,
     run: (draft, position) =>
@@ -121,6 +117,22 @@ function idLengthStep(l10n: Localizer): ClusterStep {
     'idBytes',
     ({ url }) => isApicurio(url),
     ({ idBytes }, position) => promptChoice<8 | undefined>(placeholder, choices, idBytes, position),
+  );
+}
+
+function idKindStep(l10n: Localizer): ClusterStep {
+  const choices = [
+    { label: 'contentId', detail: 'Apicurio 3, Confluent', value: 'contentId' },
+    { label: 'globalId', detail: 'Apicurio 2', value: 'globalId' },
+  ] as const;
+  const placeholder = l10n.t('Kind of schema ID that your serializers write');
+  return fieldStep(
+    'idKind',
+    ({ url }) => isApicurio(url),
+    ({ idKind, idBytes }, position) => {
+      const defaultKind = idBytes === 8 ? 'globalId' : 'contentId';
+      return promptChoice<SavedRegistry['idKind']>(placeholder, choices, idKind ?? defaultKind, position);
+    },
   );
 }
 
