@@ -1,8 +1,15 @@
 /** Tests that a connection test attributes a failure to a file, the editor or the cluster. */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { pipeline } from 'node:stream';
+import { ClusterClient } from '../../../src/client/clusterClient.ts';
+import { parseBrokerAddress } from '../../../src/client/connection/connectionPool.ts';
 import { formatFinding } from '../../../src/connection/formatFinding.ts';
 import { buildClusterProfile, type SavedCluster } from '../../../src/connection/savedCluster.ts';
-import { testCluster } from '../../../src/connection/testCluster.ts';
+import { createProbe, testCluster } from '../../../src/connection/testCluster.ts';
+import { cleanUp } from '../../conformance/support.ts';
+import { FakeBroker } from '../client/fakeBroker.ts';
 import { l10n } from '../sidebar/support.ts';
 
 const saved: SavedCluster = {
@@ -16,6 +23,31 @@ const saved: SavedCluster = {
 const connected = { kind: 'connected', brokers: 1, clusterId: 'c' } as const;
 
 describe('testCluster', () => {
+  const clean = cleanUp();
+
+  it('gives no advice about TLS if the open connection has worked with the same settings', async () => {
+    const broker = await FakeBroker.start();
+    clean.defer(async () => broker.close());
+    let isDown = false;
+    const gateway = createServer((socket) => {
+      if (isDown) socket.on('error', () => {}).once('data', () => socket.end());
+      else pipeline(socket, connect(parseBrokerAddress(broker.address)), socket, () => {});
+    });
+    await once(gateway.listen(0, '127.0.0.1'), 'listening');
+    clean.defer(async () => void gateway.close());
+    const server = `127.0.0.1:${(gateway.address() as AddressInfo).port}`;
+    const profile = { id: 'x', name: 'x', bootstrapServers: [server] };
+    const client = new ClusterClient({ profile });
+    await client.metadata().finally(() => client.close());
+    isDown = true;
+    const probe = createProbe(profile);
+    assert.deepEqual(await probe({ ...profile }), [{ kind: 'interrupted', server }]);
+    assert.deepEqual(
+      await probe({ ...profile, security: { sasl: { mechanism: 'PLAIN', username: 'u', password: 'p' } } }),
+      [{ kind: 'connectionClosed', server }],
+    );
+  });
+
   it('names the file that cannot be read', async () => {
     const results = await testCluster(() => buildClusterProfile(saved, {}));
     assert.deepEqual(results, [{ kind: 'unreadableFile', file: '/no/such/ca.pem', reason: 'ENOENT' }]);
