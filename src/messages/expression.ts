@@ -8,8 +8,9 @@ import { RE2JS } from 're2js';
 import { errorMessage } from '../base/errors.ts';
 import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './evaluationFailure.ts';
 import { arithmetic } from './exactNumbers.ts';
-import { type CelNode, inexactNumberError, rewriteAst } from './expressionTree.ts';
+import { type CelNode, childNodes, inexactNumberError, rewriteAst } from './expressionTree.ts';
 import type { FilterError, RecordTest } from './filter.ts';
+import { findUnsearchedPart } from './findUnsearchedPart.ts';
 import type { StoredRecord } from './message.ts';
 import {
   EveryHeader,
@@ -32,7 +33,7 @@ export function compileExpression(
   }
   const { type, evaluate } = compiled;
   return type === 'bool' || type === 'dyn'
-    ? { test: createRecordTest(text, evaluate) }
+    ? { test: reportUnsearchedParts(text, createRecordTest(text, evaluate)) }
     : { error: { kind: 'result', detail: type } };
 }
 
@@ -118,6 +119,22 @@ function createRecordTest(text: string, evaluate: (record: StoredRecord) => unkn
       return reason;
     }
   };
+}
+
+/** Without this, `has(value.id)` would be false for a value that was not decoded or parsed. */
+function reportUnsearchedParts(text: string, test: RecordTest): RecordTest {
+  const root = parseExpression(text);
+  const sides = (['value', 'key'] as const).filter((side) => usesVariable(root, side));
+  return (record) => {
+    const result = test(record);
+    if (result === true) return true;
+    return findUnsearchedPart(record, sides) ?? result;
+  };
+}
+
+function usesVariable({ op, args }: CelNode, name: string): boolean {
+  if (op === 'id') return args === name;
+  return op !== 'value' && childNodes(args).some((child) => usesVariable(child, name));
 }
 
 /** Created on first use, so that loading this file does not load the CEL library. */

@@ -1,21 +1,25 @@
 /**
  * Filters messages by text, regular expression or CEL expression over the key, value and headers. Filters run
- * synchronously, so they must be fast. Regular expressions therefore use RE2, which runs in linear time. Only
- * the first megabyte of a value is searched.
+ * synchronously, so they must be fast. Regular expressions therefore use RE2, which runs in linear time. If
+ * a message does not match and a part of it was not searched, the filter returns the reason.
  */
 
 import { RE2JS } from 're2js';
 import { errorMessage } from '../base/errors.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { decodeUtf8 } from './bytes.ts';
 import { type DecodedPayload, decodedText } from './decoded.ts';
 import type { EvaluationFailure } from './evaluationFailure.ts';
 import { compileExpression } from './expression.ts';
+import { findUnsearchedPart } from './findUnsearchedPart.ts';
 import type { StoredRecord } from './message.ts';
-import { mayBeEscaped, resolveOptionalEscapes } from './prefilter/jsonEscapes.ts';
+import { listUnescapedTexts, mayBeEscaped } from './prefilter/jsonEscapes.ts';
+import { maxJsonBytes } from './recordFields.ts';
+import { convertEnvelope, listUnicodeForms, readNumericKey } from './searchedForms.ts';
 
 type TextTest = (text: string) => boolean;
 
-const maxSearchedBytes = 1024 * 1024;
+const sides: readonly RecordSide[] = ['value', 'key'];
 
 export interface MessageFilter {
   /** An empty text matches all messages. */
@@ -58,33 +62,62 @@ export function compileFilter({ text, mode, matchCase }: MessageFilter): Compile
 }
 
 function compileText(text: string, matchCase: boolean): RecordTest {
-  const lowerText = text.toLowerCase();
-  const contains: TextTest = matchCase
-    ? (field) => field.includes(text)
-    : (field) => field.toLowerCase().includes(lowerText);
-  const test = mayBeEscaped(text) ? alsoUnescaped(contains) : contains;
-  return (record) => matchesAnyField(record, test);
+  const containsText = createTextTest(matchCase ? text : text.toLowerCase());
+  const contains: TextTest = matchCase ? containsText : (field) => containsText(field.toLowerCase());
+  const test = createRecordTest(mayBeEscaped(text) ? alsoUnescaped(contains) : contains);
+  if (!/^-?\d+$/.test(text)) return test;
+  return (record) => readNumericKey(record) === text || test(record);
+}
+
+function createTextTest(text: string): TextTest {
+  const otherForms = listUnicodeForms(text).filter((form) => form !== text);
+  const composed = text.normalize();
+  return (field) => {
+    if (field.includes(text)) return true;
+    // A decomposed syllable can be the start of another syllable, so the composed texts decide.
+    return otherForms.some((form) => field.includes(form)) && field.normalize().includes(composed);
+  };
 }
 
 function alsoUnescaped(test: TextTest): TextTest {
   return (text) => {
     if (test(text)) return true;
-    const unescaped = resolveOptionalEscapes(text);
-    return unescaped.length < text.length && test(unescaped);
+    for (const unescaped of listUnescapedTexts(text)) if (test(unescaped)) return true;
+    return false;
+  };
+}
+
+function alsoComposed(test: TextTest): TextTest {
+  return (text) => {
+    if (test(text)) return true;
+    const composed = text.normalize();
+    return composed !== text && test(composed);
   };
 }
 
 function compileRegex(text: string, matchCase: boolean): CompiledFilter {
   try {
     const regex = RE2JS.compile(text, matchCase ? 0 : RE2JS.CASE_INSENSITIVE);
-    const test = alsoUnescaped((field) => regex.test(field));
-    return { test: (record) => matchesAnyField(record, test) };
+    const matches: TextTest = (field) => regex.test(field);
+    const hasComposedLetters = text !== text.normalize('NFD');
+    return { test: createRecordTest(alsoUnescaped(hasComposedLetters ? alsoComposed(matches) : matches)) };
   } catch (error) {
     const message = errorMessage(error);
     return {
       error: { kind: 'regex', detail: message.replace(/^error parsing regexp: /, '').replace('`(?i)', '`') },
     };
   }
+}
+
+function createRecordTest(test: TextTest): RecordTest {
+  return (record) => {
+    if (matchesAnyField(record, test)) return true;
+    for (const side of sides) {
+      const envelope = convertEnvelope(record, side);
+      if (envelope !== undefined && test(envelope)) return true;
+    }
+    return findUnsearchedPart(record, sides) ?? false;
+  };
 }
 
 /** Tests the value, the key, and the name and value of each header. */
@@ -101,5 +134,5 @@ function matchesAnyField({ key, value, headers, decoded }: StoredRecord, test: T
 }
 
 function searchedText(bytes: Uint8Array, decoded?: DecodedPayload): string {
-  return decodedText(decoded)?.slice(0, maxSearchedBytes) ?? decodeUtf8(bytes.subarray(0, maxSearchedBytes));
+  return decodedText(decoded) ?? decodeUtf8(bytes.subarray(0, maxJsonBytes));
 }

@@ -9,10 +9,10 @@ import { parseExactJson, unquoteNumbers } from './json.ts';
 import type { StoredRecord } from './message.ts';
 
 /**
- * The maximum size of a value that is parsed as JSON. Expressions treat larger values, and invalid JSON, as
- * text.
+ * The maximum size of a value that filters parse or search. Expressions treat larger values, and invalid
+ * JSON, as text.
  */
-export const maxJsonBytes = 256 * 1024;
+export const maxJsonBytes = 16 * 1024 * 1024;
 
 const jsonStart = /^\s*(?:[[{"\d-]|true|false)/;
 

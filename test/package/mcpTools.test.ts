@@ -181,6 +181,11 @@ function testLargeTopics(): void {
     assert.deepEqual(notes, ['No match. Searched 100,000 of 100,000 messages in the requested range.']);
   });
 
+  it('finds a text in any case', async () => {
+    const result = await mcp.call('read', { topic: 'bulk', search: '"ID":0}' });
+    assert.deepEqual(listValues(result), [{ id: 0 }]);
+  });
+
   it('finds a decoded key among the messages that the prefilter tests', async () => {
     const messages = Array.from({ length: 60_000 }, (_, id) => {
       const key = Buffer.alloc(4);

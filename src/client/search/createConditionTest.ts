@@ -2,12 +2,14 @@
  * Tests the records of one batch for a condition of a prefilter. The test is created for each batch, because
  * the decoder detects formats and loads schemas during the search.
  */
+
 import { isReadableText } from '../../messages/bytes.ts';
 import { namesLogicalType, startsLikeConnectJson } from '../../messages/formats/connectJson.ts';
 import { decodeToJson, isPlainFormat } from '../../messages/formats/decodeToJson.ts';
 import { decodeKnownHeader, isKnownHeader } from '../../messages/formats/headers.ts';
 import type { RangeTest } from '../../messages/prefilter/jsonEscapes.ts';
 import { maxJsonBytes } from '../../messages/recordFields.ts';
+import { readInteger } from '../../messages/searchedForms.ts';
 import type { RecordBytesTest } from '../../protocol/records.ts';
 import { VarintReader } from '../../protocol/recordVarints.ts';
 import { findSchemaHeaderPrefix, mayStartFrame, type RecordSide } from '../../schema/wire.ts';
@@ -35,7 +37,7 @@ export function createConditionTest(
   decoder: RecordDecoder | undefined,
 ): RecordBytesTest {
   const search = { condition, bytes, topic, hasText: condition.inText.open(bytes) };
-  const testKey = createPayloadTest(search, 'key', decoder);
+  const testKey = createKeyTest(search, decoder);
   const testValue = createPayloadTest(search, 'value', decoder);
   const testHeaderBytes = condition.appliesTo('headers') ? search.hasText : never;
   const testDecodedHeaders = decoder === undefined ? never : createHeadersTest(search, decoder);
@@ -47,6 +49,17 @@ export function createConditionTest(
   };
 }
 
+/** A numeric key matches even if no format decodes it. */
+function createKeyTest(search: BatchSearch, decoder: RecordDecoder | undefined): RangeTest {
+  const { condition, bytes } = search;
+  const testPayload = createPayloadTest(search, 'key', decoder);
+  if (condition.integers.length === 0 || !condition.appliesTo('key')) return testPayload;
+  return (start, end) => {
+    const integer = readInteger(bytes, start, end);
+    return (integer !== undefined && condition.integers.includes(integer)) || testPayload(start, end);
+  };
+}
+
 function createPayloadTest(
   search: BatchSearch,
   side: RecordSide,
@@ -55,19 +68,19 @@ function createPayloadTest(
   const { condition, bytes, topic, hasText } = search;
   if (!condition.appliesTo(side)) return never;
   const readsField = condition.readsFieldOf(side);
+  const testConnectJson = createConnectJsonTest(search);
   // A value without fields cannot match, but the filter must report that it could not be evaluated.
   const testText: RangeTest = (start, end) =>
-    hasText(start, end) || (readsField && !looksLikeObject(bytes, start, end));
+    hasText(start, end) || testConnectJson(start, end) || (readsField && !looksLikeObject(bytes, start, end));
   if (decoder === undefined) return testText;
   const field = decoder.getFormat(topic, side);
   const testFormat = createFormatTest(search, field, side === 'value');
   const testSchemaData = createSchemaTest(search, side, decoder);
-  const testConnectJson = field.detectsConnectJson ? createConnectJsonTest(search) : never;
   const hasChosenSchema = decoder.schemas.hasChosenSchema(side);
   const hasFormat = field.current !== undefined;
   return (start, end) => {
     if (!hasChosenSchema && !mayStartFrame(bytes, start, end))
-      return testText(start, end) || testFormat(start, end) || testConnectJson(start, end);
+      return testText(start, end) || testFormat(start, end);
     // Data with a known schema is not detected as another format, except within a windowed key.
     return testSchemaData(start, end) || ((hasFormat || side === 'key') && testFormat(start, end));
   };

@@ -2,8 +2,14 @@
  * Rejects messages by their bytes, before a record, a string or JSON is built. A prefilter never rejects a
  * match. If a format or schema can hide the searched text, the message remains a candidate.
  */
+
 import type { MessageFilter } from '../../messages/filter.ts';
-import { findRequiredTexts } from '../../messages/prefilter/requiredTexts.ts';
+import { mayBeEscaped } from '../../messages/prefilter/jsonEscapes.ts';
+import {
+  findRequiredTexts,
+  inAnyUnicodeForm,
+  type TextAlternatives,
+} from '../../messages/prefilter/requiredTexts.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
 import type { RecordBytesTest, RecordFilter } from '../../protocol/records.ts';
 import { VarintReader } from '../../protocol/recordVarints.ts';
@@ -27,8 +33,18 @@ export function createPrefilter(
   getDecoder: DecoderLookup,
 ): ((topic: string) => RecordFilter) | undefined {
   const required = filters.flatMap(findRequiredTexts);
-  if (key) required.unshift([{ text: key, ignoresCase: false, part: 'key' }]);
-  if (required.length === 0) return undefined;
+  if (key)
+    required.unshift(
+      inAnyUnicodeForm({ text: key, ignoresCase: false, part: 'key', isJson: mayBeEscaped(key) }),
+    );
+  return required.length === 0 ? undefined : createTextPrefilter(required, getDecoder);
+}
+
+/** Retains the messages that may contain one text of each list after decoding. Search and Trace share it. */
+export function createTextPrefilter(
+  required: readonly TextAlternatives[],
+  getDecoder: DecoderLookup,
+): (topic: string) => RecordFilter {
   const conditions = required.map((texts) => new TextCondition(texts));
   return (topic) => (records) => {
     const decoder = getDecoder(topic);

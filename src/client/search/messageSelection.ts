@@ -4,11 +4,12 @@
  */
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import type { FilterWarning } from '../../messages/evaluationFailure.ts';
+import type { EvaluationFailure, FilterWarning } from '../../messages/evaluationFailure.ts';
 import type { MessageFilter, RecordTest } from '../../messages/filter.ts';
 import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
+import { findUnsearchedPart } from '../../messages/findUnsearchedPart.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { RecordFields } from '../../messages/recordFields.ts';
+import { hasKey } from '../../messages/searchedForms.ts';
 import type { ReadScope } from '../consume/readPlan.ts';
 import { createPrefilter, type DecoderLookup } from './createPrefilter.ts';
 import type { ScanRequest } from './scanRequest.ts';
@@ -81,6 +82,7 @@ export class MessageSelection {
       if (key !== undefined) return prefilter(topic);
       // The first message after the end time ends such a read, even if it does not match.
       if (to.kind === 'time' && batch.timestampType === 'LogAppendTime') return undefined;
+      if (!where) return prefilter(topic);
       // After one failure, more are likely, and only evaluating every message counts them all.
       const maySkip = this.#warningCollector.isSettled && this.#filterErrorCounts.size === 0;
       return maySkip ? prefilter(topic) : undefined;
@@ -108,7 +110,7 @@ export class MessageSelection {
   filterWarnings(): readonly string[] {
     return [...this.#filterErrorCounts].map(
       ([reason, count]) =>
-        `${count} ${count === 1 ? 'message' : 'messages'} could not be evaluated: ${reason}`,
+        `${count} ${count === 1 ? 'message' : 'messages'} could not be evaluated: ${escapeUnprintable(reason)}`,
     );
   }
 
@@ -126,20 +128,28 @@ export class MessageSelection {
         record.batch.timestampType === 'LogAppendTime' && !isMultiTopic && key === undefined;
       return false;
     }
-    if (key !== undefined && new RecordFields(record).key !== key) return false;
+    if (key !== undefined && !hasKey(record, key)) {
+      const failure = findUnsearchedPart(record, ['key']);
+      if (failure !== undefined) this.#countFailure(failure);
+      return false;
+    }
     this.#warningCollector.add(record);
     for (const test of tests) {
       const result = test(record);
       if (result === false) return false;
       if (result !== true) {
-        const hasOwnCount =
-          this.#filterErrorCounts.has(result.reason) || this.#filterErrorCounts.size < maxReasons;
-        const reason = hasOwnCount ? result.reason : 'for other reasons';
-        this.#filterErrorCounts.set(reason, (this.#filterErrorCounts.get(reason) ?? 0) + 1);
+        this.#countFailure(result);
         return false;
       }
     }
     return true;
+  }
+
+  #countFailure(failure: EvaluationFailure): void {
+    const counts = this.#filterErrorCounts;
+    const hasOwnCount = counts.has(failure.reason) || counts.size < maxReasons;
+    const reason = hasOwnCount ? failure.reason : 'for other reasons';
+    counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
 }
 

@@ -12,6 +12,8 @@ export class TextCondition {
   /** True if a formatted number or UUID can contain one of the texts. */
   readonly fitsScalar: boolean;
   readonly fitsNumberOrTime: boolean;
+  /** The texts that a binary key can equal. */
+  readonly integers: readonly bigint[];
   readonly #texts: TextAlternatives;
   readonly #isStoredBySchema = new WeakMap<SchemaSource, boolean>();
 
@@ -22,6 +24,7 @@ export class TextCondition {
     this.inText = new TextSearcher(texts, parsesJson);
     this.inSchemaData = new TextSearcher(storedTexts, true);
     this.fitsNumberOrTime = texts.some(({ text }) => fitsNumberOrTime(text));
+    this.integers = texts.filter(({ text }) => /^-?\d{1,19}$/.test(text)).map(({ text }) => BigInt(text));
     this.fitsScalar = texts.some(
       ({ text }) => /^[\da-f.+-]*$/i.test(text) || '-infinity nan'.includes(text.toLowerCase()),
     );

@@ -71,7 +71,7 @@ export class TraceScan {
       maxSize: before.steps.reduce((rest, { record }) => rest - record.size, maxStepBytes),
       stallTimeoutMs,
       signal,
-      prefilter: () => this.#selector.prefilter.filterBatch,
+      prefilter: (topic) => this.#selector.prefilter.createBatchFilter(topic),
       select: (candidates) => this.#selector.select(candidates, signal),
       onMatches: (matches) => this.#addSteps(matches),
       onFailure: (failure) => this.#addFailure(failure),

@@ -1,11 +1,14 @@
 /** Decodes the candidates of a trace, and selects those that contain its value. */
+
 import { addTo } from '../../base/multimap.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import { isReadableText } from '../../messages/bytes.ts';
+import { findDecodingProblem } from '../../messages/findUnsearchedPart.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
-import { BytePrefilter } from './bytePrefilter.ts';
-import type { TraceDecoder, TraceGap, TraceOptions, TraceRequest, TraceStep } from './traceValue.ts';
+import type { RecordDecoder } from '../formats/recordDecoder.ts';
+import { TracePrefilter } from './tracePrefilter.ts';
+import type { TraceGap, TraceRequest, TraceStep } from './traceValue.ts';
 import { ValueMatcher } from './valueMatcher.ts';
 
 /** Formats are detected from a topic's first messages, because the candidates alone are a biased sample. */
@@ -13,17 +16,17 @@ const sampleSize = 50;
 const maxSampledBytes = 4 * 1024;
 
 export class TraceSelector {
-  readonly prefilter: BytePrefilter;
+  readonly prefilter: TracePrefilter;
   readonly #matcher: ValueMatcher;
-  readonly #options: Pick<TraceOptions, 'createDecoder'>;
   readonly #samples = new Map<string, { seen: number; readonly records: StoredRecord[] }>();
-  readonly #decoders = new Map<string, TraceDecoder>();
+  readonly #decoders: ReadonlyMap<string, RecordDecoder>;
   readonly #undecoded = new Map<string, TraceGap>();
 
-  constructor(request: TraceRequest, options: Pick<TraceOptions, 'createDecoder'>) {
-    this.#options = options;
+  /** @param decoders the decoder of each searched topic */
+  constructor(request: TraceRequest, decoders: ReadonlyMap<string, RecordDecoder>) {
+    this.#decoders = decoders;
     this.#matcher = new ValueMatcher(request);
-    this.prefilter = new BytePrefilter(this.#matcher.value);
+    this.prefilter = new TracePrefilter(this.#matcher.value, (topic) => decoders.get(topic));
   }
 
   /** The candidates whose value could not be decoded. */
@@ -42,7 +45,10 @@ export class TraceSelector {
     const matches: (StoredRecord | undefined)[] = [];
     for (const [topic, indexes] of indexesByTopic) {
       const candidates = indexes.map((index) => records[index] as StoredRecord);
-      const decoded = await (await this.#getDecoder(topic)).decode(candidates, isRunning);
+      const decoder = this.#decoders.get(topic) as RecordDecoder;
+      const sample = this.#samples.get(topic)?.records.splice(0) ?? [];
+      if (sample.length > 0) await decoder.decode(sample);
+      const decoded = await decoder.decode(candidates, isRunning);
       if (!isRunning()) break;
       const test = ([position, record]: readonly [number, StoredRecord]): void => {
         if (this.#matcher.match(record) === undefined) this.#countIfUndecoded(record);
@@ -66,18 +72,12 @@ export class TraceSelector {
     if (record.size <= maxSampledBytes) sample.records.push(copyRecord(record));
   }
 
-  async #getDecoder(topic: string): Promise<TraceDecoder> {
-    const cached = this.#decoders.get(topic);
-    if (cached !== undefined) return cached;
-    const decoder = await this.#options.createDecoder(topic);
-    this.#decoders.set(topic, decoder);
-    await decoder.decode(this.#samples.get(topic)?.records.splice(0) ?? []);
-    return decoder;
-  }
-
-  #countIfUndecoded({ topic, value, decoded }: StoredRecord): void {
-    if (decoded?.value?.json !== undefined || value === null || isReadableText(value)) return;
-    const { messages = 0, detail = decoded?.value?.reason } = this.#undecoded.get(topic) ?? {};
+  #countIfUndecoded(record: StoredRecord): void {
+    const { topic, value, decoded } = record;
+    const hasBinaryValue = decoded?.value?.json === undefined && value !== null && !isReadableText(value);
+    const problem = findDecodingProblem(record, 'value') ?? findDecodingProblem(record, 'key');
+    if (!hasBinaryValue && problem === undefined) return;
+    const { messages = 0, detail = problem } = this.#undecoded.get(topic) ?? {};
     this.#undecoded.set(topic, { topic, reason: 'undecoded', messages: messages + 1, detail });
   }
 }

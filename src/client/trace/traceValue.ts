@@ -35,12 +35,10 @@ export interface TraceControls {
 }
 
 export interface TraceOptions extends TraceControls {
-  createDecoder(topic: string): TraceDecoder | Promise<TraceDecoder>;
+  createDecoder(topic: string): RecordDecoder | Promise<RecordDecoder>;
   /** The topics share this limit equally. By default, all messages are searched. */
   readonly maxMessages?: number | undefined;
 }
-
-export type TraceDecoder = Pick<RecordDecoder, 'decode'>;
 
 export interface TraceStep {
   /** The decoded message. */
@@ -74,7 +72,7 @@ export type TraceGapReason =
   | 'paused'
   /** Messages at and after the start of an open transaction. */
   | 'uncommitted'
-  /** Messages whose bytes may contain the value, but whose value could not be decoded. */
+  /** Messages whose bytes may contain the value, but whose key or value could not be decoded. */
   | 'undecoded'
   | 'cancelled'
   | 'tooManyMatches';
@@ -112,5 +110,8 @@ export async function traceValue(
   if (request.value === '' || request.value.length > maxTraceValueLength)
     throw new RangeError(`The value to trace must have 1 to ${maxTraceValueLength} characters.`);
   const plan = await planTrace(service, request.topics, options.maxMessages ?? Number.POSITIVE_INFINITY);
-  return await new TraceScan(service, plan, new TraceSelector(request, options)).run(options);
+  const decoders = new Map<string, RecordDecoder>();
+  for (const { topic } of plan.ranges)
+    if (!decoders.has(topic)) decoders.set(topic, await options.createDecoder(topic));
+  return await new TraceScan(service, plan, new TraceSelector(request, decoders)).run(options);
 }

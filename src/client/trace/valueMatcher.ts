@@ -13,6 +13,7 @@ import { decodedText, headerText } from '../../messages/decoded.ts';
 import { formatFieldPath } from '../../messages/fieldPath.ts';
 import { parseExactJson } from '../../messages/json.ts';
 import type { StoredRecord } from '../../messages/message.ts';
+import { convertEnvelope, hasKey, listUnicodeForms } from '../../messages/searchedForms.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { IdentifierScope } from './identifierScope.ts';
 import { parseTraceId } from './traceContext.ts';
@@ -32,6 +33,8 @@ export class ValueMatcher {
   readonly value: string;
   readonly #isTraceId: boolean;
   readonly #isUuid: boolean;
+  /** The value in Unicode's composed form. It is undefined if the value has only one form. */
+  readonly #composed: string | undefined;
   readonly #scope: IdentifierScope | undefined;
 
   constructor(request: TraceRequest) {
@@ -39,6 +42,7 @@ export class ValueMatcher {
     this.#isTraceId = traceId !== undefined;
     this.#isUuid = isUuid(request.value);
     this.value = traceId ?? (this.#isUuid ? request.value.toLowerCase() : request.value);
+    if (listUnicodeForms(this.value).length > 1) this.#composed = this.value.normalize();
     const matchesAnywhere = request.origin === undefined || looksUnique(request.value);
     this.#scope = matchesAnywhere ? undefined : new IdentifierScope(request);
   }
@@ -64,14 +68,16 @@ export class ValueMatcher {
     const decoded = record.decoded?.[side];
     const text = decodedText(decoded) ?? decodeUtf8(bytes);
     const isInScope = (path: Path): boolean =>
-      // The field `key` of a windowed key is the application's key.
-      side === 'key' && path.every((name) => name === 'key')
+      // The field `key` of a windowed key and the payload of an envelope are the application's key.
+      side === 'key' && path.every((name) => name === 'key' || name === 'payload')
         ? this.#scope?.includesKey(topic) !== false
         : this.#scope?.includesField(topic, path.map(String)) !== false;
     const isEqual = this.#equals(text) || (decoded?.json === undefined && this.#equalsBytes(bytes));
     if (isEqual) return isInScope([side]) ? side : undefined;
     const path: Path = [side];
-    return this.#findField(parseContainer(text), path, isInScope) ? formatFieldPath(path) : undefined;
+    const hasField = (json = ''): boolean => this.#findField(parseContainer(json), path, isInScope);
+    if (hasField(text) || hasField(convertEnvelope(record, side))) return formatFieldPath(path);
+    return side === 'key' && hasKey(record, this.value) && isInScope(path) ? side : undefined;
   }
 
   /** If it returns true, `path` leads to the match. */
@@ -80,7 +86,10 @@ export class ValueMatcher {
     if (typeof node !== 'object') {
       const isSameDecimal =
         typeof node === 'number' && this.value.includes('.') && node === Number(this.value);
-      return (isSameDecimal || this.#equals(String(node))) && isInScope(path);
+      if (isSameDecimal || this.#equals(String(node))) return isInScope(path);
+      // An outbox event contains its JSON as a string.
+      const isNestedJson = typeof node === 'string' && /^\s*[[{].*[\]}]\s*$/s.test(node);
+      return isNestedJson && this.#findField(parseContainer(node), path, isInScope);
     }
     if (path.length > maxDepth) return false;
     const isPlain = isObject(node) && !(node instanceof Map);
@@ -94,7 +103,8 @@ export class ValueMatcher {
 
   #equals(text: string): boolean {
     if (this.#isTraceId) return parseTraceId(text) === this.value;
-    return this.#isUuid ? text.length === 36 && text.toLowerCase() === this.value : text === this.value;
+    if (this.#isUuid) return text.length === 36 && text.toLowerCase() === this.value;
+    return text === this.value || (this.#composed !== undefined && text.normalize() === this.#composed);
   }
 
   /** Compares a long, an integer or a UUID whose format was not detected, as in a topic with mixed keys. */

@@ -1,4 +1,5 @@
 /** The `read` tool: returns one page of a topic's messages. */
+
 import { z } from 'zod';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
@@ -6,6 +7,7 @@ import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import { MessageSelection } from '../../client/search/messageSelection.ts';
 import { type Page, readPage } from '../../client/search/readPage.ts';
 import { countOffsets } from '../../client/search/scanState.ts';
+import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import { exactFieldNames } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { hasCutPart, previewMessage } from '../../messages/messagePreview.ts';
@@ -41,6 +43,7 @@ export const readTool = defineTool({
     cluster: clusterArgument,
     topic: nameArgument,
     filter: filterArgument.describe(`CEL, e.g. ${filterExample}`),
+    search: z.string().max(1_000).optional().describe('Text in any part'),
     from: z.string().optional().describe('Read forward from: "earliest", an offset, an ISO time or "-10m"'),
     to: z.string().optional().describe('Exclusive end: an offset or a time'),
     partition: z.int().min(0).max(1e6).optional(),
@@ -58,9 +61,9 @@ export const readTool = defineTool({
     const { part } = input;
     if (part !== undefined && input.partition === undefined) throw new Error('part requires partition.');
     const args = part === undefined ? input : { ...input, ...selectOffset(part.offset) };
-    const { topic, filter, limit, partition, cursor } = args;
+    const { topic, filter, search, limit, partition, cursor } = args;
     if (topic.includes('*')) throw new Error('topic must be one name. To search several topics, use trace.');
-    const tests = parseFilter(filter).map(({ test }) => test);
+    const tests = compileTests(filter, search);
     const from = parseReadPosition(args.from ?? 'earliest', 'from', Date.now());
     const to = parseReadPosition(args.to ?? 'latest', 'to', Date.now());
     if (to.kind === 'newest' || to.kind === 'earliest') throw new Error('to must be an offset or a time.');
@@ -69,7 +72,7 @@ export const readTool = defineTool({
     const partitions = partition === undefined ? undefined : new Set([partition]);
     const plan = await planRead(cluster.service, { topics: [topic], from, to, partitions });
     const { ranges, leaderless } = plan;
-    const query = { from, to, tests, where: filter, isMultiTopic: false, max: Infinity };
+    const query = { from, to, tests, where: filter, search, isMultiTopic: false, max: Infinity };
     const selection = new MessageSelection(query);
     const decoder = createDecoder(topic);
     const preview = (record: StoredRecord) => previewRecord(record, limit);
@@ -110,6 +113,13 @@ export const readTool = defineTool({
     return { scannedCount, notes, cursor: next || undefined, untrustedMessages: messages };
   },
 });
+
+function compileTests(filter: string | undefined, search = ''): readonly RecordTest[] {
+  const tests = parseFilter(filter).map(({ test }) => test);
+  const compiled = compileFilter({ text: search, mode: 'text', matchCase: false });
+  if ('test' in compiled && compiled.test !== undefined) tests.push(compiled.test);
+  return tests;
+}
 
 function describeNoMatch({ scannedCount, remaining }: Page): string {
   const counts = [scannedCount, scannedCount + countOffsets(remaining)];

@@ -6,6 +6,7 @@ export type RangeTest = (start: number, end: number) => boolean;
 const backslash = 0x5c;
 /** Escapes are often close together, and a loop over this many bytes is faster than a call of `indexOf`. */
 const nearbyBytes = 24;
+const maxNestingLevels = 4;
 const letterU = 0x75;
 const shortEscapes: ReadonlyMap<number | undefined, number> = new Map(
   Array.from('"\\/bfnrt', (letter, index) => [letter.charCodeAt(0), '"\\/\b\f\n\r\t'.charCodeAt(index)]),
@@ -19,8 +20,25 @@ export function mayBeEscaped(text: string): boolean {
   return /[^\w .,:@-]/.test(text);
 }
 
+/** Yields the text with its escapes resolved, and again for each level of JSON inside a JSON string. */
+export function* listUnescapedTexts(text: string): Generator<string> {
+  if (!text.includes('\\')) return;
+  const withRequiredEscapes = resolveOptionalEscapes(text);
+  if (withRequiredEscapes.length < text.length) yield withRequiredEscapes;
+  if (!/^\s*["[{]/.test(text)) return;
+  let resolved = text;
+  for (let level = 0; level < maxNestingLevels; level++) {
+    const hasNestedJson = /[[{,](?: |\\+[nrt]){0,64}\\+(?:"|u0022)/.test(resolved);
+    resolved = resolved.replace(/(?:\\u[\da-fA-F]{4}|\\["\\/bfnrt]){1,1000}/g, (escapes) =>
+      JSON.parse(`"${escapes}"`),
+    );
+    if (resolved.length < withRequiredEscapes.length) yield resolved;
+    if (!hasNestedJson || !resolved.includes('\\')) return;
+  }
+}
+
 /** Resolves `\uXXXX` and `\/`. The text does not have to be valid JSON. */
-export function resolveOptionalEscapes(text: string): string {
+function resolveOptionalEscapes(text: string): string {
   if (!text.includes('\\')) return text;
   return text.replace(/\\\\|(?:\\u[\da-fA-F]{4}|\\\/){1,1000}/g, (escapes) =>
     escapes === '\\\\' ? escapes : JSON.parse(`"${escapes}"`),

@@ -1,7 +1,9 @@
 /** Derives from a filter the texts that every matching message contains after decoding. */
+
 import { parseExpression } from '../expression.ts';
 import { type CelNode, childNodes, rootVariable } from '../expressionTree.ts';
 import type { MessageFilter } from '../filter.ts';
+import { listUnicodeForms } from '../searchedForms.ts';
 import { mayBeEscaped } from './jsonEscapes.ts';
 import { findRegexLiterals } from './regexLiterals.ts';
 import type { SearchedText } from './textSearcher.ts';
@@ -40,11 +42,16 @@ const roundedDigits = '9999';
 export function findRequiredTexts({ text, mode, matchCase }: MessageFilter): readonly TextAlternatives[] {
   if (text.trim() === '') return [];
   if (mode === 'expression') return analyze(parseExpression(text), messageVariables);
-  if (mode === 'regex')
-    return toConditions(findRegexLiterals(text, !matchCase).map((literal) => ({ ...literal, isJson: true })));
-  return [
-    [{ text: matchCase ? text : text.toLowerCase(), ignoresCase: !matchCase, isJson: mayBeEscaped(text) }],
-  ];
+  if (mode === 'regex') {
+    const literals = findRegexLiterals(text, !matchCase);
+    return toConditions(literals.flatMap((literal) => inAnyUnicodeForm({ ...literal, isJson: true })));
+  }
+  const searched = matchCase ? text : text.toLowerCase();
+  return [inAnyUnicodeForm({ text: searched, ignoresCase: !matchCase, isJson: mayBeEscaped(text) })];
+}
+
+export function inAnyUnicodeForm(required: RequiredText): TextAlternatives {
+  return listUnicodeForms(required.text).map((text) => ({ ...required, text }));
 }
 
 function analyze(node: CelNode, variables: Variables): readonly TextAlternatives[] {

@@ -153,7 +153,7 @@ function evaluate({ test, fields }: ExpressionCondition, record: StoredRecord): 
   }
   const isUnparsed = record.decoded?.value === undefined && (record.value?.length ?? 0) > maxJsonBytes;
   if (isUnparsed && fields.some((field) => field.startsWith('value.')))
-    return `value > ${maxJsonBytes / 1024} KB`;
+    return `value > ${maxJsonBytes / 1024 / 1024} MB`;
   const result = test(record);
   return typeof result === 'boolean' ? result : result.reason;
 }

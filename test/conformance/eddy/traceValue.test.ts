@@ -6,12 +6,7 @@ import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { RecordDecoder } from '../../../src/client/formats/recordDecoder.ts';
-import {
-  type TraceDecoder,
-  type TraceOptions,
-  type TraceResult,
-  traceValue,
-} from '../../../src/client/trace/traceValue.ts';
+import { type TraceOptions, type TraceResult, traceValue } from '../../../src/client/trace/traceValue.ts';
 import { cleanUp, eventually } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 import { PersistentCluster } from './persistentCluster.ts';
@@ -81,13 +76,13 @@ describe('traceValue', () => {
   it('returns the newest steps when it is cancelled, and finds the others when it is resumed', async () => {
     const [client, topic] = await createOrders();
     const controller = new AbortController();
-    const decode: TraceDecoder['decode'] = async (records) => {
+    const decode: RecordDecoder['decode'] = async (records) => {
       if (records.some(({ offset }) => offset === 13)) controller.abort();
       return records;
     };
     const result = await trace(client, '13', [topic], {
       signal: controller.signal,
-      createDecoder: () => ({ decode }),
+      createDecoder: () => Object.assign(createDecoder(), { decode }),
     });
     assert.deepEqual(offsetsOf(result), listOffsets(13).slice(2));
     assert.deepEqual(result.gaps, [{ topic, reason: 'cancelled', messages: count - result.scanned }]);
@@ -106,11 +101,14 @@ describe('traceValue', () => {
     client.read = (options, handlers) =>
       read(options, { ...handlers, shouldFetch: ({ topic }) => topic === fast });
     const controller = new AbortController();
-    const decode: TraceDecoder['decode'] = async (records) => {
+    const decode: RecordDecoder['decode'] = async (records) => {
       setImmediate(() => controller.abort());
       return records;
     };
-    const options = { signal: controller.signal, createDecoder: () => ({ decode }) };
+    const options = {
+      signal: controller.signal,
+      createDecoder: () => Object.assign(createDecoder(), { decode }),
+    };
     const { steps, gaps } = await trace(client, '13', [slow, fast], options);
     assert.deepEqual([steps.length, gaps], [1, [{ topic: slow, reason: 'cancelled', messages: 1 }]]);
   });

@@ -80,7 +80,7 @@ describe('warnings about missing fields', () => {
   });
 
   it('does not warn about messages whose fields are unknown', () => {
-    const large = record(1, { value: { vip: true, padding: 'x'.repeat(300_000) } });
+    const large = record(1, { value: { vip: true, padding: 'x'.repeat(17_000_000) } });
     assert.deepEqual(warn('has(value.vip)', order, large), []);
     assert.deepEqual(warn('has(value.vip)', { ...order, decoded: { value: { reason: 'No schema' } } }), []);
   });

@@ -105,7 +105,7 @@ describe('MatchCounter', () => {
   for (const [description, expression, record] of [
     ['has another type', 'value.amount < 0', message({ amount: '-1' })],
     ['was not decoded', 'has(value.error)', message('', { decoded: { value: { reason: 'No registry.' } } })],
-    ['is too large to be read as JSON', 'has(value.error)', message({ error: 'x'.repeat(300_000) })],
+    ['is too large to be read as JSON', 'has(value.error)', message({ error: 'x'.repeat(17_000_000) })],
   ] as const) {
     it(`reports an unknown count for a message that ${description}, unless another condition excludes it`, () => {
       assert.match(

@@ -60,13 +60,14 @@ export class FilterScan {
     );
   }
 
-  /** A warning or an evaluation failure suspends the prefilter, because their reports need every message. */
+  /** An expression's warning or failure suspends the prefilter, because their reports need every message. */
   async #createPrefilter(): Promise<ScanRequest['prefilter']> {
     const { filter, decoder, topics, onlyUnevaluated } = this.#options;
-    if (onlyUnevaluated) return undefined;
+    const isExpression = filter.mode === 'expression';
+    if (onlyUnevaluated && isExpression) return undefined;
     const decoders = await decoder.getDecoders(topics.names);
     const prefilter = createPrefilter({ filters: [filter] }, (topic) => decoders.get(topic));
-    if (prefilter === undefined) return undefined;
+    if (prefilter === undefined || !isExpression) return prefilter;
     return (topic) => (this.#warningCollector.isSettled && !this.#hasFailure ? prefilter(topic) : undefined);
   }
 

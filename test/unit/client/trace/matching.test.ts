@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { readFetchedRecords } from '../../../../src/client/consume/recordReader.ts';
 import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
-import { BytePrefilter } from '../../../../src/client/trace/bytePrefilter.ts';
+import { TracePrefilter } from '../../../../src/client/trace/tracePrefilter.ts';
 import type { TraceRequest } from '../../../../src/client/trace/traceValue.ts';
 import { ValueMatcher } from '../../../../src/client/trace/valueMatcher.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
@@ -19,7 +19,9 @@ type Message = NonNullable<Parameters<typeof record>[1]> & { readonly keyFormat?
 /** Returns undefined if a prefilter stage or the matcher rejects the message. */
 async function match(request: TraceRequest, message: Message): Promise<string | undefined> {
   const matcher = new ValueMatcher(request);
-  const prefilter = new BytePrefilter(matcher.value);
+  const choices = message.keyFormat === undefined ? {} : { key: { format: message.keyFormat } };
+  const decoder = new RecordDecoder({ registry: new FakeRegistry(), choices, l10n: englishLocalizer });
+  const prefilter = new TracePrefilter(matcher.value, () => decoder);
   const { topic, key, value, headers } = record(0, { key: null, value: {}, ...message });
   const copy = (data: Uint8Array | null): Buffer | null => data && Buffer.from(data);
   const stored = {
@@ -28,11 +30,9 @@ async function match(request: TraceRequest, message: Message): Promise<string | 
     headers: headers.map((header) => ({ key: header.key, value: copy(header.value) })),
   };
   const batch = encodeBatch({ records: [{ key: null, value: Buffer.from('{"other":true}') }, stored] });
-  const options = { selectFilter: () => prefilter.filterBatch };
+  const options = { selectFilter: () => prefilter.createBatchFilter(topic) };
   const candidate = readFetchedRecords({ topic, partition: 0, offset: 1 }, batch, options).next().value;
   if (candidate === undefined || !prefilter.acceptsRecord(candidate)) return undefined;
-  const choices = message.keyFormat === undefined ? {} : { key: { format: message.keyFormat } };
-  const decoder = new RecordDecoder({ registry: new FakeRegistry(), choices, l10n: englishLocalizer });
   const [decoded = candidate] = await decoder.decode([candidate]);
   return matcher.match(decoded);
 }

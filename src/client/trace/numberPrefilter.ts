@@ -1,5 +1,5 @@
 /**
- * Rejects the messages whose bytes cannot contain the traced value, so that they need not be
+ * Rejects the messages whose bytes cannot contain a traced number or hexadecimal ID, so that they need not be
  * decoded. It searches for each encoding of the value. A false positive costs only time.
  */
 import { asBuffer } from '../../messages/bytes.ts';
@@ -10,16 +10,13 @@ import type { RecordFilter } from '../../protocol/records.ts';
 
 /** A shorter value occurs in most batches by chance. */
 const minSelectiveLength = 4;
-/**
- * Values that a schema can store without their text: enum symbols, booleans, Protobuf's default 0, decimals,
- * dates, times and Base64.
- */
-const derivedValue = /^(?:[A-Z_][A-Z\d_]*|[A-Za-z_]+|0|-?\d+\.\d+)$|^\d{4}-\d\d-\d\d|^\d\d:\d\d|=$/;
+/** The end of the type names of Connect and Debezium whose numbers are stored as Base64. */
+const decimalTypeSuffix = 'Decimal"';
 /** A JSON object or printable ASCII. Shorter binary data can consist of printable bytes by chance. */
 const textField = /^\{".*\}$|^[ -~]{8,}$/s;
 
 /** A batch that may contain the value is searched as Latin-1 text, to check the word boundaries. */
-export class BytePrefilter {
+export class NumberPrefilter {
   readonly #value: string;
   /** Rejects a whole batch without building a string. Numbers have too many short encodings for it. */
   readonly #searcher: ByteSearcher | undefined;
@@ -28,67 +25,58 @@ export class BytePrefilter {
   readonly #inBinary: RegExp;
   /** Matches the value as a whole word. */
   readonly #inText: RegExp;
-  readonly #isDerived: boolean;
-  /** A whole object, such as a windowed key, is formatted differently from its bytes. */
-  readonly #acceptsAll: boolean;
 
   constructor(value: string) {
-    const isHex = /^[\da-f-]{16,}$/.test(value);
-    const isNumber = /^-?\d+(?:\.\d+)?$/.test(value);
+    const isHex = isHexId(value);
     const spellings = (isHex ? [value, value.toUpperCase()] : [value]).map((text) => Buffer.from(text));
     const texts = spellings.map(toPattern);
-    const exponents = isNumber ? [toExponentPattern(value)] : [];
+    const otherNotations = isNumber(value) ? [toExponentPattern(value), decimalTypeSuffix] : [];
     const encodings = [
       Buffer.from(value, 'utf16le').subarray(0, -1),
+      // Protobuf's bytes are displayed as Base64, which can consist of digits.
+      ...(value.length % 4 === 0 ? [Buffer.from(value, 'base64')] : []),
       ...(isHex ? [Buffer.from(value.replaceAll('-', ''), 'hex')] : []),
       ...(/^-?\d{1,20}$/.test(value) ? encodeInteger(BigInt(value)) : []),
-      ...(isNumber ? encodeFloatingPoint(Number(value)) : []),
+      ...(isNumber(value) ? encodeFloatingPoint(Number(value)) : []),
     ].filter(({ length }) => length > 0);
     // In binary data, the length prefix of a longer text can be a digit. Zeros can pad a trace ID.
     const words = texts.map((text) => (value.length < 8 ? `${text}(?<![\\da-z]${text})` : text));
     this.#inBinary = new RegExp(
-      [...words, ...exponents, ...new Set(encodings.map(toPattern))].join('|'),
+      [...words, ...otherNotations, ...new Set(encodings.map(toPattern))].join('|'),
       'g',
     );
     // Zeros can follow a decimal number.
     const wordEnd = value.includes('.') ? '' : '(?![\\da-z])';
-    this.#inText = new RegExp([...words.map((word) => word + wordEnd), ...exponents].join('|'));
+    this.#inText = new RegExp([...words.map((word) => word + wordEnd), ...otherNotations].join('|'));
     this.#value = value;
-    this.#isDerived = derivedValue.test(value);
-    this.#acceptsAll = /^[[{]/.test(value);
     this.#escapes = new JsonEscapes(spellings.join(''));
     const patterns = [...spellings, ...encodings].map((bytes) => Array.from(bytes, (byte) => [byte]));
-    if (!isNumber && !this.#isDerived && patterns.every(({ length }) => length >= minSelectiveLength))
+    if (!isNumber(value) && patterns.every(({ length }) => length >= minSelectiveLength))
       this.#searcher = new ByteSearcher(patterns);
   }
 
   /** The first stage, which runs before the records of a batch are parsed. */
   readonly filterBatch: RecordFilter = (records) => {
-    if (this.#acceptsAll || this.#hasEscape(records)) return () => true;
+    if (this.#hasEscape(records)) return () => true;
     if (this.#searcher?.test(records, 0, records.length) === false) return undefined;
     const text = records.toString('latin1');
     let matchEnd = this.#findMatchEnd(text, 0);
-    if (matchEnd > text.length && !this.#isDerived) return undefined;
-    return (keyStart, keyLength, valueStart, valueLength, end) => {
+    if (matchEnd > text.length) return undefined;
+    return (keyStart, _keyLength, _valueStart, _valueLength, end) => {
       // The last match may have started before the key, so the search is repeated from there.
       if (matchEnd <= end) matchEnd = this.#findMatchEnd(text, keyStart);
-      if (matchEnd <= end) return true;
-      const isJsonValue = records[valueStart] === 0x7b && records[valueStart + valueLength - 1] === 0x7d;
-      return this.#isDerived && (!isJsonValue || (records[keyStart] === 0 && !isNumberSize(keyLength)));
+      return matchEnd <= end;
     };
   };
 
   /** The second stage, which distinguishes text from binary data. */
   acceptsRecord({ key, value, headers }: StoredRecord): boolean {
     return (
-      this.#acceptsAll ||
-      this.#accepts(key, this.#isDerived && !isNumberSize(key?.length ?? 0)) ||
-      this.#accepts(value, this.#isDerived) ||
-      headers.some((header) => this.#accepts(header.value, false))
+      this.#accepts(key) || this.#accepts(value) || headers.some((header) => this.#accepts(header.value))
     );
   }
 
-  #accepts(bytes: Uint8Array | null, acceptsAnyBinary: boolean): boolean {
+  #accepts(bytes: Uint8Array | null): boolean {
     if (bytes === null) return false;
     const buffer = asBuffer(bytes);
     // Five zero bytes start a small long, because no schema has the ID 0.
@@ -97,7 +85,7 @@ export class BytePrefilter {
     const text = buffer.toString('latin1');
     if (text.includes('\\') && this.#hasEscape(buffer)) return true;
     if (textField.test(text)) return this.#inText.test(text);
-    return acceptsAnyBinary || this.#findMatchEnd(text, 0) <= text.length;
+    return this.#findMatchEnd(text, 0) <= text.length;
   }
 
   #hasEscape(bytes: Buffer): boolean {
@@ -111,11 +99,13 @@ export class BytePrefilter {
   }
 }
 
-/**
- * A key of this size is probably an integer or a long. Its first byte can look like the start of a schema ID.
- */
-function isNumberSize(length: number): boolean {
-  return length === 4 || length === 8;
+export function isNumber(value: string): boolean {
+  return /^-?\d+(?:\.\d+)?$/.test(value);
+}
+
+/** Returns true for a UUID or a trace ID in lower case. */
+export function isHexId(value: string): boolean {
+  return /^[\da-f-]{16,}$/.test(value);
 }
 
 function toPattern(bytes: Buffer): string {

@@ -1,0 +1,153 @@
+/** Tests that Search and Trace find whatever Eddy displays. `EDDY_SEED` selects other messages. */
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { parseReadArguments } from '../../../../src/cli/readArguments.ts';
+import { type DecoderOptions, RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
+import { MessageSelection } from '../../../../src/client/search/messageSelection.ts';
+import { TraceSelector } from '../../../../src/client/trace/traceSelector.ts';
+import { ValueMatcher } from '../../../../src/client/trace/valueMatcher.ts';
+import { codecs } from '../../../../src/compression/codecs.ts';
+import { decodedText } from '../../../../src/messages/decoded.ts';
+import { compileFilter } from '../../../../src/messages/filter.ts';
+import { parseExactJson } from '../../../../src/messages/json.ts';
+import type { StoredRecord } from '../../../../src/messages/message.ts';
+import { maxJsonBytes } from '../../../../src/messages/recordFields.ts';
+import { decodeRecords, encodeBatch, type RecordFilter } from '../../../../src/protocol/records.ts';
+import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { bytes } from '../schemas/orders.ts';
+import { parcels, storedForms, TierRegistry, toEnvelope } from './displayedMessages.ts';
+
+const seed = Number(process.env.EDDY_SEED ?? 1);
+const { signal } = new AbortController();
+
+function createDecoder(choices: DecoderOptions['choices'] = {}): RecordDecoder {
+  return new RecordDecoder({
+    choices,
+    registry: new TierRegistry(),
+    detectsConnectJson: true,
+    l10n: englishLocalizer,
+  });
+}
+
+function createMessage(parts: Parameters<typeof record>[1]): StoredRecord {
+  return record(0, { key: null, value: null, ...parts });
+}
+
+function passes({ key, value }: StoredRecord, filter: RecordFilter | undefined): boolean {
+  const batch = encodeBatch({
+    records: [{ key: key && Buffer.from(key), value: value && Buffer.from(value) }],
+  });
+  return Array.from(decodeRecords(batch, codecs, undefined, filter)).length === 1;
+}
+
+function select(option: string): MessageSelection {
+  return new MessageSelection(parseReadArguments(['orders', option], 0));
+}
+
+function assertRead(message: StoredRecord, option: string, decoder?: RecordDecoder): void {
+  const selection = select(option);
+  assert.equal(selection.select([message]).length, 1, option);
+  const prefilter = selection.createPrefilter(() => decoder)?.(message.topic, message.batch);
+  assert.ok(passes(message, prefilter), `the prefilter of ${option}`);
+}
+
+async function assertTraced(message: StoredRecord, value: string, decoder = createDecoder()): Promise<void> {
+  assert.ok(new ValueMatcher({ value }).match(message), `trace ${value}`);
+  const selector = new TraceSelector({ value }, new Map([[message.topic, decoder]]));
+  assert.ok(passes(message, selector.prefilter.createBatchFilter(message.topic)), `first stage: ${value}`);
+  assert.equal((await selector.select([message], signal)).length, 1, `second stage: ${value}`);
+}
+
+/** Returns the field values as a user types them. */
+function listTypedValues(displayed: unknown): readonly string[] {
+  if (typeof displayed === 'object') return Object.values(displayed ?? {}).flatMap(listTypedValues);
+  const text = String(displayed);
+  return text.startsWith('{') ? listTypedValues(parseExactJson(text)) : [text.normalize()];
+}
+
+describe('Search and Trace, with and without their prefilters', () => {
+  for (const [name, { side = 'value', choice = { format: 'auto' }, encode }] of Object.entries(storedForms)) {
+    it(`find every displayed value in ${name}`, async () => {
+      const decoder = createDecoder({ [side]: choice });
+      const property = fc.asyncProperty(parcels, fc.uuid(), fc.nat(), async (parcel, uuid, cut) => {
+        const stored = Buffer.from(encode(parcel, uuid));
+        const [message] = await decoder.decode([createMessage({ [side]: stored })]);
+        assert.ok(message);
+        assert.equal(message.decoded?.[side]?.reason, undefined);
+        for (const value of listTypedValues(decodedText(message.decoded?.[side]) ?? String(stored))) {
+          const characters = [...value];
+          assertRead(message, `--search=${value}`, decoder);
+          assertRead(message, `--search=${characters.slice(cut % characters.length).join('')}`, decoder);
+          await assertTraced(message, value, decoder);
+        }
+      });
+      await fc.assert(property, { seed, numRuns: 8 });
+    });
+  }
+
+  it('find a numeric key, a decimal and a date that the output does not decode', async () => {
+    const value = toEnvelope({ id: 880_011, label: '', tier: '', day: 365, weight: 1.125 });
+    const message = createMessage({ key: bytes('00000000 0000125c'), value });
+    assertRead(message, '--key=4700');
+    for (const text of ['4700', '880011', '1.125', '1971-01-01']) {
+      assertRead(message, `--search=${text}`);
+      await assertTraced(message, text);
+    }
+  });
+
+  it('treat the payload of an envelope as the key', () => {
+    for (const [payload, value] of [
+      [31, '31'],
+      ['a"b', 'a"b'],
+      [{ id: 31 }, '{"id":31}'],
+    ] as const) {
+      const message = createMessage({ key: JSON.stringify({ schema: {}, payload }) });
+      assertRead(message, `--key=${value}`);
+      assert.ok(new ValueMatcher({ value, origin: { kind: 'key' } }).match(message));
+      assert.deepEqual(select('--key=3').select([message]), []);
+    }
+  });
+
+  it('match decomposed text by whole syllables', () => {
+    const message = createMessage({ key: '영수증'.normalize('NFD') });
+    assertRead(message, '--key=영수증');
+    assert.deepEqual(select('--search=영수즈').select([message]), []);
+    const regex = compileFilter({ text: '^영.증$', mode: 'regex', matchCase: false });
+    assert.equal('test' in regex && regex.test?.(message), true);
+  });
+
+  it('find text and fields at the end of a large value', async () => {
+    const message = createMessage({ value: { padding: 'x'.repeat(1_100_000), city: 'Oslo' } });
+    assertRead(message, '--search=oslo');
+    assertRead(message, '--where=has(value.city)');
+    await assertTraced(message, 'Oslo');
+  });
+});
+
+describe('messages that were not searched completely', () => {
+  const listWarnings = (option: string, messages: readonly StoredRecord[]): readonly string[] => {
+    const selection = select(option);
+    assert.deepEqual(selection.select(messages), []);
+    return selection.filterWarnings();
+  };
+
+  it('are counted if they exceed the size limit', () => {
+    const messages = [createMessage({ value: Buffer.alloc(maxJsonBytes + 1, 'x') })];
+    for (const option of ['--search=Oslo', '--where=has(value.city)'])
+      assert.deepEqual(listWarnings(option, messages), ['1 message could not be evaluated: value > 16 MB']);
+    assert.deepEqual(listWarnings('--where=key == "value"', messages), []);
+  });
+
+  it('are counted if their schema is unknown', async () => {
+    const decoder = createDecoder();
+    const message = createMessage({ key: bytes('00 00000063 02') });
+    const messages = await decoder.decode([message, message]);
+    const detail = messages[0]?.decoded?.key?.reason;
+    for (const option of ['--search=Zone9', '--key=Zone9', '--where=key == "Zone9"'])
+      assert.deepEqual(listWarnings(option, messages), [`2 messages could not be evaluated: ${detail}`]);
+    const selector = new TraceSelector({ value: 'Zone9' }, new Map([[message.topic, decoder]]));
+    await selector.select(messages, signal);
+    assert.deepEqual(selector.gaps, [{ topic: message.topic, reason: 'undecoded', messages: 2, detail }]);
+  });
+});
