@@ -37,9 +37,13 @@ export async function writeStyled(text: string | Uint8Array): Promise<void> {
   await new Promise<void>((resolve) => process.stdout.write(text, () => resolve()));
 }
 
-/** Prints one line. Line breaks are escaped, because the IDs of groups and clients can contain them. */
+/**
+ * Prints one line. Line breaks are escaped, because the IDs of groups and clients can contain them. Only the
+ * indented frames of a stack trace keep their own lines.
+ */
 export function printError(message: string): void {
-  printErrorLines(escapeUnprintable(message));
+  const lines = message.split(/\n(?= {4}at )/);
+  printErrorLines(lines.map(escapeUnprintable).join('\n'));
 }
 
 /** Prints a text that has its own line breaks, such as a stack trace or the problems of a file. */

@@ -1,4 +1,5 @@
 /** Formats the status of a cluster for the command line. */
+import { escapeUnprintable } from '../base/textWidth.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import { formatFault } from '../faults/faultSyntax.ts';
 import type { StatusResponse } from './control.ts';
@@ -15,7 +16,7 @@ export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | '
     `limit=${limitBytes} held=${heldBytes} dropped=${droppedBytes} refusing=${refusing ? 'yes' : 'no'}`,
   ];
   const registry = status.schemaRegistry?.isUnavailable === true ? ['registry unavailable'] : [];
-  return `${[...nodes, ...registry, memory.join(' ')].join('\n')}\n`;
+  return `${[...nodes.map(escapeUnprintable), ...registry, memory.join(' ')].join('\n')}\n`;
 }
 
 function formatNetworkFault(fault: NetworkFault): string {

@@ -5,7 +5,7 @@ export const doctorHelp: CommandHelp = {
   summary: 'check the connection, and find mistakes in producers and consumers',
   usage: '[options]',
   text: `Checks the connection, then prints what is wrong with the applications on the cluster, and how to fix it.
-An Eddy cluster reports its findings immediately. Any other cluster is observed first, and only some rules can run.
+An Eddy cluster reports its findings immediately. A remote cluster is observed first, and only some rules can run.
 Standard error lists the facts of each group that is not known to be fine, consumers that started late,
 and the count and latest reason of dead letters. They do not change the exit code.
 It joins no group and changes nothing.
