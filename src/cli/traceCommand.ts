@@ -13,6 +13,7 @@ import {
   traceValue,
 } from '../client/trace/traceValue.ts';
 import { looksUnique } from '../client/trace/valueMatcher.ts';
+import { listDecodingWarnings } from '../messages/decoded.ts';
 import { withCluster } from './clusterCommand.ts';
 import { HistoryLookup } from './historyLookup.ts';
 import { limitYoungGeneration } from './limitYoungGeneration.ts';
@@ -82,6 +83,7 @@ function listNotes(
   const notes = [
     `matches: ${steps.length}, messages searched: ${scanned.toLocaleString('en-US')}, topics: ${topics.length}`,
     ...describeTraceGaps(gaps, englishLocalizer),
+    ...listDecodingWarnings(steps.map(({ record }) => record)),
   ];
   if (gaps.some(({ reason }) => reason === 'limit'))
     notes.push('To search further back, raise --max-scan or select fewer topics with --topic.');

@@ -26,6 +26,8 @@ interface PayloadType {
   readonly format?: string | undefined;
   /** True if Eddy guessed the format. */
   readonly isDetected?: boolean | undefined;
+  /** The reason why the schema may be the wrong one. */
+  readonly warning?: string;
 }
 
 export type DecodedPayload = PayloadType &
@@ -72,6 +74,14 @@ export function decodedSummary(decoded: DecodedPayload | undefined): string | un
 
 export function isDecoded({ decoded }: { readonly decoded?: DecodedSides | undefined }): boolean {
   return decoded?.key?.json !== undefined || decoded?.value?.json !== undefined;
+}
+
+/** Returns each warning once. */
+export function listDecodingWarnings(
+  records: readonly { readonly decoded?: DecodedSides | undefined }[],
+): readonly string[] {
+  const warnings = records.flatMap(({ decoded }) => [decoded?.key?.warning, decoded?.value?.warning]);
+  return [...new Set(warnings)].filter((warning) => warning !== undefined);
 }
 
 /**

@@ -47,7 +47,7 @@ export class RecordDecoder {
    * messages successfully.
    */
   get schemaProblem(): string | undefined {
-    return this.schemas.cache.lastProblem;
+    return this.schemas.cache.lastProblem ?? this.schemas.ambiguity;
   }
 
   /**

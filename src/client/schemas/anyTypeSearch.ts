@@ -13,6 +13,7 @@ import { type Schema, SchemaError, type SchemaSource } from '../../schema/schema
 import { isProtobuf } from './frameBody.ts';
 import { loadReferences } from './loadReferences.ts';
 import {
+  getLookupTimeoutMs,
   RegistryError,
   type RegistryService,
   type SubjectVersion,
@@ -31,7 +32,6 @@ const maxFiles = 500;
 const maxFoldersPerProtoPath = 200;
 /** The limit for requests of referenced versions that are not the latest ones. */
 const maxReferenceRequests = 50;
-const registryTimeoutMs = 5_000;
 const ttlMs = 30_000;
 
 export function importsAny(schema: Schema): schema is ProtobufSchema {
@@ -84,7 +84,11 @@ export class AnyTypeSearch {
     if (this.#registry === undefined) return;
     try {
       const sources = readLatestSources(this.#registry, this.#scope.context);
-      this.#registrySources = await withRegistryTimeout(sources, registryTimeoutMs, 'The search timed out.');
+      this.#registrySources = await withRegistryTimeout(
+        sources,
+        getLookupTimeoutMs(this.#registry),
+        'The search timed out.',
+      );
     } catch (error) {
       if (!(error instanceof RegistryError)) throw error;
       // Repeated attempts with a wrong password could lock the account.

@@ -256,7 +256,8 @@ export class RegistryClient implements RegistryAdmin {
 
   /**
    * A 4-byte ID of Apicurio can be a content ID or a global ID. If these are different schemas, the subject
-   * decides. If it has both, the content ID is used, which is the default of Apicurio 3.
+   * decides. If it has both, the content ID is used, which is the default of Apicurio 3. If it has neither,
+   * both schemas are returned.
    */
   async #fetchByEitherId(id: number, subject: string): Promise<RegisteredSchema | undefined> {
     const byContentId = await this.#fetchById(id, subject);
@@ -268,10 +269,7 @@ export class RegistryClient implements RegistryAdmin {
     const latest = await this.version(subject, 'latest').catch(() => undefined);
     if (latest?.id === id) return byContentId;
     if (latest?.text === byGlobalId.text) return byGlobalId;
-    throw new RegistryError(
-      'rejected',
-      `Schema ID ${id} is ambiguous: Apicurio has different schemas with this content ID and this global ID. Select the kind in the cluster's registry settings, with --apicurio-id, or with apicurio.registry.use-id in the properties file.`,
-    );
+    return { ...byContentId, alternative: byGlobalId };
   }
 
   /** Apicurio's Confluent-compatible API uses content IDs. Only its native API resolves global IDs. */

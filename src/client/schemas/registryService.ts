@@ -80,9 +80,11 @@ export interface RegisteredSchema extends NewSchema {
   readonly id?: number;
   readonly subject?: string;
   readonly version?: number;
+  /** The schema with the same number as its global ID, if an Apicurio frame can refer to either schema. */
+  readonly alternative?: RegisteredSchema;
 }
 
-export type SubjectVersion = Required<RegisteredSchema>;
+export type SubjectVersion = Required<Omit<RegisteredSchema, 'alternative'>>;
 
 export type RegistryFailure = 'unreachable' | 'unauthorized' | 'readOnly' | 'incompatible' | 'rejected';
 
@@ -94,6 +96,14 @@ export class RegistryError extends Error {
     super(message);
     this.failure = failure;
   }
+}
+
+/**
+ * Returns how long decoding waits for a lookup, which can take several requests. With HTTPS, each request may
+ * first need a tunnel through a slow proxy.
+ */
+export function getLookupTimeoutMs({ url }: RegistryService): number {
+  return url.startsWith('https:') ? 30_000 : 5_000;
 }
 
 /** Rejects with `message` if the request takes longer than `timeoutMs`. The request is not cancelled. */

@@ -12,6 +12,7 @@ import type { Schema, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaIdentifier } from '../../schema/wire.ts';
 import { type AnyTypeScope, AnyTypeSearch, importsAny } from './anyTypeSearch.ts';
 import {
+  getLookupTimeoutMs,
   type RegisteredSchema,
   RegistryError,
   type RegistryService,
@@ -35,6 +36,8 @@ export interface KnownSchema {
   readonly source: SchemaSource;
   /** Set if the schema imports `Any`. */
   readonly anyTypes?: AnyTypeSearch;
+  /** See `RegisteredSchema.alternative`. */
+  readonly alternative?: KnownSchema | undefined;
 }
 
 export type SchemaLookup = KnownSchema | { readonly reason: string };
@@ -42,7 +45,7 @@ export type SchemaLookup = KnownSchema | { readonly reason: string };
 interface CacheEntry {
   readonly lookup: Promise<SchemaLookup>;
   expiresAtMs: number;
-  /** Set when the schema has been loaded. */
+  /** Set when the schema has been loaded, unless it has an alternative. */
   source?: SchemaSource;
 }
 
@@ -52,7 +55,6 @@ const maxEntries = 200;
  * `clear`.
  */
 const ttlMs = 30_000;
-const timeoutSeconds = 5;
 /**
  * The maximum number of lookups of unknown schema IDs per subject within `ttlMs`. Some data, such as an
  * 8-byte integer, is mistaken for a schema ID prefix. Without a limit, each such message would cause a lookup
@@ -203,7 +205,7 @@ export class SchemaCache {
     const [oldest = key] = this.#entries.keys();
     if (this.#entries.set(key, entry).size > maxEntries) this.#entries.delete(oldest);
     const lookup = await entry.lookup;
-    if ('source' in lookup) entry.source = lookup.source;
+    if ('source' in lookup && lookup.alternative === undefined) entry.source = lookup.source;
     if (!isImmutable || 'reason' in lookup) entry.expiresAtMs = this.#now() + ttlMs;
     return lookup;
   }
@@ -222,8 +224,11 @@ export class SchemaCache {
     try {
       const schema = await this.#withTimeout(request(), registry);
       if (schema === undefined) return undefined;
-      const { id, subject, version } = schema;
-      return await this.#compile(await registry.loadSource(schema), { id, subject, version }, choice);
+      const known = await this.#compileRegistered(registry, schema, choice);
+      if (schema.alternative === undefined) return known;
+      // The alternative can be any artifact, such as an OpenAPI document.
+      const alternative = this.#compileRegistered(registry, schema.alternative, choice);
+      return { ...known, alternative: await alternative.catch(() => undefined) };
     } catch (error) {
       if (error instanceof RegistryError) this.lastProblem = error.message;
       if (error instanceof RegistryError && error.failure !== 'rejected') {
@@ -235,10 +240,24 @@ export class SchemaCache {
     }
   }
 
-  #withTimeout<Result>(pending: Promise<Result>, { url }: RegistryService): Promise<Result> {
+  async #compileRegistered(
+    registry: RegistryService,
+    schema: RegisteredSchema,
+    choice: SchemaChoice,
+  ): Promise<KnownSchema> {
+    const { id, subject, version } = schema;
+    return await this.#compile(await registry.loadSource(schema), { id, subject, version }, choice);
+  }
+
+  #withTimeout<Result>(pending: Promise<Result>, registry: RegistryService): Promise<Result> {
+    const timeoutMs = getLookupTimeoutMs(registry);
     const { l10n } = this.#options;
-    const reason = l10n.t('The schema registry {0} did not respond in {1} seconds.', url, timeoutSeconds);
-    return withRegistryTimeout(pending, timeoutSeconds * 1_000, reason);
+    const reason = l10n.t(
+      'The schema registry {0} did not respond in {1} seconds.',
+      registry.url,
+      timeoutMs / 1_000,
+    );
+    return withRegistryTimeout(pending, timeoutMs, reason);
   }
 
   async #compile(

@@ -42,6 +42,8 @@ interface DecodeAttempt {
 }
 
 export class SchemaDecoder {
+  /** A warning about the first ID whose two schemas decoded a message differently. */
+  ambiguity: string | undefined;
   readonly cache: SchemaCache;
   readonly #options: SchemaDecoderOptions;
 
@@ -142,7 +144,7 @@ export class SchemaDecoder {
         ? await this.#preferWriterSchema(choiceResult, this.#getSubject(record, side))
         : choiceResult;
     const lookup = await this.cache.getByName(frame.schema, this.#getSubject(record, side));
-    const frameResult = tryDecode(
+    const frameResult = this.#decodeFrame(
       lookup,
       bytes,
       frame,
@@ -153,6 +155,23 @@ export class SchemaDecoder {
     // ID prefix.
     const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
     return choiceResult ?? (isLong ? undefined : (decodePlainJson(frame) ?? frameResult));
+  }
+
+  /** Uses the alternative of an Apicurio ID only if it is the one schema that fits the bytes. */
+  #decodeFrame(lookup: SchemaLookup, bytes: Uint8Array, frame: SchemaFrame, message?: string): DecodeAttempt {
+    const byContentId = tryDecode(lookup, bytes, frame, message);
+    if ('reason' in lookup || lookup.alternative === undefined) return byContentId;
+    const byGlobalId = tryDecode(lookup.alternative, bytes, frame, message);
+    if (!isExact(byGlobalId)) return byContentId;
+    if (!isExact(byContentId)) return byGlobalId;
+    if (byContentId.decoded.json === byGlobalId.decoded.json) return byContentId;
+    const { l10n } = this.#options;
+    const warning = l10n.t(
+      'Schema ID {0} is ambiguous: Apicurio has different schemas with this content ID and this global ID. Eddy used the content ID, so field names may be wrong. Select the kind in the registry settings, with --apicurio-id, or with apicurio.registry.use-id in the properties file.',
+      String(lookup.info.id),
+    );
+    this.ambiguity ??= warning;
+    return { ...byContentId, decoded: { ...byContentId.decoded, warning } };
   }
 
   /**
@@ -230,6 +249,12 @@ function tryDecode(
   } catch (error) {
     return { decoded: { reason: errorMessage(error), schema }, body };
   }
+}
+
+/** Avro rejects bytes that are left over, but Protobuf skips unknown fields. */
+function isExact({ decoded, body }: DecodeAttempt): boolean {
+  if (decoded.json === undefined || body === undefined) return false;
+  return !isProtobuf(body.schema) || body.schema.unknownFields(body.bytes) === 0;
 }
 
 /** The payload of a JSON Schema message is plain JSON, which can be read without the schema. */

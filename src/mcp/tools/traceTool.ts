@@ -4,6 +4,7 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { HistoryReader } from '../../client/history/historyReader.ts';
 import { describeTraceGaps } from '../../client/trace/describeTraceGaps.ts';
 import { maxTraceValueLength, type TraceOrigin, traceValue } from '../../client/trace/traceValue.ts';
+import { listDecodingWarnings } from '../../messages/decoded.ts';
 import { previewMessage } from '../../messages/messagePreview.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { deliveriesArgument, listDeliveryNotes, previewHistory } from './messageDeliveries.ts';
@@ -49,7 +50,7 @@ export const traceTool = defineTool({
     const newest = steps.slice(-maxSteps);
     const found = newest.map(({ record }) => record);
     const records = args.deliveries ? await new HistoryReader(cluster.service).addHistories(found) : found;
-    notes.push(...listDeliveryNotes(records));
+    notes.push(...listDeliveryNotes(records), ...listDecodingWarnings(records));
     const untrustedSteps = records.map((record, index) => ({
       topic: record.topic,
       matchedIn: newest[index]?.matchedIn,

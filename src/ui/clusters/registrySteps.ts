@@ -130,8 +130,10 @@ function idKindStep(l10n: Localizer): ClusterStep {
     'idKind',
     ({ url }) => isApicurio(url),
     ({ idKind, idBytes }, position) => {
-      const defaultKind = idBytes === 8 ? 'globalId' : 'contentId';
-      return promptChoice<SavedRegistry['idKind']>(placeholder, choices, idKind ?? defaultKind, position);
+      if (idBytes === 8)
+        return promptChoice<SavedRegistry['idKind']>(placeholder, choices, idKind ?? 'globalId', position);
+      const automatic = { label: l10n.t('Detect automatically'), value: undefined };
+      return promptChoice<SavedRegistry['idKind']>(placeholder, [automatic, ...choices], idKind, position);
     },
   );
 }

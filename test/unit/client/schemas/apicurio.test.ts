@@ -9,6 +9,7 @@ import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts
 import { SchemaDecoder } from '../../../../src/client/schemas/schemaDecoder.ts';
 import { importCluster } from '../../../../src/connection/import/clientProperties.ts';
 import { importRegistry } from '../../../../src/connection/import/importRegistry.ts';
+import { listDecodingWarnings } from '../../../../src/messages/decoded.ts';
 import type { RecordHeader } from '../../../../src/schema/wire.ts';
 
 const avro = (name: string, type = 'int'): string =>
@@ -29,6 +30,15 @@ const responses: Readonly<Record<string, unknown>> = {
     { name: 'GATE', groupId: 'air', artifactId: 'g', version: '1.0.0' },
   ],
   '/apis/registry/v2/groups/air/artifacts/g/versions/1.0.0': avro('gate'),
+  '/apis/ccompat/v7/schemas/ids/8': { schema: avro('seat') },
+  '/apis/registry/v2/ids/globalIds/8': avro('city', 'string'),
+  '/apis/ccompat/v7/schemas/ids/9': {
+    schemaType: 'PROTOBUF',
+    schema: 'syntax = "proto3"; message A { int32 a = 1; }',
+  },
+  '/apis/registry/v2/ids/globalIds/9': 'syntax = "proto3"; message B { int32 b = 2; }',
+  '/apis/ccompat/v7/schemas/ids/10': { schema: avro('seat') },
+  '/apis/registry/v2/ids/globalIds/10': avro('broken', 'Missing'),
   '/apis/registry/v2/ids/globalIds/7':
     'syntax = "proto3"; package air; message A { int32 a = 1; } message B { int32 b = 1; }',
 };
@@ -60,13 +70,31 @@ describe('Apicurio', () => {
       { topic, key: null, value: Buffer.from(hex, 'hex'), headers },
       'value',
     );
-    return decoded?.json ?? JSON.stringify(decoded);
+    const text = decoded?.json ?? JSON.stringify(decoded);
+    const warnings = listDecodingWarnings([{ decoded: { value: decoded } }]);
+    assert.equal(decoder.ambiguity, warnings[0]);
+    return [text, ...warnings].join(' ');
   }
 
   it("takes the kind of a 4-byte ID from the topic's subject, or reports that it is ambiguous", async () => {
     assert.equal(await decode('seats', '000000000502'), '{"seat":1}');
     assert.equal(await decode('gates', '000000000502'), '{"gate":1}');
-    assert.match(await decode('other', '000000000502'), /ID 5 is ambiguous/);
+    assert.match(await decode('other', '000000000502'), /^{"seat":1} Schema ID 5 is ambiguous/);
+  });
+
+  it('uses the only schema that decodes the whole message', async () => {
+    assert.equal(await decode('other', '000000000802'), '{"seat":1}');
+    assert.equal(await decode('other', '00000000080241'), '{"city":"A"}');
+    assert.equal(await decode('other', '0000000009000801'), '{"a":1}');
+    assert.equal(await decode('other', '0000000009001001'), '{"b":1}');
+    assert.equal(await decode('other', '000000000a02'), '{"seat":1}');
+  });
+
+  it('gives a prefilter no schema for an ID that has two', async () => {
+    const decoder = new SchemaDecoder({ registry: connect(), choices: {}, l10n: englishLocalizer });
+    const value = Buffer.from('00000000080241', 'hex');
+    await decoder.decode({ topic: 'other', key: null, value, headers: [] }, 'value');
+    assert.equal(decoder.peekSources('other', 'value', value), undefined);
   });
 
   it('reads the selected kind and size', async () => {
