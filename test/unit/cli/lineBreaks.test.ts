@@ -2,8 +2,18 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { printError } from '../../../src/cli/output.ts';
+import { parseFault } from '../../../src/faults/faultSyntax.ts';
+import type { StatusResponse } from '../../../src/server/control.ts';
+import { formatStatus } from '../../../src/server/formatStatus.ts';
 
-describe('line breaks in notes', () => {
+describe('line breaks in output', () => {
+  it("keeps a fault's scope on the line of its broker", () => {
+    const faults = [{ ...parseFault(['Produce', 'NOT_ENOUGH_REPLICAS']), clientId: 'a\nb' }];
+    const memory = {} as StatusResponse['memory'];
+    const text = formatStatus({ nodes: [{ nodeId: 1, port: 9092, state: 'running', faults }], memory });
+    assert.match(text, /^broker 1 .*=a\\nb\nmemory/);
+  });
+
   it('escapes the line break of an ID, and keeps the lines of a stack trace', () => {
     const write = mock.method(process.stderr, 'write', () => true);
     try {
