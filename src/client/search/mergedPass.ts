@@ -1,5 +1,6 @@
 /** Reads one range per partition, and tests the candidates oldest first in bounded memory. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { monotonicNow } from '../../base/clock.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
 import type { ClusterService, ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
@@ -40,7 +41,7 @@ export class MergedPass {
   #readsAhead: boolean;
   #hasStalled = false;
   #isTesting = false;
-  #advancedAtMs = Date.now();
+  #advancedAtMs = monotonicNow();
 
   constructor(state: ScanState, ranges: readonly BoundedRange[], sink: MatchSink) {
     this.#state = state;
@@ -136,7 +137,7 @@ export class MergedPass {
     }
     // Time spent waiting for slow output does not count as a stall.
     this.#isTesting = false;
-    this.#advancedAtMs = Date.now();
+    this.#advancedAtMs = monotonicNow();
     this.#state.reportProgress();
     if (!this.#isRunning()) void this.#reading?.close();
   }
@@ -166,7 +167,7 @@ export class MergedPass {
       this.#state.hasDeleted = true;
       return;
     }
-    const isStalled = !this.#isTesting && Date.now() - this.#advancedAtMs > stallTimeoutMs;
+    const isStalled = !this.#isTesting && monotonicNow() - this.#advancedAtMs > stallTimeoutMs;
     if (error.retriable && !isStalled) return;
     // Bytes that are not a batch cannot be skipped, so the reader would fetch them indefinitely.
     if (onFailure === undefined || error.cause instanceof RecordError) {
