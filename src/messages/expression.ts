@@ -19,6 +19,7 @@ import {
   keyAsJson,
   keyAsNumber,
   RecordFields,
+  valueAsArgument,
 } from './recordFields.ts';
 
 const maxCachedPatterns = 20;
@@ -163,6 +164,7 @@ function createEnvironment(): Environment {
     .registerVariable(keyAsJson, 'dyn')
     .registerVariable(keyAsNumber, 'dyn')
     .registerVariable('value', 'dyn')
+    .registerVariable(valueAsArgument, 'dyn')
     .registerVariable('schema', 'dyn')
     .registerVariable('headers', 'map')
     .registerVariable(headersAsNumbers, 'map')

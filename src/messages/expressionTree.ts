@@ -2,6 +2,7 @@
  * Rewrites a CEL AST before type checking:
  * - A missing field evaluates to null.
  * - `key` is parsed as JSON where the expression uses it as JSON, as in `key.id`.
+ * - A large `value` is text where a function receives it, as in `value.contains("x")`.
  * - Numeric strings in decoded data, and decoded keys and headers, are converted to numbers.
  * - A date or time of Kafka Connect is its stored number where the expression uses it as a number.
  *
@@ -14,7 +15,7 @@
 import { WrongTypeError } from './evaluationFailure.ts';
 import type { StoredTimes } from './formats/findStoredTimes.ts';
 import { isInexact, unquoteNumbers } from './json.ts';
-import { everyHeader, headersAsNumbers, keyAsJson, keyAsNumber } from './recordFields.ts';
+import { everyHeader, headersAsNumbers, keyAsJson, keyAsNumber, valueAsArgument } from './recordFields.ts';
 
 /** An AST node of the CEL library. `meta` and `handle` are library internals that evaluate the node. */
 export interface CelNode {
@@ -49,6 +50,7 @@ interface Macro {
 }
 
 export const loopMacros: readonly unknown[] = ['all', 'exists', 'exists_one', 'map', 'filter'];
+const structureFunctions: readonly unknown[] = [...loopMacros, 'type', 'dyn'];
 export const accessOperators: readonly string[] = ['.', '.?', '[]', '[?]'];
 const numberOperators: readonly string[] = ['-', '-_', '*', '/', '%'];
 const textOrNumberOperators: readonly string[] = ['==', '!=', 'in', '+'];
@@ -68,7 +70,10 @@ export function rewriteAst(
   if (!variables.includes('key')) {
     useJsonKey(node);
   }
-  if (op === 'id' && (args === 'value' || args === keyAsJson)) {
+  if (!variables.includes('value')) {
+    useValueAsArgument(node);
+  }
+  if (op === 'id' && (args === 'value' || args === valueAsArgument || args === keyAsJson)) {
     node.setMeta('evaluate', isAccessTarget ? readVariable : requireExact(readVariable));
   } else if (op === '.' || op === '[]') {
     const [owner, ...others] = childNodes(args);
@@ -215,6 +220,13 @@ function useJsonKey({ op, args }: CelNode): void {
     rename(first, 'key', keyAsJson);
     rename(second, 'key', keyAsJson);
   }
+}
+
+function useValueAsArgument({ op, args }: CelNode): void {
+  if (op !== 'call' && op !== 'rcall') return;
+  const [name] = args as readonly [string];
+  if (structureFunctions.includes(name)) return;
+  for (const operand of childNodes(args)) rename(operand, 'value', valueAsArgument);
 }
 
 /** Returns true if the node is statically a number, boolean, null, list or map. */

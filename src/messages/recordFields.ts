@@ -13,12 +13,15 @@ import type { StoredRecord } from './message.ts';
  * JSON, as text.
  */
 export const maxJsonBytes = 16 * 1024 * 1024;
+/** Functions receive a larger value as text. Saved filters such as `value.contains("x")` depend on this. */
+const maxParsedArgumentBytes = 256 * 1024;
 
 const jsonStart = /^\s*(?:[[{"\d-]|true|false)/;
 
 /** Internal variable names that users cannot type. `expressionTree.ts` inserts them. */
 export const keyAsJson = 'key as JSON';
 export const keyAsNumber = 'key as number';
+export const valueAsArgument = 'value as argument';
 export const headersAsNumbers = 'headers as numbers';
 export const everyHeader = 'every header';
 
@@ -68,6 +71,12 @@ export class RecordFields {
   get value(): unknown {
     this.#value ??= parseJsonOrText(this.#record.value, this.#record.decoded?.value, this.isExact);
     return this.#value;
+  }
+
+  get [valueAsArgument](): unknown {
+    const { value, decoded } = this.#record;
+    if (value === null || decoded?.value?.json !== undefined) return this.value;
+    return value.length > maxParsedArgumentBytes ? decodeUtf8(value) : this.value;
   }
 
   /** The schema of the value. */

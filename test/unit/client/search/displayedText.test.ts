@@ -4,10 +4,14 @@ import fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseReadArguments } from '../../../../src/cli/readArguments.ts';
 import { type DecoderOptions, RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
+import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
 import { MessageSelection } from '../../../../src/client/search/messageSelection.ts';
 import { TraceSelector } from '../../../../src/client/trace/traceSelector.ts';
 import { ValueMatcher } from '../../../../src/client/trace/valueMatcher.ts';
 import { codecs } from '../../../../src/compression/codecs.ts';
+import { ActiveFilter } from '../../../../src/dashboard/messages/activeFilter.ts';
+import { createFieldExpression } from '../../../../src/dashboard/messages/fieldExpressions.ts';
+import { listTraceFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
 import { decodedText } from '../../../../src/messages/decoded.ts';
 import { compileFilter } from '../../../../src/messages/filter.ts';
 import { parseExactJson } from '../../../../src/messages/json.ts';
@@ -123,6 +127,41 @@ describe('Search and Trace, with and without their prefilters', () => {
     assertRead(message, '--where=has(value.city)');
     await assertTraced(message, 'Oslo');
   });
+
+  it('apply text functions to the text of a large JSON value', () => {
+    const message = createMessage({ value: { padding: 'x'.repeat(300_000), cities: ['Oslo'] } });
+    for (const expression of [
+      'value.contains("Oslo")',
+      'value.startsWith("{") && value.cities[0] == "Oslo"',
+      'string(value).endsWith("]}")',
+      'size(value) > 300000',
+      'type(value) == map && value.exists(name, name == "cities")',
+      'value.cities.exists(value, value.startsWith("Oslo"))',
+    ])
+      assertRead(message, `--where=${expression}`);
+  });
+
+  it('find a message by the filter that is built from each of its fields', async () => {
+    const values = [
+      toEnvelope({ id: 880_011, label: 'a"b', tier: 'Zone9', day: 365, weight: 1.125 }),
+      JSON.stringify({ schema: { type: 'string' }, payload: '{"orderId": 205}' }),
+    ];
+    const key = JSON.stringify({ schema: { type: 'int32' }, payload: 205 });
+    const decoder = createDecoder();
+    for (const message of await decoder.decode(values.map((value) => createMessage({ key, value })))) {
+      const inspected = { value: await decoder.inspect(message, 'value') };
+      const fields = [...listTraceFields(message, inspected)];
+      assert.ok(fields.some(({ label }) => label.startsWith('value.payload')));
+      for (const field of fields) {
+        const expression = createFieldExpression(message, field);
+        assert.ok(expression, field.label);
+        assertRead(message, `--where=${expression}`, decoder);
+        const filters = [{ text: expression, mode: 'expression', matchCase: false }] as const;
+        const prefilter = createPrefilter({ filters }, () => decoder);
+        assert.ok(passes(message, prefilter?.(message.topic)), expression);
+      }
+    }
+  });
 });
 
 describe('messages that were not searched completely', () => {
@@ -137,6 +176,17 @@ describe('messages that were not searched completely', () => {
     for (const option of ['--search=Oslo', '--where=has(value.city)'])
       assert.deepEqual(listWarnings(option, messages), ['1 message could not be evaluated: value > 16 MB']);
     assert.deepEqual(listWarnings('--where=key == "value"', messages), []);
+  });
+
+  it('are counted by a text filter in Messages', async () => {
+    const messages = await createDecoder().decode([createMessage({ value: bytes('00 00000063 02') })]);
+    const filter = new ActiveFilter();
+    filter.change({ text: 'Zone9', mode: 'text', matchCase: false });
+    assert.deepEqual(
+      messages.map((message) => filter.test?.(message)),
+      [false],
+    );
+    assert.equal(filter.summarizeUnevaluated(messages)?.count, 1);
   });
 
   it('are counted if their schema is unknown', async () => {
