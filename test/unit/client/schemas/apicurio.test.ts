@@ -39,6 +39,8 @@ const responses: Readonly<Record<string, unknown>> = {
   '/apis/registry/v2/ids/globalIds/9': 'syntax = "proto3"; message B { int32 b = 2; }',
   '/apis/ccompat/v7/schemas/ids/10': { schema: avro('seat') },
   '/apis/registry/v2/ids/globalIds/10': avro('broken', 'Missing'),
+  '/apis/ccompat/v7/schemas/ids/11': { schema: avro('seat') },
+  '/apis/registry/v2/ids/globalIds/11': avro('seat', 'long'),
   '/apis/registry/v2/ids/globalIds/7':
     'syntax = "proto3"; package air; message A { int32 a = 1; } message B { int32 b = 1; }',
 };
@@ -88,6 +90,10 @@ describe('Apicurio', () => {
     assert.equal(await decode('other', '0000000009000801'), '{"a":1}');
     assert.equal(await decode('other', '0000000009001001'), '{"b":1}');
     assert.equal(await decode('other', '000000000a02'), '{"seat":1}');
+  });
+
+  it('does not warn if both schemas give the same result', async () => {
+    assert.equal(await decode('other', '000000000b02'), '{"seat":1}');
   });
 
   it('gives a prefilter no schema for an ID that has two', async () => {
