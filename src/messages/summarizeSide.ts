@@ -34,8 +34,7 @@ const maxStartLength = 64;
 const maxRowLength = 4096;
 
 export function summarizeSide(record: StoredRecord, side: RecordSide): SideSummary {
-  const text = decodedSummary(record.decoded?.[side]);
-  const bytes = text === undefined ? record[side] : encodeDecodedText(text);
+  const bytes = readSide(record, side);
   if (bytes === null) return { bytes };
   const json = scanWrapper(asBuffer(bytes));
   if (json === undefined) return { bytes };
@@ -44,6 +43,19 @@ export function summarizeSide(record: StoredRecord, side: RecordSide): SideSumma
   if (side === 'key') return { bytes: content };
   const event = payload === undefined ? json : scanWrapper(payload);
   return summarizeChange(event, content);
+}
+
+/** Returns undefined unless the key or value is an envelope with a payload. */
+export function findEnvelopePayload(record: StoredRecord, side: RecordSide): Buffer | undefined {
+  const bytes = readSide(record, side);
+  if (bytes === null) return undefined;
+  const json = scanWrapper(asBuffer(bytes));
+  return json && readPayload(json);
+}
+
+function readSide(record: StoredRecord, side: RecordSide): Uint8Array | null {
+  const text = decodedSummary(record.decoded?.[side]);
+  return text === undefined ? record[side] : encodeDecodedText(text);
 }
 
 function encodeDecodedText(text: string): Buffer {

@@ -63,9 +63,10 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
 }
 
 /** Starts with the key, or with the topic if the list has several topics. */
-function renderTitle({ topic, key, partition, offset }: RecordDetail): TemplateResult {
+function renderTitle({ topic, key, keyPayload, partition, offset }: RecordDetail): TemplateResult {
   const showsTopic = hasTopicList.value || trace.value !== null;
-  const name = showsTopic ? topic : key && formatKey(getDisplayBytes(key));
+  const keyText = keyPayload ?? (key && formatKey(getDisplayBytes(key)));
+  const name = showsTopic ? topic : keyText;
   return html`<h2>${name ? html`<span class="mono cut" title=${name}>${name}</span>` : nothing}
     <span class="muted record-position">${l10n.t('partition {0}, offset {1}', partition, offset)}</span></h2>`;
 }

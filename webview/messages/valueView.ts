@@ -10,6 +10,7 @@ import { countHexLines, fitBytesPerLine, formatHexLine } from './hexLines.ts';
 import { markFields } from './markFields.ts';
 import { addColumn } from './messagesActions.ts';
 import type { ValueFormat } from './messagesState.ts';
+import { movePayloadFirst } from './movePayloadFirst.ts';
 import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 import { wrapLines } from './wrapLines.ts';
 
@@ -19,6 +20,7 @@ interface PreparedValue {
   readonly detail: RecordDetail;
   readonly json: boolean;
   readonly text: string;
+  readonly prettyText: string;
   format: ValueFormat | undefined;
   columns: number;
   lineBuffer: LineBuffer<ValueLine> | undefined;
@@ -51,6 +53,7 @@ export function renderValueView(
   format: ValueFormat,
 ): TemplateResult {
   const current = prepareValue(detail);
+  const text = format === 'pretty' ? current.prettyText : current.text;
   const columns = codeView.columns.value;
   if (current.format !== format) codeView.scrollToTop();
   if (current.format !== format || current.columns !== columns) {
@@ -59,7 +62,7 @@ export function renderValueView(
     current.columns = columns;
     const split = format === 'raw' ? rawLines : prettyLines;
     current.lineBuffer =
-      format === 'hex' ? undefined : new LineBuffer(wrapLines(markFields(split(current.text)), columns));
+      format === 'hex' ? undefined : new LineBuffer(wrapLines(markFields(split(text)), columns));
   }
   if (current.lineBuffer === undefined) {
     const { bytes } = value;
@@ -74,7 +77,7 @@ export function renderValueView(
   return codeView.template({
     label: l10n.t('Value'),
     count: count.value,
-    line: (index) => renderLine(lines[index], current.text),
+    line: (index) => renderLine(lines[index], text),
   });
 }
 
@@ -83,9 +86,11 @@ function prepareValue(detail: RecordDetail): PreparedValue {
     prepared?.lineBuffer?.stop();
     const value = detail.value && getDisplayBytes(detail.value);
     const text = value === null ? '' : new TextDecoder().decode(value.bytes);
+    const isComplete = value?.bytes.length === value?.size;
     prepared = {
       detail,
       text,
+      prettyText: isComplete ? movePayloadFirst(text) : text,
       json: looksLikeJson(text, value),
       format: undefined,
       columns: 0,

@@ -210,6 +210,8 @@ export interface RecordDetail extends RecordPosition {
   readonly leaderEpoch: number;
   readonly transactional: boolean;
   readonly key: RecordBytes | null;
+  /** The start of the payload, if the key is a Connect envelope. */
+  readonly keyPayload?: string;
   readonly headers: readonly HeaderDetail[];
   /** The original topic of a dead letter, from its headers or the name of its topic. */
   readonly originalTopic: string | null;

@@ -65,7 +65,7 @@ export class RecordActions {
   /** If `names` is null, prompts for the field. */
   async filterByField(record: StoredRecord | undefined, names: TraceField['names'] | null): Promise<void> {
     if (record === undefined) return this.reportEvicted();
-    const fields = findFields(record, await this.#decoder.inspect(record), names);
+    const fields = findFields(record, await this.#decoder.inspect(record), names, 'filter');
     if (fields.length === 0) return this.#report({ kind: 'unfilterable' });
     const field = names === null ? await this.#deps.traceDialogs.pickField(fields, 'filter') : fields[0];
     if (field === undefined) return;

@@ -12,7 +12,7 @@ import {
   readFailureOrigin,
   readFailureReason,
 } from '../../messages/readFailure.ts';
-import { summarizeSide } from '../../messages/summarizeSide.ts';
+import { findEnvelopePayload, summarizeSide } from '../../messages/summarizeSide.ts';
 import { isDeadLetterName } from '../../naming/derivedTopics.ts';
 import type { InspectedSides } from './messagesDecoder.ts';
 import type {
@@ -83,6 +83,7 @@ export function toRecordDetail(
   originalTopic: string | null = null,
 ): RecordDetail {
   const { batch, headers } = record;
+  const keyPayload = findEnvelopePayload(record, 'key');
   const maxBytes = isComplete ? maxDetailBytes : previewBytes;
   return {
     topic: record.topic,
@@ -97,6 +98,7 @@ export function toRecordDetail(
     leaderEpoch: batch.leaderEpoch,
     transactional: batch.transactional,
     key: record.key && toFieldBytes(record.key, inspected.key, maxBytes),
+    ...(keyPayload && { keyPayload: toSingleLine(keyPayload, maxKeyLength) }),
     headers: headers
       .slice(0, maxHeaders)
       .map((header, index) => toHeaderDetail(header, record.decoded?.headers?.[index])),

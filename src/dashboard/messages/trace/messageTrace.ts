@@ -73,7 +73,7 @@ export class MessageTrace {
     inspected: InspectedSides,
     names: TraceField['names'] | null,
   ): Promise<TraceField | undefined> {
-    const offered = findFields(record, inspected, names);
+    const offered = findFields(record, inspected, names, 'trace');
     if (names !== null && offered.length > 0) return offered[0];
     if (offered.length > 0) return await this.#deps.traceDialogs.pickField(offered, 'trace');
     this.#frame.post({ type: 'recordsResult', result: { kind: 'untraceable' } });

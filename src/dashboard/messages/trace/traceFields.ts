@@ -4,6 +4,7 @@ import { asBuffer, decodeUtf8, isReadableText } from '../../../messages/bytes.ts
 import { type DecodedPayload, decodedText } from '../../../messages/decoded.ts';
 import { formatFieldPath } from '../../../messages/fieldPath.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
+import { findEnvelopePayload } from '../../../messages/summarizeSide.ts';
 import { type JsonNode, parseJson } from '../../../schema/exactJson.ts';
 import type { InspectedSides } from '../messagesDecoder.ts';
 
@@ -19,25 +20,45 @@ export interface TraceField {
 
 const maxOfferedFields = 500;
 
-/** Returns the field with this path. If `names` is null, returns the fields to offer in a prompt. */
+/**
+ * Returns the field with this path. If `names` is null, returns the fields to offer in a prompt, which omit
+ * the schema of a Connect envelope.
+ */
 export function findFields(
   record: StoredRecord,
   inspected: InspectedSides,
   names: FieldNames | null,
+  purpose: 'trace' | 'filter',
 ): readonly TraceField[] {
   const offered: TraceField[] = [];
-  for (const field of listTraceFields(record, inspected)) {
-    if (names === null && offered.push(field) === maxOfferedFields) break;
+  const envelopeSides = (['key', 'value'] as const).filter((side) => findEnvelopePayload(record, side));
+  const fields = listFields(record, inspected);
+  for (const field of purpose === 'trace' ? unwrapFields(record, fields) : fields) {
+    if (field.value === '' || field.value.length > maxTraceValueLength) continue;
+    const isSchema = field.names[1] === 'schema' && envelopeSides.some((side) => side === field.names[0]);
+    if (names === null && !isSchema && offered.push(field) === maxOfferedFields) break;
     if (names?.length === field.names.length && names.every((name, index) => name === field.names[index]))
       return [field];
   }
   return offered;
 }
 
-export function* listTraceFields(record: StoredRecord, inspected: InspectedSides): Generator<TraceField> {
-  for (const field of listFields(record, inspected)) {
-    if (field.value !== '' && field.value.length <= maxTraceValueLength) yield field;
+/** Unlike a filter expression, a trace matches the payload of a key, and JSON inside a string. */
+function* unwrapFields(record: StoredRecord, fields: Iterable<TraceField>): Generator<TraceField> {
+  for (const field of fields) {
+    const { origin, names, value } = field;
+    yield origin.kind === 'key' ? unwrapKey(record, field) : field;
+    if (origin.kind === 'field') yield* listJsonFields(parseContainer(value), names);
   }
+}
+
+/** Debezium wraps a primary key in a struct. For a single column, other topics contain only its value. */
+function unwrapKey(record: StoredRecord, key: TraceField): TraceField {
+  const payload = findEnvelopePayload(record, 'key')?.toString();
+  if (payload === undefined) return key;
+  const [first, second] = listJsonFields(parseContainer(payload), ['key']);
+  if (first === undefined || second !== undefined) return { ...key, value: payload };
+  return { ...key, value: first.value, origin: first.origin };
 }
 
 function* listFields(record: StoredRecord, inspected: InspectedSides): Generator<TraceField> {

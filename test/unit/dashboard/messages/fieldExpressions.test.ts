@@ -5,7 +5,7 @@ import {
   createFieldExpression,
   suggestExpression,
 } from '../../../../src/dashboard/messages/fieldExpressions.ts';
-import { listTraceFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
+import { findFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
 import { record } from './recordFixtures.ts';
 
 const value = '{"id":9007199254740993,"customer":{"id":"c-42"},"zip":"123","items":[{"qty":2}],"gift":true}';
@@ -42,7 +42,7 @@ describe('expressions for fields', () => {
 
   it('builds an expression with the type of each field', () => {
     assert.deepEqual(
-      [...listTraceFields(order, {})].map((field) => createFieldExpression(order, field)),
+      findFields(order, {}, null, 'filter').map((field) => createFieldExpression(order, field)),
       [
         'key == "order-1"',
         'headers["trace-id"] == "7"',

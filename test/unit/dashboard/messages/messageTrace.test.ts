@@ -1,7 +1,7 @@
 /** Tests the trace of the Messages view. */
 import assert from 'node:assert/strict';
 import { measureElapsedMs } from '../../../../src/client/trace/measureElapsedMs.ts';
-import { listTraceFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
+import { findFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { MessagesPage } from './messagesPage.ts';
 import { record } from './recordFixtures.ts';
@@ -110,7 +110,7 @@ describe('measureElapsedMs', () => {
   });
 });
 
-describe('listTraceFields', () => {
+describe('findFields', () => {
   it('lists the key, the headers and the leaves, with all digits and without unusable values', () => {
     const message = record(0, {
       key: Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 13),
@@ -118,7 +118,7 @@ describe('listTraceFields', () => {
       value: `{"id":9007199254740993,"items":[{"sku":"A"}],"none":null,"long":"${'x'.repeat(1_001)}"}`,
     });
     assert.deepEqual(
-      [...listTraceFields(message, {})].map(({ label, value }) => `${label} ${value}`),
+      findFields(message, {}, null, 'trace').map(({ label, value }) => `${label} ${value}`),
       ['key 13', 'headers["x-id"] a1', 'value.id 9007199254740993', 'value.items[0].sku A'],
     );
   });
