@@ -86,7 +86,7 @@ export class ValueMatcher {
     if (typeof node !== 'object') {
       const isSameDecimal =
         typeof node === 'number' && this.value.includes('.') && node === Number(this.value);
-      if (isSameDecimal || this.#equals(String(node))) return isInScope(path);
+      if (isSameDecimal || this.#equalsField(String(node))) return isInScope(path);
       // An outbox event contains its JSON as a string.
       const isNestedJson = typeof node === 'string' && /^\s*[[{].*[\]}]\s*$/s.test(node);
       return isNestedJson && this.#findField(parseContainer(node), path, isInScope);
@@ -99,6 +99,12 @@ export class ValueMatcher {
       path.pop();
     }
     return false;
+  }
+
+  /** A string that is copied from a row still has its JSON escapes. */
+  #equalsField(text: string): boolean {
+    if (this.#equals(text)) return true;
+    return this.value.includes('\\') && this.#equals(JSON.stringify(text).slice(1, -1));
   }
 
   #equals(text: string): boolean {

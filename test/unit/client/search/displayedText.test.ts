@@ -113,6 +113,12 @@ describe('Search and Trace, with and without their prefilters', () => {
     }
   });
 
+  it('find a string that is copied from a row with its JSON escapes', async () => {
+    const json = JSON.stringify({ note: '27" C:\\tmp\n' });
+    for (const value of [json, { schema: {}, payload: json }])
+      await assertTraced(createMessage({ value }), String.raw`27\" C:\\tmp\n`);
+  });
+
   it('match decomposed text by whole syllables', () => {
     const message = createMessage({ key: '영수증'.normalize('NFD') });
     assertRead(message, '--key=영수증');
