@@ -9,7 +9,7 @@ import type { MessageFilter, RecordTest } from '../../messages/filter.ts';
 import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import { findUnsearchedPart } from '../../messages/findUnsearchedPart.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { hasKey } from '../../messages/searchedForms.ts';
+import { convertEnvelope, hasKey } from '../../messages/searchedForms.ts';
 import type { ReadScope } from '../consume/readPlan.ts';
 import { createPrefilter, type DecoderLookup } from './createPrefilter.ts';
 import type { ScanRequest } from './scanRequest.ts';
@@ -30,6 +30,8 @@ export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
 
 /** The maximum number of distinct error reasons. Further reasons are counted together. */
 const maxReasons = 5;
+const encodedFieldsWarning =
+  '--where: The decimals and dates of Kafka Connect were not decoded. To compare them, add --value-format connect-json.';
 
 export class MessageSelection {
   readonly #query: SelectionQuery;
@@ -38,6 +40,7 @@ export class MessageSelection {
   readonly #reportedParts = new Set<string>();
   #remaining: number;
   #hasSelected = false;
+  #hasEncodedFields = false;
   #isPastEnd = false;
   #isFollowing = false;
 
@@ -106,12 +109,14 @@ export class MessageSelection {
     return warnings.map((warning) => escapeUnprintable(describeWarning(warning)));
   }
 
-  /** Returns one warning per error reason. */
+  /** Returns one warning per error reason, and one if a missing format can explain an empty result. */
   filterWarnings(): readonly string[] {
-    return [...this.#filterErrorCounts].map(
+    const warnings = [...this.#filterErrorCounts].map(
       ([reason, count]) =>
         `${count} ${count === 1 ? 'message' : 'messages'} could not be evaluated: ${escapeUnprintable(reason)}`,
     );
+    if (this.#hasEncodedFields && this.hasNoMatch) warnings.push(encodedFieldsWarning);
+    return warnings;
   }
 
   /**
@@ -134,6 +139,8 @@ export class MessageSelection {
       return false;
     }
     this.#warningCollector.add(record);
+    if (this.#query.where?.includes('payload'))
+      this.#hasEncodedFields ||= convertEnvelope(record, 'value') !== undefined;
     for (const test of tests) {
       const result = test(record);
       if (result === false) return false;

@@ -11,7 +11,7 @@ import { ValueMatcher } from '../../../../src/client/trace/valueMatcher.ts';
 import { codecs } from '../../../../src/compression/codecs.ts';
 import { ActiveFilter } from '../../../../src/dashboard/messages/activeFilter.ts';
 import { createFieldExpression } from '../../../../src/dashboard/messages/fieldExpressions.ts';
-import { listTraceFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
+import { findFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
 import { decodedText } from '../../../../src/messages/decoded.ts';
 import { compileFilter } from '../../../../src/messages/filter.ts';
 import { parseExactJson } from '../../../../src/messages/json.ts';
@@ -156,7 +156,7 @@ describe('Search and Trace, with and without their prefilters', () => {
     const decoder = createDecoder();
     for (const message of await decoder.decode(values.map((value) => createMessage({ key, value })))) {
       const inspected = { value: await decoder.inspect(message, 'value') };
-      const fields = [...listTraceFields(message, inspected)];
+      const fields = findFields(message, inspected, null, 'filter');
       assert.ok(fields.some(({ label }) => label.startsWith('value.payload')));
       for (const field of fields) {
         const expression = createFieldExpression(message, field);
@@ -193,6 +193,16 @@ describe('messages that were not searched completely', () => {
       [false],
     );
     assert.equal(filter.summarizeUnevaluated(messages)?.count, 1);
+  });
+
+  it('are reported if an expression has compared the encoded decimals of Connect', async () => {
+    const value = toEnvelope({ id: 1, label: '', tier: '', day: 365, weight: 1.125 });
+    const messages = [createMessage({ value })];
+    const option = '--where=value.payload.weight == "2.125"';
+    assert.match(listWarnings(option, messages).join(), /--value-format connect-json/);
+    const decoded = await createDecoder({ value: { format: 'connect-json' } }).decode(messages);
+    assert.deepEqual(listWarnings(option, decoded), []);
+    assert.deepEqual(listWarnings('--where=offset == 9', messages), []);
   });
 
   it('are counted if their schema is unknown', async () => {
