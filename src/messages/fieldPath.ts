@@ -25,7 +25,10 @@ export function collectFieldPaths(records: readonly StoredRecord[]): readonly st
       paths.add(formatFieldPath(names));
     } else if (names.length < maxDepth && paths.size < maxPaths) {
       const entries = Array.isArray(value) ? value.slice(0, 1).entries() : Object.entries(value);
-      for (const [name, inner] of entries) add([...names, name], inner);
+      for (const [name, inner] of entries) {
+        if (paths.size >= maxPaths) break;
+        add([...names, name], inner);
+      }
     }
   };
   for (const record of records) {

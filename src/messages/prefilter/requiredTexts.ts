@@ -32,7 +32,7 @@ const maxConditions = 4;
 const maxAlternatives = 200;
 /** A double has 15 exact digits, so at least 7 more follow these in a number that is rounded to it. */
 const maxDigits = 8;
-/** Seven nines contain this text even if a decimal point divides them. */
+/** 4699.99999999999999999 parses as 4700, so a search for a number also looks for these digits. */
 const roundedDigits = '9999';
 
 /**

@@ -127,6 +127,11 @@ describe('Search and Trace, with and without their prefilters', () => {
     assert.equal('test' in regex && regex.test?.(message), true);
   });
 
+  it('find a text that mixes composed and decomposed words', () => {
+    const message = createMessage({ value: ['문서', '영수증'.normalize('NFD')].join('/') });
+    assertRead(message, '--search=문서/영수증');
+  });
+
   it('find text and fields at the end of a large value', async () => {
     const message = createMessage({ value: { padding: 'x'.repeat(1_100_000), city: 'Oslo' } });
     assertRead(message, '--search=oslo');
