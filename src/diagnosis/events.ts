@@ -3,6 +3,7 @@ import type { ErrorName } from '../protocol/errors.ts';
 import type { Api } from '../protocol/schema.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { TopicPartition } from './clusterState.ts';
+import type { ClientProcess } from './connections/clientProcess.ts';
 
 /** One connection of an application. Most clients have several. */
 export interface ObservedClient {
@@ -19,6 +20,22 @@ interface ClientEvent {
 
 export interface Disconnected extends ClientEvent {
   readonly type: 'disconnected';
+}
+
+/**
+ * The owner of a connection is known. The event follows the first requests, and precedes `disconnected`.
+ * There is no event for a forwarder, after a failed look-up, or if the look-up is turned off.
+ */
+interface ProcessFound extends ClientEvent {
+  readonly type: 'processFound';
+  readonly process: ClientProcess;
+}
+
+/** A process has ended. The event follows the `disconnected` events of its connections. */
+interface ProcessExited {
+  readonly type: 'processExited';
+  readonly at: number;
+  readonly process: ClientProcess;
 }
 
 /** A client has sent a batch. If the broker rejects it, a `rejected` event follows. */
@@ -160,6 +177,8 @@ export interface HoldChanged {
 export type ClientActivity =
   | HoldChanged
   | Disconnected
+  | ProcessFound
+  | ProcessExited
   | BatchSent
   | Fetched
   | FetchCompleted

@@ -1,0 +1,14 @@
+/** The process that owns a connection, as the operating system reports it. */
+export interface ClientProcess {
+  /** Unique within one run of the cluster, even if the operating system reuses the PID. */
+  readonly id: number;
+  readonly pid: number;
+  /**
+   * The script, jar or executable (`src/worker.py`), the main class (`com.shop.App`), or the Python module
+   * (`shop.worker`). A path is relative to `folder` if the file is inside it, and otherwise absolute.
+   * For `go run`, it is only the name of the temporary executable.
+   */
+  readonly program?: string | undefined;
+  /** The absolute path of the working folder. Windows does not report it. */
+  readonly folder?: string | undefined;
+}
