@@ -10,6 +10,8 @@ export interface ObservedClient {
   readonly connectionId: number;
   readonly clientId: string;
   readonly family: ClientFamily;
+  /** The broker that has accepted the connection. */
+  readonly brokerId?: number;
 }
 
 interface ClientEvent {

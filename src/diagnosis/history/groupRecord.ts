@@ -1,5 +1,6 @@
 /** Reads the history of one group in one partition. It reports a gap wherever the history proves nothing. */
 import { type GroupState, isSamePartition, type TopicPartition } from '../clusterState.ts';
+import type { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { DeliveryHistory } from './deliveryHistory.ts';
 import { type DeliveryLog, isExceptionalRepeat, type TimedSpan } from './deliveryLog.ts';
 import type { DeliveryRecorder } from './deliveryRecorder.ts';
@@ -8,6 +9,7 @@ import { clipSpans, findSpan, listGaps, mergeSpans } from './spans.ts';
 
 /** The part of the progress model that the records need. */
 export interface RecordSource {
+  readonly connections: ConnectionIndex;
   readonly deliveries: DeliveryHistory;
   expectsConsumer(groupId: string, partition: TopicPartition): boolean;
 }
@@ -69,7 +71,9 @@ export class GroupRecord {
     this.#committed = offsets.find((item) => isSamePartition(item, partition) && item.offset >= 0)?.offset;
     this.#passedUntil = this.#committed ?? own?.reader?.fetchOffset ?? 0;
     this.#candidates = unattributed.filter(({ reader }) => reader?.connection.groupIds.includes(groupId));
-    this.#possible = mergeSpans(unattributed.flatMap((recorder) => this.#listPossible(recorder)));
+    this.#possible = mergeSpans(
+      unattributed.flatMap((recorder) => this.#listPossible(recorder, source.connections)),
+    );
     this.#knownFrom = this.#candidates.reduce(
       (max, { log }) => Math.max(max, log.knownFrom),
       own?.log.knownFrom ?? 0,
@@ -136,8 +140,9 @@ export class GroupRecord {
   }
 
   /** A consumer that stores its own position reads no offset, so its fetches have no group. */
-  #listPossible({ reader, log }: DeliveryRecorder): readonly OffsetSpan[] {
-    if (reader === undefined || reader.connection.groupIds.length > 0) return [];
+  #listPossible({ reader, log }: DeliveryRecorder, connections: ConnectionIndex): readonly OffsetSpan[] {
+    if (reader?.connection.certainty !== 'unknown') return [];
+    if (connections.isForeign(reader.connection, this.#group.groupId)) return [];
     const { clientId } = reader.client;
     const known = this.#own?.reader;
     const isMember = this.#group.members.some((member) => member.clientId === clientId);

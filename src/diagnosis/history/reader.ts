@@ -1,15 +1,7 @@
 /** One connection's fetches in one partition, and its latest delivery. The history has the earlier ones. */
+import type { Connection } from '../connections/connection.ts';
 import type { DeliveredRange, ObservedClient } from '../events.ts';
 import type { DeliveryRecorder } from './deliveryRecorder.ts';
-
-export interface Connection {
-  /** The time of the latest fetch response. */
-  fetchedAt: number;
-  isClosed: boolean;
-  closedAt: number | undefined;
-  /** The groups to which the consumer can belong. Empty if it is unknown, or if it has no group. */
-  groupIds: readonly string[];
-}
 
 /** The offsets from `offset` up to, but not including, `until`. */
 interface Delivery {

@@ -12,6 +12,7 @@ import {
   type ProgressSource,
   type TopicPartition,
 } from '../clusterState.ts';
+import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { CommitInterval } from './commitInterval.ts';
@@ -68,6 +69,7 @@ export function isRebalancing(state: string): boolean {
 }
 
 export class ProgressModel {
+  readonly connections = new ConnectionIndex();
   readonly members = new MemberIndex();
   readonly readers: ReaderIndex;
   readonly deliveries: DeliveryHistory;
@@ -75,10 +77,11 @@ export class ProgressModel {
 
   constructor(deliveries = new DeliveryHistory(), listOwners: OwnerLister = () => []) {
     this.deliveries = deliveries;
-    this.readers = new ReaderIndex(deliveries, listOwners);
+    this.readers = new ReaderIndex(this.connections, deliveries, listOwners);
   }
 
   observe(activity: ClientActivity): void {
+    this.connections.observe(activity);
     this.deliveries.observe(activity);
     this.members.observe(activity);
     if (activity.type === 'offsetRead') {
@@ -140,7 +143,8 @@ export class ProgressModel {
     const { at, client, groupId, offset } = activity;
     const memberId = this.members.findMemberId(client, groupId);
     // Eddy's views read the offsets of all groups.
-    if (memberId === undefined && client.family === 'eddy' && !this.readers.isMember(client, groupId)) return;
+    const isView = client.family === 'eddy' && this.connections.findMemberGroup(client.clientId) !== groupId;
+    if (memberId === undefined && isView) return;
     this.readers.observe(activity);
     this.deliveries.addOffsetRead(activity, memberId);
     if (memberId === undefined) {

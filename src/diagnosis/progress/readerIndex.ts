@@ -1,13 +1,12 @@
-/**
- * Tracks where each connection reads a partition, and reports its deliveries to the history. A fetch
- * does not name its group, and many applications keep their library's default client ID. The group therefore
- * follows from the OffsetFetch request that a consumer sends just before its first fetch.
- */
+/** Tracks where each connection reads a partition, and reports its deliveries to the history. */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import { formatPartition, type TopicPartition } from '../clusterState.ts';
+import type { Connection } from '../connections/connection.ts';
+import type { ConnectionIndex } from '../connections/connectionIndex.ts';
+import { listGroupCandidates } from '../connections/listGroupCandidates.ts';
 import type { ClientActivity, FetchCompleted, Fetched, ObservedClient, OffsetRead } from '../events.ts';
 import type { DeliveryHistory } from '../history/deliveryHistory.ts';
-import { type Connection, Reader } from '../history/reader.ts';
+import { Reader } from '../history/reader.ts';
 
 /** The consumers of one partition that have the same client ID. */
 interface Consumers {
@@ -22,23 +21,19 @@ export type OwnerLister = (partition: TopicPartition, clientId: string) => reado
 
 const maxPartitions = 10_000;
 const maxReadersPerPartition = 16;
-const maxConnections = 5_000;
-/** The longest time from an OffsetFetch request to the consumer's first fetch. */
-const maxStartDelayMs = 30_000;
 
 export class ReaderIndex {
   readonly #consumers = new BoundedMap<string, Consumers>(maxPartitions);
-  readonly #connections = new BoundedMap<number, Connection>(maxConnections);
+  readonly #connections: ConnectionIndex;
   /**
    * The entries of `#consumers` by connection, topic and partition. Building their keys costs 2 % of a fetch.
    */
   #lookups = new WeakMap<ObservedClient, Map<string, Map<number, Consumers>>>();
-  /** The latest group of each client ID that a member has used. */
-  readonly #memberGroups = new BoundedMap<string, string>(maxConnections);
   readonly #history: DeliveryHistory;
   readonly #listOwners: OwnerLister;
 
-  constructor(history: DeliveryHistory, listOwners: OwnerLister) {
+  constructor(connections: ConnectionIndex, history: DeliveryHistory, listOwners: OwnerLister) {
+    this.#connections = connections;
     this.#listOwners = listOwners;
     this.#history = history;
   }
@@ -51,22 +46,9 @@ export class ReaderIndex {
       case 'fetchCompleted':
         this.#addResponse(activity);
         break;
-      case 'memberActive':
-        this.#getConnection(activity.client, activity.at).groupIds = [activity.groupId];
-        if (!this.isMember(activity.client, activity.groupId))
-          this.#memberGroups.set(activity.client.clientId, activity.groupId);
-        break;
       case 'offsetRead':
         this.#getConsumers(activity, activity.client).expected.set(activity.groupId, activity);
         break;
-      case 'disconnected': {
-        const connection = this.#connections.get(activity.client.connectionId);
-        if (connection === undefined) break;
-        connection.isClosed = true;
-        connection.closedAt = activity.at;
-        this.#connections.delete(activity.client.connectionId);
-        break;
-      }
       case 'topicDeleted':
         this.#lookups = new WeakMap();
         for (const [key, { topic }] of this.#consumers)
@@ -84,22 +66,27 @@ export class ReaderIndex {
     const readers = [...(this.#find(partition, clientId)?.readers.values() ?? [])];
     const isOwn = ({ connection }: Reader): boolean => connection.groupIds.includes(groupId);
     if (readers.some((reader) => isOwn(reader) && !reader.connection.isClosed)) return readers.filter(isOwn);
-    return readers.filter((reader) => isOwn(reader) || reader.connection.groupIds.length === 0);
+    const isPossible = ({ connection }: Reader): boolean =>
+      connection.certainty === 'unknown' && !this.#connections.isForeign(connection, groupId);
+    return readers.filter((reader) => isOwn(reader) || isPossible(reader));
   }
 
-  isMember({ clientId }: ObservedClient, groupId: string): boolean {
-    return this.#memberGroups.get(clientId) === groupId;
+  #identify(connection: Connection, { readers, expected }: Consumers, fetch: Fetched): void {
+    const predecessors = [...readers.values()]
+      .filter(({ position, recorder }) => position === fetch.offset && !recorder?.isAbandoned)
+      .map((reader) => reader.connection);
+    const candidates = listGroupCandidates(fetch, {
+      offsetReads: [...expected.values()],
+      predecessors,
+      listIdleOwners: () => (connection.certainty === 'unknown' ? this.#listIdleOwners(fetch) : []),
+    });
+    this.#connections.identify(connection, candidates);
   }
 
-  #identify(connection: Connection, consumers: Consumers, fetch: Fetched): void {
+  #listIdleOwners(fetch: Fetched): readonly string[] {
     const { clientId } = fetch.client;
-    const latest = this.#memberGroups.get(clientId);
-    // The default client ID of a Java consumer contains its group's ID.
-    if (latest !== undefined && clientId.startsWith(`consumer-${latest}-`)) connection.groupIds = [latest];
-    else identifyGroup(connection, consumers, fetch);
-    if (latest === undefined || connection.groupIds.length > 0) return;
-    // A request for all offsets of a group does not name the partitions without a commit.
-    connection.groupIds = this.#listOwners(fetch, clientId).filter((groupId) => {
+    if (this.#connections.findMemberGroup(clientId) === undefined) return [];
+    return this.#listOwners(fetch, clientId).filter((groupId) => {
       const recorder = this.#history.find(fetch)?.recorders.get(groupId);
       return recorder?.reader?.client.clientId !== clientId || recorder.isAbandoned;
     });
@@ -110,7 +97,7 @@ export class ReaderIndex {
     const consumers = this.#getConsumers(fetch, client);
     let reader = consumers.readers.get(client.connectionId);
     if (reader === undefined) {
-      const connection = this.#getConnection(client, at);
+      const connection = this.#connections.getOrCreate(client, at);
       this.#identify(connection, consumers, fetch);
       reader = new Reader(client, connection, offset, at);
       removeClosedReader(consumers);
@@ -124,8 +111,6 @@ export class ReaderIndex {
   }
 
   #addResponse({ at, client, delivered }: FetchCompleted): void {
-    const connection = this.#connections.get(client.connectionId);
-    if (connection !== undefined) connection.fetchedAt = at;
     for (const range of delivered) {
       const reader = this.#getConsumers(range, client).readers.get(client.connectionId);
       if (reader === undefined) this.#history.addUntracked(range);
@@ -160,15 +145,6 @@ export class ReaderIndex {
     this.#lookups.set(client, topics);
     return consumers;
   }
-
-  #getConnection({ connectionId }: ObservedClient, at: number): Connection {
-    return this.#connections.getOrCreate(connectionId, () => ({
-      fetchedAt: at,
-      isClosed: false,
-      closedAt: undefined,
-      groupIds: [],
-    }));
-  }
 }
 
 /** Makes room for a reader, so that short connections do not displace a consumer that is still running. */
@@ -176,23 +152,4 @@ function removeClosedReader({ readers }: Consumers): void {
   if (readers.size < maxReadersPerPartition) return;
   const closed = [...readers.values()].find(({ connection }) => connection.isClosed);
   if (closed !== undefined) readers.delete(closed.client.connectionId);
-}
-
-/** Narrows down the groups of a connection, from its first fetch of a partition. */
-function identifyGroup(connection: Connection, { readers, expected }: Consumers, fetch: Fetched): void {
-  const starting = [...expected.values()].filter(({ at }) => fetch.at - at <= maxStartDelayMs);
-  const atOffset = starting.filter(({ offset = fetch.offset }) => offset === fetch.offset);
-  // After a leader change, a consumer continues on another connection.
-  const continued = [...readers.values()].filter(
-    ({ position, recorder }) => position === fetch.offset && !recorder?.isAbandoned,
-  );
-  const evidence = [
-    atOffset.map(({ groupId }) => groupId),
-    starting.map(({ groupId }) => groupId),
-    continued.flatMap((reader) => reader.connection.groupIds),
-  ];
-  const candidates = [...new Set(evidence.find(({ length }) => length > 0))];
-  const remaining = connection.groupIds.filter((groupId) => candidates.includes(groupId));
-  if (connection.groupIds.length === 0) connection.groupIds = candidates;
-  else if (remaining.length > 0) connection.groupIds = remaining;
 }

@@ -177,11 +177,11 @@ export class ClusterMonitor {
   }
 
   onRequest(request: ClientRequest): ResponseListener | undefined {
-    this.#fetches.addRequest(request);
     this.#recognizer.addRequest(request);
     // The library's name is known only after ApiVersions.
     if (request.api === apiVersionsApi) return undefined;
     const client = this.#clients.get(request.connection) ?? this.#addClient(request.connection);
+    this.#fetches.addRequest(request, client);
     if (this.#watchedApis.has(request.api)) this.#notifyRules(toRequestSent(request, client));
     readRequest(request, client, this.#sink);
     return (response) => readResponse(request, response, client, this.#sink);

@@ -4,6 +4,8 @@
  */
 import type { ClientConnection, ClientRequest } from '../../broker/clusterObserver.ts';
 import type { GroupEvent } from '../../broker/group/groupEvents.ts';
+import type { LatestFetch } from '../../diagnosis/connections/connectionIndex.ts';
+import type { ObservedClient } from '../../diagnosis/events.ts';
 import { fetchApi } from '../../protocol/messages/fetch.ts';
 import { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
@@ -14,10 +16,7 @@ export interface TopicIdentity {
   readonly id: string;
 }
 
-interface FetchedPartitions {
-  readonly clientId: string;
-  /** The arrival time of the latest fetch. */
-  readonly at: number;
+interface FetchedPartitions extends LatestFetch {
   /** The partition numbers by topic name or topic ID. */
   readonly topics: Map<string, Set<number>>;
 }
@@ -34,10 +33,10 @@ export class FetchIndex {
   /** The time of each group's latest rebalance step. */
   readonly #rebalanceTimes = new Map<string, number>();
 
-  addRequest(request: ClientRequest): void {
+  addRequest(request: ClientRequest, client: ObservedClient): void {
     const change = readSessionChange(request);
     if (change === undefined) return;
-    const { connection, clientId, at } = request;
+    const { connection, at } = request;
     const previous = change.isFull ? undefined : this.#fetches.get(connection);
     const topics = previous?.topics ?? new Map<string, Set<number>>();
     for (const [topic, partitions] of change.added) {
@@ -47,7 +46,7 @@ export class FetchIndex {
     }
     for (const [topic, partitions] of change.removed)
       for (const partition of partitions) topics.get(topic)?.delete(partition);
-    this.#fetches.set(connection, { clientId, at, topics });
+    this.#fetches.set(connection, { client, at, topics });
   }
 
   removeConnection(connection: ClientConnection): void {
@@ -70,12 +69,11 @@ export class FetchIndex {
     return this.#rebalanceTimes.get(groupId) ?? 0;
   }
 
-  /** Returns the time of the latest fetch of each connection with this client ID that reads the partition. */
-  listFetchTimes(clientId: string, { name, id }: TopicIdentity, partition: number): readonly number[] {
+  /** Returns the latest fetch of each connection with this client ID that reads the partition. */
+  listFetches(clientId: string, { name, id }: TopicIdentity, partition: number): readonly LatestFetch[] {
     return [...this.#fetches.values()]
-      .filter((fetch) => fetch.clientId === clientId)
-      .filter(({ topics }) => (topics.get(name) ?? topics.get(id))?.has(partition))
-      .map(({ at }) => at);
+      .filter((fetch) => fetch.client.clientId === clientId)
+      .filter(({ topics }) => (topics.get(name) ?? topics.get(id))?.has(partition));
   }
 }
 

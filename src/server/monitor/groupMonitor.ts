@@ -108,9 +108,9 @@ export class GroupMonitor {
   findObstacle(condition: GroupCondition): string | undefined {
     const { inspector, fetches } = this.#host;
     const readProgress = (group: GroupState) => this.#measure([group])[0] as GroupProgress;
-    const { members } = this.#model;
+    const { connections, members } = this.#model;
     return findGroupObstacle(
-      { inspector, fetches, members, groups: this.#listGroups(), readProgress },
+      { inspector, fetches, connections, members, groups: this.#listGroups(), readProgress },
       condition,
     );
   }
@@ -160,6 +160,7 @@ export class GroupMonitor {
     const { inspector } = this.#host;
     return {
       inspector,
+      connections: this.#model.connections,
       deliveries: this.deliveries,
       expectsConsumer: (groupId, partition) => this.#model.expectsConsumer(groupId, partition),
       groups: this.#listGroups(),

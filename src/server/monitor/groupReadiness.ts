@@ -8,6 +8,7 @@ import {
   isSamePartition,
   type TopicPartition,
 } from '../../diagnosis/clusterState.ts';
+import type { ConnectionIndex } from '../../diagnosis/connections/connectionIndex.ts';
 import { checkAssignment, checkCaughtUp, formatList } from '../../diagnosis/progress/findObstacle.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
 import type { MemberIndex } from '../../diagnosis/progress/memberIndex.ts';
@@ -17,6 +18,7 @@ import type { FetchIndex } from './fetchIndex.ts';
 interface GroupSources {
   readonly inspector: ClusterInspector;
   readonly fetches: FetchIndex;
+  readonly connections: ConnectionIndex;
   readonly members: MemberIndex;
   readonly groups: readonly GroupState[];
   readProgress(group: GroupState): GroupProgress;
@@ -49,20 +51,26 @@ function checkConnected({ members }: GroupSources, group: GroupState): string | 
   return `Its state is Stable, but the member ${formatMember(member)} has disconnected without leaving. Check that its process is running. It keeps its partitions until its session timeout.`;
 }
 
-function checkFetching({ inspector, fetches, groups }: GroupSources, group: GroupState): string | undefined {
-  const allMembers = groups.flatMap(({ members }) => members);
+function checkFetching(
+  { inspector, fetches, connections, groups }: GroupSources,
+  group: GroupState,
+): string | undefined {
+  const allMembers = groups.flatMap(({ groupId, members }) =>
+    members.map((member) => ({ ...member, groupId })),
+  );
   const isPositioned = (clientId: string, assigned: TopicPartition): boolean => {
     const leader = inspector.findLeader(assigned);
     if (leader === undefined) return false;
     // A committed offset already determines where the consumer starts.
     const committed = group.offsets.find((item) => isSamePartition(item, assigned))?.offset ?? -1;
     if (committed >= leader.log.logStartOffset && committed <= leader.highWatermark) return true;
-    // A fetch does not name its group. If several groups use the client ID, each of them must fetch.
-    const owners = allMembers
+    const ownerGroupIds = allMembers
       .filter((member) => member.clientId === clientId)
-      .filter(({ assignment }) => assignment.some((other) => isSamePartition(other, assigned)));
-    const times = fetches.listFetchTimes(clientId, leader.topic, assigned.partition);
-    return times.length >= owners.length && Math.max(...times) >= fetches.getRebalanceTime(group.groupId);
+      .filter(({ assignment }) => assignment.some((other) => isSamePartition(other, assigned)))
+      .map(({ groupId }) => groupId);
+    const latest = fetches.listFetches(clientId, leader.topic, assigned.partition);
+    const fetchedAt = connections.findFetchTime(group.groupId, latest, ownerGroupIds);
+    return fetchedAt !== undefined && fetchedAt >= fetches.getRebalanceTime(group.groupId);
   };
   const waiting = group.members.flatMap(({ clientId, assignment }) =>
     assignment.filter((assigned) => !isPositioned(clientId, assigned)),
