@@ -41,6 +41,8 @@ export interface AppendedBatch {
 
 /** An open connection of a client. The object identifies it. */
 export interface ClientConnection {
+  /** The broker that has accepted the connection. */
+  readonly brokerId?: number;
   /** The client ID of the last request, or an empty string if it had none. */
   readonly clientId: string;
   /** The client library, as reported in ApiVersions (KIP-511). Empty strings if it is unknown. */

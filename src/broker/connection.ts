@@ -104,6 +104,10 @@ export class Connection {
     this.#responses = new ResponseQueue(host.write);
   }
 
+  get brokerId(): number {
+    return this.#host.broker.nodeId;
+  }
+
   /**
    * The total size of the fully received requests that are waiting to start. The host pauses reading from the
    * socket while this is large. A partially received request is not counted, because the host must keep

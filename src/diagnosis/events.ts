@@ -11,7 +11,7 @@ export interface ObservedClient {
   readonly clientId: string;
   readonly family: ClientFamily;
   /** The broker that has accepted the connection. */
-  readonly brokerId?: number;
+  readonly brokerId?: number | undefined;
 }
 
 interface ClientEvent {

@@ -122,8 +122,11 @@ export class DeliveryHistory {
     const recorders = this.find(commit)?.recorders;
     const recorder = recorders?.get(commit.groupId);
     if (recorders === undefined || recorder === undefined) return;
-    recorder.addCommitter(commit.client.clientId);
-    recorder.requestedReset = isOffsetReset(commit, recorder, recorders) ? commit.offset : undefined;
+    recorder.addCommitRequest(
+      commit.client.clientId,
+      commit.offset,
+      isOffsetReset(commit, recorder, recorders),
+    );
   }
 
   #attach(reader: Reader, partition: TopicPartition, at: number): DeliveryRecorder | undefined {

@@ -20,7 +20,22 @@ export interface Repeat extends OffsetSpan {
   readonly hasSeek: boolean;
   /** True if the consumer has moved back in several partitions together. */
   readonly isShared: boolean;
+  /** True if a consumer may have handled it, and has then lost the partition without a commit. */
+  readonly wasInterrupted: boolean;
 }
+
+/**
+ * The meaning of a repeated delivery for the application. Clients fetch ahead, so fetched is not handled.
+ *
+ * - `attempt`: the consumer has moved back to the message, or has stopped at it in an orderly way.
+ * - `interrupted`: a timeout, a crash or a rejected commit has discarded the consumer's progress.
+ * - `refetch`: the consumer has probably not reached the message before.
+ * - `replay`: the message is read again on purpose, so its earlier attempts no longer count.
+ */
+export type RepeatKind = 'attempt' | 'interrupted' | 'refetch' | 'replay';
+
+/** The earlier deliveries of a span. It has no reason if it was delivered once. */
+type Delivered = OffsetSpan & Pick<Repeat, 'count'> & Partial<Repeat>;
 
 /** The number of spans that all logs have added since they were last counted. */
 export interface Usage {
@@ -34,9 +49,9 @@ const maxBackoffAttempts = 5;
 /** Deliveries or commits that follow each other this closely share one span. */
 export const historyResolutionMs = 500;
 
-export function isExceptionalRepeat({ reason, attempts }: Repeat): boolean {
-  if (reason === 'backoff' || reason === 'offsetReset') return false;
-  return reason !== 'seek' || attempts >= minRetryAttempts;
+export function isExceptionalRepeat({ reason, attempts, wasInterrupted }: Repeat): boolean {
+  if (reason === 'backoff') return false;
+  return wasInterrupted || attempts >= minRetryAttempts;
 }
 
 export class DeliveryLog {
@@ -53,6 +68,8 @@ export class DeliveryLog {
   knownFrom: number;
   /** After the commit has moved back, the messages from this offset wait for their next delivery. */
   awaitedFrom: number | undefined;
+  /** The offsets that have not been delivered since an offset reset has moved the group before them. */
+  #rewound: OffsetSpan | undefined;
   readonly #usage: Usage;
 
   constructor(usage: Usage, knownFrom: number) {
@@ -75,6 +92,7 @@ export class DeliveryLog {
 
   addDelivery(start: number, end: number, at: number): void {
     if (this.awaitedFrom !== undefined) this.awaitedFrom = end < this.end ? end : undefined;
+    this.#advanceReplay(start, end);
     if (start >= this.end) {
       this.#append(this.received, start, end, at);
       return;
@@ -94,6 +112,19 @@ export class DeliveryLog {
     this.awaitedFrom = next;
   }
 
+  /** Treats the next delivery of each message from this offset as a replay, whichever consumer receives it. */
+  startReplay(offset: number): void {
+    this.#rewound = offset < this.end ? { start: offset, end: this.end } : undefined;
+  }
+
+  #advanceReplay(start: number, end: number): void {
+    const rewound = this.#rewound;
+    if (rewound === undefined || end <= rewound.start) return;
+    // A fetch that was already waiting can complete after the reset.
+    if (start > Math.max(rewound.start, this.committed ?? start)) return;
+    this.#rewound = end < rewound.end ? { start: end, end: rewound.end } : undefined;
+  }
+
   addSkip(start: number, end: number): void {
     if (start < end) this.#put(this.skips, { start, end });
   }
@@ -106,50 +137,55 @@ export class DeliveryLog {
   }
 
   /** Counts another delivery for the offsets of the range that were received before. */
-  addRepeat(range: OffsetSpan, cause: RepeatReason, at: number): void {
-    for (const previous of this.#listDelivered(range)) {
-      const { start, end, count } = previous;
-      const attempts = cause === 'offsetReset' ? 1 : previous.attempts + 1;
-      const reason = cause === 'backoff' && attempts > maxBackoffAttempts ? 'seek' : cause;
-      const hasSeek = reason === 'seek' || (previous.hasSeek && attempts > 1);
-      this.#put(this.repeats, {
-        start,
-        end,
-        count: count + 1,
-        attempts,
-        at,
-        reason,
-        hasSeek,
-        isShared: false,
-      });
-    }
+  addRepeat(range: OffsetSpan, reason: RepeatReason, at: number, kind: RepeatKind = 'attempt'): void {
+    if (range.end <= range.start) return;
+    const rewound = this.#rewound === undefined ? [] : [this.#rewound];
+    for (const span of clipSpans(rewound, range)) this.#countRepeat(span, 'offsetReset', at, 'replay');
+    for (const span of listGaps(rewound, range)) this.#countRepeat(span, reason, at, kind);
   }
 
-  #listDelivered(range: OffsetSpan): readonly Omit<Repeat, 'at' | 'reason' | 'isShared'>[] {
+  #countRepeat(range: OffsetSpan, reason: RepeatReason, at: number, kind: RepeatKind): void {
+    for (const previous of this.#listDelivered(range))
+      this.#put(this.repeats, toNextRepeat(previous, reason, at, kind));
+  }
+
+  #listDelivered(range: OffsetSpan): readonly Delivered[] {
     // A consumer that retries a message repeats the same range with every fetch.
     const repeat = findSpan(this.repeats, range.start);
     if (repeat?.start === range.start && repeat.end === range.end) return [repeat];
     return listGaps(listGaps(this.received, range), range).flatMap((received) => [
       ...clipSpans(this.repeats, received),
-      ...listGaps(this.repeats, received).map((gap) => ({ count: 1, attempts: 1, hasSeek: false, ...gap })),
+      ...listGaps(this.repeats, received).map((gap) => ({ count: 1, ...gap })),
     ]);
   }
 
-  /** Corrects the repeats of one message, after later fetches have explained them. */
-  reviseRepeat(offset: number, isShared: boolean, excessCount = 0): void {
+  /** Records that a message in another partition can have caused the repeats of this one. */
+  markCauseUncertain(offset: number): void {
+    this.#revise(offset, { isShared: true });
+  }
+
+  markCauseCertain(offset: number): void {
+    this.#revise(offset, { isShared: false });
+  }
+
+  /** Removes the deliveries of a message that the failure of another one has provably caused. */
+  discountRepeats(offset: number, excessCount: number): void {
     const repeat = findSpan(this.repeats, offset);
     if (repeat === undefined) return;
-    const range = { start: offset, end: offset + 1 };
-    const [count, attempts] = [repeat.count - excessCount, repeat.attempts - excessCount];
-    if (count <= 1) replaceSpan(this.repeats, range);
-    else this.#put(this.repeats, { ...repeat, ...range, count, attempts, isShared });
+    const count = repeat.count - excessCount;
+    if (count <= 1) replaceSpan(this.repeats, { start: offset, end: offset + 1 });
+    else this.#revise(offset, { count, attempts: repeat.attempts - excessCount, isShared: false });
   }
 
   /** Keeps the number of deliveries of a message, but no longer reports it as retried. */
   clearAttempts(offset: number): void {
+    this.#revise(offset, { attempts: 1 });
+  }
+
+  #revise(offset: number, changes: Partial<Repeat>): void {
     const repeat = findSpan(this.repeats, offset);
     if (repeat !== undefined)
-      this.#put(this.repeats, { ...repeat, start: offset, end: offset + 1, attempts: 1 });
+      this.#put(this.repeats, { ...repeat, ...changes, start: offset, end: offset + 1 });
   }
 
   /** Copies the deliveries of a connection that is now known to belong to this group. */
@@ -163,6 +199,7 @@ export class DeliveryLog {
   /** Forgets the offsets that a new leader assigns to other messages. */
   truncate(offset: number): void {
     this.#retain({ start: 0, end: offset });
+    this.#rewound &&= clipSpans([this.#rewound], { start: 0, end: offset })[0];
     this.knownFrom = Math.min(this.knownFrom, offset);
   }
 
@@ -200,6 +237,19 @@ export class DeliveryLog {
     replaceSpan(spans, span, span);
     this.#usage.spanCount += spans.length - length;
   }
+}
+
+function toNextRepeat(previous: Delivered, cause: RepeatReason, at: number, kind: RepeatKind): Repeat {
+  const { start, end, count } = previous;
+  // The wait on a retry topic starts again with a new consumer.
+  const hasOnlyWaited = previous.reason === 'backoff' && cause !== 'backoff';
+  const earlier = kind === 'replay' || hasOnlyWaited ? undefined : previous;
+  const isAttempt = kind === 'attempt' || kind === 'interrupted';
+  const attempts = (earlier?.attempts ?? 1) + Number(isAttempt);
+  const reason = cause === 'backoff' && attempts > maxBackoffAttempts ? 'seek' : cause;
+  const hasSeek = reason === 'seek' || earlier?.hasSeek === true;
+  const wasInterrupted = kind === 'interrupted' || earlier?.wasInterrupted === true;
+  return { start, end, count: count + 1, attempts, at, reason, hasSeek, isShared: false, wasInterrupted };
 }
 
 function joinOldSpans(spans: TimedSpan[], maxSpans: number): TimedSpan[] {

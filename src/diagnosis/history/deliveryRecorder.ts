@@ -1,12 +1,13 @@
 /**
  * Decides which messages of a fetch response count as delivered again, and why. After a handover, all of them
  * count. After a seek, only the first one and those that the group had committed do, because the consumer has
- * probably not processed the others.
+ * probably not processed the others. After an orderly handover, a repeat is no evidence of a duplicate.
  */
 
 import { isRetryName } from '../../naming/derivedTopics.ts';
 import type { TopicPartition } from '../clusterState.ts';
-import type { DeliveryLog, Repeat } from './deliveryLog.ts';
+import { classifyRelease, type Release } from './classifyRelease.ts';
+import type { DeliveryLog, Repeat, RepeatKind } from './deliveryLog.ts';
 import { type Claim, explainHandover } from './handovers.ts';
 import type { RepeatReason } from './messageHistory.ts';
 import type { Reader } from './reader.ts';
@@ -15,6 +16,14 @@ import { findSpan } from './spans.ts';
 
 /** Returns the first offset from `offset` that is not a marker, aborted or compacted. */
 export type MessageFinder = (partition: TopicPartition, offset: number) => number;
+
+/** Offsets that count as repeated when they arrive. They can take several responses. */
+interface ExpectedRepeat {
+  start: number;
+  readonly end: number;
+  readonly reason: RepeatReason;
+  readonly kind: RepeatKind;
+}
 
 const maxOtherCommitters = 8;
 
@@ -28,7 +37,10 @@ export class DeliveryRecorder {
   /** True after its removal from the history. */
   isRemoved = false;
   /** The offset of the latest commit request, if that is an offset reset. The coordinator can reject it. */
-  requestedReset: number | undefined;
+  #requestedReset: number | undefined;
+  /** The offset of a consumer's commit that has not taken effect. It has handled the earlier messages. */
+  #handledUntil = 0;
+  #committedAt = Number.NEGATIVE_INFINITY;
   readonly #partition: TopicPartition;
   readonly #findMessage: MessageFinder;
   /** The reader of the latest delivery, and its claim. */
@@ -36,8 +48,7 @@ export class DeliveryRecorder {
   #claim: Claim | undefined;
   #nextClaim: Claim | undefined;
   #seek: Seek | undefined;
-  /** The offsets that count as repeated when they arrive. They can take several responses. */
-  #replay: { start: number; readonly end: number; readonly reason: RepeatReason } | undefined;
+  #expected: readonly ExpectedRepeat[] = [];
   /** The highest commit since the consumer last moved back. */
   #passedUntil = 0;
   #wasRewound = false;
@@ -75,7 +86,9 @@ export class DeliveryRecorder {
     return this.#otherCommitterIds.length >= maxOtherCommitters || this.#otherCommitterIds.includes(clientId);
   }
 
-  addCommitter(clientId: string): void {
+  addCommitRequest(clientId: string, offset: number, isReset: boolean): void {
+    this.#requestedReset = isReset ? offset : undefined;
+    if (!isReset) this.#handledUntil = offset;
     if (clientId === this.reader?.client.clientId || this.mayHaveCommitted(clientId)) return;
     this.#otherCommitterIds = this.#otherCommitterIds.concat(clientId);
   }
@@ -91,10 +104,14 @@ export class DeliveryRecorder {
   addCommit(offset: number | undefined, at: number): void {
     const next = offset ?? 0;
     const previous = this.log.committed ?? 0;
+    const isReset = next === this.#requestedReset;
     // A reset that only undoes a backward reset skips nothing.
-    if (next === this.requestedReset) this.log.addSkip(Math.max(previous, this.#passedUntil), next);
+    if (isReset) this.log.addSkip(Math.max(previous, this.#passedUntil), next);
     else this.log.removeSkips(previous, next);
-    this.requestedReset = undefined;
+    if (isReset && next < previous) this.log.startReplay(next);
+    this.#requestedReset = undefined;
+    this.#handledUntil = 0;
+    this.#committedAt = at;
     this.#wasRewound ||= next < previous;
     this.#passedUntil = Math.max(this.#passedUntil, next);
     if (this.#seek !== undefined && next > this.#seek.offset) this.#seek.finish();
@@ -105,17 +122,22 @@ export class DeliveryRecorder {
   addFetch(offset: number): void {
     this.log.origin = Math.min(this.log.origin, offset);
     this.#seek?.addFetch(offset);
+    // After its offsets were deleted, a group can start after the messages that it has received.
+    const startsWithoutCommit = this.log.committed === undefined && this.#nextClaim !== undefined;
+    if (startsWithoutCommit && this.log.isAwaited(offset)) this.log.awaitedFrom = offset;
   }
 
   /** Call it before the reader is updated. Returns the seek, if its message has counted as repeated. */
   addDelivery(reader: Reader, until: number, at: number): Seek | undefined {
     const from = reader.fetchOffset;
     const hasMovedBack = from < (reader.delivery?.until ?? 0);
+    const previousClaim = this.#claim;
     const handover = this.#takeClaim(reader, hasMovedBack) ?? this.#checkReconnect(reader);
     let seek: Seek | undefined;
-    if (handover !== undefined) this.#addHandover(from, handover);
+    if (handover !== undefined)
+      this.#addHandover(from, handover, this.#classifyRelease(previousClaim, reader, at));
     else if (hasMovedBack) seek = this.#addSeek(from, until, at);
-    this.#continueReplay(from, until, at);
+    this.#countExpected(from, until, at);
     this.log.addDelivery(from, until, at);
     this.#receiver = reader;
     // A fetch that was already waiting can complete after an offset reset.
@@ -141,12 +163,35 @@ export class DeliveryRecorder {
     return previous?.connection.isClosed && fetchOffset < previous.fetchOffset ? 'unknown' : undefined;
   }
 
-  #addHandover(from: number, cause: RepeatReason): void {
+  #classifyRelease(previousClaim: Claim | undefined, reader: Reader, at: number): Release {
+    // Without a new claim, the consumer has moved back after a lost connection.
+    if (this.#receiver === undefined || previousClaim === this.#claim) return 'interrupted';
+    return classifyRelease({
+      previous: { connection: this.#receiver.connection, member: previousClaim?.member },
+      next: { connection: reader.connection, member: this.#claim?.member },
+      committedAt: this.#committedAt,
+      at,
+    });
+  }
+
+  #addHandover(from: number, reason: RepeatReason, release: Release): void {
     const seek = this.#seek;
-    const reason = this.#wasRewound ? 'offsetReset' : cause;
+    if (this.#wasRewound) this.log.startReplay(from);
     // KafkaJS restarts its consumer after the last retry. It has not reached the later messages.
     const isFailing = seek?.isFailing === true && seek.offset >= Math.max(from, this.#passedUntil);
-    this.#replay = { start: from, end: isFailing ? seek.offset + 1 : this.log.end, reason };
+    const end = isFailing ? seek.offset + 1 : this.log.end;
+    const clamp = (offset: number): number => Math.max(from, Math.min(offset, end));
+    const handledUntil = clamp(release === 'interrupted' ? end : this.#handledUntil);
+    let attemptedUntil = handledUntil;
+    if (isFailing) attemptedUntil = end;
+    else if (release === 'stopped' && handledUntil < end)
+      attemptedUntil = clamp(this.#findMessage(this.#partition, handledUntil) + 1);
+    this.#expected = [
+      { start: from, end: handledUntil, reason, kind: 'interrupted' },
+      { start: handledUntil, end: attemptedUntil, reason, kind: 'attempt' },
+      { start: attemptedUntil, end, reason, kind: 'refetch' },
+    ];
+    this.#handledUntil = 0;
     this.#passedUntil = 0;
     seek?.finish();
     if (!isFailing) this.#seek = undefined;
@@ -165,7 +210,8 @@ export class DeliveryRecorder {
     if (offset >= until || (offset >= passedUntil && this.#isBehind(previous, offset))) return undefined;
     const reason = isRetryName(this.#partition.topic) ? 'backoff' : 'seek';
     this.log.addRepeat({ start: offset, end: offset + 1 }, reason, at);
-    if (passedUntil > offset + 1) this.#replay = { start: offset + 1, end: passedUntil, reason };
+    if (passedUntil > offset + 1)
+      this.#expected = [{ start: offset + 1, end: passedUntil, reason, kind: 'replay' }];
     seek.count++;
     return seek;
   }
@@ -176,12 +222,13 @@ export class DeliveryRecorder {
     return offset === this.#findMessage(this.#partition, retried.offset + 1);
   }
 
-  #continueReplay(from: number, until: number, at: number): void {
-    const replay = this.#replay;
-    if (replay === undefined) return;
-    const range = { start: Math.max(from, replay.start), end: Math.min(until, replay.end) };
-    this.log.addRepeat(range, replay.reason, at);
-    replay.start = Math.max(replay.start, until);
-    if (until >= replay.end) this.#replay = undefined;
+  #countExpected(from: number, until: number, at: number): void {
+    if (this.#expected.length === 0) return;
+    for (const expected of this.#expected) {
+      const range = { start: Math.max(from, expected.start), end: Math.min(until, expected.end) };
+      this.log.addRepeat(range, expected.reason, at, expected.kind);
+      expected.start = Math.max(expected.start, until);
+    }
+    this.#expected = this.#expected.filter(({ start, end }) => start < end);
   }
 }

@@ -24,9 +24,13 @@ export function describeSharedRepeat(l10n: Localizer): string {
   return l10n.t('It is not known whether this message or one in another partition caused the repeats.');
 }
 
+function wasFetchedAhead({ repeat, isExceptional }: GroupDelivery): boolean {
+  return !isExceptional && (repeat?.reason === 'restart' || repeat?.reason === 'rebalance');
+}
+
 function describeState(delivery: GroupDelivery, l10n: ProgressLocalizer): string {
   const { state, count = 0, gap, repeat } = delivery;
-  const isRepeated = count > 1 && repeat?.reason !== 'backoff';
+  const isRepeated = count > 1 && repeat?.reason !== 'backoff' && !wasFetchedAhead(delivery);
   switch (state) {
     case 'waiting':
       return gap === undefined ? l10n.t('waiting') : l10n.t('not committed');
@@ -47,6 +51,8 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   const sentences: string[] = [];
   if (receivedAt !== undefined) sentences.push(l10n.t('Received at {0}.', l10n.time(receivedAt)));
   if (repeat !== undefined) sentences.push(describeRepeat(repeat.reason, l10n.time(repeat.at), l10n));
+  if (wasFetchedAhead(delivery))
+    sentences.push(l10n.t('Consumers fetch ahead, so it may have been handled only once.'));
   if (repeat?.isShared) sentences.push(describeSharedRepeat(l10n));
   if (repeat?.reason === 'seek' && delivery.count === 2)
     sentences.push(l10n.t('A single seek can also follow a pause, or the failure of an earlier message.'));

@@ -59,7 +59,10 @@ export interface GroupDelivery {
   readonly committedAt?: number | undefined;
   /** The latest repeated delivery. */
   readonly repeat?: RepeatedDelivery | undefined;
-  /** True if the views mark the message. A single seek, a backoff and a backward reset are normal. */
+  /**
+   * True if the views mark the message. A single seek, a backoff, a backward reset and an orderly handover are
+   * normal.
+   */
   readonly isExceptional: boolean;
   readonly gap?: HistoryGap | undefined;
 }

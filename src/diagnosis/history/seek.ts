@@ -2,7 +2,14 @@
  * The consecutive seeks of a consumer to one message. After a failure, Spring Kafka moves back in every
  * partition of the poll, so the first messages of the other partitions arrive again without having failed.
  * They can be recognized only afterwards: they arrive once more when the failing message no longer does.
- * The responses of several brokers change their order, so the failing message can remain unknown.
+ *
+ *     response        1   2   3   4
+ *     partition 0     A   A   A        A fails three times, and the consumer then drops it.
+ *     partition 1     B   B   B   B    B waits behind A, and is handled once.
+ *
+ * Responses 2 to 4 are rounds. In 2 and 3, either message can be the failing one. Round 4 shows that it was A,
+ * so the three repeats of B are discounted. The responses of several brokers change their order, so the
+ * failing message can remain unknown there.
  */
 import type { DeliveryLog } from './deliveryLog.ts';
 
@@ -53,6 +60,11 @@ export class Seek {
     return this.count > 1 && (this.#isPrefetching || !this.#hasFetchedBeyond);
   }
 
+  /** The number of deliveries, including the one before the first seek. */
+  get #deliveryCount(): number {
+    return this.count + 1;
+  }
+
   addFetch(offset: number): void {
     this.#hasFetchedBeyond ||= offset >= this.until;
   }
@@ -77,17 +89,22 @@ export class Seek {
     this.#round = round;
     this.#roundAt = round.at;
     this.#firstRoundAt ||= round.at;
-    if (!round.recent.includes(this) && round.recent.push(this) > maxRecentSeeks) round.recent.shift();
+    if (!round.recent.includes(this)) round.recent.push(this);
+    if (round.recent.length > maxRecentSeeks) round.recent.shift();
     this.#markIfUncertain(round.recent);
-    if (round.seeks.push(this) === 1) return;
-    for (const seek of [round.seeks[0] as Seek, this]) seek.#log.reviseRepeat(seek.offset, true);
+    const [first] = round.seeks;
+    round.seeks.push(this);
+    if (first === undefined) return;
+    // The seeks between these two were marked when they joined.
+    first.#log.markCauseUncertain(first.offset);
+    this.#log.markCauseUncertain(this.offset);
   }
 
   /** Called when the consumer has moved on. It releases the rounds, which refer to other seeks. */
   finish(): void {
     this.#discountIfBehind();
     const recent = this.#round?.recent ?? [];
-    if (!this.#isUncertain(recent)) for (const other of recent) this.#explain(other);
+    if (!this.#isUncertain(recent)) for (const other of recent) this.#explainRepeatsOf(other);
     for (const seek of recent) seek.#markIfUncertain(recent);
     this.#round = undefined;
     this.#previousRound = undefined;
@@ -97,17 +114,18 @@ export class Seek {
    * A partition on another broker is repeated only until its response arrives first. A consumer has one retry
    * limit, so it has not dropped a message that it received far less often during these retries.
    */
-  #explain(other: Seek): void {
+  #explainRepeatsOf(other: Seek): void {
     const isDuring = other.#firstRoundAt >= this.#firstRoundAt - maxSkewMs && other.#roundAt <= this.#roundAt;
-    if (!isDuring || other.#log === this.#log || other.#round !== undefined || other.count >= this.count)
-      return;
-    other.#log.reviseRepeat(other.offset, true);
-    if (2 * (other.count + 1) >= this.count + 1) return;
-    other.#log.clearAttempts(other.offset);
+    const isOtherPartition = other.#log !== this.#log;
+    const hasFinishedEarlier = other.#round === undefined && other.count < this.count;
+    if (!isDuring || !isOtherPartition || !hasFinishedEarlier) return;
+    other.#log.markCauseUncertain(other.offset);
+    const hasSimilarAttempts = other.#deliveryCount >= this.#deliveryCount / 2;
+    if (!hasSimilarAttempts) other.#log.clearAttempts(other.offset);
   }
 
   #markIfUncertain(recent: readonly Seek[]): void {
-    if (this.#isUncertain(recent)) this.#log.reviseRepeat(this.offset, true);
+    if (this.#isUncertain(recent)) this.#log.markCauseUncertain(this.offset);
   }
 
   /** Returns true if failures on other brokers can have caused all repeats of this message. */
@@ -118,12 +136,13 @@ export class Seek {
       // A message that was committed after a single seek was not retried.
       if (other.count <= 1 && other.#round === undefined) continue;
       const gapMs = Math.max(other.#firstRoundAt - this.#roundAt, this.#firstRoundAt - other.#roundAt);
-      if (gapMs <= 0) failureCount += other.count + 1;
+      if (gapMs <= 0) failureCount += other.#deliveryCount;
       else if (gapMs <= maxSkewMs) failureCount++;
     }
     return failureCount > 0 && failureCount >= this.count;
   }
 
+  /** Returns true if a retried message of the previous round is missing in the latest one, like A in round 4. */
   #discountIfBehind(): boolean {
     const failed = this.#previousRound?.seeks.find(
       (seek) =>
@@ -133,9 +152,10 @@ export class Seek {
         seek.#roundAt === this.#previousRound?.at,
     );
     if (failed === undefined) return false;
-    failed.#log.reviseRepeat(failed.offset, false);
-    this.#log.reviseRepeat(this.offset, false, this.#sharedCount + 1);
-    this.count -= this.#sharedCount + 1;
+    failed.#log.markCauseCertain(failed.offset);
+    const excessCount = this.#sharedCount + 1;
+    this.#log.discountRepeats(this.offset, excessCount);
+    this.count -= excessCount;
     return true;
   }
 }

@@ -4,7 +4,7 @@ import { isRetryName } from '../../naming/derivedTopics.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
-import { findTimeoutRepeat } from './listRedeliveries.ts';
+import { findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
 
 export type Verdict = Pick<Progress, 'status' | 'isFine' | 'fact'>;
@@ -180,8 +180,8 @@ function findDelivery(
 }
 
 function findLateStart(
-  { source, history }: PartitionView,
-  { range, from, waiting }: Measurement,
+  { source, history, readers }: PartitionView,
+  { range, from }: Measurement,
 ): ProgressFact | undefined {
   if (
     history.committed !== undefined ||
@@ -191,7 +191,10 @@ function findLateStart(
     from <= range.start
   )
     return undefined;
-  const count = source.countMessages(history, range.start).count - (waiting?.count ?? 0);
+  let count = 0;
+  // The group can have received messages before its offsets were deleted.
+  for (const { start, end } of listUnreceived(readers, { start: range.start, end: from }))
+    count += source.countMessages(history, start).count - source.countMessages(history, end).count;
   return count > 0 ? { type: 'startedLate', offset: from, count } : undefined;
 }
 

@@ -1,7 +1,8 @@
 /** Reads the repeats and delivery times of a group's readers from the history. */
 import { type DeliveryLog, minRetryAttempts, type Repeat } from '../history/deliveryLog.ts';
+import type { OffsetSpan } from '../history/messageHistory.ts';
 import type { Reader } from '../history/reader.ts';
-import { findSpan } from '../history/spans.ts';
+import { clipSpans, findSpan, listGaps, mergeSpans } from '../history/spans.ts';
 import { isTimeout, type Redelivery } from './groupProgress.ts';
 
 const maxRedeliveries = 10;
@@ -9,8 +10,8 @@ const maxRedeliveries = 10;
 const maxRepeatsPerLog = 32;
 
 /**
- * Returns the messages that the group has received at least three times, oldest first. Deliveries to a
- * consumer that has restarted count too, but the wait on a retry topic does not.
+ * Returns the messages that the group has received at least three times, oldest first. A restart counts for
+ * the message at which the consumer stopped. Fetching ahead and the wait on a retry topic do not count.
  * @param rewoundAt the time of the latest offset reset
  * @param next the offset of the oldest waiting message
  */
@@ -42,7 +43,9 @@ export function listSeeks(readers: readonly Reader[]): readonly Redelivery[] {
  * @param takenOverAt the time at which the latest member took over the partition
  */
 export function findTimeoutRepeat(readers: readonly Reader[], takenOverAt = 0): Redelivery | undefined {
-  const repeats = listRepeats(readers).filter(({ reason }) => isTimeout(reason));
+  const repeats = listRepeats(readers).filter(
+    ({ reason, wasInterrupted }) => wasInterrupted && isTimeout(reason),
+  );
   const first = repeats.find(({ at }) => at === repeats.at(-1)?.at);
   if (first === undefined) return undefined;
   const isConnected = readers.some(
@@ -51,7 +54,16 @@ export function findTimeoutRepeat(readers: readonly Reader[], takenOverAt = 0): 
   return isConnected || takenOverAt <= first.at ? toRedelivery(first) : undefined;
 }
 
-/** Returns the time of the first delivery, or of the one after an offset reset. It can be an upper bound. */
+/** Returns the parts of a range for which the history has no delivery to these readers' group. */
+export function listUnreceived(readers: readonly Reader[], range: OffsetSpan): readonly OffsetSpan[] {
+  const received = listLogs(readers).flatMap((log) => clipSpans(log.received, range));
+  return listGaps(mergeSpans(received), range);
+}
+
+/**
+ * Returns the time of the first delivery, or of the one after an offset reset or an orderly handover. It can be
+ * an upper bound.
+ */
 export function findDeliveryTime(readers: readonly Reader[], offset: number): number | undefined {
   const log = listLogs(readers).find((item) => !item.isAwaited(offset) && findSpan(item.received, offset));
   if (log === undefined) return undefined;

@@ -235,7 +235,7 @@ export class ClusterMonitor {
   #addClient(connection: ClientConnection): ObservedClient {
     const { clientId, software } = connection;
     const family = getClientFamily(clientId, software.name || this.#recognizer.getSoftwareName(clientId));
-    const client = { connectionId: ++this.#connectionCount, clientId, family };
+    const client = { connectionId: ++this.#connectionCount, clientId, family, brokerId: connection.brokerId };
     this.#clients.set(connection, client);
     this.#registry.addConnection(client, connection, this.#host.now());
     this.#families.set(clientId, family);

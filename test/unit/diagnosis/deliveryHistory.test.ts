@@ -115,15 +115,15 @@ describe('DeliveryHistory', () => {
     scenario.expectStates('committed 1, received 2 restart !, received 2 restart !, received 1');
   });
 
-  for (const [cause, reason] of [
-    ['left', 'rebalance'],
-    ['sessionTimeout', 'sessionTimeout'],
+  for (const [cause, reason, mark] of [
+    ['left', 'rebalance', ''],
+    ['sessionTimeout', 'sessionTimeout', ' !'],
   ] as const) {
     it(`reports the reason ${reason} if a running member takes over`, () => {
       const other = scenario.start();
       scenario.start().fetch(0, 1).disconnect().remove(cause);
       other.readOffsets().fetch(0, 1);
-      scenario.expectStates(`received 2 ${reason} !`);
+      scenario.expectStates(`received 2 ${reason}${mark}`);
     });
   }
 
@@ -174,7 +174,7 @@ describe('DeliveryHistory', () => {
       const consumer = stop().commitAsNonMember(2);
       scenario.expectStates('committed 1, skipped 1 !, received 1');
       consumer.reconnect().join().fetch(2, 3).commit(3);
-      scenario.expectStates('committed 1, skipped 1 !, committed 2 restart !');
+      scenario.expectStates('committed 1, skipped 1 !, committed 2 restart');
       const delivery = scenario.findRecord().read(1, false) ?? assert.fail();
       assert.equal(describeDeliveryState(delivery, englishFormatter), 'skipped by an offset reset');
     });
@@ -209,7 +209,7 @@ describe('DeliveryHistory', () => {
       const consumer = stop().reconnect().readOffsets().fetch(1, 4);
       consumer.commitAsNonMember(2, fakeClient('app', 'java', 2)).commitAsNonMember(3, admin);
       consumer.commitAsNonMember(4);
-      scenario.expectStates('committed 1, committed 2 restart !, committed 2 restart !, skipped 1 !');
+      scenario.expectStates('committed 1, committed 2 restart, committed 2 restart, skipped 1 !');
     });
 
     it('does not mark the commit of a client that has fetched without reading an offset', () => {

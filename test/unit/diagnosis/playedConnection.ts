@@ -14,8 +14,8 @@ export class PlayedConnection {
   readonly client: ObservedClient;
   readonly #cluster: Scenario['cluster'];
 
-  constructor({ cluster }: Scenario, clientId = 'app', family: ClientFamily = 'java') {
-    this.client = fakeClient(clientId, family, nextId++);
+  constructor({ cluster }: Scenario, clientId = 'app', family: ClientFamily = 'java', brokerId?: number) {
+    this.client = { ...fakeClient(clientId, family, nextId++), brokerId };
     this.#cluster = cluster;
   }
 
@@ -44,6 +44,11 @@ export class PlayedConnection {
   /** Sends the request, without changing the group's offset. */
   sendCommit(groupId: string, offset: number): this {
     this.#cluster.observe({ type: 'commitSent', client: this.client, groupId, topic, partition: 0, offset });
+    return this;
+  }
+
+  setProcess(id: number): this {
+    this.#cluster.observe({ type: 'processFound', client: this.client, process: { id, pid: id } });
     return this;
   }
 

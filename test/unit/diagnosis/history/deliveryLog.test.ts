@@ -35,7 +35,7 @@ describe('DeliveryLog', () => {
   it('counts every stored span toward the memory limit, and stores no empty one', () => {
     fillAllLists();
     log.removeSkips(3, 4);
-    log.reviseRepeat(3, true);
+    log.markCauseUncertain(3);
     log.addCommit(9, 5_000);
     log.addSkip(10, 10);
     log.removeSkips(6, 6);
@@ -45,10 +45,10 @@ describe('DeliveryLog', () => {
   it('revises one message of a repeated range, and invents no repeat', () => {
     fillAllLists();
     log.addRepeat({ start: 0, end: 9 }, 'seek', 0);
-    log.reviseRepeat(0, false, 2);
-    log.reviseRepeat(1, false, 1);
+    log.discountRepeats(0, 2);
+    log.discountRepeats(1, 1);
     log.clearAttempts(2);
-    log.reviseRepeat(20, true);
+    log.markCauseUncertain(20);
     log.clearAttempts(20);
     assert.deepEqual(
       log.repeats.map(({ start, end, count, attempts }) => `${start}-${end}: ${attempts} of ${count}`),
@@ -59,6 +59,7 @@ describe('DeliveryLog', () => {
   it('remembers a seek across a rebalance, but not across an offset reset', () => {
     log.addDelivery(0, 1, 0);
     const seeks = (['rebalance', 'seek', 'rebalance', 'offsetReset'] as const).map((reason) => {
+      if (reason === 'offsetReset') log.startReplay(0);
       log.addRepeat({ start: 0, end: 1 }, reason, 0);
       return log.repeats[0]?.hasSeek;
     });

@@ -1,0 +1,58 @@
+/** Decides whether the previous consumer of a partition was able to commit what it had handled. */
+import type { Connection } from '../connections/connection.ts';
+import type { MemberRemoved } from '../events.ts';
+import { type Claim, isPollTimeout } from './handovers.ts';
+
+/**
+ * The way in which a consumer has given up a partition.
+ *
+ * - `stopped`: it has shut down in an orderly way.
+ * - `reassigned`: it still runs, and nothing shows that it has lost progress.
+ * - `interrupted`: it has crashed or timed out.
+ */
+export type Release = 'stopped' | 'reassigned' | 'interrupted';
+
+interface Owner {
+  readonly connection: Connection;
+  readonly member: Claim['member'];
+}
+
+interface Handover {
+  readonly previous: Owner;
+  readonly next: Owner;
+  /** The time of the partition's latest commit. */
+  readonly committedAt: number;
+  readonly at: number;
+}
+
+/** The longest time from the last commit or the leave request of a shutdown to the disconnect. */
+const maxShutdownMs = 2_000;
+
+export function classifyRelease(handover: Handover): Release {
+  const { previous, next } = handover;
+  const { connection, member } = previous;
+  // The earlier deliveries may have gone to a tool that still reads, instead of the group.
+  const mayBeTool = connection.mayBeForeign && !connection.isClosed && connection !== next.connection;
+  if (mayBeTool) return 'reassigned';
+  const removal = member?.removal;
+  if (removal?.cause === 'left') return mayBePollTimeout(removal, handover) ? 'interrupted' : 'stopped';
+  if (hasStoppedWithoutLeaving(handover)) return 'stopped';
+  if (member === undefined || removal !== undefined) return 'interrupted';
+  return member === next.member || !connection.isClosed ? 'reassigned' : 'interrupted';
+}
+
+/** librdkafka sends no reason when it leaves after `max.poll.interval.ms`, but it stays connected. */
+function mayBePollTimeout(leave: MemberRemoved, { previous, next, at }: Handover): boolean {
+  if (leave.clientReason) return isPollTimeout(leave.clientReason);
+  const { client, closedAt = at } = previous.connection;
+  const hasPollInterval = client.family !== 'kafkajs' && client.family !== 'go';
+  const hasStayed = previous.connection === next.connection || closedAt - leave.at > maxShutdownMs;
+  return hasPollInterval && hasStayed;
+}
+
+/** Kafka Streams and a consumer with a manual assignment send no leave request. They commit and disconnect. */
+function hasStoppedWithoutLeaving({ previous, committedAt }: Handover): boolean {
+  const { client, closedAt } = previous.connection;
+  const neverLeaves = previous.member === undefined || client.clientId.includes('-StreamThread-');
+  return neverLeaves && closedAt !== undefined && Math.abs(closedAt - committedAt) <= maxShutdownMs;
+}
