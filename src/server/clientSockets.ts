@@ -4,9 +4,11 @@
  */
 import type { Socket } from 'node:net';
 import type { Cluster } from '../broker/cluster.ts';
+import type { ClientConnection } from '../broker/clusterObserver.ts';
 import type { ConnectedClient, Connection } from '../broker/connection.ts';
 import { acceptClients, closeListener, closePorts, hasCapacity, type NodeListener } from './listener.ts';
 import type { Persistence } from './persistence.ts';
+import type { SocketPorts } from './processes/processSource.ts';
 import { readSocket } from './readSocket.ts';
 import { ResponseWriter } from './responseWriter.ts';
 import { getNodeState } from './status.ts';
@@ -24,6 +26,7 @@ interface ClientSocketsHost {
 
 export class ClientSockets {
   readonly #host: ClientSocketsHost;
+  readonly #ports = new WeakMap<ClientConnection, SocketPorts>();
   /** Connections are paused during startup, until the leaders have settled and the initial topics exist. */
   #isStarting = true;
   #isStopping = false;
@@ -41,6 +44,11 @@ export class ClientSockets {
       if (getNodeState(cluster, nodeId) === 'running') this.#accept(listener, socket, client);
       else socket.destroy();
     });
+  }
+
+  /** Returns undefined for a Unix socket. */
+  findPorts(connection: ClientConnection): SocketPorts | undefined {
+    return this.#ports.get(connection);
   }
 
   finishStartup(): void {
@@ -112,6 +120,8 @@ export class ClientSockets {
       client,
     );
     listener.sockets.set(socket, connection);
+    if (client.port !== undefined && socket.localPort !== undefined)
+      this.#ports.set(connection, { clientPort: client.port, brokerPort: socket.localPort });
     if (this.#isStarting) socket.pause();
     // Neither event occurs if the server destroys the socket, for example after the idle timeout.
     let isClosedByClient = false;

@@ -133,6 +133,8 @@ export interface ServerOptions {
   readonly configs?: Readonly<Record<string, string>>;
   /** The IDs of the diagnosis rules that do not run. */
   readonly disabledRules?: readonly string[] | undefined;
+  /** False turns off the look-up of the clients' processes. */
+  readonly processLookup?: boolean | undefined;
   /** The topics to create at startup. */
   readonly topics: readonly InitialTopic[];
 }

@@ -121,6 +121,7 @@ export class KafkaServer {
       disabledRules: serverHost.disabledRules ?? [],
       hasSchema: (id) => serverHost.registry?.hasSchema(id),
       now: () => this.#clock.now(),
+      findPorts: (connection) => (serverHost.processLookup ? this.#sockets.findPorts(connection) : undefined),
       isDisturbed: () => isDisturbed(this.nodes, this.schemaRegistry),
       log: (message) => serverHost.log(message),
     });

@@ -28,6 +28,7 @@ export interface ServerHost {
   readonly listeners?: readonly AdditionalListener[] | undefined;
   readonly containers?: ContainerListenerOptions | undefined;
   readonly disabledRules?: readonly string[] | undefined;
+  readonly processLookup?: boolean;
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   readonly origin?: DataOrigin;

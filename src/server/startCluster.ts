@@ -112,6 +112,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
     listeners: options.listeners,
     containers: options.containers,
     disabledRules: options.disabledRules,
+    processLookup: options.processLookup ?? true,
     origin: {
       isTemporary: options.storage === undefined && options.memoryFile === undefined,
       clusterFile: options.clusterFile,

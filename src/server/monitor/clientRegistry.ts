@@ -117,7 +117,7 @@ export class ClientRegistry {
     if (activity.type === 'batchSent') this.#addBatch(activity);
     else if (activity.type === 'rejected') this.#addError(activity);
     else if (activity.type === 'disconnected') this.#removeConnection(activity.client, activity.at);
-    else if ('client' in activity) this.#trackStart(activity);
+    else if ('client' in activity && activity.type !== 'processFound') this.#trackStart(activity);
   }
 
   list(now: number): ClientList {

@@ -39,6 +39,10 @@ import { metadataApi } from '../../protocol/messages/metadata.ts';
 import type { PublishedRange } from '../../protocol/publishedRange.ts';
 import type { Api } from '../../protocol/schema.ts';
 import type { MessagePosition } from '../control.ts';
+import { isOwnProcess } from '../processes/isOwnProcess.ts';
+import type { SocketPorts } from '../processes/processSource.ts';
+import { ProcessTracker } from '../processes/processTracker.ts';
+import { selectProcessSource } from '../processes/selectProcessSource.ts';
 import { ClientRegistry } from './clientRegistry.ts';
 import { DeadLetterIndex } from './deadLetterIndex.ts';
 import { FetchIndex } from './fetchIndex.ts';
@@ -66,6 +70,8 @@ interface MonitorHost {
   readonly disabledRules: readonly string[];
   readonly hasSchema?: ClusterState['hasSchema'];
   now(): number;
+  /** Returns undefined if the connection's process must not or cannot be looked up. */
+  findPorts?(connection: ClientConnection): SocketPorts | undefined;
   /** Returns true while a fault is injected or the brokers have no majority. */
   isDisturbed(): boolean;
   log(message: string): void;
@@ -81,6 +87,13 @@ export class ClusterMonitor {
   readonly #publishers = new PublisherIndex();
   /** The open connections that have sent a request after ApiVersions. */
   readonly #clients = new Map<ClientConnection, ObservedClient>();
+  readonly #processes = new ProcessTracker({
+    source: selectProcessSource(),
+    isRunning: isOwnProcess,
+    now: () => this.#host.now(),
+    emit: (activity) => this.#emit(activity),
+    log: (message) => this.#host.log(message),
+  });
   readonly #registry = new ClientRegistry({
     listFetchedTopics: (connection) =>
       this.#fetches.listTopics(connection).map((topic) => this.#host.inspector.findTopicName(topic) ?? topic),
@@ -174,6 +187,7 @@ export class ClusterMonitor {
 
   close(): void {
     clearInterval(this.#timer);
+    this.#processes.close();
   }
 
   onRequest(request: ClientRequest): ResponseListener | undefined {
@@ -198,7 +212,9 @@ export class ClusterMonitor {
     this.#fetches.removeConnection(connection);
     const client = this.#clients.get(connection);
     this.#clients.delete(connection);
-    if (client !== undefined) this.#emit({ type: 'disconnected', at: this.#host.now(), client });
+    if (client === undefined) return;
+    this.#processes.removeConnection(client);
+    this.#emit({ type: 'disconnected', at: this.#host.now(), client });
   }
 
   onBatchAppended(batch: AppendedBatch): void {
@@ -239,6 +255,8 @@ export class ClusterMonitor {
     this.#clients.set(connection, client);
     this.#registry.addConnection(client, connection, this.#host.now());
     this.#families.set(clientId, family);
+    const ports = this.#host.findPorts?.(connection);
+    if (ports !== undefined && family !== 'eddy') this.#processes.addConnection(client, ports);
     return client;
   }
 
@@ -275,6 +293,7 @@ export class ClusterMonitor {
   }
 
   #tick(): void {
+    this.#processes.reportExits();
     this.#evaluateIfActive();
     try {
       this.groups.lag.tick(() => this.groups.update());

@@ -1,0 +1,27 @@
+/** The queries to the operating system. Each platform has its own implementation. */
+export interface ProcessSource {
+  /** Returns the PID of each client by its `getSocketKey`. It omits the processes of other users. */
+  findOwners(sockets: readonly SocketPorts[]): Promise<ReadonlyMap<string, number>>;
+  /** Returns undefined if the process has ended, or cannot be inspected. */
+  readLaunch(pid: number): Promise<ProcessLaunch | undefined>;
+}
+
+/** The two ends of a loopback connection. */
+export interface SocketPorts {
+  readonly clientPort: number;
+  readonly brokerPort: number;
+}
+
+export interface ProcessLaunch {
+  /** An absolute path. On Windows, only the file name. */
+  readonly executable: string;
+  /** The arguments after the executable. They can contain secrets, so never store or log them. */
+  readonly args: readonly string[];
+  /** True if an argument that contains spaces appears as several arguments. */
+  readonly isSplitAtSpaces?: boolean;
+  readonly folder?: string | undefined;
+}
+
+export function getSocketKey({ clientPort, brokerPort }: SocketPorts): string {
+  return `${clientPort}>${brokerPort}`;
+}

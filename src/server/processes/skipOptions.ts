@@ -1,0 +1,20 @@
+/** Separates a runtime's options from the program that it runs. */
+export interface OptionSyntax {
+  /** The options that are complete in one argument. */
+  readonly complete: RegExp;
+  /** The options whose value is the next argument. */
+  readonly withValue: RegExp;
+}
+
+/**
+ * Returns the arguments from the first one that is not a known option. It also stops at an unknown option,
+ * because the next argument could be that option's value, and therefore a secret.
+ */
+export function skipOptions(args: readonly string[], syntax: OptionSyntax): readonly string[] {
+  for (let index = 0; index < args.length; index++) {
+    const argument = args[index] ?? '';
+    if (syntax.withValue.test(argument)) index++;
+    else if (!syntax.complete.test(argument)) return args.slice(index);
+  }
+  return [];
+}
