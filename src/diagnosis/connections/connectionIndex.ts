@@ -1,7 +1,7 @@
 /**
- * The one index of the process and the group behind each connection. A fetch does not name its group, and many
- * applications keep their library's default client ID. The group is therefore inferred at the first fetch of
- * a partition. The process is found later or never, and then excludes the groups of other processes.
+ * The one index of the process and the group behind each connection. A fetch does not name its group, and
+ * many applications keep their library's default client ID. The group is therefore inferred at the first
+ * fetch of a partition. The process is found later or never, and then excludes the groups of other processes.
  * The brokers never read this index.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';

@@ -28,8 +28,8 @@ export function* listGroupCandidates(fetch: Fetched, activity: PartitionActivity
 }
 
 /**
- * A consumer continues on another connection after a disconnect or a leader change. It never reads a partition
- * on two connections to one broker, so the second one belongs to another program, such as kcat.
+ * A consumer continues on another connection after a disconnect or a leader change. It never reads a
+ * partition on two connections to one broker, so the second one belongs to another program, such as kcat.
  */
 function listContinuedGroups({ client }: Fetched, predecessors: readonly Connection[]): readonly string[] {
   const parallel = predecessors.filter(

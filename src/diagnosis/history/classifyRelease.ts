@@ -50,7 +50,9 @@ function mayBePollTimeout(leave: MemberRemoved, { previous, next, at }: Handover
   return hasPollInterval && hasStayed;
 }
 
-/** Kafka Streams and a consumer with a manual assignment send no leave request. They commit and disconnect. */
+/**
+ * Kafka Streams and a consumer with a manual assignment send no leave request. They commit and disconnect.
+ */
 function hasStoppedWithoutLeaving({ previous, committedAt }: Handover): boolean {
   const { client, closedAt } = previous.connection;
   const neverLeaves = previous.member === undefined || client.clientId.includes('-StreamThread-');

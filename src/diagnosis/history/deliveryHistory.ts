@@ -32,7 +32,7 @@ interface Append extends TopicPartition {
   readonly firstOffset: number;
 }
 
-/** A span takes up to 130 bytes. With the lag and the dead-letter links, the total is below 32 MiB. */
+/** A span takes up to 140 bytes. With the lag and the dead-letter links, the total is below 32 MiB. */
 const defaultMaxSpans = 150_000;
 /** The memory of a recorder with an empty log, in spans. */
 const recorderSpans = 10;

@@ -112,7 +112,9 @@ export class DeliveryLog {
     this.awaitedFrom = next;
   }
 
-  /** Treats the next delivery of each message from this offset as a replay, whichever consumer receives it. */
+  /**
+   * Treats the next delivery of each message from this offset as a replay, whichever consumer receives it.
+   */
   startReplay(offset: number): void {
     this.#rewound = offset < this.end ? { start: offset, end: this.end } : undefined;
   }

@@ -60,8 +60,8 @@ export interface GroupDelivery {
   /** The latest repeated delivery. */
   readonly repeat?: RepeatedDelivery | undefined;
   /**
-   * True if the views mark the message. A single seek, a backoff, a backward reset and an orderly handover are
-   * normal.
+   * True if the views mark the message. A single seek, a backoff, a backward reset and an orderly handover
+   * are normal.
    */
   readonly isExceptional: boolean;
   readonly gap?: HistoryGap | undefined;

@@ -7,8 +7,8 @@
  *     partition 0     A   A   A        A fails three times, and the consumer then drops it.
  *     partition 1     B   B   B   B    B waits behind A, and is handled once.
  *
- * Responses 2 to 4 are rounds. In 2 and 3, either message can be the failing one. Round 4 shows that it was A,
- * so the three repeats of B are discounted. The responses of several brokers change their order, so the
+ * Responses 2 to 4 are rounds. In 2 and 3, either message can be the failing one. Round 4 shows that it was
+ * A, so the three repeats of B are discounted. The responses of several brokers change their order, so the
  * failing message can remain unknown there.
  */
 import type { DeliveryLog } from './deliveryLog.ts';
@@ -142,7 +142,9 @@ export class Seek {
     return failureCount > 0 && failureCount >= this.count;
   }
 
-  /** Returns true if a retried message of the previous round is missing in the latest one, like A in round 4. */
+  /**
+   * Returns true if a retried message of the previous round is missing in the latest one, like A in round 4.
+   */
   #discountIfBehind(): boolean {
     const failed = this.#previousRound?.seeks.find(
       (seek) =>

@@ -61,8 +61,8 @@ export function listUnreceived(readers: readonly Reader[], range: OffsetSpan): r
 }
 
 /**
- * Returns the time of the first delivery, or of the one after an offset reset or an orderly handover. It can be
- * an upper bound.
+ * Returns the time of the first delivery, or of the one after an offset reset or an orderly handover. It can
+ * be an upper bound.
  */
 export function findDeliveryTime(readers: readonly Reader[], offset: number): number | undefined {
   const log = listLogs(readers).find((item) => !item.isAwaited(offset) && findSpan(item.received, offset));

@@ -5,7 +5,7 @@ import {
   describeDelivery,
   describeDeliveryState,
 } from '../../../../src/diagnosis/history/describeDelivery.ts';
-import { listRedeliveries } from '../../../../src/diagnosis/progress/listRedeliveries.ts';
+import { listRedeliveries, listUnreceived } from '../../../../src/diagnosis/progress/listRedeliveries.ts';
 import { HistoryScenario, repeat } from '../historyScenario.ts';
 import { PlayedConnection } from '../playedConnection.ts';
 
@@ -136,5 +136,7 @@ describe('A replay', () => {
     scenario.expectStates('waiting 1');
     scenario.start().fetch(1, 1);
     scenario.expectStates('received 1');
+    const readers = scenario.cluster.progress.readers.list(orders, 'app', 'billing');
+    assert.deepEqual(listUnreceived(readers, { start: 0, end: 2 }), [{ start: 1, end: 2 }]);
   });
 });
