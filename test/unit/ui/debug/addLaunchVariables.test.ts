@@ -31,6 +31,31 @@ describe('addLaunchVariables', () => {
       assert.deepEqual(await resolveEnv({ env }, getClusterVariables('127.0.0.1:9092', undefined)), env);
     });
 
+  it("replaces the terminal's variables with the user's address, except Eddy's own", async () => {
+    writeFileSync(
+      join(directory(), '.env'),
+      'KAFKA_BOOTSTRAP_SERVERS=localhost:1\nSCHEMA_REGISTRY_URL=mock://a',
+    );
+    const own = { KAFKA_BOOTSTRAP_SERVERS: 'localhost:2', KAFKA_SCHEMA_REGISTRY_URL: 'mock://b' };
+    const env = await resolveEnv({ console: 'integratedTerminal', env: own, envFile: '.env' });
+    assert.equal(env.SPRING_KAFKA_BOOTSTRAP_SERVERS, 'localhost:2');
+    assert.equal(env.EDDY_BOOTSTRAP_SERVERS, undefined);
+    assert.equal(env.SCHEMA_REGISTRY_URL, undefined, 'the value of the envFile applies');
+  });
+
+  it("replaces an address that Python's debugger has copied from the editor's environment", async () => {
+    const inherited = { KAFKA_BOOTSTRAP_SERVERS: 'localhost:1' };
+    const resolveServers = async (fields: object): Promise<string> => {
+      const python = { ...launch, type: 'debugpy', console: 'internalConsole', env: inherited, ...fields };
+      return (await addLaunchVariables(python, variables, directory(), inherited)).env
+        .KAFKA_BOOTSTRAP_SERVERS;
+    };
+    assert.equal(await resolveServers({}), '127.0.0.1:9092');
+    assert.equal(await resolveServers({ env: { KAFKA_BOOTSTRAP_SERVERS: 'localhost:2' } }), 'localhost:2');
+    assert.equal(await resolveServers({ console: 'integratedTerminal' }), 'localhost:1');
+    assert.equal(await resolveServers({ type: 'java' }), 'localhost:1');
+  });
+
   it('keeps the values of each envFile', async () => {
     writeFileSync(join(directory(), 'a.env'), '\ufeffKAFKA_BOOTSTRAP_SERVERS=localhost:29092\r\n');
     writeFileSync(join(directory(), 'b.env'), 'export SCHEMA_REGISTRY_URL=mock://test');
