@@ -68,7 +68,7 @@ export interface DepartureFact {
 /**
  * - `paused`: the member has been silent since `at`, and the brokers wait for it.
  * - `held`: the same with `--hold-paused-clients`, where no debugger is known to be paused.
- * - `possiblyPaused`: a debugger is paused, and a member with heartbeats has not committed since `at`.
+ * - `possiblyPaused`: a debugger may be paused, and a member with heartbeats has not committed since `at`.
  * - `rejoinedAfterPause`: the client ended its membership at `at`, although the brokers waited.
  */
 export interface PauseFact {

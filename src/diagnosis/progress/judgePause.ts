@@ -1,4 +1,5 @@
 /** Replaces the verdict on a consumer that a debugger has paused, or that left its group during a pause. */
+import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import type { MemberState } from '../clusterState.ts';
 import { getSettingName } from '../libraryTerms.ts';
 import type { ProgressFact } from './groupProgress.ts';
@@ -35,11 +36,17 @@ function findPause(
   const { group, index, now } = membership;
   if (owner === undefined || status === 'stopped' || status === 'rebalancing') return undefined;
   const silent = findSilentPause(membership, owner);
-  if (silent !== undefined && !readers.some((reader) => reader.isFetching(now))) return silent;
+  const isFetching = readers.some((reader) => reader.isFetching(now));
+  if (silent !== undefined && !isFetching) return silent;
   if (index.isSilent(owner.memberId, now)) return undefined;
   // A debugger can suspend only the handler's thread. A slow handler of another process looks the same.
-  if (wait === undefined || status !== 'reading' || fact?.type === 'backoff') return undefined;
-  if (!index.pauses.includes(now) || now - wait.since < getMaxCommitDelayMs(group)) return undefined;
+  if (wait === undefined || fact?.type === 'backoff') return undefined;
+  if (now - wait.since < getMaxCommitDelayMs(group)) return undefined;
+  const isInKnownPause = status === 'reading' && index.pauses.includes(now);
+  // Another IDE does not report its pauses. The only sign of one is that the fetches have stopped too.
+  const isBlocked = status === 'not-committing' && !isFetching && !isPracticeClientId(owner.clientId);
+  const mayBeInUnknownPause = index.pauses.mode === 'always' && isBlocked;
+  if (!isInKnownPause && !mayBeInUnknownPause) return undefined;
   return { type: 'possiblyPaused', at: wait.since, settings: listPollLimits(owner) };
 }
 

@@ -14,6 +14,7 @@ const silentTexts = {
   debugger: /^paused in debugger: reading 3 .*since 0 s/,
   always: /^possibly paused: reading 3 .*since 0 s.*blocked.*--hold-paused-clients/,
 };
+const blockedTexts = { debugger: /^! not committing/, always: /^possibly paused/ };
 
 /** Returns a consumer that has just received an unusual message, which `stuck-consumer` would blame. */
 function receive(family: ClientFamily, mode: HoldMode): ConsumerScenario {
@@ -47,7 +48,7 @@ describe('A consumer at a breakpoint', () => {
       if (mode === 'debugger') hold(scenario, 'off');
       assert.match(showAfter(scenario, 8, 'blocked'), /^reading: /);
       assert.deepEqual([...scenario.reported], []);
-      assert.match(showAfter(scenario, 15, 'blocked'), /^! not committing/);
+      assert.match(showAfter(scenario, 15, 'blocked'), blockedTexts[mode]);
       assert.deepEqual([...scenario.reported], ['stuck-consumer']);
     });
 
@@ -74,6 +75,12 @@ describe('A consumer at a breakpoint', () => {
       hold(scenario, 'debugger').run(1, 'blocked');
     }
     assert.match(show(scenario), /^possibly paused: reading 3 .*max.poll.interval.ms/);
+    assert.deepEqual([...scenario.reported], []);
+  });
+
+  it('may be paused in another IDE if it sends heartbeats, but no longer fetches', () => {
+    const scenario = new ConsumerScenario('java').publish(10).start().fetch(0).commit(5);
+    assert.match(showAfter(hold(scenario, 'always'), 30, 'blocked'), /^possibly paused: reading 5 /);
     assert.deepEqual([...scenario.reported], []);
   });
 
@@ -193,7 +200,7 @@ describe('Other consumers during a pause', () => {
     assert.deepEqual([...scenario.reported], ['stuck-consumer']);
   });
 
-  it('are reported if they send heartbeats, and no debugger is known to be paused', () => {
-    assert.match(showAfter(receive('java', 'always'), 20, 'blocked'), /^! not committing/);
+  it('are reported if they keep fetching, and no debugger is known to be paused', () => {
+    assert.match(showAfter(receive('java', 'always'), 20), /^! not committing/);
   });
 });
