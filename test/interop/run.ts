@@ -33,6 +33,7 @@ const logins = 'test/interop/logins/*.test.ts';
 const browser = 'test/interop/browser/*.test.ts';
 const sharedCluster = 'test/interop/sharedCluster/*.test.ts';
 const diagnosis = 'test/interop/diagnosis/*.test.ts';
+const breakpoints = 'test/interop/debugger/*.test.ts';
 /** The tests of the requests that the explorer, the dashboard and `.kafka` files send to any cluster. */
 const externalClusterTests = [
   explorer,
@@ -73,6 +74,7 @@ const steps: readonly Step[] = [
     'Apache Kafka 3.9 with a dedicated controller: the explorer',
     () => runTests('apache-kafka-3.9', ...externalClusterTests),
   ],
+  ['Java consumers in a debugger', () => runTests(eddyCluster(), breakpoints)],
   ['Samples in real consumers', () => runTests(eddyCluster(), samples)],
   ['The dashboard of the npm package in a browser', () => runTests(eddyCluster(), browser)],
   ['Eddy’s metadata snapshots in Kafka 4.4', () => runTests(eddyCluster(), snapshots)],

@@ -9,6 +9,7 @@
  */
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import type { CloseCause } from '../closeListeners.ts';
+import type { ClientHold } from '../hold/clientHold.ts';
 import { allGroups } from './anyGroup.ts';
 import {
   getMemberClientIds,
@@ -64,7 +65,9 @@ interface TrackedMember {
   closedAtMs: number | undefined;
   /** True if the client may have closed its last connection only because it was idle. */
   isIdle: boolean;
-  /** True once the member has returned after such a close. Its connections then prove nothing. */
+  /** True if a pause or a sleep explains that close, so it is not a habit of the client. */
+  wasPaused: boolean;
+  /** True once the member has returned after any other idle close. Its connections then prove nothing. */
   closesIdleConnections: boolean;
   /** True if the member has sent no request since the whole cluster restarted. */
   isRestored: boolean;
@@ -72,12 +75,14 @@ interface TrackedMember {
 
 export class FastRejoin {
   readonly #shard: ShardState;
+  readonly #hold: ClientHold | undefined;
   /** The members by group ID and member ID. */
   readonly #groups = new Map<string, Map<string, TrackedMember>>();
   #isDisposed = false;
   #writeFailedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(shard: ShardState) {
+  constructor(shard: ShardState, hold: ClientHold | undefined) {
+    this.#hold = hold;
     this.#shard = shard;
   }
 
@@ -122,13 +127,14 @@ export class FastRejoin {
     member.isRestored = false;
     member.isInterrupted = false;
     member.closedAtMs = undefined;
-    member.closesIdleConnections ||= member.isIdle;
+    member.closesIdleConnections ||= member.isIdle && !member.wasPaused;
     if (member.connections.has(connection)) return;
     const unwatch = context.watchConnection((cause) => {
       member.connections.delete(connection);
       member.isInterrupted ||= cause === 'broker';
       if (member.connections.size > 0 || member.isInterrupted || member.closesIdleConnections) return;
       member.isIdle = cause === 'idle';
+      member.wasPaused = this.#hold?.wasInterrupted(idleGraceMs) === true;
       this.#onDisconnected(groupId, memberId, member);
     });
     member.connections.set(connection, unwatch);
@@ -196,6 +202,7 @@ export class FastRejoin {
       isInterrupted: false,
       closedAtMs: undefined,
       isIdle: false,
+      wasPaused: false,
       closesIdleConnections: false,
       isRestored: false,
     };
@@ -240,6 +247,7 @@ export class FastRejoin {
     if (member?.closedAtMs === undefined || this.#isInRestoredGrace(groupId, memberId, member)) return;
     if (this.#shard.timers.now < member.closedAtMs + getGraceMs(member)) return;
     if (member.closedAtMs <= this.#writeFailedAtMs + writeFailureGraceMs) return;
+    if (this.#hold?.awaitsReconnect(groupId, memberId)) return;
     this.#untrack(groupId, memberId);
     removeDisconnectedMember(this.#shard, groupId, memberId, member.clientId);
   }

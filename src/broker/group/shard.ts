@@ -136,7 +136,7 @@ export class GroupCoordinatorShard {
       onSessionTimeout: (group, memberId) => expireSession(state, group, memberId),
     };
     this.#state = state;
-    this.fastRejoin = options.usesFastRejoin ? new FastRejoin(state) : undefined;
+    this.fastRejoin = options.usesFastRejoin ? new FastRejoin(state, options.hold) : undefined;
   }
 
   /**

@@ -5,6 +5,7 @@
  */
 import type { Timers } from '../timers.ts';
 import { ClientPresence } from './clientPresence.ts';
+import { maxReconnectMs } from './closedConnections.ts';
 
 /** How often a postponed deadline is checked again, for example to detect a closed connection. */
 export const holdCheckIntervalMs = 500;
@@ -88,6 +89,11 @@ export class ClientHold {
     for (const client of clients) client.reportedAtMs.set(deadline, awakeMs);
     this.#onHeld({ type: 'clientHeld', at: now, clientId: first.clientId, ...target });
     return true;
+  }
+
+  /** Returns true if a member is replacing its coordinator connection during or just after a pause. */
+  awaitsReconnect(groupId: string, memberId: string): boolean {
+    return this.wasInterrupted(maxReconnectMs) && this.presence.isReconnecting(groupId, memberId);
   }
 
   /** Returns true if the hold was on or the machine slept in the last `spanMs`. */

@@ -4,6 +4,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { visitErrors } from '../../protocol/visitErrors.ts';
 import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
+import { ClosedConnections } from './closedConnections.ts';
 
 type Role = 'member' | 'producer';
 
@@ -15,6 +16,7 @@ const rolesByApi: ReadonlyMap<string, Role> = new Map([
   ['JoinGroup', 'member'],
   ['SyncGroup', 'member'],
   ['Heartbeat', 'member'],
+  ['OffsetCommit', 'member'],
   ['ConsumerGroupHeartbeat', 'member'],
   ['ShareGroupHeartbeat', 'member'],
   ['StreamsGroupHeartbeat', 'member'],
@@ -50,17 +52,26 @@ export class ClientPresence {
   readonly #timers: Timers;
   /** A connection has one member per group, so it does not retain a member that its client has abandoned. */
   readonly #connections = new Map<object, Map<string, PresentClient>>();
+  readonly #closed: ClosedConnections<PresentClient>;
 
   constructor(timers: Timers) {
     this.#timers = timers;
+    this.#closed = new ClosedConnections(timers);
   }
 
   onOpened(connection: ClientConnection): void {
     this.#connections.set(connection, new Map());
+    this.#closed.onOpened(connection);
   }
 
   onClosed(connection: ClientConnection): void {
+    const clients = this.#connections.get(connection);
+    if (clients === undefined) return;
     this.#connections.delete(connection);
+    const members = new Map<string, PresentClient>();
+    for (const [key, client] of clients)
+      if (client.role === 'member') members.set(`${key} ${client.memberId}`, client);
+    this.#closed.onClosed(connection, members);
   }
 
   /** Skips rejected requests, and practice consumers, which demonstrate Kafka's session timeout. */
@@ -79,14 +90,26 @@ export class ClientPresence {
     // The previous producer with this ID is now fenced.
     if (apiName === 'InitProducerId') for (const clients of this.#connections.values()) clients.delete(key);
     const memberId = role === 'member' ? response.memberId || request.memberId || '' : undefined;
-    this.#record(connection, key, role, memberId);
+    // An admin client commits without a member ID.
+    if (memberId !== '') this.#record(connection, key, role, memberId);
   }
 
-  /** Returns one entry per open connection of a group's member or, without `memberId`, of a producer. */
+  /**
+   * Returns one entry per open connection of a group's member or, without `memberId`, of a producer. A member
+   * without a connection has one entry while it may reconnect.
+   */
   find(id: string, memberId: string | undefined): readonly PresentClient[] {
     const key = `${memberId === undefined ? 'producer' : 'member'} ${id}`;
     const found = [...this.#connections.values()].flatMap((clients) => clients.get(key) ?? []);
-    return found.filter((client) => client.memberId === memberId);
+    const connected = found.filter((client) => client.memberId === memberId);
+    if (connected.length > 0) return connected;
+    const reconnecting = this.#closed.find(`${key} ${memberId}`);
+    return reconnecting === undefined ? [] : [reconnecting];
+  }
+
+  /** Returns true if a Java member has closed only its coordinator connection. */
+  isReconnecting(groupId: string, memberId: string): boolean {
+    return this.#closed.hasKeptOtherConnections(`member ${groupId} ${memberId}`);
   }
 
   findMember(connection: object, groupId: string): PresentClient | undefined {
@@ -105,22 +128,29 @@ export class ClientPresence {
     const { now } = this.#timers;
     const known = clients.get(key);
     if (known !== undefined && known.memberId === memberId) {
-      if (now - known.seenAtMs >= minSilenceMs[role]) known.returnedAtMs = now;
+      known.returnedAtMs = getReturnTimeMs(known, now);
       known.seenAtMs = now;
       return;
     }
     const { clientId } = connection;
+    // A postponed rebalance must stay postponed after a reconnect.
+    const previous = this.#closed.find(`${key} ${memberId}`);
     clients.set(key, {
       role,
       clientId,
       memberId,
       seenAtMs: now,
-      returnedAtMs: -Infinity,
-      reportedAtMs: new Map(),
+      returnedAtMs: previous === undefined ? -Infinity : getReturnTimeMs(previous, now),
+      reportedAtMs: new Map(previous?.reportedAtMs),
     });
     const [oldestKey = ''] = clients.keys();
     if (clients.size > maxClientsPerConnection) clients.delete(oldestKey);
   }
+}
+
+/** Returns the end of the last silence of a client that is active now. */
+function getReturnTimeMs({ role, seenAtMs, returnedAtMs }: PresentClient, now: number): number {
+  return now - seenAtMs >= minSilenceMs[role] ? now : returnedAtMs;
 }
 
 function isAccepted(response: object): boolean {
