@@ -47,6 +47,7 @@ const commands: Readonly<Record<string, CommandHelp>> = {
   --set NAME=VALUE        set a broker config, such as num.partitions=1; can be repeated
   --fast-rejoin           a restarted consumer does not wait for its old session to expire
   --hold-paused-clients   for debugging: connected but silent clients never time out; hides slow handlers
+  --no-process-lookup     do not look up the process, program and folder of each client
   --memory-limit 1024     maximum memory for the messages of all brokers, in MiB
   --data-dir DIR          store data in this directory and reuse it at the next start; default: in memory
   --flush os|always       with --data-dir: os survives a process crash; always also survives a power failure

@@ -18,6 +18,7 @@ export const sharedStartOptions = {
   schema: { type: 'string', multiple: true },
   set: { type: 'string', multiple: true },
   'fast-rejoin': { type: 'boolean' },
+  'no-process-lookup': { type: 'boolean' },
 } as const;
 
 export interface FileArguments {
@@ -32,6 +33,7 @@ export interface StartArguments extends FileArguments {
   readonly schema?: readonly string[] | undefined;
   readonly set?: readonly string[] | undefined;
   readonly 'fast-rejoin'?: boolean | undefined;
+  readonly 'no-process-lookup'?: boolean | undefined;
 }
 
 /** @throws {UsageError} */
@@ -41,6 +43,7 @@ export function parseStartArguments({
   topic = [],
   set = [],
   'fast-rejoin': fastRejoin,
+  'no-process-lookup': skipsProcessLookup,
 }: StartArguments): ExplicitOptions {
   const count = brokers === undefined ? undefined : parseIntegerOption(brokers, '--brokers', 1, maxBrokers);
   return {
@@ -49,6 +52,7 @@ export function parseStartArguments({
     topics: topic.map(parseTopic),
     configs: Object.fromEntries(set.map(parseConfig)),
     ...(fastRejoin !== undefined && { fastRejoin }),
+    ...(skipsProcessLookup && { processLookup: false }),
   };
 }
 

@@ -2,6 +2,7 @@
 import type { ErrorName } from '../protocol/errors.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { TopicPartition } from './clusterState.ts';
+import type { ClientProcess } from './connections/clientProcess.ts';
 
 export interface ClientList {
   /** Applications come first and Eddy's own clients last. Within each, connected clients come first. */
@@ -22,6 +23,8 @@ export interface ClientSummary {
   readonly version: string;
   /** 0 for a client that has disconnected. */
   readonly connectionCount: number;
+  /** The known processes of the open connections. Absent if there is none. */
+  readonly processes?: readonly ConnectedProcess[];
   /** Sorted by topic. */
   readonly writes: readonly TopicWrites[];
   /** The topics that the client is fetching, sorted by name. */
@@ -30,6 +33,10 @@ export interface ClientSummary {
   readonly lateStart?: LateStart | undefined;
   /** The last error that is not a routine part of the protocol. */
   readonly lastError?: ClientError | undefined;
+}
+
+export interface ConnectedProcess extends ClientProcess {
+  readonly connectionCount: number;
 }
 
 /** The batches that a client has sent to a topic, including retries and rejected batches. */

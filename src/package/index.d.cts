@@ -28,6 +28,8 @@ export interface ClusterOptions {
    * their session timeouts instead. Default: false.
    */
   readonly fastRejoin?: boolean;
+  /** Looks up the process, program and working folder of each client, for the diagnosis. Default: true. */
+  readonly processLookup?: boolean;
   /** The number of partitions of a topic that does not specify one. Default: 3. */
   readonly defaultPartitions?: number;
   /** The replication factor of a topic that does not specify one. Default: the number of brokers, up to 3. */

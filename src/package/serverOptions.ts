@@ -21,10 +21,10 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
   checkRange('defaultReplicationFactor', defaultReplicationFactor, 1, brokerCount);
   if (dataDirectory === undefined && options.flush !== undefined)
     throw new RangeError('flush requires dataDirectory.');
-  if (schemaRegistry !== undefined && typeof schemaRegistry !== 'boolean')
-    throw new RangeError('schemaRegistry must be true or false.');
-  if (fastRejoin !== undefined && typeof fastRejoin !== 'boolean')
-    throw new RangeError('fastRejoin must be true or false.');
+  for (const name of ['schemaRegistry', 'fastRejoin', 'processLookup'] as const) {
+    if (options[name] !== undefined && typeof options[name] !== 'boolean')
+      throw new RangeError(`${name} must be true or false.`);
+  }
   return mergeServerOptions(file, {
     brokers,
     port: 0,
@@ -39,6 +39,7 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
     security: toListenerSecurity(options),
     ...(dataDirectory === undefined ? {} : { storage: { directory: dataDirectory, flush } }),
     ...(fastRejoin === undefined ? {} : { fastRejoin }),
+    ...(options.processLookup === false && { processLookup: false }),
     ...(advertisedHost === undefined ? {} : { advertisedHost }),
   });
 }

@@ -39,9 +39,10 @@ export const statusHelp: CommandHelp = {
   usage: '[options]',
   text: `Prints the port, state and faults of each broker of a running Eddy cluster, and its memory use in bytes.
 
-  --format text             text, or json with one object
+  --clients                 list the connected applications instead, with their PID, program and folder
+  --format text             text, or json with one object (with --clients, one per client)
 ${connectionOptions}
 
 Exit codes: 0 success, ${failureCodes}`,
-  examples: ['--format json'],
+  examples: ['--format json', '--clients'],
 };

@@ -8,6 +8,7 @@ export const temporaryClusterOptions = `  --file FILE               cluster file
                             port of the registry; default: a free port
   --brokers 3               number of brokers, 1 to 9
   --fast-rejoin             a restarted consumer does not wait for its old session to expire
+  --no-process-lookup       do not look up the process, program and folder of each client
   --topic name:partitions   create a topic first; can be repeated
   --schema SUBJECT=FILE     register a schema first; can be repeated
   --set NAME=VALUE          set a broker config; can be repeated`;

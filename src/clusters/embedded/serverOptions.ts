@@ -12,6 +12,7 @@ export interface ClusterSettings {
   readonly schemaRegistryPort: number;
   readonly autoCreateTopics: boolean;
   readonly fastRejoin: boolean;
+  readonly processLookup?: boolean;
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
   /** In MiB. */

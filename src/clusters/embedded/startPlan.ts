@@ -39,7 +39,8 @@ export interface StartPlan {
  */
 export function planStart(sources: StartSources, previous?: ServerOptions): StartPlan {
   const { file, security } = sources;
-  const options = resolveOptions(sources, previous);
+  let options = resolveOptions(sources, previous);
+  if (sources.settings.processLookup === false) options = { ...options, processLookup: false };
   if (file === undefined || Object.keys(file.content.users ?? {}).length === 0)
     return { options, security, attachClient: security.internalClient };
   const access = addInternalUser(options);
@@ -110,6 +111,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     listeners: _listeners,
     containers: _containers,
     disabledRules: _rules,
+    processLookup: _processLookup,
     clusterFile: _clusterFile,
     storage: _storage,
     memoryFile: _memoryFile,

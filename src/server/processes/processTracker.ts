@@ -49,10 +49,6 @@ export class ProcessTracker {
     this.#owners.delete(client);
   }
 
-  findOwner(client: ObservedClient): ClientProcess | undefined {
-    return this.#owners.get(client);
-  }
-
   /** Checks the processes without a connection. Call it regularly, so that a reused PID is a new process. */
   reportExits(): void {
     const connected = new Set<ClientProcess | undefined>(this.#owners.values());

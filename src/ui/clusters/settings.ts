@@ -13,6 +13,7 @@ export function readClusterSettings(): ClusterSettings {
     schemaRegistryPort: section.get('schemaRegistry.port', 8081),
     autoCreateTopics: section.get('autoCreateTopics', true),
     fastRejoin: section.get('fastRejoin', true),
+    processLookup: section.get('processLookup', true),
     defaultPartitions: section.get('defaultPartitions', 3),
     defaultReplicationFactor: section.get('defaultReplicationFactor', 3),
     memoryLimit: section.get('memoryLimit', 1024),

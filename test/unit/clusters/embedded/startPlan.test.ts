@@ -73,6 +73,14 @@ describe('planStart', () => {
     assert.deepEqual(planStart(sources(undefined)).options, expected);
   });
 
+  it('applies the current setting for the process look-up at each start', () => {
+    for (const content of [file, undefined]) {
+      const { options } = planStart(sources(content, { processLookup: false }));
+      assert.equal(options.processLookup, false);
+      assert.equal(planStart(sources(content), options).options.processLookup, undefined);
+    }
+  });
+
   it('gives the options of eddy broker --fast-rejoin if no setting is set', () => {
     const expected = addFileListeners(mergeServerOptions(file, { fastRejoin: true }), {
       content: file,
