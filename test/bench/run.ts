@@ -15,6 +15,7 @@ const otherTables = [
   'activation',
   'socket',
   'diagnosis',
+  'processLookup',
   'progress',
   'history',
   'failover',

@@ -6,12 +6,14 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { Kafka, logLevel } from 'kafkajs';
 import type { startCluster as StartCluster } from '../../src/package/index.d.cts';
 import type { ClusterFile } from '../../src/project/clusterFile.ts';
 import { announceEditorCluster } from '../../src/project/editorCluster.ts';
 import { mergeServerOptions } from '../../src/project/mergeServerOptions.ts';
 import { startCluster as startServer } from '../../src/server/startCluster.ts';
 import { waitForResult } from '../conformance/eddy/waitForResult.ts';
+import { eventually } from '../conformance/support.ts';
 import { FakeBroker } from '../unit/client/fakeBroker.ts';
 import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
 import { cliPath } from './mcpClient.ts';
@@ -70,6 +72,30 @@ describe('reset, fault and status', function () {
     const lines = (await succeed(`read orders --format json${options}`)).trim().split('\n');
     return lines.map((line) => JSON.parse(line).offset);
   }
+
+  async function connectApplication(): Promise<void> {
+    const admin = new Kafka({ clientId: 'shop', brokers: [servers], logLevel: logLevel.NOTHING }).admin();
+    cleanUps.unshift(() => admin.disconnect());
+    await admin.connect();
+    await admin.listTopics();
+  }
+
+  it('lists a client with its process', async () => {
+    await startBroker('--brokers', '1');
+    await connectApplication();
+    await eventually('the process of the client', async () => {
+      const output = await succeed('status --clients --format json');
+      return output.includes(`"pid":${process.pid}`) || undefined;
+    });
+    assert.match(await succeed('status --clients'), new RegExp(`^shop\\s.*\\s${process.pid}\\s`, 'm'));
+  });
+
+  it('lists a client without its process if the look-up is off', async () => {
+    await startBroker('--brokers', '1', '--no-process-lookup');
+    await connectApplication();
+    const client = JSON.parse(await succeed('status --clients --format json'));
+    assert.deepEqual(Object.keys(client), ['clientId', 'connections']);
+  });
 
   it('stops and starts brokers, except the last one', async () => {
     await startBroker();

@@ -8,10 +8,12 @@ import type {
   ClientError,
   ClientList,
   ClientSummary,
+  ConnectedProcess,
   LateStart,
   TopicPublisher,
   TopicWrites,
 } from '../../diagnosis/clientList.ts';
+import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { BatchSent, ClientActivity, ObservedClient, Rejected } from '../../diagnosis/events.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { RateMeter } from './rateMeter.ts';
@@ -53,6 +55,7 @@ interface RegistrySources {
   /** Returns the names of the topics that the connection fetches. */
   listFetchedTopics(connection: ClientConnection): readonly string[];
   listTopicNames(): readonly string[];
+  findProcess(connectionId: number): ClientProcess | undefined;
 }
 
 type Counters = { -readonly [Key in Exclude<keyof TopicWrites, 'messagesPerSecond'>]: TopicWrites[Key] };
@@ -219,11 +222,21 @@ export class ClientRegistry {
       this.#disconnected.set(entry.key, entry);
   }
 
+  #listProcesses({ connections }: ClientEntry): readonly ConnectedProcess[] {
+    const counts = new Map<ClientProcess, number>();
+    for (const { connectionId } of connections.keys()) {
+      const owner = this.#sources.findProcess(connectionId);
+      if (owner !== undefined) counts.set(owner, (counts.get(owner) ?? 0) + 1);
+    }
+    return Array.from(counts, ([owner, connectionCount]) => ({ ...owner, connectionCount }));
+  }
+
   #summarize(entry: ClientEntry, topicNames: ReadonlySet<string>, now: number): ClientSummary {
     const { identity, connections, writes, lastError, unknownTopicError } = entry;
     const reads = [...connections.values()].flatMap((connection) =>
       this.#sources.listFetchedTopics(connection),
     );
+    const processes = this.#listProcesses(entry);
     const isTopicMissing =
       unknownTopicError !== undefined &&
       !topicNames.has(unknownTopicError.topic ?? '') &&
@@ -231,6 +244,7 @@ export class ClientRegistry {
     return {
       ...identity,
       connectionCount: connections.size,
+      ...(processes.length > 0 && { processes }),
       writes: [...writes.values()]
         .slice(-maxListedTopics)
         .map(({ counters, rate }) => ({ ...counters, messagesPerSecond: rate.getRatePerSecond(now) }))

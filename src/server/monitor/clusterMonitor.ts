@@ -95,6 +95,7 @@ export class ClusterMonitor {
     log: (message) => this.#host.log(message),
   });
   readonly #registry = new ClientRegistry({
+    findProcess: (connectionId) => this.groups.connections.findProcess(connectionId),
     listFetchedTopics: (connection) =>
       this.#fetches.listTopics(connection).map((topic) => this.#host.inspector.findTopicName(topic) ?? topic),
     listTopicNames: () => this.#host.inspector.listTopics().map(({ name }) => name),

@@ -10,6 +10,7 @@ import {
   type ProgressSource,
   type TopicPartition,
 } from '../../diagnosis/clusterState.ts';
+import type { ConnectionIndex } from '../../diagnosis/connections/connectionIndex.ts';
 import type { ClientActivity } from '../../diagnosis/events.ts';
 import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
 import type { GroupProgress, Progress } from '../../diagnosis/progress/groupProgress.ts';
@@ -62,6 +63,10 @@ export class GroupMonitor {
   constructor(host: GroupMonitorHost) {
     this.#host = host;
     this.lag = new LagMonitor(host.inspector);
+  }
+
+  get connections(): ConnectionIndex {
+    return this.#model.connections;
   }
 
   observe(activity: ClientActivity): void {

@@ -12,6 +12,7 @@ function createRegistry() {
   const registry = new ClientRegistry({
     listFetchedTopics: ({ clientId }) => (clientId === 'reader' ? ['orders', 'deleted'] : []),
     listTopicNames: () => topics,
+    findProcess: () => undefined,
   });
   let connectionId = 0;
   const connect = (clientId: string, name = '', at = 0) => {
