@@ -77,7 +77,7 @@ class GraphBuilder {
     const topics = this.#createTopicNodes(groups, problems.byTopic);
     const troubled = readings.filter(({ needsAttention }) => needsAttention);
     const services = this.#services.list(new Set(troubled.map(({ service }) => service)));
-    const mismatches = findMismatches(pairs, edges, services);
+    const mismatches = findMismatches(pairs, edges, services, this.#cluster);
     const markedTopics = topics.map((topic) => {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };

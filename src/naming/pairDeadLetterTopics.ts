@@ -8,14 +8,21 @@ import { isDeadLetterName, removeFailureSuffix } from './derivedTopics.ts';
 /** A topic with an unknown number of messages neither has messages nor is empty. */
 interface TopicFacts {
   isRead(topic: string): boolean;
+  /** Like `isRead`, but ignores automatic groups. */
+  hasListener(topic: string): boolean;
   hasMessages(topic: string): boolean;
   isEmpty(topic: string): boolean;
 }
 
-/** Maps each dead-letter topic that has messages but no reader to an empty one that has a reader. */
+/** `@RetryableTopic` always starts a group for its dead-letter topic. By default, that group only logs. */
+export function isAutomaticDeadLetterGroup(groupId: string, topic: string): boolean {
+  return groupId.endsWith('-dlt') && topic.endsWith('-dlt');
+}
+
+/** Maps each dead-letter topic that has messages but no listener to an empty one that has a reader. */
 export function pairDeadLetterTopics(
   topics: readonly string[],
-  { isRead, hasMessages, isEmpty }: TopicFacts,
+  { isRead, hasListener, hasMessages, isEmpty }: TopicFacts,
 ): ReadonlyMap<string, string> {
   const namesByOriginal = new Map<string, string[]>();
   for (const name of new Set(topics)) {
@@ -27,7 +34,7 @@ export function pairDeadLetterTopics(
     if (names.length === 1) continue;
     const empty = names.sort().find((name) => isRead(name) && isEmpty(name));
     if (empty === undefined) continue;
-    for (const name of names) if (hasMessages(name) && !isRead(name)) pairs.set(name, empty);
+    for (const name of names) if (hasMessages(name) && !hasListener(name)) pairs.set(name, empty);
   }
   return pairs;
 }

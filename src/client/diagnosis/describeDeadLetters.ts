@@ -5,7 +5,7 @@ import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.t
 import { formatList } from '../../diagnosis/progress/findObstacle.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
 import { removeFailureSuffix } from '../../naming/derivedTopics.ts';
-import { pairDeadLetterTopics } from '../../naming/pairDeadLetterTopics.ts';
+import { isAutomaticDeadLetterGroup, pairDeadLetterTopics } from '../../naming/pairDeadLetterTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
 import { listDeadLetterTopics, maxDeadLetterTopics, readLatestDeadLetter } from './latestDeadLetter.ts';
@@ -22,6 +22,7 @@ interface TopicListener {
   readonly topic: string;
   /** The group, or the place in the code. */
   readonly name: string;
+  readonly isAutomatic?: boolean;
 }
 
 /**
@@ -57,6 +58,7 @@ export async function describeDeadLetters(
     const read = new Set(listeners.map(({ topic }) => topic));
     const pairs = pairDeadLetterTopics([...used, ...read], {
       isRead: (name) => read.has(name),
+      hasListener: (name) => listeners.some(({ topic, isAutomatic }) => topic === name && !isAutomatic),
       hasMessages: (name) => used.includes(name),
       isEmpty: (name) => !used.includes(name) && !incomplete.includes(name),
     });
@@ -98,6 +100,7 @@ async function listGroupListeners(
   const toListener = (groupId: string, topic: string) => ({
     topic,
     name: `group ${JSON.stringify(groupId)}`,
+    isAutomatic: isAutomaticDeadLetterGroup(groupId, topic),
   });
   const subscribed = (await service.describeGroups()).flatMap(({ groupId, members }) =>
     members

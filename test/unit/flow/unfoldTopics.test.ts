@@ -46,6 +46,16 @@ describe('a dead-letter topic in the flow graph', () => {
     assert.equal(findTopic(graph, 'orders-dlt')?.mismatchedWith, 'orders.DLT');
   });
 
+  it('stays mismatched if only the automatic group of @RetryableTopic reads the dead letters', () => {
+    const code = { billing: { ...withListener, writes: ['orders-dlt'] } };
+    const counterparts = ['invoices-dlt', 'repairs'].map((groupId) => {
+      const groups = [createGroup(groupId, ['orders-dlt'])];
+      const graph = build(code, { topics: { ...topics, 'orders-dlt': 1 }, groups });
+      return findTopic(graph, 'orders.DLT')?.mismatchedWith;
+    });
+    assert.deepEqual(counterparts, ['orders-dlt', undefined]);
+  });
+
   it('pairs every unread dead-letter topic with the one that is read, as doctor does', () => {
     const graph = build(
       { billing: withListener },
