@@ -72,7 +72,7 @@ export interface ClusterObserver {
    */
   requestUnsupported?(connection: ClientConnection, header: RequestHeader, api: Api | undefined): void;
   /** Called once, whichever side has closed the connection. */
-  connectionClosed?(connection: ClientConnection): void;
+  connectionClosed?(connection: ClientConnection, isClosedByClient: boolean): void;
   /** Not called for the duplicate of an idempotent producer's batch. */
   batchAppended?(batch: AppendedBatch): void;
   groupEvent?(event: GroupEvent): void;

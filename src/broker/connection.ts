@@ -159,7 +159,7 @@ export class Connection {
 
   /** Cancels all pending requests after the connection has closed. */
   close(isClosedByClient = false): void {
-    if (!this.#closed) this.#host.broker.observer.connectionClosed?.(this);
+    if (!this.#closed) this.#host.broker.observer.connectionClosed?.(this, isClosedByClient);
     this.#closed = true;
     this.#host.broker.hold.presence.onClosed(this);
     this.#responses.cancelAll();

@@ -22,6 +22,8 @@ interface ClientEvent {
 
 export interface Disconnected extends ClientEvent {
   readonly type: 'disconnected';
+  /** True if the broker has stopped, or has closed the connection. The client may still be running. */
+  readonly isClosedByBroker?: boolean;
 }
 
 /**

@@ -13,7 +13,8 @@ export function createObserver(
   return {
     requestReceived: (request) => getMonitor().onRequest(request),
     requestUnsupported: (connection, header, api) => getMonitor().onUnsupported(connection, header, api),
-    connectionClosed: (connection) => getMonitor().onConnectionClosed(connection),
+    connectionClosed: (connection, isClosedByClient) =>
+      getMonitor().onConnectionClosed(connection, !isClosedByClient),
     batchAppended: (batch) => getMonitor().onBatchAppended(batch),
     offsetChanged: (change) => getMonitor().onOffsetChanged(change),
     groupEvent: (event) => {

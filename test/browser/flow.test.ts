@@ -47,7 +47,9 @@ describe('the Flow view', function () {
     await traffic.consumer.disconnect();
     await traffic.producer.send({ topic: 'orderCreated', messages: [{ value: 'second', partition: 0 }] });
     await headline(/mailing: stopped/).waitFor();
-    await row(/mailing orders-service orderCreated 1 .*stopped · Its last member left/).waitFor();
+    await row(
+      /mailing orders-service orderCreated 1 .*stopped · .*(?:Its last member left|Left the group) at/,
+    ).waitFor();
     await page.getByRole('status').filter({ hasText: 'Stopped: mailing.' }).waitFor({ state: 'attached' });
   });
 

@@ -87,23 +87,16 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     case 'rejoinedAfterPause':
       return describePause(fact, l10n) + describeClientLimits(fact.settings, l10n);
     case 'notReceived':
-      return l10n.t(
-        'Has not fetched offset {0}, which has waited since {1}.',
-        fact.offset,
-        l10n.time(fact.at),
-      );
     case 'notCommitted':
-      return l10n.t(
-        'Has not committed offset {0}, which has waited since {1} or longer.',
-        fact.offset,
-        l10n.time(fact.at),
-      );
+      return describeWait(fact, l10n);
     case 'oldMessage':
       return l10n.t(
         'Has not committed offset {0}, whose timestamp is {1} old.',
         fact.offset,
         roundedAgeText(fact.ageMs, l10n),
       );
+    case 'publishing':
+      return l10n.t('Has not committed yet, but its application published at {0}.', l10n.time(fact.at));
     case 'lagGrowing':
       return l10n.t('Commits, but its lag has been growing since {0} or longer.', l10n.time(fact.at));
     case 'redelivered':
@@ -134,6 +127,7 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
       return l10n.t('Has committed offset {0}, but the partition ends at {1}.', fact.committed, fact.end);
     case 'noOwner':
     case 'notConnected':
+    case 'notReconnected':
     case 'noLeader':
     case 'notFetching':
     case 'unknownStart':
@@ -142,6 +136,15 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     default:
       return describeMembers(fact, l10n);
   }
+}
+
+function describeWait(
+  { type, offset, at }: Extract<ProgressFact, { type: 'notReceived' | 'notCommitted' }>,
+  l10n: ProgressLocalizer,
+): string {
+  return type === 'notReceived'
+    ? l10n.t('Has not fetched offset {0}, which has waited since {1}.', offset, l10n.time(at))
+    : l10n.t('Has not committed offset {0}, which has waited since {1} or longer.', offset, l10n.time(at));
 }
 
 function describePause({ type, at }: PauseFact, l10n: ProgressLocalizer): string {
@@ -179,13 +182,24 @@ function describeReceipt(
   return isSilent ? `${receipt} ${l10n.t('It is connected, but sends no heartbeats.')}` : receipt;
 }
 
-function describeDeparture({ cause, at, offset }: DepartureFact, l10n: ProgressLocalizer): string {
+function describeDeparture(
+  { cause, at, offset, lastCommitted }: DepartureFact,
+  l10n: ProgressLocalizer,
+): string {
   const time = l10n.time(at);
-  if (offset === undefined) return describeCause(cause, time, l10n);
+  const departure =
+    lastCommitted === undefined
+      ? describeCause(cause, time, l10n)
+      : l10n.t(
+          'Left the group at {0}, just after receiving offset {1}, which it committed.',
+          time,
+          lastCommitted.offset,
+        );
+  if (offset === undefined) return departure;
   if (cause === 'left-uncommitted')
     return l10n.t('Left just after receiving offset {0}, without committing. It left at {1}.', offset, time);
   const receipt = l10n.t('It had received offset {0}, and did not commit it.', offset);
-  return `${describeCause(cause, time, l10n)} ${receipt}`;
+  return `${departure} ${receipt}`;
 }
 
 function describeCause(cause: DepartureFact['cause'], time: string, l10n: Localizer): string {
@@ -260,6 +274,8 @@ function describePlainFact(type: PlainFactType, l10n: Localizer): string {
       return l10n.t('No member of the group reads this partition.');
     case 'notConnected':
       return l10n.t('Was a member before the cluster started, and has not connected since.');
+    case 'notReconnected':
+      return l10n.t('Has not reconnected yet after a broker closed its connection.');
     case 'noLeader':
       return l10n.t('The partition has no leader, so its lag is unknown.');
     case 'notFetching':

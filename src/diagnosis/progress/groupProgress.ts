@@ -44,7 +44,7 @@ export interface Skip {
 export interface DepartureFact {
   readonly type: 'departed';
   /**
-   * - `left-uncommitted`: it left just after it had received `offset`.
+   * - `left-uncommitted`: it left just after it had received `offset`, and there is evidence of a failure.
    * - `disconnected`: it closed its connection without leaving, as a killed process does.
    * - `session-timeout`: it stayed connected without heartbeats, as a frozen process does.
    * - `removed`: another client removed it.
@@ -61,6 +61,8 @@ export interface DepartureFact {
   readonly at: number;
   /** The oldest message that the member had received and not committed. */
   readonly offset?: number | undefined;
+  /** The last message that the member committed, if it left `elapsedMs` after receiving it. */
+  readonly lastCommitted?: { readonly offset: number; readonly elapsedMs: number } | undefined;
   /** Set if the client left during a pause. See `PauseFact`. */
   readonly settings?: readonly string[];
 }
@@ -99,6 +101,8 @@ export type ProgressFact =
   | { readonly type: 'notCommitted'; readonly offset: number; readonly at: number }
   /** The next message has an old timestamp, but the group has not been observed for long enough. */
   | { readonly type: 'oldMessage'; readonly offset: number; readonly ageMs: number }
+  /** The commit is overdue, but the consumer's application has published at `at`. */
+  | { readonly type: 'publishing'; readonly at: number }
   /** The consumer commits, but has been falling behind since `at` or longer. */
   | { readonly type: 'lagGrowing'; readonly at: number }
   /** `others` are further messages that the group has retried and then committed. */
@@ -117,7 +121,12 @@ export type ProgressFact =
   /** Consumers of several groups have this client ID, and their fetches cannot be distinguished. */
   | { readonly type: 'sharedClientId'; readonly clientId: string }
   /** The consumer has closed its connections without leaving. `at` is its last heartbeat. */
-  | { readonly type: 'disconnected'; readonly at: number }
+  | {
+      readonly type: 'disconnected';
+      readonly at: number;
+      /** True if this is how the client shuts down, and it has committed all that it received. */
+      readonly isOrderly?: true;
+    }
   /** The member is connected, but sends neither heartbeats nor fetches. `at` is its last heartbeat. */
   | { readonly type: 'silent'; readonly at: number }
   | DepartureFact
@@ -139,11 +148,13 @@ export type ProgressFact =
 
 /**
  * `notConnected`: the owner was restored from a stored cluster, and has sent no request since.
+ * `notReconnected`: a broker has closed the owner's connection, and the owner has sent no request since.
  * `unknownStart`: the group has no commit, and the cluster does not report fetches.
  */
 export type PlainFactType =
   | 'noOwner'
   | 'notConnected'
+  | 'notReconnected'
   | 'noLeader'
   | 'notFetching'
   | 'unknownStart'
@@ -269,12 +280,17 @@ function addOtherRetries(
   return others.length === 0 ? fact : { ...fact, others };
 }
 
+const ordinaryWaitTypes: ReadonlySet<ProgressFact['type'] | undefined> = new Set([
+  'received',
+  'backoff',
+  'publishing',
+  'notReconnected',
+]);
+
 /** Normal reading in one partition must not hide a retry or a skip in a partition that has caught up. */
 function findNotedPartition(sorted: readonly PartitionProgress[]): PartitionProgress | undefined {
   const noted = sorted.filter(({ fact }) => fact !== undefined);
-  const unusual = noted.find(
-    ({ isFine, fact }) => !isFine && fact?.type !== 'received' && fact?.type !== 'backoff',
-  );
+  const unusual = noted.find(({ isFine, fact }) => !isFine && !ordinaryWaitTypes.has(fact?.type));
   return noted.find(({ fact }) => fact?.type === 'noLeader') ?? unusual ?? noted[0];
 }
 
@@ -285,6 +301,7 @@ export function compareProgress(a: Progress, b: Progress): number {
     Number(a.isFine) - Number(b.isFine) ||
     Number(a.fact === undefined) - Number(b.fact === undefined) ||
     rankDeparture(b.fact) - rankDeparture(a.fact) ||
+    getLeaveDelayMs(a.fact) - getLeaveDelayMs(b.fact) ||
     // A consumer that is stuck in one partition stops fetching the others.
     Number(isNotFetching(a.fact)) - Number(isNotFetching(b.fact)) ||
     getStallAgeMs(b) - getStallAgeMs(a) ||
@@ -304,8 +321,18 @@ function getStallAgeMs({ fact, oldestAgeMs = 0 }: Progress): number {
 
 /** An abrupt departure ranks highest, especially in the partition whose message the member had received. */
 function rankDeparture(fact: ProgressFact | undefined): number {
+  if (fact?.type === 'disconnected' && fact.isOrderly) return -1;
   if (fact?.type !== 'departed') return 0;
-  return 2 * Number(isAbruptDeparture(fact)) + Number(fact.offset !== undefined);
+  return 2 * Number(isAbruptDeparture(fact)) + Number(namesMessage(fact));
+}
+
+function getLeaveDelayMs(fact: ProgressFact | undefined): number {
+  const message = fact?.type === 'departed' ? fact.lastCommitted : undefined;
+  return message?.elapsedMs ?? Number.MAX_SAFE_INTEGER;
+}
+
+export function namesMessage({ offset, lastCommitted }: DepartureFact): boolean {
+  return offset !== undefined || lastCommitted !== undefined;
 }
 
 function isNotFetching(fact: ProgressFact | undefined): boolean {
@@ -313,7 +340,7 @@ function isNotFetching(fact: ProgressFact | undefined): boolean {
 }
 
 function isGroupFact(fact: ProgressFact): boolean {
-  return fact.type === 'departed' ? fact.offset === undefined : groupFactTypes.has(fact.type);
+  return fact.type === 'departed' ? !namesMessage(fact) : groupFactTypes.has(fact.type);
 }
 
 const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
@@ -328,5 +355,7 @@ const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'noPartitions',
   'disconnected',
   'notConnected',
+  'notReconnected',
+  'publishing',
   'sharedClientId',
 ]);

@@ -1,12 +1,13 @@
 /** Decides whether a consumer is running for a partition, and reports what happened to it otherwise. */
 import { formatMember, listSubscribedTopics, type MemberState } from '../clusterState.ts';
 import { findDepartureFact } from './findDepartureFact.ts';
-import { isAbruptDeparture, type ProgressFact } from './groupProgress.ts';
-import { judgePartition, type Verdict } from './judgePartition.ts';
+import { isAbruptDeparture, namesMessage, type ProgressFact } from './groupProgress.ts';
+import { isStreamsApplication, judgePartition, type Verdict } from './judgePartition.ts';
 import { findAwaitedPause } from './judgePause.ts';
 import { hasManualConsumer } from './manualConsumer.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
 import type { Membership } from './membership.ts';
+import { needsAttention } from './needsAttention.ts';
 
 export function judgeMembers(membership: Membership, view: PartitionView, measurement: Measurement): Verdict {
   if (membership.rebalancingSince !== undefined) return judgeWithoutPartitions(membership);
@@ -16,8 +17,8 @@ export function judgeMembers(membership: Membership, view: PartitionView, measur
   const { consumer } = view.history;
   if (consumer !== undefined && membership.isManual) return unassigned({ type: 'noOwner' });
   const departure = consumer && membership.index.resolveDeparture(consumer.memberId, membership.now);
-  const fact = departure && findDepartureFact(view, measurement, departure);
-  return fact?.offset === undefined ? judgeWithoutPartitions(membership) : stopped(fact);
+  const fact = departure && findDepartureFact(membership, view, measurement, departure);
+  return fact !== undefined && namesMessage(fact) ? stopped(fact) : judgeWithoutPartitions(membership);
 }
 
 /** Judges a group that has no partitions. Kafka Streams does not leave its group when it shuts down. */
@@ -30,19 +31,24 @@ export function judgeIdleGroup(membership: Membership): Verdict {
 }
 
 function judgeOwner(
-  { index, now }: Membership,
+  membership: Membership,
   { memberId }: MemberState,
   view: PartitionView,
   measurement: Measurement,
 ): Verdict {
+  const { index, now } = membership;
   // A stored cluster restores its members. Those that have ended stay until their session expires.
   if (view.source.reportsFetches && index.isUnseen(memberId)) return stopped({ type: 'notConnected' });
   // A static member keeps its partitions after it has left (KIP-848).
   const leave = index.findLeave(memberId);
-  if (leave !== undefined) return stopped(findDepartureFact(view, measurement, leave));
+  if (leave !== undefined) return stopped(findDepartureFact(membership, view, measurement, leave));
   const stoppedAt = index.findStopTime(memberId, now);
-  if (stoppedAt !== undefined) return stopped({ type: 'disconnected', at: stoppedAt });
+  if (stoppedAt !== undefined) return stopped(explainDisconnect(view, stoppedAt));
   const verdict = judgePartition(view, measurement);
+  if (index.awaitsReconnect(memberId))
+    return needsAttention({ ...verdict, waiting: measurement.waiting?.count })
+      ? verdict
+      : { ...verdict, isFine: false, fact: { type: 'notReconnected' } };
   const at = index.findSilenceStart(memberId, now);
   // The heartbeat interval is a client setting, so a consumer that fetches is not silent.
   if (at === undefined || view.readers.some((reader) => reader.isFetching(now))) return verdict;
@@ -51,15 +57,19 @@ function judgeOwner(
   return { ...verdict, isFine: false, fact: { type: 'silent', at } };
 }
 
+/** Kafka Streams commits when it shuts down, but does not leave its group. */
+function explainDisconnect({ group, history }: PartitionView, at: number): ProgressFact {
+  const fact = { type: 'disconnected', at } as const;
+  const hasUncommitted = history.wait?.receivedAt !== undefined;
+  return isStreamsApplication(group) && !hasUncommitted ? { ...fact, isOrderly: true } : fact;
+}
+
 /**
  * Listeners of different topics can share a group. If one fails while another continues, its topic also
  * disappears from the subscriptions, but its messages still wait.
  */
-function explainNoOwner(
-  { group, index, now, topics }: Membership,
-  view: PartitionView,
-  measurement: Measurement,
-): ProgressFact {
+function explainNoOwner(membership: Membership, view: PartitionView, measurement: Measurement): ProgressFact {
+  const { group, index, now, topics } = membership;
   const { topic, consumer } = view.history;
   if (topics === undefined || topics.has(topic)) return { type: 'noOwner' };
   const unsubscribed = { type: 'unsubscribed', topic } as const;
@@ -67,7 +77,7 @@ function explainNoOwner(
     return unsubscribed;
   const departure = index.resolveDeparture(consumer.memberId, now);
   if (departure === undefined) return unsubscribed;
-  const fact = findDepartureFact(view, measurement, departure);
+  const fact = findDepartureFact(membership, view, measurement, departure);
   const hasSurvivor = group.members.some(({ memberId }) => index.wasConnected(memberId, departure.at));
   return hasSurvivor && isAbruptDeparture(fact) ? fact : unsubscribed;
 }
@@ -77,7 +87,7 @@ function judgeWithoutPartitions(membership: Membership): Verdict {
   if (rebalancingSince !== undefined) {
     const awaited = group.members.find(({ isAwaited }) => isAwaited);
     const member = awaited && formatMember(awaited);
-    const isDisconnected = awaited !== undefined && index.hadStopped(awaited.memberId, now);
+    const isDisconnected = awaited !== undefined && index.findStopTime(awaited.memberId, now) !== undefined;
     const fact = { type: 'rebalancing', at: rebalancingSince, member, isDisconnected } as const;
     return { status: 'rebalancing', isFine: false, fact: findAwaitedPause(membership) ?? fact };
   }

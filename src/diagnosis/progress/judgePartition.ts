@@ -6,6 +6,7 @@ import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
 import { findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
+import { minLoopRestarts } from './partitionHistory.ts';
 
 export type Verdict = Pick<Progress, 'status' | 'isFine' | 'fact'>;
 
@@ -23,6 +24,8 @@ const maxRetryAgeMs = 20_000;
 export const lossNoteMs = 5 * 60_000;
 /** A message that waits longer on a retry topic is overdue. */
 const maxBackoffMs = 5 * 60_000;
+/** The default of `max.poll.interval.ms`, which limits the processing of one batch. */
+const maxBatchMs = 5 * 60_000;
 /** A few offsets that were not read can be transaction markers, which many clients never commit. */
 const maxMarkerOffsets = 10;
 
@@ -152,9 +155,26 @@ function checkCommits(view: PartitionView, measurement: Measurement): Verdict | 
   if (wait.receivedAt !== undefined && wait.ownedMs < maxBackoffMs && isRetryName(history.topic))
     return { status: 'reading', isFine: false, fact: { type: 'backoff', offset, at: wait.receivedAt } };
   if (!isOverdue || mayCommitRarely(view)) return undefined;
+  const publishedAt = findResultTime(view);
+  if (publishedAt !== undefined)
+    return { status: 'reading', isFine: false, fact: { type: 'publishing', at: publishedAt } };
   const type = source.reportsFetches && !measurement.isAmbiguous ? 'notReceived' : 'notCommitted';
   const fact = findDelivery(view, measurement) ?? { type, offset, at: wait.since };
   return { status: 'not-committing', isFine: false, fact };
+}
+
+/**
+ * Returns the time of the latest result if the consumer appears to work through a batch. An application can
+ * also publish for other reasons, so its output excuses only the time that the waiting messages can take.
+ */
+function findResultTime(view: PartitionView): number | undefined {
+  const { source, history, owner, outputs } = view;
+  if (owner === undefined || outputs === undefined || history.wait === undefined) return undefined;
+  const { ownedMs, peakGroupLag = 0, restarts } = history.wait;
+  if (restarts >= minLoopRestarts) return undefined;
+  if (ownedMs >= Math.min(maxBatchMs, peakGroupLag * maxCommitDelayMs)) return undefined;
+  const at = outputs.getLatestTime(owner);
+  return source.now - at < getAllowedDelayMs(view) ? at : undefined;
 }
 
 function checkTransaction({ source, history }: PartitionView): Verdict | undefined {

@@ -12,6 +12,7 @@ import type { Redelivery } from './groupProgress.ts';
 import { updateLagTrend } from './lagTrend.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
 import type { MemberIndex } from './memberIndex.ts';
+import type { OutputIndex } from './outputIndex.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
 import { type Deliveries, readDeliveries } from './readDeliveries.ts';
 
@@ -27,6 +28,7 @@ export interface PartitionView {
   readonly reportedLag: number | undefined;
   /** The group's commit interval. It is learned only if the cluster does not report fetches. */
   readonly commitInterval?: CommitInterval;
+  readonly outputs?: OutputIndex;
 }
 
 export interface Measurement extends Deliveries {
@@ -44,6 +46,8 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
   const { source, history, owner, readers } = view;
   const range = source.getRange(history);
   const deliveries = readDeliveries(readers, history);
+  if (history.wait !== undefined && (range === undefined || isOwnerAbsent(view, members)))
+    history.wait.ownedAt = undefined;
   if (range === undefined)
     return { ...deliveries, range, from: undefined, waiting: undefined, redeliveries: [] };
   // The end moves back if the topic is created again.
@@ -66,6 +70,13 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
   ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
   advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
   return { range, from, waiting, redeliveries, ...deliveries };
+}
+
+/** Returns true if the owner is disconnected, or waits for the other members in a rebalance. */
+function isOwnerAbsent({ source, group, owner }: PartitionView, members: MemberIndex): boolean {
+  if (owner === undefined) return false;
+  if (group.state === 'PreparingRebalance' && source.reportsFetches && !owner.isAwaited) return true;
+  return members.awaitsReconnect(owner.memberId) || members.hadStopped(owner.memberId, source.now);
 }
 
 /** A consumer that keeps retrying is running, so the debugger has paused another process. */

@@ -2,7 +2,14 @@
 import { BoundedMap } from '../../base/boundedMap.ts';
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import type { ClientFamily } from '../clientFamily.ts';
-import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
+import type {
+  ClientActivity,
+  Disconnected,
+  LeaveSent,
+  MemberActive,
+  MemberRemoved,
+  ObservedClient,
+} from '../events.ts';
 import { isPollTimeout } from '../history/handovers.ts';
 import { DebuggerPauses, getOverlapMs, type Period, resumeGraceMs } from './debuggerPauses.ts';
 import type { DepartureFact } from './groupProgress.ts';
@@ -31,6 +38,7 @@ interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client'>
   readonly connectedAt: number;
   activeAt: number;
   removedAt?: number;
+  isClosedByBroker?: boolean;
   /** One of the topics that were assigned to it. */
   topic?: string;
   /** It counts as an eviction if the same connection becomes active again. */
@@ -62,7 +70,7 @@ export class MemberIndex {
     if (activity.type === 'memberActive') this.#addActivity(activity);
     else if (activity.type === 'holdChanged') this.pauses.observe(activity);
     else if (activity.type === 'leaveSent') this.#addLeave(activity);
-    else if (activity.type === 'disconnected') this.#byConnection.delete(activity.client.connectionId);
+    else if (activity.type === 'disconnected') this.#addDisconnect(activity);
     else if (activity.type === 'offsetRead') {
       const consumer = this.#byConnection.get(activity.client.connectionId);
       if (consumer !== undefined) consumer.topic = activity.topic;
@@ -140,8 +148,14 @@ export class MemberIndex {
     return connectionId !== undefined && !this.#byConnection.has(connectionId) && this.isSilent(memberId, at);
   }
 
+  /** Returns true if a broker has closed the member's connection, and the member has not returned yet. */
+  awaitsReconnect(memberId: string): boolean {
+    return this.#byMemberId.get(memberId)?.isClosedByBroker === true;
+  }
+
   /** Returns the time of the member's last request if it has disconnected and stayed silent since. */
   findStopTime(memberId: string, now: number): number | undefined {
+    if (this.awaitsReconnect(memberId)) return undefined;
     return this.hadStopped(memberId, now) ? this.#byMemberId.get(memberId)?.activeAt : undefined;
   }
 
@@ -193,6 +207,12 @@ export class MemberIndex {
     if (pause === undefined) return false;
     consumer.pause = pause;
     return at < pause.until;
+  }
+
+  #addDisconnect({ client, isClosedByBroker = false }: Disconnected): void {
+    const consumer = this.#byConnection.get(client.connectionId);
+    if (consumer !== undefined) consumer.isClosedByBroker = isClosedByBroker;
+    this.#byConnection.delete(client.connectionId);
   }
 
   #addLeave({ at, client, memberId, clientReason }: LeaveSent): void {

@@ -14,7 +14,9 @@ import {
  * Returns true if the views show a warning. A group that was stopped, is rebalancing or is about to commit is
  * not known to be fine either, but these states are part of normal work.
  */
-export function needsAttention(progress: Progress | undefined): boolean {
+export function needsAttention(
+  progress: Pick<Progress, 'status' | 'isFine' | 'fact' | 'waiting'> | undefined,
+): boolean {
   if (progress === undefined || progress.isFine || isUnsubscribed(progress) || isPaused(progress))
     return false;
   const { status, fact, waiting } = progress;
@@ -23,7 +25,7 @@ export function needsAttention(progress: Progress | undefined): boolean {
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
   if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing' || fact?.type === 'rejoinedAfterPause')
     return true;
-  if (status === 'stopped') return fact?.type === 'disconnected';
+  if (status === 'stopped') return fact?.type === 'disconnected' && !fact.isOrderly;
   if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
   if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;
   return status !== 'rebalancing';

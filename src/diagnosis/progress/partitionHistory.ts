@@ -13,7 +13,8 @@ export interface Wait {
   /** The members at `since`. A rolling deployment replaces them, so their departure is not a restart. */
   readonly initialMembers: readonly MemberState[];
   /**
-   * The time during which the partition had an owner. A consumer that crashes often leaves and joins again.
+   * The time during which the partition had a running owner. It starts again with a new owner, except in a
+   * series of restarts, because a consumer that crashes often leaves and joins again.
    */
   ownedMs: number;
   /** The time of the previous update, if the partition had an owner then. */
@@ -25,10 +26,15 @@ export interface Wait {
   receivedAt?: number | undefined;
   /** The age of the message at the latest update, according to its timestamp. */
   messageAgeMs?: number | undefined;
+  /** The highest lag of the whole group during the wait. */
+  peakGroupLag?: number;
   /** The number of later members that received the partition and left. */
   restarts: number;
   restartedAt?: number | undefined;
 }
+
+/** Fewer restarts without a commit are not a crash loop. */
+export const minLoopRestarts = 2;
 
 export class PartitionHistory implements TopicPartition {
   readonly groupId: string;
@@ -91,12 +97,16 @@ export class PartitionHistory implements TopicPartition {
     this.consumer = consumer;
     if (previous === undefined || previous.memberId === consumer.memberId) return;
     this.ownedSince = undefined;
-    if (!hasLeft(previous.memberId)) return;
-    this.previousConsumer = previous;
+    const isReplacement = hasLeft(previous.memberId);
+    if (isReplacement) this.previousConsumer = previous;
     const { wait } = this;
-    if (wait === undefined || wait.initialMembers.some(({ memberId }) => memberId === previous.memberId))
-      return;
-    wait.restarts++;
-    wait.restartedAt = at;
+    if (wait === undefined) return;
+    if (isReplacement && !wait.initialMembers.some(({ memberId }) => memberId === previous.memberId)) {
+      wait.restarts++;
+      wait.restartedAt = at;
+    }
+    if (isReplacement && wait.restarts >= minLoopRestarts) return;
+    wait.ownedMs = 0;
+    wait.ownedAt = undefined;
   }
 }

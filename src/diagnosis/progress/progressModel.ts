@@ -30,6 +30,7 @@ import { findManualConsumer, hasManualConsumer } from './manualConsumer.ts';
 import { type Measurement, measurePartition, type PartitionView } from './measurePartition.ts';
 import { type Departure, MemberIndex } from './memberIndex.ts';
 import { findCurrentTopics, type Membership } from './membership.ts';
+import { OutputIndex } from './outputIndex.ts';
 import { PartitionHistory } from './partitionHistory.ts';
 import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
 
@@ -73,6 +74,7 @@ export class ProgressModel {
   readonly members = new MemberIndex();
   readonly readers: ReaderIndex;
   readonly deliveries: DeliveryHistory;
+  readonly #outputs = new OutputIndex(this.connections);
   readonly #groups = new BoundedMap<string, GroupHistory>(maxGroups);
 
   constructor(deliveries = new DeliveryHistory(), listOwners: OwnerLister = () => []) {
@@ -91,6 +93,7 @@ export class ProgressModel {
     this.readers.observe(activity);
     if (activity.type === 'memberActive' || activity.type === 'leaveSent')
       this.#getGroup(activity.groupId).lastMemberId = activity.memberId;
+    else if (activity.type === 'batchSent') this.#outputs.add(activity);
     else if (activity.type === 'commitSent') this.#addCommit(activity);
     else if (activity.type === 'topicDeleted') {
       for (const { partitions } of this.#groups.values())
@@ -183,6 +186,7 @@ export class ProgressModel {
       rebalancingSince: history.rebalancingSince,
       lastDeparture: this.#findLastDeparture(history, source.now),
       topics: views.every(({ owner }) => owner !== undefined) ? undefined : findCurrentTopics(group),
+      advancedAt: views.reduce((latest, view) => Math.max(latest, view.history.advancedAt ?? 0), 0),
       isManual: members.length === 0 && views.some(hasManualConsumer),
     };
     const partitions = [...views, ...listUnreadViews(source, group, views)].flatMap((view) => {
@@ -195,6 +199,10 @@ export class ProgressModel {
       return toPartitionProgress(view, measurement, verdict);
     });
     const progress = { groupId, ...summarizeProgress(partitions), partitions };
+    for (const view of views) {
+      const { wait } = view.history;
+      if (wait !== undefined) wait.peakGroupLag = Math.max(wait.peakGroupLag ?? 0, progress.waiting ?? 0);
+    }
     const idleCount = members.filter(({ assignment }) => assignment.length === 0).length;
     if (partitions.length === 0 || (members.length > 0 && idleCount === members.length))
       return { ...progress, ...judgeIdleGroup(membership), subject: undefined };
@@ -262,7 +270,16 @@ export class ProgressModel {
       history.ownedSince = owner && (history.ownedSince ?? source.now);
       const clientId = history.consumer?.clientId ?? history.manualClientId ?? committerId;
       const readers = clientId === undefined ? [] : this.readers.list(history, clientId, groupId);
-      views.push({ source, group, history, owner, readers, reportedLag: offset?.lag, commitInterval });
+      views.push({
+        source,
+        group,
+        history,
+        owner,
+        readers,
+        reportedLag: offset?.lag,
+        commitInterval,
+        outputs: this.#outputs,
+      });
     }
     return views;
   }

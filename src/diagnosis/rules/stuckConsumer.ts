@@ -12,6 +12,7 @@ import type { Reader } from '../history/reader.ts';
 import { describePayload, describePayloads } from '../payloadKind.ts';
 import { getMaxCommitDelayMs, isStreamsApplication, maxCommitDelayMs } from '../progress/judgePartition.ts';
 import { listSeeks } from '../progress/listRedeliveries.ts';
+import { minLoopRestarts } from '../progress/partitionHistory.ts';
 import type { Explanation, Problem, Rule, Subject } from '../rule.ts';
 
 interface Symptom {
@@ -36,7 +37,6 @@ const minDeliveries = 4;
 /** A bounded retry rarely exceeds these limits. Spring delivers a message 10 times by default. */
 const maxBoundedDeliveries = 11;
 const maxBoundedRetryMs = 120_000;
-const minRestarts = 2;
 const maxRetryAgeMs = 20_000;
 /** A consumer that has run this long since its last restart is not in a crash loop. */
 const maxRestartAgeMs = 60_000;
@@ -119,7 +119,7 @@ export function findSymptom(stall: Stall, consumers: Consumers, now: number): Sy
   );
   if (retry !== undefined && !mayBeBounded(stall, retry.count))
     return { symptom: 'retries', count: retry.count, outlier };
-  if (restarts >= minRestarts && now - restartedAt <= maxRestartAgeMs && !isReplaying(stall, now))
+  if (restarts >= minLoopRestarts && now - restartedAt <= maxRestartAgeMs && !isReplaying(stall, now))
     return { symptom: 'restarts', count: restarts + 1, outlier };
   return findSilentFailure(stall, consumers, now);
 }

@@ -209,13 +209,13 @@ export class ClusterMonitor {
     this.#notifyRules({ type: 'requestUnsupported', at: this.#host.now(), client, apiKey, version, api });
   }
 
-  onConnectionClosed(connection: ClientConnection): void {
+  onConnectionClosed(connection: ClientConnection, isClosedByBroker = false): void {
     this.#fetches.removeConnection(connection);
     const client = this.#clients.get(connection);
     this.#clients.delete(connection);
     if (client === undefined) return;
     this.#processes.removeConnection(client);
-    this.#emit({ type: 'disconnected', at: this.#host.now(), client });
+    this.#emit({ type: 'disconnected', at: this.#host.now(), client, isClosedByBroker });
   }
 
   onBatchAppended(batch: AppendedBatch): void {

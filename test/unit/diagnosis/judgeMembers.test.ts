@@ -10,7 +10,7 @@ const groupId = 'payment';
 const member = { groupId, memberId: 'app-1', client: fakeClient('app', 'java', 1) };
 
 function createCaughtUp(): ConsumerScenario {
-  const scenario = new ConsumerScenario('java').publish(1).start().fetch(0).commit(1);
+  const scenario = new ConsumerScenario('java').publish(1).commit(1).start().fetch(1);
   scenario.run(1);
   return scenario;
 }
@@ -37,14 +37,16 @@ describe('The departure of a consumer', () => {
     assert.equal(showAfter(scenario.publish(1).fetch(1), 60), 'stopped 1 Its last member left at 1 s.');
   });
 
-  it('needs attention just after a delivery, until the user skips the message', () => {
+  it('needs attention after a second stop at one message, until the user skips the message', () => {
     const scenario = createCaughtUp().publish(2).fetch(1).stop();
+    assert.match(showAfter(scenario, 1), /^stopped 2 .*It had received offset 1, and did not commit it/);
+    scenario.start().fetch(1).stop();
     assert.equal(
       showAfter(scenario, 600),
-      '! stopped 2 orders-0: Left just after receiving offset 1, without committing. It left at 1 s.',
+      '! stopped 2 orders-0: Left just after receiving offset 1, without committing. It left at 2 s.',
     );
     assert.deepEqual(findNotableMessage(readGroups(scenario.cluster)[0]), { ...orders, offset: 1 });
-    assert.equal(showAfter(scenario.commit(2), 1), 'stopped 1 Its last member left at 1 s.');
+    assert.equal(showAfter(scenario.commit(2), 1), 'stopped 1 Its last member left at 2 s.');
   });
 
   it('does not need attention long after a delivery', () => {
@@ -62,7 +64,7 @@ describe('The departure of a consumer', () => {
     const note = 'Disconnected without leaving the group. Its last heartbeat was at 0 s.';
     assert.equal(showAfter(scenario.remove('sessionTimeout'), 600), `stopped 0 ${note}`);
     assert.equal(showAfter(scenario.publish(1), 1), `! stopped 1 ${note}`);
-    assert.match(showAfter(scenario.start().fetch(1).commit(2).stop(), 1), /^stopped 0 Its last member left/);
+    assert.match(showAfter(scenario.start().fetch(1).commit(2).stop(), 1), /^stopped 0 .*Left the group/);
   });
 
   it('is silence and then a timeout for a frozen process, even if it is killed later', () => {

@@ -43,6 +43,6 @@ describe('The note on a departure', () => {
     const connection = new PlayedConnection(scenario).heartbeat('payment').fetch(0, 1);
     scenario.run(1);
     connection.readOffset('payment', 0);
-    assert.match(summarizeAfter(scenario.stop(), 1), /Left just after receiving offset 0/);
+    assert.match(summarizeAfter(scenario.stop(), 1), /It had received offset 0/);
   });
 });
