@@ -1,4 +1,4 @@
-/** Finds processes on macOS. With `-F`, `lsof` prints one field per line, after a letter that identifies it. */
+/** Finds processes on macOS. With `-F`, `lsof` prints one field per line, after an identifying letter. */
 import { getSocketKey, type ProcessLaunch, type ProcessSource, type SocketPorts } from './processSource.ts';
 import { runSystemTool } from './runSystemTool.ts';
 

@@ -4,7 +4,7 @@ import { readdir, readFile, readlink } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { getSocketKey, type ProcessLaunch, type ProcessSource, type SocketPorts } from './processSource.ts';
 
-/** A synchronous read of `/proc` needs far less CPU time than one in the thread pool, so it runs in slices. */
+/** Descriptors are read synchronously and in slices, because the thread pool needs more CPU time. */
 const readsPerSlice = 200;
 const maxReads = 200_000;
 /** An established connection within one address. Captures the address, both ports, the user and the inode. */
@@ -32,14 +32,16 @@ async function findOwners(sockets: readonly SocketPorts[]): Promise<ReadonlyMap<
 
 /** Returns the keys of the user's own sockets, by the target of their links. */
 async function readSocketLinks(keys: ReadonlySet<string>): Promise<ReadonlyMap<string, string>> {
-  const ipv4 = await readFile('/proc/net/tcp', 'latin1');
-  // Java uses IPv6 sockets even for 127.0.0.1. The file is missing if IPv6 is disabled.
-  const ipv6 = await readFile('/proc/net/tcp6', 'latin1').catch(() => '');
   const keysByLink = new Map<string, string>();
-  for (const [, , local, remote, userId, inode] of (ipv4 + ipv6).matchAll(socketRow)) {
-    const key = getSocketKey({ clientPort: Number(`0x${local}`), brokerPort: Number(`0x${remote}`) });
-    if (keys.has(key) && Number(userId) === process.geteuid?.()) keysByLink.set(`socket:[${inode}]`, key);
-  }
+  const addRows = (table: string): void => {
+    for (const [, , local, remote, userId, inode] of table.matchAll(socketRow)) {
+      const key = getSocketKey({ clientPort: Number(`0x${local}`), brokerPort: Number(`0x${remote}`) });
+      if (keys.has(key) && Number(userId) === process.geteuid?.()) keysByLink.set(`socket:[${inode}]`, key);
+    }
+  };
+  addRows(await readFile('/proc/net/tcp', 'latin1'));
+  // Java uses IPv6 sockets even for 127.0.0.1. The file is missing if IPv6 is disabled.
+  if (keysByLink.size < keys.size) addRows(await readFile('/proc/net/tcp6', 'latin1').catch(() => ''));
   return keysByLink;
 }
 

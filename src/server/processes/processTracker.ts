@@ -5,14 +5,9 @@ import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts
 import type { ClientActivity, ObservedClient } from '../../diagnosis/events.ts';
 import { findProgram } from './findProgram.ts';
 import { isForwarder } from './isForwarder.ts';
+import { LookupBudget } from './lookupBudget.ts';
 import { getSocketKey, type ProcessSource, type SocketPorts } from './processSource.ts';
 
-/** A client opens several connections in a row. A connection that closes sooner causes no look-up. */
-const minDelayMs = 50;
-const maxDelayMs = 10_000;
-/** After a burst, look-ups take one part in 200 of the time, unless that needs more than `maxDelayMs`. */
-const pauseFactor = 200;
-const burstMs = 2_000;
 const maxProcesses = 1_000;
 
 interface TrackerHost {
@@ -25,13 +20,13 @@ interface TrackerHost {
 
 export class ProcessTracker {
   readonly #host: TrackerHost;
+  readonly #budget = new LookupBudget();
   readonly #pending = new Map<ObservedClient, SocketPorts>();
   readonly #owners = new Map<ObservedClient, ClientProcess>();
   /** The running processes by PID. The value is undefined for a forwarder. */
   readonly #processes = new BoundedMap<number, ClientProcess | undefined>(maxProcesses);
   /** Set until the batch is complete, so that batches never overlap. */
   #timer: NodeJS.Timeout | undefined;
-  #pausedUntil = Number.NEGATIVE_INFINITY;
   #processCount = 0;
   #hasLoggedFailure = false;
 
@@ -67,18 +62,18 @@ export class ProcessTracker {
 
   #schedule(): void {
     if (this.#timer !== undefined || this.#pending.size === 0) return;
-    const delayMs = Math.max(minDelayMs, this.#pausedUntil - performance.now());
+    const delayMs = this.#budget.getDelayMs(performance.now());
     this.#timer = setTimeout(() => void this.#runBatch(), delayMs).unref();
   }
 
   async #runBatch(): Promise<void> {
     const batch = new Map(this.#pending);
     const startedAt = performance.now();
-    if (batch.size > 0) await this.#lookUp(batch).catch((error: unknown) => this.#logFailure(error));
+    if (batch.size > 0) {
+      await this.#lookUp(batch).catch((error: unknown) => this.#logFailure(error));
+      this.#budget.addBatch(startedAt, performance.now());
+    }
     for (const client of batch.keys()) this.#pending.delete(client);
-    const now = performance.now();
-    const pauseStart = Math.max(this.#pausedUntil, now - burstMs * pauseFactor);
-    this.#pausedUntil = Math.min(pauseStart + (now - startedAt) * pauseFactor, now + maxDelayMs);
     this.#timer = undefined;
     this.#schedule();
   }

@@ -79,13 +79,15 @@ describe('ProcessTracker', () => {
     assert.deepEqual([system.batchCount, events], [1, []]);
   });
 
-  it('pauses if a client connects continuously', async () => {
-    const { system, connect } = createTracker({ durationMs: 800 });
-    for (let count = 0; count < 140; count++) {
-      connect();
+  it('pauses after a burst if a client connects continuously', async () => {
+    const fast = createTracker();
+    const slow = createTracker({ durationMs: 1_500 });
+    for (let count = 0; count < 90; count++) {
+      fast.connect();
+      slow.connect();
       await clock.advance(100);
     }
-    assert.equal(system.batchCount, 4);
+    assert.deepEqual([fast.system.batchCount, slow.system.batchCount], [13, 3]);
   }).timeout(30_000);
 
   it('logs a failure once, and continues with later connections', async () => {
