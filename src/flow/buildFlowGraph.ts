@@ -82,7 +82,7 @@ class GraphBuilder {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
     });
-    const marked = markInferredEdges(this.#input.locations, edges, services);
+    const marked = markInferredEdges(this.#code.processes.locations, edges, services);
     return {
       nodes: [...marked.services, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
       edges: marked.edges.sort((a, b) => compareIds(a.id, b.id)),

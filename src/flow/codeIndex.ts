@@ -1,5 +1,7 @@
 /** Indexes how the services of the workspace use topics, and which IDs they declare. */
 
+import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
+import { matchProcesses, type ProcessMatches } from './matchProcesses.ts';
 import { addTo } from '../base/multimap.ts';
 import { isHiddenTopic } from '../naming/derivedTopics.ts';
 import { type Assignment, type AssignmentTarget, findAssignment } from '../workspace/model/assignment.ts';
@@ -23,13 +25,14 @@ export interface CodeService {
 const replySuffix = '.reply';
 
 export class CodeIndex {
-  /** Only a service that publishes, reads or has an assignment is included. */
+  /** Only a service that publishes, reads, runs or has an assignment is included. */
   readonly services = new Map<string, CodeService>();
   readonly topics = new Set<string>();
   readonly byGroupId = new Map<string, CodeService[]>();
   readonly byClientId = new Map<string, CodeService[]>();
   /** The keys are the words of the name, joined by spaces. */
   readonly byWords = new Map<string, CodeService[]>();
+  readonly processes: ProcessMatches;
   readonly #assignments: readonly Assignment[];
   /** Unresolved topics have the name ''. */
   readonly #users: Record<Direction, Map<string, CodeService[]>> = {
@@ -39,7 +42,10 @@ export class CodeIndex {
   };
   readonly #ids: ReadonlyMap<string, ServiceIds>;
 
-  constructor({ locations, serviceIds, assignments }: FlowInput) {
+  constructor(input: FlowInput) {
+const { serviceIds, assignments } = input;
+this.processes = matchProcesses(input);
+const { locations } = this.processes;
     this.#ids = new Map(serviceIds.map((ids) => [ids.service, ids]));
     const uses = locations.filter(({ act, name }) => act !== 'named' && !isHiddenTopic(name));
     for (const { name, writers, readers, unknownDirection } of serviceTopics(uses)) {
@@ -48,12 +54,19 @@ export class CodeIndex {
       for (const service of unknownDirection) this.#addUse(service, name, 'unknown');
     }
     this.#assignments = assignments;
-    for (const { service } of assignments) if (!this.services.has(service)) this.#addService(service);
+const names = [...assignments.map(({ service }) => service), ...this.processes.services.values()];
+    for (const service of names) if (!this.services.has(service)) this.#addService(service);
   }
 
   findAssigned(target: AssignmentTarget): CodeService | undefined {
     const assignment = findAssignment(this.#assignments, target);
     return assignment && this.services.get(assignment.service);
+  }
+
+  /** Returns the service that the processes run, unless they run several. */
+  findRunning(processes: readonly ClientProcess[]): CodeService | undefined {
+    const [name, other] = new Set(processes.flatMap(({ id }) => this.processes.services.get(id) ?? []));
+    return name === undefined || other !== undefined ? undefined : this.services.get(name);
   }
 
   /** Returns true for the reply topic of a request. The code does not name such a topic. */

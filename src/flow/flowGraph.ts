@@ -10,6 +10,8 @@ import type { InferenceReason } from '../workspace/model/fact.ts';
 export type ServiceMatch =
   /** The user has assigned it in `.eddy/services.json`. */
   | 'assigned'
+  /** Its process runs the service's program. */
+  | 'process'
   /** The ID is the service's, but the model has only inferred it. */
   | InferenceReason
   /** The service's code or configuration declares the ID. */
@@ -27,6 +29,10 @@ export interface ServiceNode {
   readonly origin: 'code' | 'group' | 'client';
   /** `unknown` if the cluster cannot show it, as for a service that only publishes to another Kafka. */
   readonly state: 'running' | 'notRunning' | 'unknown';
+  /** Set if no client is active, and the processes are known. `silent` means that one of them still runs. */
+  readonly processState?: 'exited' | 'silent' | undefined;
+  /** The service of the workspace, if this node is one of its several programs. */
+  readonly parent?: string | undefined;
   readonly consumerCount: number;
   /** Messages per second. Undefined if the cluster does not report publishers. */
   readonly publishRate: number | undefined;

@@ -1,5 +1,7 @@
 /** The facts about the code and the cluster from which `buildFlowGraph` builds the graph. */
 
+import type { MemberProcess, ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
+import type { WorkspaceService } from '../workspace/model/workspaceModel.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Subject } from '../diagnosis/rule.ts';
 import type { Assignment } from '../workspace/model/assignment.ts';
@@ -11,6 +13,7 @@ export interface FlowInput {
   /** The uses of topics in the workspace, including those with an unknown name or direction. */
   readonly locations: readonly ServiceLocation[];
   readonly serviceIds: readonly ServiceIds[];
+  readonly services?: readonly Pick<WorkspaceService, 'name' | 'root' | 'folder'>[];
   readonly assignments: readonly Assignment[];
   /** Each pair of mismatched topics in both orders, except for the pairs that the team accepts. */
   readonly mismatches: readonly (readonly [string, string])[];
@@ -58,7 +61,9 @@ export interface FlowTopic extends Pick<TopicNode, 'outage' | 'facts'> {
 /** The part of a `GroupDetail` that the graph needs. */
 export interface FlowGroup extends Pick<FlowReading, 'unreadReason' | 'staleAt'> {
   readonly groupId: string;
+  readonly processes?: readonly MemberProcess[] | undefined;
   readonly members: readonly {
+readonly memberId?: string;
     readonly clientId: string;
     readonly assignment: readonly { readonly topic: string }[];
     readonly subscribedTopics?: readonly string[] | undefined;
@@ -76,5 +81,6 @@ export interface FlowPublisher {
   readonly rate: number;
   /** True while a connection that has published to this topic is open. */
   readonly isConnected: boolean;
+  readonly process?: ObservedProcess | undefined;
   readonly transactionalId?: string | undefined;
 }

@@ -1,12 +1,13 @@
 /** Assigns each publisher to a service of the workspace, to its group's node, or to a node of its own. */
+import { isKafkaTool, isToolProcess, parseProgram } from './program.ts';
 import { addTo } from '../base/multimap.ts';
 import { isDefaultClientId, isEddyClientId, removeNestJsPostfix } from '../diagnosis/clientFamily.ts';
 import type { DerivedTopic } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import { eddyNodeId } from './flowIds.ts';
 import type { FlowPublisher } from './flowInput.ts';
-import { findOnly, findSimilarName, isToolId, type Owner, selectDeclaring, toOwner } from './owner.ts';
-import { isActive, type Subscription } from './subscriptions.ts';
+import { findOnly, findSimilarName, isToolId, type Owner, selectDeclaring, selectOwner, toOwner } from './owner.ts';
+import { isActive, listProcesses, type Subscription } from './subscriptions.ts';
 
 /** Kafka Streams appends the process ID and the thread to the application ID or client ID. */
 const streamsSuffix = /(?:-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})?-StreamThread-\d+.*$/;
@@ -28,6 +29,7 @@ export class PublisherMatcher {
   readonly #derived: ReadonlyMap<string, DerivedTopic>;
   readonly #byGroupId = new Map<string, Owner[]>();
   readonly #byMemberClientId = new Map<string, Owner[]>();
+  readonly #byProcessId = new Map<number, Owner[]>();
   /** The services that have groups, all of which are stopped. */
   readonly #stopped = new Set<CodeService | undefined>();
 
@@ -38,7 +40,9 @@ export class PublisherMatcher {
   ) {
     this.#code = code;
     this.#derived = derived;
-    for (const [{ group, members }, owner] of groups) {
+    for (const [subscription, owner] of groups) {
+const { group, members } = subscription;
+for (const { id } of listProcesses(subscription)) addTo(this.#byProcessId, id, owner);
       addTo(this.#byGroupId, group.groupId, owner);
       for (const { clientId } of members) addTo(this.#byMemberClientId, clientId, owner);
       this.#stopped.add(owner.service);
@@ -48,7 +52,7 @@ export class PublisherMatcher {
   }
 
   match(publishers: readonly FlowPublisher[]): ReadonlyMap<FlowPublisher, Owner> {
-    const byId = new Map(publishers.map((publisher) => [publisher, this.#matchById(publisher)]));
+    const byId = new Map(publishers.map((publisher) => [publisher, this.#findOwner(publisher)]));
     const byTopic = new Map<string | undefined, FlowPublisher[]>();
     const byClientId = new Map<string, FlowPublisher[]>();
     for (const publisher of publishers) {
@@ -70,22 +74,33 @@ export class PublisherMatcher {
     );
   }
 
-  #matchById({ clientId, topic = '', transactionalId }: FlowPublisher): Owner | undefined {
+  #findOwner(publisher: FlowPublisher): Owner | undefined {
+    const { clientId, topic = '', transactionalId, process } = publisher;
     const assigned = this.#code.findAssigned({ kind: 'client', id: clientId, topic });
-    if (assigned !== undefined) return toOwner(assigned, 'assigned');
     const users = this.#code.findUsers(topic, 'publishes');
     const declaring = findDeclaringClient(this.#code, clientId);
-    if (declaring.length === 0 && isEddyClientId(clientId)) return eddyOwner;
-    const declared =
-      selectDeclaring(declaring, users, [{ kind: 'client', id: clientId }]) ??
-      selectDeclaring(this.#findDeclaringTransaction(transactionalId), users);
-    if (declared !== undefined || isSharedId(clientId) || isToolId(clientId)) return declared;
-    const groupOwners = streamsSuffix.test(clientId)
-      ? this.#byGroupId.get(clientId.replace(streamsSuffix, ''))
-      : this.#byMemberClientId.get(clientId);
-    const [first] = groupOwners ?? [];
-    if (groupOwners?.every(({ id }) => id === first?.id)) return first;
-    if (declaring.length > 0) return undefined;
+    if (assigned === undefined && declaring.length === 0 && isEddyClientId(clientId)) return eddyOwner;
+    return selectOwner({
+      assigned,
+      process: process && this.#code.findRunning([process]),
+      declared:
+        selectDeclaring(declaring, users, [{ kind: 'client', id: clientId }]) ??
+        selectDeclaring(this.#findDeclaringTransaction(transactionalId), users),
+      sibling: this.#findSibling(publisher),
+      similar: declaring.length === 0 ? this.#findSimilar(publisher) : undefined,
+    });
+  }
+
+  /** A chosen client ID is not merged by its process, because one process can run several services. */
+  #findSibling({ clientId, process }: FlowPublisher): Owner | undefined {
+    if (isToolId(clientId)) return undefined;
+    if (isSharedId(clientId)) return process && findCommonOwner(this.#byProcessId.get(process.id));
+    if (!streamsSuffix.test(clientId)) return findCommonOwner(this.#byMemberClientId.get(clientId));
+    return findCommonOwner(this.#byGroupId.get(clientId.replace(streamsSuffix, '')));
+  }
+
+  #findSimilar({ clientId, topic = '' }: FlowPublisher): Owner | undefined {
+    if (isSharedId(clientId) || isToolId(clientId)) return undefined;
     const name = clientId.replace(/-\d+$/, '');
     return findSimilarName(this.#code, name, this.#code.findPossibleUsers(topic, 'publishes'));
   }
@@ -99,7 +114,8 @@ export class PublisherMatcher {
 
   /** @param siblings the publishers with the same client ID */
   #findOnlyWriter(publisher: FlowPublisher, siblings: readonly FlowPublisher[]): CodeService | undefined {
-    const { clientId, topic, isConnected } = publisher;
+    const { clientId, topic, isConnected, process } = publisher;
+if (process !== undefined && isKafkaTool(process)) return undefined;
     if (topic === undefined || isToolId(clientId)) return undefined;
     const service = this.#findTopicWriter(topic);
     if (service === undefined) return undefined;
@@ -126,8 +142,17 @@ export function isSharedId(clientId: string): boolean {
   return isDefaultClientId(clientId) && !streamsSuffix.test(clientId);
 }
 
-/** A default client ID gets one node per topic, because one node would merge unrelated programs. */
-function toClientOwner({ clientId, topic = '' }: FlowPublisher): Owner {
+function findCommonOwner(owners: readonly Owner[] = []): Owner | undefined {
+  const [first] = owners;
+  return owners.every(({ id }) => id === first?.id) ? first : undefined;
+}
+
+/** Unrelated programs share a default client ID, so it gets one node per program, or else per topic. */
+function toClientOwner({ clientId, topic = '', process }: FlowPublisher): Owner {
+if (isSharedId(clientId) && process !== undefined && !isToolProcess(process)) {
+const program = parseProgram(process);
+if (program?.name !== undefined) return { id: `program:${program.path}`, name: program.name, origin: 'client' };
+}
   const id = isSharedId(clientId) ? `client:${clientId}:${topic}` : `client:${clientId}`;
   return { id, name: clientId === '' ? 'client.id=""' : clientId, origin: 'client' };
 }

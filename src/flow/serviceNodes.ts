@@ -1,11 +1,13 @@
 /** Collects the groups and clients of each service, and decides whether it is running. */
+import type { ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
+import { isToolProcess } from './program.ts';
 import { addTo } from '../base/multimap.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import type { FoldedTopic, ServiceMatch, ServiceNode, UnresolvedUse } from './flowGraph.ts';
 import { compareIds } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher } from './flowInput.ts';
 import { isToolId, type Owner, toOwner } from './owner.ts';
-import { type FlowMember, isActive, listApplicationMembers, type Subscription } from './subscriptions.ts';
+import { type FlowMember, isActive, listApplicationMembers, listProcesses, type Subscription } from './subscriptions.ts';
 
 interface Draft {
   readonly owner: Owner;
@@ -13,11 +15,14 @@ interface Draft {
   readonly clients: Map<string, ServiceMatch | undefined>;
   readonly members: Set<FlowMember>;
   readonly foldedTopics: FoldedTopic[];
+  readonly processes: ObservedProcess[];
   publishRate: number;
   isRunning: boolean;
   /** True if a group's members or progress could not be read. */
   isUncertain: boolean;
 }
+
+const nodeStates = { exited: 'notRunning', silent: 'running' } as const;
 
 export class ServiceNodes {
   readonly #code: CodeIndex;
@@ -31,11 +36,11 @@ export class ServiceNodes {
   readonly #unresolvedUses = new Map<string | undefined, UnresolvedUse[]>();
   #hasUnassignedClient = false;
 
-  constructor(code: CodeIndex, { cluster, locations }: FlowInput) {
+  constructor(code: CodeIndex, { cluster }: FlowInput) {
     this.#code = code;
     this.#cluster = cluster;
     for (const service of code.services.values()) this.#get(toOwner(service));
-    for (const { name, act, service, path, line } of locations) {
+    for (const { name, act, service, path, line } of code.processes.locations) {
       if (name !== '' || (act !== 'reads' && act !== 'writes')) continue;
       addTo(this.#unresolvedUses, service, { direction: act === 'reads' ? act : 'publishes', path, line });
     }
@@ -45,6 +50,7 @@ export class ServiceNodes {
     const { group, topic = '', foldedGroups } = subscription;
     const draft = this.#get(owner);
     for (const groupId of [group.groupId, ...foldedGroups]) draft.groups.set(groupId, owner.match);
+draft.processes.push(...listProcesses(subscription));
     if (group.progress === undefined && group.members.length === 0) draft.isUncertain = true;
     const members = owner.isEddy ? [...subscription.members] : listApplicationMembers(subscription);
     // A practice consumer in a service's group does not show that the service is running.
@@ -57,7 +63,7 @@ export class ServiceNodes {
   }
 
   /** @param hasEdge false if the topic is hidden or folded. The client then gets no node of its own. */
-  addPublisher({ clientId, topic, rate, isConnected }: FlowPublisher, owner: Owner, hasEdge: boolean): void {
+  addPublisher({ clientId, topic, rate, isConnected, process }: FlowPublisher, owner: Owner, hasEdge: boolean): void {
     if (isConnected && owner.origin === 'client' && !owner.isEddy && !isToolId(clientId)) {
       this.#hasUnassignedClient = true;
       const writers = topic === undefined ? [] : this.#code.findPossibleUsers(topic, 'publishes');
@@ -66,9 +72,12 @@ export class ServiceNodes {
     if (!hasEdge && !this.#drafts.has(owner.id)) return;
     const draft = this.#get(owner);
     if (draft.clients.get(clientId) !== 'declaredId') draft.clients.set(clientId, owner.match);
+if (process !== undefined && !isToolProcess(process) && owner.match !== 'sameTopics') draft.processes.push(process);
     if (hasEdge) draft.publishRate += rate;
     // An inference from the topic alone is weaker evidence than the service's stopped group.
     if (isConnected && owner.match === 'sameTopics' && draft.groups.size > 0) return;
+// The connections of a frozen process stay open, so only its messages show that it is active.
+if (process?.isRunning && !isToolProcess(process) && draft.groups.size > 0 && rate === 0) return;
     draft.isRunning ||= isConnected;
   }
 
@@ -80,12 +89,15 @@ export class ServiceNodes {
   list(troubledIds: ReadonlySet<string>): readonly ServiceNode[] {
     return [...this.#drafts.values()].map((draft) => {
       const { id, name, origin, service, isEddy = false } = draft.owner;
+const processState = getProcessState(draft);
       return {
         type: 'service',
         id,
         name,
         origin,
-        state: this.#getState(draft),
+        state: processState === undefined ? this.#getState(draft) : nodeStates[processState],
+processState,
+parent: service && this.#code.processes.parents.get(name),
         consumerCount: draft.members.size,
         publishRate: this.#cluster?.publishers === undefined ? undefined : draft.publishRate,
         groups: listMatches(draft.groups),
@@ -121,6 +133,7 @@ export class ServiceNodes {
       clients: new Map(),
       members: new Set(),
       foldedTopics: [],
+processes: [],
       publishRate: 0,
       isRunning: false,
       isUncertain: false,
@@ -128,6 +141,12 @@ export class ServiceNodes {
     this.#drafts.set(owner.id, draft);
     return draft;
   }
+}
+
+function getProcessState({ isRunning, isUncertain, processes }: Draft): ServiceNode['processState'] {
+  if (isRunning || isUncertain || processes.length === 0) return undefined;
+  if (processes.some((process) => process.isRunning)) return 'silent';
+  return processes.every((process) => process.isRunning === false) ? 'exited' : undefined;
 }
 
 function listMatches(matches: Draft['groups']): ServiceNode['groups'] {

@@ -1,4 +1,6 @@
 /** Splits the groups by topic, and folds the retry and dead-letter groups into their main group. */
+import type { ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
+import { isToolProcess } from './program.ts';
 import { isEddyClientId } from '../diagnosis/clientFamily.ts';
 import type { PartitionProgress } from '../diagnosis/progress/groupProgress.ts';
 import { type DerivedTopic, isHiddenTopic, removeFailureSuffix } from '../naming/derivedTopics.ts';
@@ -46,6 +48,17 @@ export function listSubscriptions(
 
 export function listApplicationMembers({ members }: Subscription): readonly FlowMember[] {
   return [...members].filter(({ clientId }) => !isEddyClientId(clientId));
+}
+
+/** Returns the processes of the members, or that of an empty group's last member. Tools are omitted. */
+export function listProcesses({ group, members }: Subscription): readonly ObservedProcess[] {
+  const memberIds = new Set([...members].map(({ memberId }) => memberId));
+  // Members and processes are polled separately, so either list can be ahead of the other.
+  const isOwn = (memberId: string | undefined): boolean =>
+    memberId === undefined || group.members.length === 0 || memberIds.has(memberId);
+  return (group.processes ?? [])
+    .filter(({ memberId, process }) => isOwn(memberId) && !isToolProcess(process))
+    .map(({ process }) => process);
 }
 
 /** A member that has disconnected stays in its group until its session times out. */

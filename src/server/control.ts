@@ -4,6 +4,7 @@
  * of `server/` that `ui/` may import.
  */
 
+import type { MemberProcess } from '../diagnosis/connections/clientProcess.ts';
 import type { JsonWebKey } from 'node:crypto';
 import type { PortDenial } from '../base/describePortDenial.ts';
 import type { RequestTrace } from '../broker/clusterObserver.ts';
@@ -332,7 +333,7 @@ export type ClusterResponse =
   | { readonly type: 'clients'; readonly list: ClientList }
   /** The client ID for each requested position. */
   | { readonly type: 'publishers'; readonly clientIds: readonly (string | undefined)[] }
-  | { readonly type: 'topicPublishers'; readonly publishers: readonly TopicPublisher[] }
+  | { readonly type: 'topicPublishers'; readonly publishers: readonly TopicPublisher[]; readonly members?: readonly MemberProcess[] }
   | {
       readonly type: 'status';
       readonly nodes: readonly NodeStatus[];

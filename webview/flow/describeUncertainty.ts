@@ -6,6 +6,7 @@ import type { ServiceMatch, UnresolvedUse } from '../../src/dashboard/dashboardP
 export function explainInference(match: ServiceMatch | undefined): string | undefined {
   const reasons: Record<ServiceMatch, string | undefined> = {
     assigned: undefined,
+    process: undefined,
     declaredId: undefined,
     similarName: l10n.t('The ID resembles the name of the service.'),
     sameTopics: l10n.t('No other service in the code uses these topics in this way.'),

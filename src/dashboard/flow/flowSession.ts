@@ -162,7 +162,7 @@ export class FlowSession implements ViewSession {
     const graph = buildFlowGraph({
       ...code,
       latestDeadLetters,
-      cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics),
+      cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics, watcher?.members),
     });
     this.#graph = graph;
     const canCreateTopics =
@@ -239,13 +239,13 @@ export class FlowSession implements ViewSession {
         return await this.#createTopics(new Set(request.topics));
       case 'flowOpenCode': {
         const service = this.#findService(request.service);
-        if (service !== undefined) await this.#deps.flowCode.open(service.name, request);
+        if (service !== undefined) await this.#deps.flowCode.open(service.parent ?? service.name, request);
         return;
       }
       case 'flowOpenUnresolved': {
         const service = this.#findService(request.service);
         const source = service?.unresolvedUses?.[request.index ?? -1];
-        if (service !== undefined) await this.#deps.flowCode.open(service.name, { topic: '', source });
+        if (service !== undefined) await this.#deps.flowCode.open(service.parent ?? service.name, { topic: '', source });
         return;
       }
       case 'flowAssign':

@@ -1,4 +1,5 @@
 /** Holds the latest publishers of one connection. Only an Eddy cluster reports them. */
+import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
 import { toKafkaError, unlessForbidden } from '../../client/errors.ts';
 import type { TopicPublisher } from '../../diagnosis/clientList.ts';
 import type { SessionConnection } from '../viewSession.ts';
@@ -6,6 +7,7 @@ import type { SessionConnection } from '../viewSession.ts';
 export class PublisherWatcher {
   /** Undefined for another Kafka, an older Eddy, or a user without the Describe permission on the cluster. */
   publishers: readonly TopicPublisher[] | undefined;
+  members: readonly MemberProcess[] = [];
   /** `failed` retains the last publishers. */
   state: 'loading' | 'current' | 'failed' = 'loading';
   readonly #service: Pick<SessionConnection['service'], 'eddy'>;
@@ -29,6 +31,7 @@ export class PublisherWatcher {
       const response =
         control && (await unlessForbidden(control.request({ type: 'listPublishers' }, 'topicPublishers')));
       this.publishers = response?.publishers;
+this.members = response?.members ?? [];
       this.state = 'current';
     } catch (error) {
       const isUnsupported = toKafkaError(error).name === 'INVALID_REQUEST';

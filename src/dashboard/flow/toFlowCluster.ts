@@ -1,4 +1,6 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
+import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
+import { addTo } from '../../base/multimap.ts';
 import { findOutage } from '../../client/findOutage.ts';
 import {
   type ClusterSnapshot,
@@ -18,6 +20,7 @@ export function toFlowCluster(
   publishers: readonly FlowPublisher[] | undefined,
   findings: readonly FlowFinding[],
   deniedTopics: Pick<DeniedTopics, 'has'>,
+members: readonly MemberProcess[] = [],
 ): FlowCluster {
   const { cluster, groups, messageCounts = [], offsetsAt, topicDetails } = snapshot;
   const ifStale = (at: number | undefined): number | undefined => (isStale(snapshot, at) ? at : undefined);
@@ -51,11 +54,14 @@ export function toFlowCluster(
       rate: publishers && roundRate(rates.get(name) ?? 0),
     };
   });
+const processes = new Map<string, MemberProcess[]>();
+for (const member of members) addTo(processes, member.groupId, member);
   return {
     topics,
     isDenied: (name) => !counts.has(name) && deniedTopics.has(name),
     groups: groups.map((group) => ({
       ...withLastWarning(group),
+processes: processes.get(group.groupId),
       unreadReason: findUnreadReason(group),
       staleAt: ifStale(group.at),
     })),

@@ -12,3 +12,16 @@ export interface ClientProcess {
   /** The absolute path of the working folder. Windows does not report it. */
   readonly folder?: string | undefined;
 }
+
+export interface ObservedProcess extends ClientProcess {
+  /** Undefined if it is unknown. */
+  readonly isRunning: boolean | undefined;
+}
+
+/** The process of a current member, or of the last member of an empty group. */
+export interface MemberProcess {
+  readonly groupId: string;
+  /** Undefined for a former member. */
+  readonly memberId?: string;
+  readonly process: ObservedProcess;
+}

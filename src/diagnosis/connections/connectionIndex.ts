@@ -4,9 +4,10 @@
  * fetch of a partition. The process is found later or never, and then excludes the groups of other processes.
  * The brokers never read this index.
  */
+import type { GroupState } from '../clusterState.ts';
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { ClientActivity, MemberActive, ObservedClient } from '../events.ts';
-import type { ClientProcess } from './clientProcess.ts';
+import type { ClientProcess, MemberProcess } from './clientProcess.ts';
 import { Connection, type GroupEvidence, type ProcessState } from './connection.ts';
 
 /** The groups that one observation suggests for a connection. */
@@ -41,6 +42,8 @@ export class ConnectionIndex {
   readonly #groups = new BoundedMap<string, GroupClients>(maxEntries);
   /** The latest connection of each member ID. */
   readonly #members = new BoundedMap<string, Connection>(maxEntries);
+  /** The ID of each group's most recently active member. */
+  readonly #lastMembers = new BoundedMap<string, string>(maxEntries);
   /** The latest group of each client ID that a member has used. */
   readonly #memberGroups = new BoundedMap<string, string>(maxEntries);
   /** The groups that a connection has named while its process is unknown. */
@@ -89,6 +92,16 @@ export class ConnectionIndex {
   /** Returns the process of a current or former member. */
   findMemberProcess(memberId: string): ClientProcess | undefined {
     return this.#members.get(memberId)?.processState?.process;
+  }
+
+  listMemberProcesses({ groupId, members }: GroupState): readonly MemberProcess[] {
+    const find = (memberId: string | undefined): readonly MemberProcess[] => {
+      const process = memberId === undefined ? undefined : this.findMemberProcess(memberId);
+      if (process === undefined) return [];
+      return [{ groupId, process: { ...process, isRunning: this.isRunning(process) } }];
+    };
+    if (members.length === 0) return find(this.#lastMembers.get(groupId));
+    return members.flatMap(({ memberId }) => find(memberId).map((found) => ({ ...found, memberId })));
   }
 
   /** Returns undefined if the index no longer contains the process. */
@@ -161,6 +174,7 @@ export class ConnectionIndex {
     setMembership(connection, groupId);
     this.#addGroupRequest(connection, groupId);
     if (this.#memberGroups.get(client.clientId) !== groupId) this.#memberGroups.set(client.clientId, groupId);
+    if (client.family !== 'eddy') this.#lastMembers.set(groupId, memberId);
     const previous = this.#members.get(memberId);
     // A member stays in its process when it reconnects.
     if (previous === connection || previous?.processState !== undefined) return;

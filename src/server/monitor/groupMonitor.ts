@@ -1,6 +1,7 @@
 /**
  * Runs the progress model on the embedded cluster, and serves the requests about groups and message counts.
  */
+import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
 import {
@@ -130,6 +131,10 @@ export class GroupMonitor {
       return index.findLeave(memberId) !== undefined || index.hadStopped(memberId, this.#host.now());
     });
     return stopped.map(({ memberId }) => memberId);
+  }
+
+  listMemberProcesses(): readonly MemberProcess[] {
+    return this.#listGroups().flatMap((group) => this.#model.connections.listMemberProcesses(group));
   }
 
   /** Returns the topics that the group subscribes to, owns partitions of, or has offsets for. */

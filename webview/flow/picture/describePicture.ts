@@ -1,5 +1,6 @@
 /** The texts of the nodes and arrows. The picture shows a short text, and the tooltip has all facts. */
 
+import { describeProcessState } from '../describeService.ts';
 import * as l10n from '@vscode/l10n';
 import type {
   FlowEdge,
@@ -127,9 +128,10 @@ function summarizeService(service: ServiceNode): string {
 }
 
 /** Returns at least one fact. The most important one is first. */
-function listServiceFacts({ origin, state, consumerCount, publishRate = 0 }: ServiceNode): string[] {
+function listServiceFacts({ origin, state, processState, consumerCount, publishRate = 0 }: ServiceNode): string[] {
   const facts: string[] = [];
-  if (state === 'notRunning') facts.push(l10n.t('not running'));
+if (processState !== undefined) facts.push(describeProcessState(processState));
+else if (state === 'notRunning') facts.push(l10n.t('not running'));
   if (origin !== 'code') facts.push(l10n.t('code unknown'));
   if (consumerCount === 1) facts.push(l10n.t('1 consumer'));
   if (consumerCount > 1) facts.push(l10n.t('{0} consumers', formatCount(consumerCount)));
