@@ -9,6 +9,7 @@ import { DashboardSession, type SessionDependencies } from './dashboardSession.t
 import { DashboardViewState } from './dashboardViewState.ts';
 import { assignToService } from './flow/assignToService.ts';
 import { confirmNewTopics, createFlowCodeSource } from './flow/flowDialogs.ts';
+import { PublisherNames } from './flow/publisherNames.ts';
 import { checkWritable } from './host/checkWritable.ts';
 import type { DashboardHost, HostCapability } from './host/dashboardHost.ts';
 import { editFocus } from './host/editFocus.ts';
@@ -46,6 +47,11 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     // Publish has its own instance, so that its decoders do not affect when Messages reloads.
     createDecoder: createTopicSchemas(inputs).createDecoder,
     flowCode: createFlowCodeSource(host, project.flowCode),
+    publisherNames: new PublisherNames({
+      live: cluster.live,
+      flowCode: project.flowCode,
+      connection: () => access.current,
+    }),
     confirmNewTopics: (topics) => confirmNewTopics(host, topics, access.choices),
     assignToService: (targets) => assignToService(host, project.flowCode.read(), targets),
     editFocus: () => editFocus(host, cluster.live),

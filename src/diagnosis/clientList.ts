@@ -2,7 +2,7 @@
 import type { ErrorName } from '../protocol/errors.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { TopicPartition } from './clusterState.ts';
-import type { ClientProcess } from './connections/clientProcess.ts';
+import type { ClientProcess, MemberProcess, ObservedProcess } from './connections/clientProcess.ts';
 
 export interface ClientList {
   /** Applications come first and Eddy's own clients last. Within each, connected clients come first. */
@@ -54,9 +54,17 @@ export interface TopicWrites {
   readonly lastSentAt: number;
 }
 
+export interface PublisherList {
+  readonly publishers: readonly TopicPublisher[];
+  /** Joins publishers with the consumers of their process. Older versions of Eddy omit it. */
+  readonly members?: readonly MemberProcess[];
+}
+
 /** One client and one topic to which it has sent messages. */
 export interface TopicPublisher {
   readonly clientId: string;
+  /** Each known process of a client ID has its own entry. */
+  readonly process?: ObservedProcess;
   /** Undefined for a connected client whose open connections have not published. */
   readonly topic: string | undefined;
   /** Messages per second, as in `TopicWrites`. */

@@ -1,14 +1,14 @@
 /** Indexes how the services of the workspace use topics, and which IDs they declare. */
 
-import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
-import { matchProcesses, type ProcessMatches } from './matchProcesses.ts';
 import { addTo } from '../base/multimap.ts';
+import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
 import { isHiddenTopic } from '../naming/derivedTopics.ts';
 import { type Assignment, type AssignmentTarget, findAssignment } from '../workspace/model/assignment.ts';
 import { splitIdWords } from '../workspace/model/idWords.ts';
 import { serviceTopics } from '../workspace/model/topicMap.ts';
 import type { FlowEdge } from './flowGraph.ts';
 import type { FlowInput, ServiceIds } from './flowInput.ts';
+import { matchProcesses, type ProcessMatches } from './matchProcesses.ts';
 
 export type Direction = FlowEdge['direction'];
 
@@ -43,9 +43,9 @@ export class CodeIndex {
   readonly #ids: ReadonlyMap<string, ServiceIds>;
 
   constructor(input: FlowInput) {
-const { serviceIds, assignments } = input;
-this.processes = matchProcesses(input);
-const { locations } = this.processes;
+    const { serviceIds, assignments } = input;
+    this.processes = matchProcesses(input);
+    const { locations } = this.processes;
     this.#ids = new Map(serviceIds.map((ids) => [ids.service, ids]));
     const uses = locations.filter(({ act, name }) => act !== 'named' && !isHiddenTopic(name));
     for (const { name, writers, readers, unknownDirection } of serviceTopics(uses)) {
@@ -54,7 +54,7 @@ const { locations } = this.processes;
       for (const service of unknownDirection) this.#addUse(service, name, 'unknown');
     }
     this.#assignments = assignments;
-const names = [...assignments.map(({ service }) => service), ...this.processes.services.values()];
+    const names = [...assignments.map(({ service }) => service), ...this.processes.services.values()];
     for (const service of names) if (!this.services.has(service)) this.#addService(service);
   }
 

@@ -1,11 +1,11 @@
 /** The facts about the code and the cluster from which `buildFlowGraph` builds the graph. */
 
 import type { MemberProcess, ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
-import type { WorkspaceService } from '../workspace/model/workspaceModel.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Subject } from '../diagnosis/rule.ts';
 import type { Assignment } from '../workspace/model/assignment.ts';
 import type { ServiceLocation } from '../workspace/model/topicMap.ts';
+import type { WorkspaceService } from '../workspace/model/workspaceModel.ts';
 import type { FlowDeadLetter, FlowReading, TopicNode } from './flowGraph.ts';
 import type { InferredId } from './listInferences.ts';
 
@@ -63,7 +63,7 @@ export interface FlowGroup extends Pick<FlowReading, 'unreadReason' | 'staleAt'>
   readonly groupId: string;
   readonly processes?: readonly MemberProcess[] | undefined;
   readonly members: readonly {
-readonly memberId?: string;
+    readonly memberId?: string;
     readonly clientId: string;
     readonly assignment: readonly { readonly topic: string }[];
     readonly subscribedTopics?: readonly string[] | undefined;

@@ -5,7 +5,15 @@ import { removeFailureSuffix } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import type { FlowGroup } from './flowInput.ts';
 import { findDeclaringClient } from './matchPublishers.ts';
-import { findOnly, findSimilarName, isToolId, type Owner, selectDeclaring, selectOwner, toOwner } from './owner.ts';
+import {
+  findOnly,
+  findSimilarName,
+  isToolId,
+  type Owner,
+  selectDeclaring,
+  selectOwner,
+  toOwner,
+} from './owner.ts';
 import { listProcesses, type Subscription } from './subscriptions.ts';
 
 /** Keeps the order of the subscriptions. */
@@ -31,10 +39,10 @@ export function matchGroups(
     for (const subscription of own) {
       const declared = selectDeclaring(declaring, code.findUsers(subscription.topic ?? '', 'reads'), seenIds);
       const assigned = code.findAssigned({ kind: 'group', id: group.groupId, topic: subscription.topic });
-// The last member of a group that several services share has not read all of its topics.
-const isAmbiguous = group.members.length === 0 && declaring.length > 1;
-const process = isAmbiguous ? undefined : code.findRunning(listProcesses(subscription));
-owners.set(subscription, selectOwner({ assigned, process, declared, similar }) ?? toGroupOwner(group));
+      // The last member of a group that several services share has not read all of its topics.
+      const isAmbiguous = group.members.length === 0 && declaring.length > 1;
+      const process = isAmbiguous ? undefined : code.findRunning(listProcesses(subscription));
+      owners.set(subscription, selectOwner({ assigned, process, declared, similar }) ?? toGroupOwner(group));
     }
     const unmatched = own.filter((subscription) => owners.get(subscription)?.service === undefined);
     const reader = mayInfer && unmatched.length > 0 ? findOnlyReader(code, unmatched) : undefined;

@@ -39,7 +39,11 @@ export function matchProcesses(input: FlowInput): ProcessMatches {
     if (separate.length === 0) continue;
     for (const { id, program } of separate) {
       const { name = '' } = program;
-      const isTaken = takenNames.has(name) || byService.size > 1;
+      const isTaken =
+        takenNames.has(name) ||
+        [...byService].some(
+          ([other, running]) => other !== service && running.some((process) => process.program.name === name),
+        );
       const uniqueName = isTaken ? `${service.name}/${name}` : name;
       services.set(id, uniqueName);
       parents.set(uniqueName, service.name);
@@ -51,7 +55,11 @@ export function matchProcesses(input: FlowInput): ProcessMatches {
       if (copies.length > 0) moved.set(location, copies);
     }
   }
-  return { services, parents, locations: input.locations.flatMap((location) => moved.get(location) ?? location) };
+  return {
+    services,
+    parents,
+    locations: input.locations.flatMap((location) => moved.get(location) ?? location),
+  };
 }
 
 /** Only programs of one kind are compared, because a jar and a main class can start the same code. */

@@ -1,12 +1,21 @@
 /** Assigns each publisher to a service of the workspace, to its group's node, or to a node of its own. */
-import { isKafkaTool, isToolProcess, parseProgram } from './program.ts';
+
 import { addTo } from '../base/multimap.ts';
 import { isDefaultClientId, isEddyClientId, removeNestJsPostfix } from '../diagnosis/clientFamily.ts';
 import type { DerivedTopic } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import { eddyNodeId } from './flowIds.ts';
 import type { FlowPublisher } from './flowInput.ts';
-import { findOnly, findSimilarName, isToolId, type Owner, selectDeclaring, selectOwner, toOwner } from './owner.ts';
+import {
+  findOnly,
+  findSimilarName,
+  isToolId,
+  type Owner,
+  selectDeclaring,
+  selectOwner,
+  toOwner,
+} from './owner.ts';
+import { isKafkaTool, isToolProcess, parseProgram } from './program.ts';
 import { isActive, listProcesses, type Subscription } from './subscriptions.ts';
 
 /** Kafka Streams appends the process ID and the thread to the application ID or client ID. */
@@ -41,8 +50,8 @@ export class PublisherMatcher {
     this.#code = code;
     this.#derived = derived;
     for (const [subscription, owner] of groups) {
-const { group, members } = subscription;
-for (const { id } of listProcesses(subscription)) addTo(this.#byProcessId, id, owner);
+      const { group, members } = subscription;
+      for (const { id } of listProcesses(subscription)) addTo(this.#byProcessId, id, owner);
       addTo(this.#byGroupId, group.groupId, owner);
       for (const { clientId } of members) addTo(this.#byMemberClientId, clientId, owner);
       this.#stopped.add(owner.service);
@@ -115,7 +124,7 @@ for (const { id } of listProcesses(subscription)) addTo(this.#byProcessId, id, o
   /** @param siblings the publishers with the same client ID */
   #findOnlyWriter(publisher: FlowPublisher, siblings: readonly FlowPublisher[]): CodeService | undefined {
     const { clientId, topic, isConnected, process } = publisher;
-if (process !== undefined && isKafkaTool(process)) return undefined;
+    if (process !== undefined && isKafkaTool(process)) return undefined;
     if (topic === undefined || isToolId(clientId)) return undefined;
     const service = this.#findTopicWriter(topic);
     if (service === undefined) return undefined;
@@ -149,10 +158,11 @@ function findCommonOwner(owners: readonly Owner[] = []): Owner | undefined {
 
 /** Unrelated programs share a default client ID, so it gets one node per program, or else per topic. */
 function toClientOwner({ clientId, topic = '', process }: FlowPublisher): Owner {
-if (isSharedId(clientId) && process !== undefined && !isToolProcess(process)) {
-const program = parseProgram(process);
-if (program?.name !== undefined) return { id: `program:${program.path}`, name: program.name, origin: 'client' };
-}
+  if (isSharedId(clientId) && process !== undefined && !isToolProcess(process)) {
+    const program = parseProgram(process);
+    if (program?.name !== undefined)
+      return { id: `program:${program.path}`, name: program.name, origin: 'client' };
+  }
   const id = isSharedId(clientId) ? `client:${clientId}:${topic}` : `client:${clientId}`;
   return { id, name: clientId === '' ? 'client.id=""' : clientId, origin: 'client' };
 }

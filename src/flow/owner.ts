@@ -34,7 +34,13 @@ interface OwnerEvidence {
 }
 
 /** Defines the order of evidence. Only a group or client without any is inferred from its topics. */
-export function selectOwner({ assigned, process, declared, sibling, similar }: OwnerEvidence): Owner | undefined {
+export function selectOwner({
+  assigned,
+  process,
+  declared,
+  sibling,
+  similar,
+}: OwnerEvidence): Owner | undefined {
   if (assigned !== undefined) return toOwner(assigned, 'assigned');
   if (process !== undefined) return toOwner(process, 'process');
   return declared ?? sibling ?? similar;

@@ -13,7 +13,7 @@ export interface Program {
 
 const kafkaTool = /(?:^|[/\\])(?:kcat|kafkacat|kaf|kafkactl|rpk)(?:\.exe)?$|\bkafka\.tools\./;
 const toolPatterns = [
-kafkaTool,
+  kafkaTool,
   /(?:^|\/)(?:_?mocha|jest|vitest|pytest|unittest|rspec|testhost)(?:\.\w+)?$/,
   /node_modules\/(?:mocha|jest[\w-]*|vitest|tinypool|@?playwright)\//,
   /surefire|junit|testng|GradleWorkerMain/,
@@ -25,7 +25,7 @@ const qualifiedName = /^\w+(?:\.[\w$]+)+$/;
 const genericName = /^(?:main|__main__|index|app|server|src|dist|build|out|lib|bin)$/;
 
 export function isKafkaTool({ program = '' }: ClientProcess): boolean {
-return kafkaTool.test(program);
+  return kafkaTool.test(program);
 }
 
 /** Returns true for a Kafka tool or a test runner. Its clients do not form one service. */

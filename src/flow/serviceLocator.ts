@@ -21,7 +21,8 @@ export class ServiceLocator {
 
   constructor({ services = [], locations }: FlowInput) {
     const byService = new Map<string, FlowInput['locations'][number][]>();
-    for (const location of locations) if (location.act !== 'named') addTo(byService, location.service, location);
+    for (const location of locations)
+      if (location.act !== 'named') addTo(byService, location.service, location);
     this.#services = services
       .map(({ name, root, folder }) => ({
         name,

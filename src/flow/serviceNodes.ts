@@ -1,13 +1,21 @@
 /** Collects the groups and clients of each service, and decides whether it is running. */
-import type { ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
-import { isToolProcess } from './program.ts';
+
 import { addTo } from '../base/multimap.ts';
+import type { ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
+import { findIdleReason } from '../diagnosis/progress/groupProgress.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import type { FoldedTopic, ServiceMatch, ServiceNode, UnresolvedUse } from './flowGraph.ts';
 import { compareIds } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher } from './flowInput.ts';
 import { isToolId, type Owner, toOwner } from './owner.ts';
-import { type FlowMember, isActive, listApplicationMembers, listProcesses, type Subscription } from './subscriptions.ts';
+import { isToolProcess } from './program.ts';
+import {
+  type FlowMember,
+  isActive,
+  listApplicationMembers,
+  listProcesses,
+  type Subscription,
+} from './subscriptions.ts';
 
 interface Draft {
   readonly owner: Owner;
@@ -50,20 +58,27 @@ export class ServiceNodes {
     const { group, topic = '', foldedGroups } = subscription;
     const draft = this.#get(owner);
     for (const groupId of [group.groupId, ...foldedGroups]) draft.groups.set(groupId, owner.match);
-draft.processes.push(...listProcesses(subscription));
+    const processes = listProcesses(subscription);
+    draft.processes.push(...processes);
     if (group.progress === undefined && group.members.length === 0) draft.isUncertain = true;
     const members = owner.isEddy ? [...subscription.members] : listApplicationMembers(subscription);
     // A practice consumer in a service's group does not show that the service is running.
     const hasOnlyEddyMembers = members.length === 0 && subscription.members.size > 0;
     if (!isActive(subscription) || hasOnlyEddyMembers) return;
-    draft.isRunning = true;
+    const isSilent =
+      findIdleReason(group.progress?.fact) === 'silent' && processes.length === 1 && processes[0]?.isRunning;
+    if (!isSilent) draft.isRunning = true;
     for (const member of members) draft.members.add(member);
     if (owner.service !== undefined || owner.isEddy || isToolId(group.groupId)) return;
     for (const service of this.#code.findPossibleUsers(topic, 'reads')) this.#possibleReaders.add(service);
   }
 
   /** @param hasEdge false if the topic is hidden or folded. The client then gets no node of its own. */
-  addPublisher({ clientId, topic, rate, isConnected, process }: FlowPublisher, owner: Owner, hasEdge: boolean): void {
+  addPublisher(
+    { clientId, topic, rate, isConnected, process }: FlowPublisher,
+    owner: Owner,
+    hasEdge: boolean,
+  ): void {
     if (isConnected && owner.origin === 'client' && !owner.isEddy && !isToolId(clientId)) {
       this.#hasUnassignedClient = true;
       const writers = topic === undefined ? [] : this.#code.findPossibleUsers(topic, 'publishes');
@@ -72,12 +87,13 @@ draft.processes.push(...listProcesses(subscription));
     if (!hasEdge && !this.#drafts.has(owner.id)) return;
     const draft = this.#get(owner);
     if (draft.clients.get(clientId) !== 'declaredId') draft.clients.set(clientId, owner.match);
-if (process !== undefined && !isToolProcess(process) && owner.match !== 'sameTopics') draft.processes.push(process);
+    if (process !== undefined && !isToolProcess(process) && owner.match !== 'sameTopics')
+      draft.processes.push(process);
     if (hasEdge) draft.publishRate += rate;
     // An inference from the topic alone is weaker evidence than the service's stopped group.
     if (isConnected && owner.match === 'sameTopics' && draft.groups.size > 0) return;
-// The connections of a frozen process stay open, so only its messages show that it is active.
-if (process?.isRunning && !isToolProcess(process) && draft.groups.size > 0 && rate === 0) return;
+    // The connections of a frozen process stay open, so only its messages show that it is active.
+    if (process?.isRunning && !isToolProcess(process) && draft.groups.size > 0 && rate === 0) return;
     draft.isRunning ||= isConnected;
   }
 
@@ -89,15 +105,15 @@ if (process?.isRunning && !isToolProcess(process) && draft.groups.size > 0 && ra
   list(troubledIds: ReadonlySet<string>): readonly ServiceNode[] {
     return [...this.#drafts.values()].map((draft) => {
       const { id, name, origin, service, isEddy = false } = draft.owner;
-const processState = getProcessState(draft);
+      const processState = getProcessState(draft);
       return {
         type: 'service',
         id,
         name,
         origin,
         state: processState === undefined ? this.#getState(draft) : nodeStates[processState],
-processState,
-parent: service && this.#code.processes.parents.get(name),
+        processState,
+        parent: service && this.#code.processes.parents.get(name),
         consumerCount: draft.members.size,
         publishRate: this.#cluster?.publishers === undefined ? undefined : draft.publishRate,
         groups: listMatches(draft.groups),
@@ -133,7 +149,7 @@ parent: service && this.#code.processes.parents.get(name),
       clients: new Map(),
       members: new Set(),
       foldedTopics: [],
-processes: [],
+      processes: [],
       publishRate: 0,
       isRunning: false,
       isUncertain: false,

@@ -1,11 +1,12 @@
 /** Splits the groups by topic, and folds the retry and dead-letter groups into their main group. */
-import type { ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
-import { isToolProcess } from './program.ts';
+
 import { isEddyClientId } from '../diagnosis/clientFamily.ts';
+import type { ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
 import type { PartitionProgress } from '../diagnosis/progress/groupProgress.ts';
 import { type DerivedTopic, isHiddenTopic, removeFailureSuffix } from '../naming/derivedTopics.ts';
 import { compareIds } from './flowIds.ts';
 import type { FlowGroup } from './flowInput.ts';
+import { isToolProcess } from './program.ts';
 
 export type FlowMember = FlowGroup['members'][number];
 

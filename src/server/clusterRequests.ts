@@ -39,7 +39,11 @@ export async function handleClusterRequest(
     case 'listClients':
       return { type: 'clients', list: server.monitor.listClients() };
     case 'listPublishers':
-      return { type: 'topicPublishers', publishers: server.monitor.listPublishers(), members: server.monitor.groups.listMemberProcesses() };
+      return {
+        type: 'topicPublishers',
+        publishers: server.monitor.listPublishers(),
+        members: server.monitor.groups.listMemberProcesses(),
+      };
     case 'findPublishers':
       return {
         type: 'publishers',

@@ -4,7 +4,6 @@
  * of `server/` that `ui/` may import.
  */
 
-import type { MemberProcess } from '../diagnosis/connections/clientProcess.ts';
 import type { JsonWebKey } from 'node:crypto';
 import type { PortDenial } from '../base/describePortDenial.ts';
 import type { RequestTrace } from '../broker/clusterObserver.ts';
@@ -12,7 +11,7 @@ import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { ClientHeldEvent } from '../broker/hold/clientHold.ts';
 import type { TokenRules } from '../broker/sasl/tokenRules.ts';
-import type { ClientList, TopicPublisher } from '../diagnosis/clientList.ts';
+import type { ClientList, PublisherList } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
 import type {
   MessageHistory,
@@ -333,7 +332,7 @@ export type ClusterResponse =
   | { readonly type: 'clients'; readonly list: ClientList }
   /** The client ID for each requested position. */
   | { readonly type: 'publishers'; readonly clientIds: readonly (string | undefined)[] }
-  | { readonly type: 'topicPublishers'; readonly publishers: readonly TopicPublisher[]; readonly members?: readonly MemberProcess[] }
+  | ({ readonly type: 'topicPublishers' } & PublisherList)
   | {
       readonly type: 'status';
       readonly nodes: readonly NodeStatus[];

@@ -15,11 +15,11 @@ export function describeService(service: ServiceNode): string {
 }
 
 export function describeProcessState(state: NonNullable<ServiceNode['processState']>): string {
-return state === 'exited' ? l10n.t('exited') : l10n.t('running, but silent');
+  return state === 'exited' ? l10n.t('exited') : l10n.t('running, but silent');
 }
 
 function describeState({ state, processState, origin, groups, clients }: ServiceNode): string {
-if (processState !== undefined) return describeProcessState(processState);
+  if (processState !== undefined) return describeProcessState(processState);
   if (state === 'running') return l10n.t('running');
   if (state === 'notRunning') return l10n.t('not running');
   const isOnlyInCode = origin === 'code' && groups.length === 0 && clients.length === 0;

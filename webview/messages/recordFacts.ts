@@ -29,7 +29,7 @@ export function renderRecordFacts(detail: RecordDetail, numbers: NumberFormatter
     <dt>${l10n.t('Timestamp')}</dt>
     <dd>${detail.timestamp < 0 ? l10n.t('none') : formatTimestamp(detail.timestamp)} <span class="muted">${isUtc.value ? 'UTC ' : ''}${detail.timestampType}</span></dd>
     <dt>${l10n.t('Published by')}</dt>
-    <dd>${selectedHistory.value?.publisher || '–'}</dd>
+    <dd title=${selectedHistory.value?.publisher ?? ''}>${selectedHistory.value?.service || selectedHistory.value?.publisher || '–'}</dd>
     <dt>${l10n.t('Size')}</dt>
     <dd>${formatSize(detail.size, numbers)} <span class="muted">${l10n.t('(messages in its batch: {0}, {1})', numbers.count(detail.batchRecords), codec)}</span></dd>
     <dt>${l10n.t('Leader epoch')}</dt>

@@ -109,14 +109,14 @@ function renderStep(
   { showsDate, showsPublisher }: TraceColumns,
   { numbers }: TraceInput,
 ): TemplateResult {
-  const { record, elapsedMs, matchedIn, publisher } = step;
+  const { record, elapsedMs, matchedIn, publisher, service } = step;
   const isSelected = index === selectedStep.value;
   const delay = elapsedMs === null ? null : formatDelay(elapsedMs, numbers);
   return html`<div class="tr ${isSelected ? 'sel' : ''}" id="step-${index}" role="row" aria-selected=${isSelected ? 'true' : 'false'} @click=${() => selectStep(index)}>
     <span role="gridcell" class="mono time">${renderRowTime(record.timestamp, showsDate)}</span>
     <span role="gridcell" class="num" title=${previous && delay ? l10n.t('{0} after the message in {1}', delay, previous.record.topic) : nothing}>${delay && `+${delay}`}</span>
     <span role="gridcell" class="mono step" title=${record.topic}><span class="cut"><bdi>${record.topic}</bdi></span></span>
-    ${showsPublisher ? html`<span role="gridcell" class="mono source" title=${publisher ?? nothing}>${publisher}</span>` : nothing}
+    ${showsPublisher ? html`<span role="gridcell" class="mono source" title=${publisher ?? nothing}>${service ?? publisher}</span>` : nothing}
     <span role="gridcell" class="mono muted source match" title=${matchedIn}>${matchedIn}</span>
     <span role="gridcell">${renderStepDeliveries(record)}</span>
     <span role="gridcell" class="cut step-value">${renderRowValue(record)}</span>

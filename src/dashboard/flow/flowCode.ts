@@ -16,7 +16,7 @@ export interface FlowCode
 export interface FlowCodeSource {
   /**
    * Returns the last result, which is the same object until the code changes. If it is outdated, this also
-   * starts to read the code. It is called only while the view is visible.
+   * starts to read the code. It is called only while a view shows services.
    */
   read(): FlowCode;
   /** Fires when `read` should be called again. */

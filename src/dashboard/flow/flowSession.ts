@@ -162,7 +162,9 @@ export class FlowSession implements ViewSession {
     const graph = buildFlowGraph({
       ...code,
       latestDeadLetters,
-      cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics, watcher?.members),
+      cluster:
+        snapshot &&
+        toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics, watcher?.members),
     });
     this.#graph = graph;
     const canCreateTopics =
@@ -245,7 +247,8 @@ export class FlowSession implements ViewSession {
       case 'flowOpenUnresolved': {
         const service = this.#findService(request.service);
         const source = service?.unresolvedUses?.[request.index ?? -1];
-        if (service !== undefined) await this.#deps.flowCode.open(service.parent ?? service.name, { topic: '', source });
+        if (service !== undefined)
+          await this.#deps.flowCode.open(service.parent ?? service.name, { topic: '', source });
         return;
       }
       case 'flowAssign':

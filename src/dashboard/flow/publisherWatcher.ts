@@ -1,7 +1,8 @@
 /** Holds the latest publishers of one connection. Only an Eddy cluster reports them. */
-import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
+
 import { toKafkaError, unlessForbidden } from '../../client/errors.ts';
 import type { TopicPublisher } from '../../diagnosis/clientList.ts';
+import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { SessionConnection } from '../viewSession.ts';
 
 export class PublisherWatcher {
@@ -31,7 +32,7 @@ export class PublisherWatcher {
       const response =
         control && (await unlessForbidden(control.request({ type: 'listPublishers' }, 'topicPublishers')));
       this.publishers = response?.publishers;
-this.members = response?.members ?? [];
+      this.members = response?.members ?? [];
       this.state = 'current';
     } catch (error) {
       const isUnsupported = toKafkaError(error).name === 'INVALID_REQUEST';

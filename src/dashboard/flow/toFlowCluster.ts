@@ -1,5 +1,5 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
-import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
+
 import { addTo } from '../../base/multimap.ts';
 import { findOutage } from '../../client/findOutage.ts';
 import {
@@ -9,6 +9,7 @@ import {
   withLastWarning,
 } from '../../clusters/live/clusterSnapshot.ts';
 import type { DeniedTopics } from '../../clusters/live/deniedTopics.ts';
+import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { FlowCluster, FlowFinding, FlowGroup, FlowPublisher } from '../../flow/flowInput.ts';
 
 /**
@@ -20,7 +21,7 @@ export function toFlowCluster(
   publishers: readonly FlowPublisher[] | undefined,
   findings: readonly FlowFinding[],
   deniedTopics: Pick<DeniedTopics, 'has'>,
-members: readonly MemberProcess[] = [],
+  members: readonly MemberProcess[] = [],
 ): FlowCluster {
   const { cluster, groups, messageCounts = [], offsetsAt, topicDetails } = snapshot;
   const ifStale = (at: number | undefined): number | undefined => (isStale(snapshot, at) ? at : undefined);
@@ -54,14 +55,14 @@ members: readonly MemberProcess[] = [],
       rate: publishers && roundRate(rates.get(name) ?? 0),
     };
   });
-const processes = new Map<string, MemberProcess[]>();
-for (const member of members) addTo(processes, member.groupId, member);
+  const processes = new Map<string, MemberProcess[]>();
+  for (const member of members) addTo(processes, member.groupId, member);
   return {
     topics,
     isDenied: (name) => !counts.has(name) && deniedTopics.has(name),
     groups: groups.map((group) => ({
       ...withLastWarning(group),
-processes: processes.get(group.groupId),
+      processes: processes.get(group.groupId),
       unreadReason: findUnreadReason(group),
       staleAt: ifStale(group.at),
     })),

@@ -15,7 +15,7 @@ export interface ClientProcess {
 
 export interface ObservedProcess extends ClientProcess {
   /** Undefined if it is unknown. */
-  readonly isRunning: boolean | undefined;
+  readonly isRunning?: boolean | undefined;
 }
 
 /** The process of a current member, or of the last member of an empty group. */

@@ -4,8 +4,9 @@
  * fetch of a partition. The process is found later or never, and then excludes the groups of other processes.
  * The brokers never read this index.
  */
-import type { GroupState } from '../clusterState.ts';
+
 import { BoundedMap } from '../../base/boundedMap.ts';
+import type { GroupState } from '../clusterState.ts';
 import type { ClientActivity, MemberActive, ObservedClient } from '../events.ts';
 import type { ClientProcess, MemberProcess } from './clientProcess.ts';
 import { Connection, type GroupEvidence, type ProcessState } from './connection.ts';

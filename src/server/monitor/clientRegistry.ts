@@ -2,6 +2,7 @@
  * Records what each client publishes, and its last error. A client that has published or received an error
  * stays listed after it disconnects, because many producers run only briefly.
  */
+
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { ClientConnection } from '../../broker/clusterObserver.ts';
 import type {
@@ -17,6 +18,7 @@ import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts
 import type { BatchSent, ClientActivity, ObservedClient, Rejected } from '../../diagnosis/events.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { RateMeter } from './rateMeter.ts';
+import { TopicSenders } from './topicSenders.ts';
 
 const retentionMs = 60 * 60_000;
 const maxDisconnectedClients = 200;
@@ -63,8 +65,7 @@ type Counters = { -readonly [Key in Exclude<keyof TopicWrites, 'messagesPerSecon
 interface WritesEntry {
   readonly counters: Counters;
   readonly rate: RateMeter;
-  /** The open connections that have published to the topic. */
-  readonly senders: Set<ObservedClient>;
+  readonly senders: TopicSenders;
   transactionalId: string | undefined;
 }
 
@@ -140,24 +141,40 @@ export class ClientRegistry {
   listPublishers(now: number): readonly TopicPublisher[] {
     const topicNames = new Set(this.#sources.listTopicNames());
     const publishers: TopicPublisher[] = [];
-    for (const { identity, connections, writes } of this.#listEntries(now)) {
-      const { clientId, family } = identity;
-      const existing = [...writes].filter(([topic]) => topicNames.has(topic));
-      const hasSender = existing.some(([, { senders }]) => senders.size > 0);
-      if (!hasSender && connections.size > 0 && family !== 'eddy')
-        publishers.push({ clientId, topic: undefined, rate: 0, isConnected: true });
-      for (const [topic, { rate, senders, transactionalId }] of existing) {
-        publishers.push({
-          clientId,
-          topic,
-          rate: rate.getRatePerSecond(now),
-          isConnected: senders.size > 0,
-          transactionalId,
-        });
-      }
+    for (const entry of this.#listEntries(now)) {
+      publishers.push(...this.#toPublishers(entry, topicNames, now));
       if (publishers.length >= maxListedPublishers) break;
     }
     return publishers.slice(0, maxListedPublishers);
+  }
+
+  #toPublishers(
+    { identity, connections, writes }: ClientEntry,
+    topicNames: ReadonlySet<string>,
+    now: number,
+  ): readonly TopicPublisher[] {
+    const { clientId, family } = identity;
+    const idle = new Set(
+      [...connections.keys()].map(({ connectionId }) => this.#sources.findProcess(connectionId)),
+    );
+    const publishers: TopicPublisher[] = [];
+    for (const [topic, { rate, senders, transactionalId }] of writes) {
+      if (!topicNames.has(topic)) continue;
+      for (const [process, share] of senders.split(rate.getRatePerSecond(now), now)) {
+        publishers.push({ clientId, topic, ...share, transactionalId, ...(process && { process }) });
+        if (share.isConnected) idle.delete(process);
+      }
+    }
+    if (family === 'eddy') return publishers;
+    for (const process of idle)
+      publishers.unshift({
+        clientId,
+        topic: undefined,
+        rate: 0,
+        isConnected: true,
+        ...(process && { process }),
+      });
+    return publishers;
   }
 
   #listEntries(now: number): readonly ClientEntry[] {
@@ -171,9 +188,9 @@ export class ClientRegistry {
     // The name is empty if the request has an unknown topic ID.
     if (writes === undefined || name === '') return;
     const topic = truncate(name);
-    const entry = writes.getOrCreate(topic, () => createWrites(topic));
+    const entry = writes.getOrCreate(topic, () => createWrites(topic, this.#sources));
     const { counters, rate, senders } = entry;
-    senders.add(client);
+    senders.add(client.connectionId, at, messageCount);
     entry.transactionalId = batch.transactionalId && truncate(batch.transactionalId);
     counters.messageCount += messageCount;
     counters.batchCount++;
@@ -213,7 +230,7 @@ export class ClientRegistry {
     const entry = this.#byConnection.get(client);
     this.#byConnection.delete(client);
     entry?.connections.delete(client);
-    for (const { senders } of entry?.writes.values() ?? []) senders.delete(client);
+    for (const { senders } of entry?.writes.values() ?? []) senders.close(client.connectionId);
     if (entry === undefined || entry.connections.size > 0) return;
     this.#connected.delete(entry.key);
     entry.disconnectedAt = at;
@@ -259,12 +276,12 @@ export class ClientRegistry {
   }
 }
 
-function createWrites(topic: string): WritesEntry {
+function createWrites(topic: string, sources: RegistrySources): WritesEntry {
   const totals = { messageCount: 0, batchCount: 0, sizeBytes: 0 };
   return {
     counters: { topic, ...totals, acks: 0, isIdempotent: false, lastSentAt: 0 },
     rate: new RateMeter(),
-    senders: new Set(),
+    senders: new TopicSenders((connectionId) => sources.findProcess(connectionId)),
     transactionalId: undefined,
   };
 }

@@ -144,7 +144,11 @@ export class ClusterMonitor {
   }
 
   listPublishers(): readonly TopicPublisher[] {
-    return this.#registry.listPublishers(this.#host.now());
+    return this.#registry.listPublishers(this.#host.now()).map((publisher) => {
+      const { process } = publisher;
+      if (process === undefined) return publisher;
+      return { ...publisher, process: { ...process, isRunning: this.groups.connections.isRunning(process) } };
+    });
   }
 
   /** Returns the ID of the client that published the message, if it is known. */

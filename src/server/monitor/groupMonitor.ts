@@ -1,7 +1,7 @@
 /**
  * Runs the progress model on the embedded cluster, and serves the requests about groups and message counts.
  */
-import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
+
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
 import {
@@ -11,6 +11,7 @@ import {
   type ProgressSource,
   type TopicPartition,
 } from '../../diagnosis/clusterState.ts';
+import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { ConnectionIndex } from '../../diagnosis/connections/connectionIndex.ts';
 import type { ClientActivity } from '../../diagnosis/events.ts';
 import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';

@@ -1,18 +1,20 @@
 /** Tests the list of clients: its counters, errors, retention and limits. */
+
 import assert from 'node:assert/strict';
 import { getClientFamily } from '../../../src/diagnosis/clientFamily.ts';
+import type { ClientProcess } from '../../../src/diagnosis/connections/clientProcess.ts';
 import type { BatchSent } from '../../../src/diagnosis/events.ts';
 import type { ErrorName } from '../../../src/protocol/errors.ts';
 import { ClientRegistry } from '../../../src/server/monitor/clientRegistry.ts';
 
 const hourMs = 3_600_000;
 
-function createRegistry() {
+function createRegistry(processes: readonly ClientProcess[] = []) {
   const topics = ['orders'];
   const registry = new ClientRegistry({
     listFetchedTopics: ({ clientId }) => (clientId === 'reader' ? ['orders', 'deleted'] : []),
     listTopicNames: () => topics,
-    findProcess: () => undefined,
+    findProcess: (id) => processes[id - 1],
   });
   let connectionId = 0;
   const connect = (clientId: string, name = '', at = 0) => {
@@ -75,6 +77,24 @@ describe('ClientRegistry', () => {
     assert.deepEqual(listOffsets(), [10, undefined, undefined]);
     late.receive();
     assert.deepEqual(listOffsets(), [undefined, undefined, undefined]);
+  });
+
+  it('separates the processes that publish with one client ID', () => {
+    const { registry, connect } = createRegistry([1, 2, 3].map((id) => ({ id, pid: id })));
+    const [shop, billing] = [connect('sarama'), connect('sarama'), connect('sarama')];
+    shop.send({ messageCount: 30 });
+    billing.send();
+    billing.close();
+    assert.deepEqual(
+      registry
+        .listPublishers(0)
+        .map(({ process, topic, rate, isConnected }) => [process?.pid, topic, rate, isConnected]),
+      [
+        [3, undefined, 0, true],
+        [1, 'orders', 6, true],
+        [2, 'orders', 2, false],
+      ],
+    );
   });
 
   it('reports for each topic whether its publisher is connected, although the client ID is shared', () => {

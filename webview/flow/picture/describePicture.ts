@@ -1,6 +1,5 @@
 /** The texts of the nodes and arrows. The picture shows a short text, and the tooltip has all facts. */
 
-import { describeProcessState } from '../describeService.ts';
 import * as l10n from '@vscode/l10n';
 import type {
   FlowEdge,
@@ -13,6 +12,7 @@ import type {
 } from '../../../src/dashboard/dashboardProtocol.ts';
 import { describeNotableStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { numbers } from '../../state.ts';
+import { describeProcessState } from '../describeService.ts';
 import { describeOutage, describeReadingStatus } from '../describeState.ts';
 import {
   describeUnresolvedUse,
@@ -128,10 +128,16 @@ function summarizeService(service: ServiceNode): string {
 }
 
 /** Returns at least one fact. The most important one is first. */
-function listServiceFacts({ origin, state, processState, consumerCount, publishRate = 0 }: ServiceNode): string[] {
+function listServiceFacts({
+  origin,
+  state,
+  processState,
+  consumerCount,
+  publishRate = 0,
+}: ServiceNode): string[] {
   const facts: string[] = [];
-if (processState !== undefined) facts.push(describeProcessState(processState));
-else if (state === 'notRunning') facts.push(l10n.t('not running'));
+  if (processState !== undefined) facts.push(describeProcessState(processState));
+  else if (state === 'notRunning') facts.push(l10n.t('not running'));
   if (origin !== 'code') facts.push(l10n.t('code unknown'));
   if (consumerCount === 1) facts.push(l10n.t('1 consumer'));
   if (consumerCount > 1) facts.push(l10n.t('{0} consumers', formatCount(consumerCount)));

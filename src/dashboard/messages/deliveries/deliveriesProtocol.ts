@@ -21,7 +21,10 @@ export interface DeliveriesState {
 
 export interface ShownHistory extends RecordPosition {
   /** Exceptional deliveries come first, and ordinary commits last. */
-  readonly history: MessageHistory;
+  readonly history: MessageHistory & {
+    /** The service of the publisher. It is looked up only for the selected message. */
+    readonly service?: string;
+  };
   readonly omittedGroups: number;
 }
 

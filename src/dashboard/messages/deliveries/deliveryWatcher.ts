@@ -5,12 +5,14 @@ import { Poller } from '../../../base/poller.ts';
 import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail, PartitionOffsets } from '../../../client/model.ts';
+import type { PublisherNames } from '../../flow/publisherNames.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
 import type { DeliveriesState, GroupDelivery, MessageHistory, ShownHistory } from './deliveriesProtocol.ts';
 import { RangeSet, toRanges } from './rangeSet.ts';
 
 export interface DeliveryDependencies {
+  readonly publisherNames?: Pick<PublisherNames, 'find'>;
   readonly live: {
     readonly snapshot:
       | { readonly groups: readonly GroupDetail[]; readonly offsets?: readonly PartitionOffsets[] }
@@ -60,6 +62,11 @@ export class DeliveryWatcher {
       .sort();
   }
 
+  async #addService(shown: ShownHistory): Promise<ShownHistory> {
+    const service = await this.#deps.publisherNames?.find(shown.topic, shown.history.publisher);
+    return service === undefined ? shown : { ...shown, history: { ...shown.history, service } };
+  }
+
   async #post(): Promise<boolean> {
     const { connection } = this.#frame;
     if (connection === undefined) return false;
@@ -73,7 +80,7 @@ export class DeliveryWatcher {
         readShown(reader, watched.selected === undefined ? [] : [watched.selected], maxDetailGroups),
         readRows(reader, watched),
       ]);
-      deliveries = { selected, rows, groups, error: null };
+      deliveries = { selected: selected && (await this.#addService(selected)), rows, groups, error: null };
     } catch (error) {
       deliveries = { selected: null, rows: [], groups, error: errorMessage(error) };
     }

@@ -1,4 +1,5 @@
 /** Runs the trace of the Messages view, and posts its progress and its steps to the webview. */
+
 import { errorMessage } from '../../../base/errors.ts';
 import { measureElapsedMs } from '../../../client/trace/measureElapsedMs.ts';
 import {
@@ -10,6 +11,7 @@ import {
 } from '../../../client/trace/traceValue.ts';
 import type { ClusterControl } from '../../../clusters/embedded/clusterControl.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
+import type { PublisherNames } from '../../flow/publisherNames.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { InspectedSides, TopicSchemas } from '../messagesDecoder.ts';
 import { toRecordRow } from '../recordViews.ts';
@@ -23,6 +25,7 @@ export interface TraceDialogs {
 }
 
 export interface TraceDependencies {
+  readonly publisherNames?: Pick<PublisherNames, 'find'>;
   readonly topicSchemas: TopicSchemas;
   readonly traceDialogs: TraceDialogs;
   /** Returns undefined unless an Eddy cluster is selected. */
@@ -39,6 +42,7 @@ interface TraceRun {
   /** Undefined while the search runs, and after a failure. */
   result: TraceResult | undefined;
   publishers: readonly (string | undefined)[];
+  services: readonly (string | undefined)[];
   error: string | null;
 }
 
@@ -93,6 +97,7 @@ export class MessageTrace {
       progress: { scanned: 0, total: 0, readBytes: 0, steps: [] },
       result: undefined,
       publishers: [],
+      services: [],
       error: null,
     };
     this.#run = run;
@@ -117,6 +122,7 @@ export class MessageTrace {
       isRunning: true,
       result: undefined,
       publishers: [],
+      services: [],
       error: null,
     };
     await this.#search(this.#run, resume);
@@ -154,6 +160,9 @@ export class MessageTrace {
       });
       const records = run.result.steps.map(({ record }) => record);
       run.publishers = (await this.#deps.control()?.findPublishers(records)) ?? [];
+      run.services = await Promise.all(
+        records.map(({ topic }, index) => this.#deps.publisherNames?.find(topic, run.publishers[index])),
+      );
     } catch (error) {
       run.error = errorMessage(error);
     }
@@ -161,7 +170,7 @@ export class MessageTrace {
     if (run === this.#run) this.post();
   }
 
-  #toState({ field, isRunning, progress, result, publishers, error }: TraceRun): TraceState {
+  #toState({ field, isRunning, progress, result, publishers, services, error }: TraceRun): TraceState {
     const { scanned, total, readBytes, steps } = progress;
     const gaps = result?.gaps ?? [];
     return {
@@ -178,6 +187,7 @@ export class MessageTrace {
         record: toRecordRow(record),
         matchedIn,
         publisher: publishers[index] ?? null,
+        service: services[index],
       })),
       gaps: this.#deps.traceDialogs.describeGaps(gaps),
       isIncomplete: gaps.some(({ reason }) => reason !== 'internal'),
