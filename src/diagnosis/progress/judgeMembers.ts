@@ -9,10 +9,14 @@ import type { Measurement, PartitionView } from './measurePartition.ts';
 import type { Membership } from './membership.ts';
 import { needsAttention } from './needsAttention.ts';
 
+/** The time that a member gets to finish its batch and release a partition. */
+const maxRevocationMs = 60_000;
+
 export function judgeMembers(membership: Membership, view: PartitionView, measurement: Measurement): Verdict {
   if (membership.rebalancingSince !== undefined) return judgeWithoutPartitions(membership);
   if (view.owner !== undefined) return judgeOwner(membership, view.owner, view, measurement);
-  if (view.group.members.length > 0) return unassigned(explainNoOwner(membership, view, measurement));
+  if (view.group.members.length > 0)
+    return judgeRevocation(view) ?? unassigned(explainNoOwner(membership, view, measurement));
   if (hasManualConsumer(view)) return judgePartition(view, measurement);
   const { consumer } = view.history;
   if (consumer !== undefined && membership.isManual) return unassigned({ type: 'noOwner' });
@@ -55,6 +59,17 @@ function judgeOwner(
   if (verdict.fact?.type === 'redelivered' || verdict.fact?.type === 'noLeader') return verdict;
   if (verdict.fact?.type === 'received') return { ...verdict, fact: { ...verdict.fact, isSilent: true } };
   return { ...verdict, isFine: false, fact: { type: 'silent', at } };
+}
+
+/** Between the two rounds of a cooperative rebalance, a moving partition has no owner (KIP-429). */
+function judgeRevocation({ source, group, history }: PartitionView): Verdict | undefined {
+  const { topic, consumer, unownedSince: at } = history;
+  if (at === undefined || source.now - at > maxRevocationMs) return undefined;
+  const subscribers = group.members.filter(({ subscription }) => subscription.includes(topic));
+  const previous = subscribers.find(({ memberId }) => memberId === consumer?.memberId);
+  if (previous === undefined || subscribers.length < 2) return undefined;
+  const fact = { type: 'rebalancing', at, member: formatMember(previous) } as const;
+  return { status: 'rebalancing', isFine: false, fact };
 }
 
 /** Kafka Streams commits when it shuts down, but does not leave its group. */

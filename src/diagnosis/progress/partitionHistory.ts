@@ -59,6 +59,8 @@ export class PartitionHistory implements TopicPartition {
   takeover: { readonly memberId: string; readonly at: number } | undefined;
   /** The time since which every update has seen an owner. */
   ownedSince: number | undefined;
+  /** The time since which no update has seen an owner or a rebalance. */
+  unownedSince: number | undefined;
   /** The latest owner that has left the group and was replaced. */
   previousConsumer: Consumer | undefined;
   /**

@@ -268,6 +268,7 @@ export class ProgressModel {
       if (owner !== undefined && (isSettled || history.consumer === undefined))
         history.setConsumer(owner, source.now, hasLeft);
       history.ownedSince = owner && (history.ownedSince ?? source.now);
+      history.unownedSince = isSettled && !owner ? (history.unownedSince ?? source.now) : undefined;
       const clientId = history.consumer?.clientId ?? history.manualClientId ?? committerId;
       const readers = clientId === undefined ? [] : this.readers.list(history, clientId, groupId);
       views.push({

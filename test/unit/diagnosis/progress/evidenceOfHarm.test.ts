@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { needsAttention } from '../../../../src/diagnosis/progress/needsAttention.ts';
 import { ConsumerScenario, orders } from '../consumerScenario.ts';
-import { fakeClient } from '../fakeCluster.ts';
+import { fakeClient, fakeGroup, fakeMember } from '../fakeCluster.ts';
 import { readGroups, summarizeAfter } from '../summarizeGroup.ts';
 
 const client = fakeClient('app', 'java', 1);
@@ -70,6 +70,24 @@ describe('The wait for a commit', () => {
     scenario.cluster.observe({ type: 'disconnected', client, isClosedByBroker: true });
     assert.match(showAfter(scenario, 25, 'silent'), /^reading 1 Has not reconnected yet/);
     assert.match(showAfter(scenario, 1), /^reading 1 .*Received offset 0/);
+  });
+});
+
+describe('A partition that its owner releases in a cooperative rebalance', () => {
+  it('is rebalancing for a minute, and then unassigned', () => {
+    const scenario = receive(1);
+    scenario.run(1);
+    const { cluster } = scenario;
+    cluster.createTopic('refunds');
+    const previous = { ...fakeMember('app', { topic: 'refunds', partition: 0 }), memberId: 'app-1' };
+    const members = [previous, fakeMember('other')].map((member) => ({
+      ...member,
+      subscription: ['orders'],
+    }));
+    cluster.groups = [fakeGroup('payment', members, cluster.groups[0]?.offsets)];
+    assert.equal(readGroups(cluster)[0]?.status, 'rebalancing');
+    cluster.run(61);
+    assert.equal(readGroups(cluster)[0]?.status, 'unassigned');
   });
 });
 
