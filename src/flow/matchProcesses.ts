@@ -2,7 +2,7 @@
 import { addTo } from '../base/multimap.ts';
 import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
 import type { FlowCluster, FlowInput } from './flowInput.ts';
-import { isToolProcess, type Program, parseProgram } from './program.ts';
+import { isGenericBinary, isToolProcess, type Program, parseProgram } from './program.ts';
 import { isDependency, type ServiceFolder, ServiceLocator } from './serviceLocator.ts';
 import { listGroupTopics } from './subscriptions.ts';
 
@@ -65,8 +65,11 @@ export function matchProcesses(input: FlowInput): ProcessMatches {
 /** Only programs of one kind are compared, because a jar and a main class can start the same code. */
 function isSeparate(program: Program, processes: readonly ProcessTraffic[], service: ServiceFolder): boolean {
   if (isDependency(program) || service.path.endsWith(`/${program.name}`)) return false;
-  if (program.kind === 'binary') return false;
-  return processes.some(({ program: other }) => other.kind === program.kind && other.name !== program.name);
+  if (isGenericBinary(program)) return false;
+  return processes.some(
+    ({ program: other }) =>
+      other.kind === program.kind && other.name !== program.name && !isGenericBinary(other),
+  );
 }
 
 /** Returns the processes that were started from the location's file, or else those that use its topic. */

@@ -19,10 +19,12 @@ const toolPatterns = [
   /surefire|junit|testng|GradleWorkerMain/,
   /^(?:tests?|__tests__)\/|[._](?:test|spec)(?:\.\w+)?$|(?:^|\/)test_\w+\.py$/,
 ];
-const scriptExtension = /\.(?:[cm]?[jt]s|py|rb|php)$/;
+const scriptExtension = /\.(?:[cm]?[jt]s|py|rb|php|java)$/;
 const binaryExtension = /\.(?:jar|war|dll|exe)$/;
+const jarVersion = /-\d[^/]*(?=\.[jw]ar$)/;
 const qualifiedName = /^\w+(?:\.[\w$]+)+$/;
-const genericName = /^(?:main|__main__|index|app|server|src|dist|build|out|lib|bin)$/;
+/** Go's debugger builds `__debug_bin` with a random number. */
+const genericName = /^(?:main|__main__|__debug_bin\d*|index|app|server|src|dist|build|out|lib|bin)$/;
 
 export function isKafkaTool({ program = '' }: ClientProcess): boolean {
   return kafkaTool.test(program);
@@ -54,7 +56,15 @@ export function isInFolder(path: string, folder: string): boolean {
   return path === folder || path.startsWith(`${folder}/`);
 }
 
+/** Returns true for a binary such as `tmp/main`, which can be a build of any program in its folder. */
+export function isGenericBinary({ kind, path }: Program): boolean {
+  return kind === 'binary' && genericName.test(listSegments(path.toLowerCase()).at(-1) ?? '');
+}
+
 function findName(path: string): string | undefined {
-  const segments = path.replace(scriptExtension, '').replace(binaryExtension, '').split('/');
-  return segments.findLast((segment) => segment !== '' && !genericName.test(segment));
+  return listSegments(path).findLast((segment) => segment !== '' && !genericName.test(segment));
+}
+
+function listSegments(path: string): readonly string[] {
+  return path.replace(jarVersion, '').replace(scriptExtension, '').replace(binaryExtension, '').split('/');
 }

@@ -99,6 +99,23 @@ describe('the name of a process in the flow graph', () => {
     assert.equal(findService(graph, 'labels')?.parent, 'orders');
   });
 
+  for (const [first, second, ...names] of [
+    ['target/intake-1.0-SNAPSHOT.jar', 'target/labels-1.0-SNAPSHOT.jar', 'intake', 'labels'],
+    ['bin/labels', 'bin/orders', 'labels', 'orders'],
+    ['Intake.java', 'Labels.java', 'Intake', 'Labels'],
+    ['intake-1.0.jar', 'intake-1.1.jar', 'orders'],
+    ['intake', '__debug_bin123', 'orders'],
+    ['intake', 'tmp/main', 'orders'],
+    ['intake.jar', 'com.orders.App', 'orders'],
+    ['intake.jar', 'Main', 'orders'],
+  ]) {
+    it(`is ${names.join(' and ')} for ${first} and ${second} in one folder`, () => {
+      const publishers = [first, second].map((program) => publish(start(program, '/shop/orders')));
+      const expected = names.map((name) => `${name} publishes events`);
+      assert.deepEqual(listSeen(createShop(publishers)), expected);
+    });
+  }
+
   it('is marked as silent while a frozen member and its producer are still connected', () => {
     const process = start('main', '/shop/orders');
     const group = createGroup('g', ['audit'], { status: 'not-committing', fact: { type: 'silent', at: 0 } });
