@@ -9,11 +9,18 @@ import type { WorkspaceService } from '../workspace/model/workspaceModel.ts';
 import type { FlowDeadLetter, FlowReading, TopicNode } from './flowGraph.ts';
 import type { InferredId } from './listInferences.ts';
 
+/** A scanned folder whose path contains a symbolic link. The operating system reports its real path. */
+export interface LinkedRoot {
+  readonly root: string;
+  readonly realPath: string;
+}
+
 export interface FlowInput {
   /** The uses of topics in the workspace, including those with an unknown name or direction. */
   readonly locations: readonly ServiceLocation[];
   readonly serviceIds: readonly ServiceIds[];
   readonly services?: readonly Pick<WorkspaceService, 'name' | 'root' | 'folder'>[];
+  readonly linkedRoots?: readonly LinkedRoot[];
   readonly assignments: readonly Assignment[];
   /** Each pair of mismatched topics in both orders, except for the pairs that the team accepts. */
   readonly mismatches: readonly (readonly [string, string])[];

@@ -1,7 +1,7 @@
 /** Assigns each process to a service, and splits a service in whose folder several programs run. */
 import { addTo } from '../base/multimap.ts';
 import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
-import type { FlowCluster, FlowInput } from './flowInput.ts';
+import type { FlowInput } from './flowInput.ts';
 import { isGenericBinary, isToolProcess, type Program, parseProgram } from './program.ts';
 import { isDependency, type ServiceFolder, ServiceLocator } from './serviceLocator.ts';
 import { listGroupTopics } from './subscriptions.ts';
@@ -25,7 +25,7 @@ interface ProcessTraffic {
 export function matchProcesses(input: FlowInput): ProcessMatches {
   const locator = new ServiceLocator(input);
   const byService = new Map<ServiceFolder, ProcessTraffic[]>();
-  for (const process of listTraffic(input.cluster)) {
+  for (const process of listTraffic(input)) {
     const service = locator.find(process.program, new Set([...process.reads, ...process.writes]));
     if (service !== undefined) addTo(byService, service, process);
   }
@@ -85,10 +85,10 @@ function findUsers(
   );
 }
 
-function listTraffic(cluster: FlowCluster | undefined): Iterable<ProcessTraffic> {
+function listTraffic({ cluster, linkedRoots }: FlowInput): Iterable<ProcessTraffic> {
   const byId = new Map<number, ProcessTraffic>();
   const add = (process: ClientProcess, act: 'reads' | 'writes', topics: readonly string[]): void => {
-    const program = parseProgram(process);
+    const program = parseProgram(process, linkedRoots);
     if (program === undefined || isToolProcess(process)) return;
     const { id } = process;
     const traffic: ProcessTraffic = byId.get(id) ?? { id, program, reads: new Set(), writes: new Set() };

@@ -1,5 +1,6 @@
 /** Interprets the program of a process. All paths in the results have forward slashes. */
 import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
+import type { LinkedRoot } from './flowInput.ts';
 
 export interface Program {
   /** A Python module is a `script`, and a jar is a `binary`. */
@@ -35,10 +36,13 @@ export function isToolProcess({ program = '' }: ClientProcess): boolean {
   return toolPatterns.some((pattern) => pattern.test(toForwardSlashes(program)));
 }
 
-export function parseProgram(process: ClientProcess): Program | undefined {
+export function parseProgram(
+  process: ClientProcess,
+  linkedRoots: readonly LinkedRoot[] = [],
+): Program | undefined {
   if (process.program === undefined) return undefined;
-  const folder = toForwardSlashes(process.folder ?? '');
-  let file = toForwardSlashes(process.program);
+  const folder = toWorkspacePath(process.folder ?? '', linkedRoots);
+  let file = toWorkspacePath(process.program, linkedRoots);
   if (qualifiedName.test(file) && !scriptExtension.test(file) && !binaryExtension.test(file)) {
     const path = file.replaceAll('.', '/');
     if (/\/[A-Z][^/]*$/.test(path)) return { kind: 'class', path: `/${path}`, name: findName(path), folder };
@@ -59,6 +63,11 @@ export function isInFolder(path: string, folder: string): boolean {
 /** Returns true for a binary such as `tmp/main`, which can be a build of any program in its folder. */
 export function isGenericBinary({ kind, path }: Program): boolean {
   return kind === 'binary' && genericName.test(listSegments(path.toLowerCase()).at(-1) ?? '');
+}
+
+function toWorkspacePath(path: string, linkedRoots: readonly LinkedRoot[]): string {
+  const link = linkedRoots.find(({ realPath }) => isInFolder(path, realPath));
+  return toForwardSlashes(link === undefined ? path : link.root + path.slice(link.realPath.length));
 }
 
 function findName(path: string): string | undefined {

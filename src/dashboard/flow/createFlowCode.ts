@@ -16,6 +16,7 @@ import type {
 import type { WorkspaceIndex } from '../../workspace/workspaceIndex.ts';
 import type { ProjectFlowCode } from '../dashboardInputs.ts';
 import type { FlowCode } from './flowCode.ts';
+import { listLinkedRoots } from './listLinkedRoots.ts';
 
 /** @param startScan starts a scan if the index needs one */
 export function createFlowCode(
@@ -45,6 +46,7 @@ export function createFlowCode(
         serviceIds,
         mismatches,
         services,
+        linkedRoots: listLinkedRoots(services.map(({ root }) => root)),
         assignments,
         assignmentProblems,
       };

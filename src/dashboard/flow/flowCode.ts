@@ -7,7 +7,7 @@ import type { DeclaredTopic } from '../../workspace/model/declaredTopic.ts';
 import type { SourceLine } from '../../workspace/model/fact.ts';
 
 export interface FlowCode
-  extends Pick<FlowInput, 'locations' | 'serviceIds' | 'mismatches'>,
+  extends Pick<FlowInput, 'locations' | 'serviceIds' | 'mismatches' | 'linkedRoots'>,
     AssignmentModel {
   /** `reading` during the first scan. `unavailable` without a folder, or if it cannot be scanned. */
   readonly status: 'read' | 'reading' | 'unavailable';

@@ -116,6 +116,28 @@ describe('the name of a process in the flow graph', () => {
     });
   }
 
+  it('is found in a workspace that was opened through a symbolic link', () => {
+    const linkedRoots = [{ root: '/shop', realPath: '/disk/store' }];
+    for (const program of ['orders/send.js', '/shop/orders/send.js', 'com.orders.App']) {
+      const input = createShop([publish(start(program, '/disk/store'))]);
+      assert.deepEqual(listSeen({ ...input, linkedRoots }), ['orders publishes events']);
+    }
+  });
+
+  it('differs between the members of one group that read different topics', () => {
+    const members = [
+      { memberId: 'orders', clientId: 'sarama', assignment: [{ topic: 'audit' }] },
+      { memberId: 'billing', clientId: 'sarama', assignment: [{ topic: 'events' }] },
+    ];
+    const processes = members.map(({ memberId }) => ({
+      groupId: 'g',
+      memberId,
+      process: start('main', `/shop/${memberId}`),
+    }));
+    const group = { ...createGroup('g', ['audit', 'events']), members, processes };
+    assert.deepEqual(listSeen(createShop([], [group])), ['billing reads events', 'orders reads audit']);
+  });
+
   it('is marked as silent while a frozen member and its producer are still connected', () => {
     const process = start('main', '/shop/orders');
     const group = createGroup('g', ['audit'], { status: 'not-committing', fact: { type: 'silent', at: 0 } });
