@@ -37,7 +37,7 @@ export function classifyRelease(handover: Handover): Release {
   const removal = member?.removal;
   if (removal?.cause === 'left') return mayBePollTimeout(removal, handover) ? 'interrupted' : 'stopped';
   if (hasStoppedWithoutLeaving(handover)) return 'stopped';
-  if (member === undefined || removal !== undefined) return 'interrupted';
+  if (member === undefined || removal !== undefined || member.isDropped) return 'interrupted';
   return member === next.member || !connection.isClosed ? 'reassigned' : 'interrupted';
 }
 
@@ -56,5 +56,8 @@ function mayBePollTimeout(leave: MemberRemoved, { previous, next, at }: Handover
 function hasStoppedWithoutLeaving({ previous, committedAt }: Handover): boolean {
   const { client, closedAt } = previous.connection;
   const neverLeaves = previous.member === undefined || client.clientId.includes('-StreamThread-');
-  return neverLeaves && closedAt !== undefined && Math.abs(closedAt - committedAt) <= maxShutdownMs;
+  if (!neverLeaves || closedAt === undefined) return false;
+  // Kafka Streams commits only the partitions in which it has made progress.
+  const commitTimes = [committedAt, previous.member?.commitSentAt ?? committedAt];
+  return commitTimes.some((at) => Math.abs(closedAt - at) <= maxShutdownMs);
 }

@@ -119,6 +119,7 @@ export class DeliveryHistory {
   }
 
   #addCommitRequest(commit: CommitSent): void {
+    this.handovers.addCommitRequest(commit);
     const recorders = this.find(commit)?.recorders;
     const recorder = recorders?.get(commit.groupId);
     if (recorders === undefined || recorder === undefined) return;

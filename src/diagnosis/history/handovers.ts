@@ -1,12 +1,16 @@
 /** Explains why a consumer starts a partition again at the group's committed offset. */
 import { BoundedMap } from '../../base/boundedMap.ts';
-import type { MemberActive, MemberRemoved, OffsetRead } from '../events.ts';
+import type { CommitSent, MemberActive, MemberRemoved, OffsetRead } from '../events.ts';
 import type { RepeatReason } from './messageHistory.ts';
 
 /** One member, from its first request to its removal. */
 interface MemberSession {
   readonly joinedAt: number;
   removal: MemberRemoved | undefined;
+  /** True if a generation has started without it. A timeout during a rebalance has no `removal`. */
+  isDropped?: true;
+  /** The time of its latest commit request, in any partition. */
+  commitSentAt?: number;
 }
 
 /** An OffsetFetch request. KafkaJS also sends one after a seek, so it does not prove a new assignment. */
@@ -25,10 +29,12 @@ export class Handovers {
   /** The newest member by group and client ID, for clients that read offsets on another connection. */
   readonly #newest = new BoundedMap<string, MemberSession>(maxEntries);
   readonly #generations = new BoundedMap<string, number>(maxEntries);
+  /** The member IDs of each group's latest generation. */
+  readonly #memberIds = new BoundedMap<string, readonly string[]>(maxEntries);
 
   addActivity({ at, client: { clientId }, groupId, memberId }: MemberActive): void {
     const known = this.#members.get(memberId);
-    if (known !== undefined && known.removal === undefined) return;
+    if (known !== undefined && known.removal === undefined && !known.isDropped) return;
     const member = { joinedAt: known?.joinedAt ?? at, removal: undefined };
     this.#members.set(memberId, member);
     // With the consumer protocol, a removal names the member with its client ID as a prefix.
@@ -40,6 +46,21 @@ export class Handovers {
     const member = this.#members.get(removal.memberId);
     if (member !== undefined) member.removal ??= removal;
     this.addRebalance(removal.groupId);
+  }
+
+  addCommitRequest({ at, client: { clientId }, groupId }: CommitSent): void {
+    const member = this.#newest.get(`${groupId} ${clientId}`);
+    if (member !== undefined) member.commitSentAt = at;
+  }
+
+  addGeneration(groupId: string, memberIds: readonly string[]): void {
+    const current = new Set(memberIds);
+    for (const memberId of this.#memberIds.get(groupId) ?? []) {
+      const member = this.#members.get(memberId);
+      if (member !== undefined && !current.has(memberId)) member.isDropped = true;
+    }
+    this.#memberIds.set(groupId, memberIds);
+    this.addRebalance(groupId);
   }
 
   addRebalance(groupId: string): void {

@@ -232,7 +232,8 @@ export class ClusterMonitor {
   }
 
   onGroupEvent(event: GroupEvent): void {
-    if (event.type === 'generation') this.groups.deliveries.handovers.addRebalance(event.groupId);
+    if (event.type === 'generation')
+      this.groups.deliveries.handovers.addGeneration(event.groupId, event.memberIds);
     else if (event.type === 'removed') this.groups.deliveries.removeGroup(event.groupId);
     this.#fetches.addGroupEvent(event);
     for (const removal of listRemovedMembers(event)) this.#emit(removal);

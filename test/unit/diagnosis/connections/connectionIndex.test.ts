@@ -1,6 +1,7 @@
 /** Tests how the process and the broker of a connection decide its group. */
 import assert from 'node:assert/strict';
 import type { ConnectionIndex } from '../../../../src/diagnosis/connections/connectionIndex.ts';
+import { fakeGroup, fakeMember } from '../fakeCluster.ts';
 import { HistoryScenario, repeat } from '../historyScenario.ts';
 import { PlayedConnection } from '../playedConnection.ts';
 
@@ -55,6 +56,13 @@ describe('ConnectionIndex', () => {
   it('withdraws the group of a reader in another process', () => {
     join('a').setProcess(1).fetch(5).close();
     assert.equal(describeOwner(connect().fetch(5).setProcess(2)), 'unknown');
+  });
+
+  it('does not treat the fetches of another process as possible deliveries to a member', () => {
+    scenario.cluster.groups = [fakeGroup('billing', [fakeMember('app', { topic: 'orders', partition: 0 })])];
+    join('billing').setProcess(1);
+    connect().setProcess(2).fetch(0, 1);
+    scenario.expectStates('waiting 0');
   });
 
   it('does not mark a message that a possibly foreign reader has received', () => {

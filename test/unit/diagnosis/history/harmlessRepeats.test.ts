@@ -102,6 +102,40 @@ describe('A message that is fetched again after a handover', () => {
   }
 });
 
+describe('A message whose consumer has lost the partition without a leave request', () => {
+  beforeEach(createScenario);
+
+  function receive(memberId: string, clientId = 'app'): PlayedConnection {
+    return new PlayedConnection(scenario, clientId)
+      .heartbeat('billing', memberId)
+      .readOffset('billing', 0)
+      .fetch(0, 1);
+  }
+
+  for (const [title, memberIds, expected] of [
+    ['is not marked if the consumer is still a member', ['app-1', 'app-2'], 'received 2 rebalance'],
+    ['is marked if its session has expired during the rebalance', ['app-2'], 'received 2 rebalance !'],
+  ] as const) {
+    it(title, () => {
+      scenario.history.handovers.addGeneration('billing', ['app-1']);
+      receive('app-1');
+      scenario.history.handovers.addGeneration('billing', memberIds);
+      receive('app-2');
+      scenario.expectStates(expected);
+    });
+  }
+
+  it('is not marked if Kafka Streams had only another partition to commit when it stopped', () => {
+    const clientId = 'billing-StreamThread-1-consumer';
+    const first = receive('first', clientId);
+    const position = { groupId: 'billing', topic: 'orders', partition: 1, offset: 1 };
+    scenario.cluster.observe({ type: 'commitSent', client: first.client, ...position });
+    first.close();
+    receive('second', clientId);
+    scenario.expectStates('received 2 restart');
+  });
+});
+
 describe('A replay', () => {
   beforeEach(createScenario);
   const retrySecond = () => scenario.start().fetch(0, 2).fetch(1, 2).fetch(1, 2).commit(2);
