@@ -37,6 +37,8 @@ export interface AppendedBatch {
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly clientId: string;
+  /** Identifies the client's connection. */
+  readonly connection?: object | undefined;
 }
 
 /** An open connection of a client. The object identifies it. */

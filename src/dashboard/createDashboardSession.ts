@@ -9,7 +9,7 @@ import { DashboardSession, type SessionDependencies } from './dashboardSession.t
 import { DashboardViewState } from './dashboardViewState.ts';
 import { assignToService } from './flow/assignToService.ts';
 import { confirmNewTopics, createFlowCodeSource } from './flow/flowDialogs.ts';
-import { PublisherNames } from './flow/publisherNames.ts';
+import { ServiceNameReader } from './flow/serviceNameReader.ts';
 import { checkWritable } from './host/checkWritable.ts';
 import type { DashboardHost, HostCapability } from './host/dashboardHost.ts';
 import { editFocus } from './host/editFocus.ts';
@@ -47,7 +47,7 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     // Publish has its own instance, so that its decoders do not affect when Messages reloads.
     createDecoder: createTopicSchemas(inputs).createDecoder,
     flowCode: createFlowCodeSource(host, project.flowCode),
-    publisherNames: new PublisherNames({
+    serviceNames: new ServiceNameReader({
       live: cluster.live,
       flowCode: project.flowCode,
       connection: () => access.current,

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
-import { openView } from './controls.ts';
+import { button, openView } from './controls.ts';
 import { TestBed } from './testBed.ts';
 
 function createProgram(source: string, sink: string): string {
@@ -12,7 +12,8 @@ const kafka = new Kafka({ brokers: process.env.BROKERS.split(',') });
 const producer = kafka.producer();
 const consumer = kafka.consumer({ groupId: 'g' + process.pid });
 producer.connect().then(async () => {
-  await producer.send({ topic: '${sink}', messages: [{ value: 'first' }] });
+  for (const topic of ['${sink}', 'scans'])
+    await producer.send({ topic, messages: [{ key: 'parcel-1', value: 'first' }] });
   await consumer.subscribe({ topic: '${source}' });
   await consumer.run({ eachMessage: async () => {} });
 });`;
@@ -26,12 +27,14 @@ describe('programs in the Flow view', () => {
   };
   const bed = new TestBed({ files });
 
-  it('shows each program as a service, also in Messages and after its exit', async function () {
+  it('shows each program as a service, also in Messages, in Trace and after its exit', async function () {
     // Windows does not report the program.
     if (process.platform === 'win32') this.skip();
     const { page, brokers } = await bed.startCluster();
     const admin = new Kafka({ brokers, logLevel: logLevel.NOTHING }).admin();
-    await admin.createTopics({ topics: ['parcels', 'labels', 'receipts'].map((topic) => ({ topic })) });
+    await admin.createTopics({
+      topics: ['parcels', 'labels', 'receipts', 'scans'].map((topic) => ({ topic })),
+    });
     await admin.disconnect();
     const env = { BROKERS: brokers.join(), NODE_PATH: join(import.meta.dirname, '../../node_modules') };
     const start = (file: string): ChildProcess =>
@@ -51,5 +54,9 @@ describe('programs in the Flow view', () => {
     await page.getByText('receipts', { exact: true }).first().click();
     await page.getByRole('row', { name: /first/ }).click();
     await page.locator('dd', { hasText: /^printer$/ }).waitFor();
+    await button(page, 'Trace key in all topics').click();
+    const scans = page.getByRole('row', { name: /scans/ });
+    for (const name of ['sorter', 'printer']) await scans.getByText(name, { exact: true }).waitFor();
+    await page.getByRole('row', { name: /labels.*\(printer\)/ }).waitFor();
   });
 });

@@ -1,6 +1,7 @@
 /** Describes the status of a service in the Flow view's table. */
 import * as l10n from '@vscode/l10n';
 import type { ServiceNode } from '../../src/dashboard/dashboardProtocol.ts';
+import { describeProcessState } from '../describeProcessState.ts';
 import * as frame from '../state.ts';
 
 export function describeService(service: ServiceNode): string {
@@ -12,10 +13,6 @@ export function describeService(service: ServiceNode): string {
   if (consumerCount > 0) parts.push(l10n.t('consumers: {0}', numbers.count(consumerCount)));
   if (publishRate > 0) parts.push(l10n.t('publishes {0}/s', numbers.rate(publishRate)));
   return parts.join(' · ');
-}
-
-export function describeProcessState(state: NonNullable<ServiceNode['processState']>): string {
-  return state === 'exited' ? l10n.t('exited') : l10n.t('running, but silent');
 }
 
 function describeState({ state, processState, origin, groups, clients }: ServiceNode): string {

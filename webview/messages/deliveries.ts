@@ -2,8 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type {
-  GroupDelivery,
-  MessageHistory,
+  NamedDelivery,
+  NamedHistory,
   RecordPosition,
   ShownHistory,
 } from '../../src/dashboard/dashboardProtocol.ts';
@@ -14,6 +14,7 @@ import {
   describeHistoryGap,
   describeInference,
 } from '../../src/diagnosis/history/describeDelivery.ts';
+import { describeProcessState } from '../describeProcessState.ts';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import { numbers } from '../state.ts';
@@ -30,7 +31,7 @@ export function renderDeliveries(): TemplateResult {
   return html`<div class="outdated">${renderHistory(previous.history)}</div>`;
 }
 
-function renderHistory(history: MessageHistory): TemplateResult {
+function renderHistory(history: NamedHistory): TemplateResult {
   return html`${renderGroups(history)}
     ${history.hasDeadLetterGap ? html`<p>${l10n.t('Not all dead letters were searched for this message.')}</p>` : nothing}`;
 }
@@ -42,7 +43,7 @@ export function renderDeliverySummary(): TemplateResult | undefined {
   const [first, ...others] = history.deliveries;
   if (first === undefined) return html`<span class="cut">${l10n.t('No known consumer group')}</span>`;
   const otherCount = others.length + (deliveries.value.selected?.omittedGroups ?? 0);
-  const text = l10n.t('{0}: {1}', first.group, describeDeliveryState(first, localizer));
+  const text = l10n.t('{0}: {1}', describeGroup(first), describeState(first));
   return html`${first.isExceptional ? icon('warning', 'warn') : nothing}<span class="cut delivery-summary" title=${text}>${text}</span>
     ${otherCount > 0 ? html`<span>${l10n.t('+{0} more', localizer.count(otherCount))}</span>` : nothing}`;
 }
@@ -67,26 +68,22 @@ export function renderStepDeliveries(position: RecordPosition): TemplateResult |
   const [first] = row.history.deliveries;
   const isExceptional = describeException(row.history) !== undefined;
   if (first === undefined && !isExceptional) return html`<span class="muted">${l10n.t('no group')}</span>`;
-  const state = isExceptional
-    ? renderExceptionMark(position)
-    : first && describeDeliveryState(first, localizer);
+  const state = isExceptional ? renderExceptionMark(position) : first && describeState(first);
   const [copy] = row.history.deadLetters ?? [];
   // Only its headers prove which group has published a dead letter.
-  const groups = copy === undefined ? listLeadingGroups(row) : copy.group;
+  const groups = copy === undefined ? listLeadingGroups(row) : describeGroupId(row, copy.group);
   return html`<span title=${describeGroups(row)}>${state} <span class="mono muted">${groups}</span></span>`;
 }
 
 /** Lists the groups that have the same state as the first one. */
 function listLeadingGroups({ history, omittedGroups }: ShownHistory): string {
-  const states = history.deliveries.map((delivery) => describeDeliveryState(delivery, localizer));
-  const names = history.deliveries
-    .filter((_, index) => states[index] === states[0])
-    .map(({ group }) => group);
+  const states = history.deliveries.map((delivery) => describeState(delivery));
+  const names = history.deliveries.filter((_, index) => states[index] === states[0]).map(describeGroup);
   if (omittedGroups > 0 && names.length === states.length) names.push('…');
   return names.join(', ');
 }
 
-function renderGroups(history: MessageHistory): TemplateResult {
+function renderGroups(history: NamedHistory): TemplateResult {
   const [first] = history.deliveries;
   if (first === undefined) return html`<p>${l10n.t('No known group reads this partition.')}</p>`;
   const omitted = deliveries.value.selected?.omittedGroups ?? 0;
@@ -97,20 +94,35 @@ function renderGroups(history: MessageHistory): TemplateResult {
 }
 
 /** An ordinary delivery takes one line, with the time of its latest event. */
-function renderGroup(delivery: GroupDelivery, explainsGap: boolean): TemplateResult {
-  const { group, isExceptional, repeat, committedAt, receivedAt } = delivery;
+function renderGroup(delivery: NamedDelivery, explainsGap: boolean): TemplateResult {
+  const { isExceptional, repeat, committedAt, receivedAt } = delivery;
   const gap = explainsGap ? delivery.gap : undefined;
   const explanation = describeDelivery({ ...delivery, gap }, localizer);
   const isExplained = isExceptional || repeat !== undefined || gap !== undefined;
   const at = isExplained ? undefined : (committedAt ?? receivedAt);
   return html`<li title=${isExplained ? nothing : explanation}>
-    <span class="mono">${group}</span>
-    <span>${isExceptional ? icon('warning', 'warn') : nothing}${describeDeliveryState(delivery, localizer)} <span class="muted">${at && formatClock(at)}</span></span>
+    <span class="mono">${describeGroup(delivery)}</span>
+    <span>${isExceptional ? icon('warning', 'warn') : nothing}${describeState(delivery)} <span class="muted">${at && formatClock(at)}</span></span>
     ${isExplained ? html`<p>${explanation}</p>` : nothing}
   </li>`;
 }
 
-function describeException(history: MessageHistory): string | undefined {
+function describeGroup({ group, service }: NamedDelivery): string {
+  return service === undefined ? group : `${group} (${service})`;
+}
+
+function describeGroupId({ history }: ShownHistory, groupId: string | undefined): string | undefined {
+  const delivery = history.deliveries.find(({ group }) => group === groupId);
+  return delivery === undefined ? groupId : describeGroup(delivery);
+}
+
+function describeState(delivery: NamedDelivery): string {
+  const text = describeDeliveryState(delivery, localizer);
+  const { processState } = delivery;
+  return processState === undefined ? text : `${text} · ${describeProcessState(processState)}`;
+}
+
+function describeException(history: NamedHistory): string | undefined {
   const [copy] = history.deadLetters ?? [];
   if (copy !== undefined) return copy.kind === 'deadLetter' ? l10n.t('dead-lettered') : l10n.t('forwarded');
   const delivery = history.deliveries.find(({ isExceptional }) => isExceptional);
@@ -119,7 +131,7 @@ function describeException(history: MessageHistory): string | undefined {
   if (state === 'skipped') return l10n.t('skipped');
   return count > 1
     ? addFailureDoubt(l10n.t('{0} deliveries', localizer.count(count)), delivery.repeat, l10n)
-    : describeDeliveryState(delivery, localizer);
+    : describeState(delivery);
 }
 
 function describeGroups({ history, omittedGroups }: ShownHistory): string {
@@ -128,7 +140,7 @@ function describeGroups({ history, omittedGroups }: ShownHistory): string {
   );
   for (const delivery of history.deliveries)
     lines.push(
-      `${delivery.group}: ${describeDeliveryState(delivery, localizer)}. ${describeDelivery(delivery, localizer)}`,
+      `${describeGroup(delivery)}: ${describeState(delivery)}. ${describeDelivery(delivery, localizer)}`,
     );
   if (omittedGroups > 0) lines.push(l10n.t('{0} more not shown', omittedGroups));
   return lines.join('\n');

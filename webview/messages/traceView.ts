@@ -10,7 +10,7 @@ import { icon } from '../icons.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { renderStepDeliveries } from './deliveries.ts';
 import { exportRecords } from './messagesActions.ts';
-import { selectedStep } from './messagesState.ts';
+import { findRowHistory, selectedStep } from './messagesState.ts';
 import { renderRowTime, renderRowValue } from './recordTable.ts';
 import { renderDeliveriesError, renderWithBoldValues } from './statusLine.ts';
 import { formatDelay, isSameDay } from './timeFormat.ts';
@@ -109,7 +109,8 @@ function renderStep(
   { showsDate, showsPublisher }: TraceColumns,
   { numbers }: TraceInput,
 ): TemplateResult {
-  const { record, elapsedMs, matchedIn, publisher, service } = step;
+  const { record, elapsedMs, matchedIn, publisher } = step;
+  const service = findRowHistory(record)?.history.service;
   const isSelected = index === selectedStep.value;
   const delay = elapsedMs === null ? null : formatDelay(elapsedMs, numbers);
   return html`<div class="tr ${isSelected ? 'sel' : ''}" id="step-${index}" role="row" aria-selected=${isSelected ? 'true' : 'false'} @click=${() => selectStep(index)}>

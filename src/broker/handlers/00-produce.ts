@@ -39,6 +39,7 @@ interface AppendOptions {
   readonly acks: number;
   readonly apiVersion: number;
   readonly clientId: string;
+  readonly connection: object | undefined;
   readonly rejections: PartitionErrors;
   readonly fault: Fault | undefined;
 }
@@ -109,8 +110,8 @@ function appendAll(
   rejections: PartitionErrors,
 ): void {
   const { acks } = request;
-  const { apiVersion, clientId, fault } = context;
-  const options = { acks, apiVersion, clientId, rejections, fault };
+  const { apiVersion, clientId, connection, fault } = context;
+  const options = { acks, apiVersion, clientId, connection, rejections, fault };
   const statuses: PartitionStatus[] = [];
   const pendingKeys: string[] = [];
   for (const { name, topicId, partitionData } of request.topicData) {
@@ -175,7 +176,7 @@ function toTransactionalWrite(
 
 function append(
   broker: Broker,
-  { acks, apiVersion, clientId, rejections, fault }: AppendOptions,
+  { acks, apiVersion, clientId, connection, rejections, fault }: AppendOptions,
   topic: TopicImage | undefined,
   topicId: string,
   index: number,
@@ -231,6 +232,7 @@ function append(
       firstOffset: result.firstOffset,
       lastOffset,
       clientId,
+      connection,
     });
   }
   const pending = acks === -1 ? { partition, leaderEpoch, requiredOffset: lastOffset + 1 } : undefined;

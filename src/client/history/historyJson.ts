@@ -12,7 +12,7 @@ export interface RecordWithHistory extends StoredRecord {
 /** Unknown values are null. */
 export function toHistoryJson(history: MessageHistory | null): object {
   if (history === null) return { publisher: null, exceptional: null, deliveries: null };
-  const { publisher = null, deliveries, ...links } = history;
+  const { publisher = null, publisherProcess: _process, deliveries, ...links } = history;
   return {
     publisher,
     exceptional: links.deadLetters !== undefined || deliveries.some(({ isExceptional }) => isExceptional),

@@ -1,9 +1,15 @@
 /** The history of one message, as JSON data. Every front end formats it, and none judges it again. */
+import type { ClientProcess } from '../connections/clientProcess.ts';
 import type { DeadLetterLinks } from './deadLetterLinks.ts';
 
-export interface MessageHistory extends DeadLetterLinks {
+export interface MessagePublisher {
   /** The client ID of the producer, if the cluster has recorded it. */
   readonly publisher: string | undefined;
+  /** Distinguishes producers that share a client ID. The output for scripts omits it. */
+  readonly publisherProcess?: ClientProcess;
+}
+
+export interface MessageHistory extends MessagePublisher, DeadLetterLinks {
   /** One entry for each group that reads the partition, or has read the message. */
   readonly deliveries: readonly GroupDelivery[];
 }

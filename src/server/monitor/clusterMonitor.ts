@@ -27,6 +27,7 @@ import type {
 } from '../../diagnosis/events.ts';
 import type {
   MessageHistory,
+  MessagePublisher,
   PartitionExceptions,
   PartitionSpans,
 } from '../../diagnosis/history/messageHistory.ts';
@@ -86,7 +87,7 @@ export class ClusterMonitor {
   readonly #fetches = new FetchIndex();
   readonly #publishers = new PublisherIndex();
   /** The open connections that have sent a request after ApiVersions. */
-  readonly #clients = new Map<ClientConnection, ObservedClient>();
+  readonly #clients = new Map<object, ObservedClient>();
   readonly #processes = new ProcessTracker({
     source: selectProcessSource(),
     isRunning: isOwnProcess,
@@ -158,7 +159,7 @@ export class ClusterMonitor {
 
   readHistory(partitions: readonly PartitionSpans[]): readonly MessageHistory[] {
     return readHistory(this.#readHistorySource(), partitions, this.#deadLetters.read(), (position) =>
-      this.findPublisher(position),
+      this.#describePublisher(position),
     );
   }
 
@@ -223,7 +224,8 @@ export class ClusterMonitor {
   }
 
   onBatchAppended(batch: AppendedBatch): void {
-    this.#publishers.add(batch);
+    const client = batch.connection && this.#clients.get(batch.connection);
+    this.#publishers.add(batch, client?.connectionId);
     this.groups.deliveries.addAppend(batch);
   }
 
@@ -247,6 +249,14 @@ export class ClusterMonitor {
   onTopicDeleted(topic: string): void {
     this.groups.lag.recorder.deleteTopic(topic);
     this.#emit({ type: 'topicDeleted', at: this.#host.now(), topic });
+  }
+
+  #describePublisher(position: MessagePosition): MessagePublisher {
+    const publisher = this.findPublisher(position);
+    const connectionId = this.#publishers.findConnectionId(position);
+    if (connectionId === undefined) return { publisher };
+    const publisherProcess = this.groups.connections.findProcess(connectionId);
+    return publisherProcess === undefined ? { publisher } : { publisher, publisherProcess };
   }
 
   #readHistorySource(): HistorySource {

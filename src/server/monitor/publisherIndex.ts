@@ -1,6 +1,6 @@
 /**
- * Maps offsets to the IDs of the clients that published them. Consecutive batches of one client share an
- * entry, so most appends change only one number. The index is not persisted.
+ * Maps offsets to the clients and connections that published them. Consecutive batches of one connection
+ * share an entry, so most appends change only one number. The index is not persisted.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { AppendedBatch } from '../../broker/clusterObserver.ts';
@@ -12,11 +12,16 @@ interface PartitionRuns {
   readonly topicId: string;
   readonly startOffsets: number[];
   readonly clientIds: string[];
+  readonly connectionIds: (number | undefined)[];
   endOffset: number;
   leaderEpoch: number;
 }
 
-/** A run takes 16 bytes. */
+interface ClientRange extends Pick<PublishedRange, 'start' | 'end'> {
+  readonly clientId: string;
+}
+
+/** A run takes 24 bytes. */
 const defaultMaxRuns = 500_000;
 const maxClientIds = 10_000;
 const maxClientIdLength = 200;
@@ -33,7 +38,7 @@ export class PublisherIndex {
     this.#maxRuns = maxRuns;
   }
 
-  add(batch: AppendedBatch): void {
+  add(batch: AppendedBatch, connectionId?: number): void {
     const { leaderEpoch, firstOffset, lastOffset } = batch;
     const runs = this.#getRuns(batch);
     // An isolated former leader can still append, but its records are truncated when it rejoins.
@@ -42,41 +47,55 @@ export class PublisherIndex {
     while ((runs.startOffsets.at(-1) ?? -1) >= firstOffset) {
       runs.startOffsets.pop();
       runs.clientIds.pop();
+      runs.connectionIds.pop();
     }
     runs.leaderEpoch = leaderEpoch;
     runs.endOffset = lastOffset + 1;
     const clientId = batch.clientId.slice(0, maxClientIdLength);
-    if (runs.clientIds.at(-1) === clientId) return;
+    if (runs.clientIds.at(-1) === clientId && runs.connectionIds.at(-1) === connectionId) return;
     runs.startOffsets.push(firstOffset);
+    runs.connectionIds.push(connectionId);
     runs.clientIds.push(this.#intern(clientId));
     if (++this.#runCount > this.#maxRuns) this.#evict();
   }
 
   /** Returns undefined if the publisher is unknown or sent no client ID. */
-  find({ topic, partition, offset }: MessagePosition): string | undefined {
-    const runs = this.#topics.get(topic)?.get(partition);
-    if (runs === undefined || offset >= runs.endOffset) return undefined;
-    return runs.clientIds[partitionPoint(runs.startOffsets, (start) => start <= offset) - 1] || undefined;
+  find(position: MessagePosition): string | undefined {
+    const runs = this.#findRuns(position);
+    return runs?.clientIds[findRunIndex(runs, position.offset)] || undefined;
   }
 
-  /** Returns the ranges of the matching publishers among each partition's newest runs, oldest first. */
+  findConnectionId(position: MessagePosition): number | undefined {
+    const runs = this.#findRuns(position);
+    return runs?.connectionIds[findRunIndex(runs, position.offset)];
+  }
+
+  /** Returns the ranges of the matching publishers among each partition's newest ranges, oldest first. */
   listRanges(topic: string, matches: (clientId: string) => boolean): readonly PublishedRange[] {
-    return [...(this.#topics.get(topic) ?? [])].flatMap(
-      ([partition, { startOffsets, clientIds, endOffset }]) => {
-        const first = Math.max(0, clientIds.length - 2 * maxRangesPerPartition);
-        return startOffsets.slice(first).flatMap((start, index) => {
-          const end = startOffsets[first + index + 1] ?? endOffset;
-          return matches(clientIds[first + index] ?? '') ? { partition, start, end } : [];
-        });
-      },
+    return [...(this.#topics.get(topic) ?? [])].flatMap(([partition, runs]) =>
+      listNewestRanges(runs)
+        .filter(({ clientId }) => matches(clientId))
+        .map(({ start, end }) => ({ partition, start, end })),
     );
+  }
+
+  #findRuns({ topic, partition, offset }: MessagePosition): PartitionRuns | undefined {
+    const runs = this.#topics.get(topic)?.get(partition);
+    return runs !== undefined && offset < runs.endOffset ? runs : undefined;
   }
 
   #getRuns({ topic, topicId, partition }: AppendedBatch): PartitionRuns {
     const partitions = this.#topics.get(topic) ?? new Map<number, PartitionRuns>();
     const existing = partitions.get(partition);
     if (existing?.topicId === topicId) return existing;
-    const runs = { topicId, startOffsets: [], clientIds: [], endOffset: 0, leaderEpoch: -1 };
+    const runs = {
+      topicId,
+      startOffsets: [],
+      clientIds: [],
+      connectionIds: [],
+      endOffset: 0,
+      leaderEpoch: -1,
+    };
     this.#topics.set(topic, partitions.set(partition, runs));
     return runs;
   }
@@ -95,14 +114,30 @@ export class PublisherIndex {
     const total = all.reduce((sum, { clientIds }) => sum + clientIds.length, 0);
     this.#runCount = 0;
     for (const [topic, partitions] of this.#topics) {
-      for (const [partition, { startOffsets, clientIds }] of partitions) {
+      for (const [partition, { startOffsets, clientIds, connectionIds }] of partitions) {
         const count = clientIds.length * 2 >= total / all.length ? Math.ceil(clientIds.length / 2) : 0;
         startOffsets.splice(0, count);
         clientIds.splice(0, count);
+        connectionIds.splice(0, count);
         this.#runCount += clientIds.length;
         if (clientIds.length === 0) partitions.delete(partition);
       }
       if (partitions.size === 0) this.#topics.delete(topic);
     }
   }
+}
+
+function findRunIndex({ startOffsets }: PartitionRuns, offset: number): number {
+  return partitionPoint(startOffsets, (start) => start <= offset) - 1;
+}
+
+/** Joins the consecutive runs of one client ID. The oldest range is first. */
+function listNewestRanges({ startOffsets, clientIds, endOffset }: PartitionRuns): readonly ClientRange[] {
+  const ranges: ClientRange[] = [];
+  for (let index = clientIds.length - 1; index >= 0 && ranges.length < 2 * maxRangesPerPartition; index--) {
+    const clientId = clientIds[index] ?? '';
+    if (clientId === clientIds[index - 1]) continue;
+    ranges.push({ clientId, start: startOffsets[index] ?? 0, end: ranges.at(-1)?.start ?? endOffset });
+  }
+  return ranges.reverse();
 }

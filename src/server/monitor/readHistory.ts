@@ -11,6 +11,7 @@ import {
 import {
   type GroupDelivery,
   type MessageHistory,
+  type MessagePublisher,
   maxHistoryOffsets,
   type PartitionExceptions,
   type PartitionSpans,
@@ -38,7 +39,7 @@ export function readHistory(
   source: HistorySource,
   partitions: readonly PartitionSpans[],
   deadLetters: DeadLetterView,
-  findPublisher: (position: MessagePosition) => string | undefined,
+  findPublisher: (position: MessagePosition) => MessagePublisher,
 ): readonly MessageHistory[] {
   checkSpans(partitions);
   const { inspector, groups, clock } = source;
@@ -65,7 +66,7 @@ export function readHistory(
       });
       const links = deadLetters.findLinks(position);
       histories.push({
-        publisher: findPublisher(position),
+        ...findPublisher(position),
         deliveries: markFailedGroups(found, links),
         ...links,
       });

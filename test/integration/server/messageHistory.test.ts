@@ -126,7 +126,9 @@ describe('the history of messages', () => {
       stuck: [{ ...orders, groupId: 'billing', offset: 1 }],
     };
     const deadLetters = { hasGap: false, findLinks: () => ({}), listOriginals: () => [] };
-    const histories = readHistory(source, [{ ...orders, spans }], deadLetters, () => undefined);
+    const histories = readHistory(source, [{ ...orders, spans }], deadLetters, () => ({
+      publisher: undefined,
+    }));
     assert.deepEqual(
       histories.map(({ deliveries }) => deliveries[0]?.isExceptional),
       [false, true],

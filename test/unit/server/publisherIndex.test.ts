@@ -39,6 +39,18 @@ describe('PublisherIndex', () => {
     );
   });
 
+  it('distinguishes the connections of one client ID, also after an eviction, and joins their ranges', () => {
+    const batch = { topic: 'orders', topicId: 'first', partition: 0, leaderEpoch: 0, clientId: 'sarama' };
+    for (let offset = 0; offset <= 10; offset++)
+      index.add({ ...batch, firstOffset: offset, lastOffset: offset }, 100 + offset);
+    const connectionIds = [5, 6, 10, 11].map((offset) => index.findConnectionId({ ...batch, offset }));
+    assert.deepEqual(connectionIds, [undefined, 106, 110, undefined]);
+    assert.deepEqual(
+      index.listRanges('orders', () => true),
+      [{ partition: 0, start: 6, end: 11 }],
+    );
+  });
+
   it('follows the new leader, and ignores a former one', () => {
     add('a', 0, { lastOffset: 1 });
     add('lost', 2);

@@ -11,8 +11,8 @@ import type {
   TopicNode,
 } from '../../../src/dashboard/dashboardProtocol.ts';
 import { describeNotableStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
+import { describeProcessState } from '../../describeProcessState.ts';
 import { numbers } from '../../state.ts';
-import { describeProcessState } from '../describeService.ts';
 import { describeOutage, describeReadingStatus } from '../describeState.ts';
 import {
   describeUnresolvedUse,

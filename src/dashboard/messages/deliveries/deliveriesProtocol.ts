@@ -1,5 +1,6 @@
 /** The histories of the messages that the Messages view shows. They change while the messages do not. */
-import type { MessageHistory } from '../../../diagnosis/history/messageHistory.ts';
+import type { GroupDelivery, MessageHistory } from '../../../diagnosis/history/messageHistory.ts';
+import type { GroupService } from '../../../flow/serviceNames.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
 
 export type { GroupDelivery, MessageHistory } from '../../../diagnosis/history/messageHistory.ts';
@@ -19,12 +20,18 @@ export interface DeliveriesState {
   readonly error: string | null;
 }
 
+/** Only a waiting message has a `processState`. */
+export type NamedDelivery = GroupDelivery & GroupService;
+
+export interface NamedHistory extends MessageHistory {
+  /** The service of the publisher. */
+  readonly service?: string | undefined;
+  readonly deliveries: readonly NamedDelivery[];
+}
+
 export interface ShownHistory extends RecordPosition {
   /** Exceptional deliveries come first, and ordinary commits last. */
-  readonly history: MessageHistory & {
-    /** The service of the publisher. It is looked up only for the selected message. */
-    readonly service?: string;
-  };
+  readonly history: NamedHistory;
   readonly omittedGroups: number;
 }
 

@@ -5,14 +5,15 @@ import { Poller } from '../../../base/poller.ts';
 import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail, PartitionOffsets } from '../../../client/model.ts';
-import type { PublisherNames } from '../../flow/publisherNames.ts';
+import type { ServiceNames } from '../../../flow/serviceNames.ts';
+import type { ServiceNameReader } from '../../flow/serviceNameReader.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
 import type { DeliveriesState, GroupDelivery, MessageHistory, ShownHistory } from './deliveriesProtocol.ts';
 import { RangeSet, toRanges } from './rangeSet.ts';
 
 export interface DeliveryDependencies {
-  readonly publisherNames?: Pick<PublisherNames, 'find'>;
+  readonly serviceNames?: Pick<ServiceNameReader, 'read'>;
   readonly live: {
     readonly snapshot:
       | { readonly groups: readonly GroupDetail[]; readonly offsets?: readonly PartitionOffsets[] }
@@ -62,11 +63,6 @@ export class DeliveryWatcher {
       .sort();
   }
 
-  async #addService(shown: ShownHistory): Promise<ShownHistory> {
-    const service = await this.#deps.publisherNames?.find(shown.topic, shown.history.publisher);
-    return service === undefined ? shown : { ...shown, history: { ...shown.history, service } };
-  }
-
   async #post(): Promise<boolean> {
     const { connection } = this.#frame;
     if (connection === undefined) return false;
@@ -80,7 +76,14 @@ export class DeliveryWatcher {
         readShown(reader, watched.selected === undefined ? [] : [watched.selected], maxDetailGroups),
         readRows(reader, watched),
       ]);
-      deliveries = { selected: selected && (await this.#addService(selected)), rows, groups, error: null };
+      const hasMessages = selected !== null || rows.length > 0;
+      const names = hasMessages ? await this.#deps.serviceNames?.read() : undefined;
+      deliveries = {
+        selected: selected && addServices(selected, names),
+        rows: rows.map((row) => addServices(row, names)),
+        groups,
+        error: null,
+      };
     } catch (error) {
       deliveries = { selected: null, rows: [], groups, error: errorMessage(error) };
     }
@@ -112,6 +115,17 @@ async function readShown(
     const omittedGroups = history.deliveries.length - deliveries.length;
     return { topic, partition, offset, history: { ...history, deliveries }, omittedGroups };
   });
+}
+
+function addServices(shown: ShownHistory, names: ServiceNames | undefined): ShownHistory {
+  if (names === undefined) return shown;
+  const { publisherProcess, ...history } = shown.history;
+  const deliveries = history.deliveries.map((delivery) => {
+    const { service, processState } = names.findGroup(shown.topic, delivery.group);
+    return { ...delivery, service, processState: delivery.state === 'waiting' ? processState : undefined };
+  });
+  const service = names.findPublisher(shown.topic, history.publisher, publisherProcess);
+  return { ...shown, history: { ...history, service, deliveries } };
 }
 
 function rank({ isExceptional, state }: GroupDelivery): number {

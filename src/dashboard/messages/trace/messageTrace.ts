@@ -11,7 +11,6 @@ import {
 } from '../../../client/trace/traceValue.ts';
 import type { ClusterControl } from '../../../clusters/embedded/clusterControl.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
-import type { PublisherNames } from '../../flow/publisherNames.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { InspectedSides, TopicSchemas } from '../messagesDecoder.ts';
 import { toRecordRow } from '../recordViews.ts';
@@ -25,7 +24,6 @@ export interface TraceDialogs {
 }
 
 export interface TraceDependencies {
-  readonly publisherNames?: Pick<PublisherNames, 'find'>;
   readonly topicSchemas: TopicSchemas;
   readonly traceDialogs: TraceDialogs;
   /** Returns undefined unless an Eddy cluster is selected. */
@@ -42,7 +40,6 @@ interface TraceRun {
   /** Undefined while the search runs, and after a failure. */
   result: TraceResult | undefined;
   publishers: readonly (string | undefined)[];
-  services: readonly (string | undefined)[];
   error: string | null;
 }
 
@@ -97,7 +94,6 @@ export class MessageTrace {
       progress: { scanned: 0, total: 0, readBytes: 0, steps: [] },
       result: undefined,
       publishers: [],
-      services: [],
       error: null,
     };
     this.#run = run;
@@ -122,7 +118,6 @@ export class MessageTrace {
       isRunning: true,
       result: undefined,
       publishers: [],
-      services: [],
       error: null,
     };
     await this.#search(this.#run, resume);
@@ -160,9 +155,6 @@ export class MessageTrace {
       });
       const records = run.result.steps.map(({ record }) => record);
       run.publishers = (await this.#deps.control()?.findPublishers(records)) ?? [];
-      run.services = await Promise.all(
-        records.map(({ topic }, index) => this.#deps.publisherNames?.find(topic, run.publishers[index])),
-      );
     } catch (error) {
       run.error = errorMessage(error);
     }
@@ -170,7 +162,7 @@ export class MessageTrace {
     if (run === this.#run) this.post();
   }
 
-  #toState({ field, isRunning, progress, result, publishers, services, error }: TraceRun): TraceState {
+  #toState({ field, isRunning, progress, result, publishers, error }: TraceRun): TraceState {
     const { scanned, total, readBytes, steps } = progress;
     const gaps = result?.gaps ?? [];
     return {
@@ -187,7 +179,6 @@ export class MessageTrace {
         record: toRecordRow(record),
         matchedIn,
         publisher: publishers[index] ?? null,
-        service: services[index],
       })),
       gaps: this.#deps.traceDialogs.describeGaps(gaps),
       isIncomplete: gaps.some(({ reason }) => reason !== 'internal'),

@@ -37,6 +37,4 @@ export interface TraceStepRow {
   readonly matchedIn: string;
   /** The client ID of the producer. Only an Eddy cluster records it. */
   readonly publisher: string | null;
-  /** The service of the producer, if it is known. */
-  readonly service?: string | undefined;
 }

@@ -14,6 +14,7 @@ import type { TopicSchemas } from '../../../../src/dashboard/messages/messagesDe
 import { MessagesSession } from '../../../../src/dashboard/messages/messagesSession.ts';
 import type { OpenExport } from '../../../../src/dashboard/messages/runExport.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
+import type { ServiceNames } from '../../../../src/flow/serviceNames.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
 import { noDialogs, traceDialogs } from './recordFixtures.ts';
@@ -27,6 +28,7 @@ export class MessagesPage {
   exported = '';
   exportOptions: Partial<OpenExport> = {};
   control: Pick<ClusterControl, 'findPublishers'> | undefined;
+  serviceNames: ServiceNames | undefined;
   /** Lets pending work finish, and lets the session post its next update. */
   readonly settle: () => Promise<void>;
   readonly snapshot: { groups: readonly GroupDetail[]; offsets?: readonly PartitionOffsets[] } = {
@@ -67,6 +69,7 @@ export class MessagesPage {
       }),
       sendBackDialogs: this.sendBackDialogs,
       traceDialogs,
+      serviceNames: { read: async () => this.serviceNames },
       live: { snapshot: this.snapshot },
       control: () => this.control as ClusterControl | undefined,
       workspaceState: { get: () => undefined, update: async () => undefined },
