@@ -33,6 +33,7 @@ const logins = 'test/interop/logins/*.test.ts';
 const browser = 'test/interop/browser/*.test.ts';
 const sharedCluster = 'test/interop/sharedCluster/*.test.ts';
 const diagnosis = 'test/interop/diagnosis/*.test.ts';
+const healthyServices = 'test/interop/diagnosis/healthyLifecycle.test.ts';
 const breakpoints = 'test/interop/debugger/*.test.ts';
 /** The tests of the requests that the explorer, the dashboard and `.kafka` files send to any cluster. */
 const externalClusterTests = [
@@ -59,7 +60,7 @@ const maxConcurrentSteps = 3;
 /** The steps are independent of each other. The longest ones start first. */
 const steps: readonly Step[] = [
   ['Apache Kafka 4.4: conformance tests', () => runTests('apache-kafka', ...conformance, explorer)],
-  ['Diagnosis of faulty programs', () => runTests(eddyCluster(), diagnosis)],
+  ['Diagnosis of faulty programs', () => runTests(eddyCluster(), diagnosis, `--ignore=${healthyServices}`)],
   [`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)],
   ['Apache Kafka 4.4: clients', () => runTests('apache-kafka', clients)],
   [
@@ -91,6 +92,8 @@ const queue = steps.values();
 const outcomes = [
   // The examples install and build Eddy, which needs both cores.
   ...(await runSteps([['Examples of tests that start a cluster', () => runTests(eddyCluster(), examples)]])),
+  // A service that gets no CPU time for seconds causes a correct warning, so this step also runs alone.
+  ...(await runSteps([['Healthy services', () => runTests(eddyCluster(), healthyServices)]])),
   ...(await Promise.all(Array.from({ length: maxConcurrentSteps }, () => runSteps(queue)))).flat(),
 ];
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);

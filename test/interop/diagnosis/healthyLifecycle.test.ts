@@ -15,7 +15,12 @@ const services: Service[] = [
   {
     name: 'Spring listeners and Kafka Streams',
     groupIds: ['records', 'batches', 'streams'],
-    getCommand: () => ['java', ...javaFlags, '-cp', paths.spring, 'sorter.Sorter', paths.temporary],
+    getCommand: (isFirstInstance) => {
+      // Kafka Streams does not leave its group. The first session must outlast a slow restart of the JVM. The
+      // others are short, because scaling down takes a whole session timeout.
+      const sessionTimeoutMs = isFirstInstance ? '60000' : '20000';
+      return ['java', ...javaFlags, '-cp', paths.spring, 'sorter.Sorter', paths.temporary, sessionTimeoutMs];
+    },
   },
   { name: 'KafkaJS', groupIds, getCommand: () => [process.execPath, join(import.meta.dirname, 'sorter.ts')] },
   { name: 'librdkafka', groupIds, getCommand: () => [paths.python, join(pythonFolder, 'sorter.py')] },

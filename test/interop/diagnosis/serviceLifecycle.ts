@@ -18,7 +18,7 @@ export interface Service {
   readonly name: string;
   readonly groupIds: readonly string[];
   /** The address of the broker is appended. */
-  getCommand(): readonly [string, ...string[]];
+  getCommand(isFirstInstance: boolean): readonly [string, ...string[]];
 }
 
 const topic = 'parcels';
@@ -61,7 +61,7 @@ export class ServiceLifecycle {
   }
 
   startInstance(): void {
-    const [command, ...args] = this.#service.getCommand();
+    const [command, ...args] = this.#service.getCommand(this.#log.length === 0);
     const instance = spawn(command, [...args, this.#address], { stdio: ['pipe', 'pipe', 'ignore'] });
     createInterface(instance.stdout).on('line', (line) => this.#log.push(line));
     this.#instances.push(instance);

@@ -19,7 +19,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 
 /**
  * A correct record listener, batch listener and Streams topology. diagnosis/serviceLifecycle.ts describes their
- * input and output. The arguments are the state folder and the address of a broker.
+ * input and output. The arguments are the state folder, the session timeout of Streams, and a broker's address.
  */
 @SpringBootConfiguration
 @EnableAutoConfiguration
@@ -32,11 +32,10 @@ public class Sorter {
         application.setDefaultProperties(Map.of(
             "spring.main.banner-mode", "off",
             "logging.level.root", "error",
-            "spring.kafka.bootstrap-servers", arguments[1],
+            "spring.kafka.bootstrap-servers", arguments[2],
             "spring.kafka.consumer.auto-offset-reset", "earliest",
             "spring.kafka.streams.application-id", "streams",
-            // Kafka Streams does not leave its group, so scaling down takes a whole session timeout.
-            "spring.kafka.streams.properties.session.timeout.ms", "20000",
+            "spring.kafka.streams.properties.session.timeout.ms", arguments[1],
             "spring.kafka.streams.state-dir", arguments[0] + "/" + ProcessHandle.current().pid()));
         try (var context = application.run()) {
             System.in.readAllBytes();
