@@ -1,6 +1,7 @@
 /** The state of a cluster as rules read it. An embedded and a remote cluster provide the same interface. */
 import type { RecordHeader } from '../messages/message.ts';
 import type { ClientFamily } from './clientFamily.ts';
+import type { ConnectState } from './connect/connectState.ts';
 
 export interface TopicPartition {
   readonly topic: string;
@@ -95,6 +96,8 @@ export interface ClusterState {
   /** Without Kafka's internal topics. */
   readonly topics: readonly TopicState[];
   readonly openTransactions: readonly TransactionState[];
+  /** Undefined if no topic of Kafka Connect is known. */
+  readonly connect?: ConnectState | undefined;
   /** Returns false if the embedded registry has issued schema IDs, but not this one. */
   readonly hasSchema?: ((id: number) => boolean | undefined) | undefined;
   /** Returns false if the topic's messages may now be read only for a stall. Default: true. */

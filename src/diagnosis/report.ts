@@ -1,6 +1,7 @@
 /** The result of a diagnosis, as a cluster or a client returns it. */
 import type { ClientFamily } from './clientFamily.ts';
 import type { TopicPartition } from './clusterState.ts';
+import type { ConnectState } from './connect/connectState.ts';
 import type { Finding } from './rule.ts';
 import type { StuckEvidence } from './rules/stuckConsumer.ts';
 
@@ -20,6 +21,8 @@ export interface DiagnosisReport {
   readonly findings: readonly Finding[];
   /** The input of the rules that need the workspace's code. Older versions of Eddy omit it. */
   readonly stalls?: readonly StalledMessage[] | undefined;
+  /** Undefined if no topic of Kafka Connect is known. */
+  readonly connect?: ConnectState | undefined;
   /** The IDs of the rules that cannot run, because the cluster does not report client activity. */
   readonly unavailableRules: readonly string[];
   /** True while injected faults or a broker failure would make a correct application look faulty. */

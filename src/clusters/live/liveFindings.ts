@@ -118,10 +118,11 @@ export class LiveFindings {
   }
 
   async #read(source: FindingSource): Promise<FindingsState> {
-    const { findings, unavailableRules, isPaused, omittedTopicCount = 0 } = await source.read();
+    const { findings, connect, unavailableRules, isPaused, omittedTopicCount = 0 } = await source.read();
     const hadFindings = this.#state.findings.length > 0 || this.#state.hasSuspendedFindings;
     return {
       findings: findings.map((finding) => this.#toExplained(finding, source)),
+      connect,
       unavailableRules,
       omittedTopicCount,
       isPaused,
