@@ -22,7 +22,7 @@ export interface Subject {
   readonly missingTopics?: readonly string[] | undefined;
 }
 
-/** @typeParam Evidence JSON data. It never contains the keys, values or header values of messages. */
+/** @typeParam Evidence JSON data. It never contains the keys, values or header values of applications. */
 export interface Problem<Evidence> {
   /** Identifies the problem among those of its rule, for as long as it lasts. */
   readonly key: string;

@@ -19,4 +19,6 @@ export const ruleIds: readonly string[] = [
   'rejected-requests',
   'unsupported-request',
   'open-transaction',
+  'failed-connector',
+  'uncompacted-worker-topic',
 ];

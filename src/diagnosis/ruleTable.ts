@@ -5,6 +5,7 @@ import { blockedRebalance } from './rules/blockedRebalance.ts';
 import { commitOffByOne } from './rules/commitOffByOne.ts';
 import { duplicateInstanceId } from './rules/duplicateInstanceId.ts';
 import { emptyAssignment } from './rules/emptyAssignment.ts';
+import { failedConnector } from './rules/failedConnector.ts';
 import { ignoredCommits } from './rules/ignoredCommits.ts';
 import { missingSourceTopic } from './rules/missingSourceTopic.ts';
 import { mixedFormats } from './rules/mixedFormats.ts';
@@ -17,6 +18,7 @@ import { producerPerMessage } from './rules/producerPerMessage.ts';
 import { rejectedRequests } from './rules/rejectedRequests.ts';
 import { skippedMessages } from './rules/skippedMessages.ts';
 import { stuckConsumer } from './rules/stuckConsumer.ts';
+import { uncompactedWorkerTopic } from './rules/uncompactedWorkerTopic.ts';
 import { unknownTopic } from './rules/unknownTopic.ts';
 import { unreadableType } from './rules/unreadableType.ts';
 import { unsupportedRequest } from './rules/unsupportedRequest.ts';
@@ -40,6 +42,8 @@ export const rules: readonly Rule[] = [
   rejectedRequests,
   unsupportedRequest,
   openTransaction,
+  failedConnector,
+  uncompactedWorkerTopic,
 ];
 
 /** Includes the rules that need the workspace's code, and therefore do not run in a cluster. */

@@ -45,6 +45,7 @@ import type { SocketPorts } from '../processes/processSource.ts';
 import { ProcessTracker } from '../processes/processTracker.ts';
 import { selectProcessSource } from '../processes/selectProcessSource.ts';
 import { ClientRegistry } from './clientRegistry.ts';
+import { ConnectMonitor } from './connectMonitor.ts';
 import { DeadLetterIndex } from './deadLetterIndex.ts';
 import { FetchIndex } from './fetchIndex.ts';
 import { FindingHistory } from './findingHistory.ts';
@@ -84,6 +85,7 @@ export class ClusterMonitor {
   readonly #host: MonitorHost;
   readonly #rules: readonly Rule[];
   readonly #deadLetters: DeadLetterIndex;
+  readonly #connect: ConnectMonitor;
   readonly #fetches = new FetchIndex();
   readonly #publishers = new PublisherIndex();
   /** The open connections that have sent a request after ApiVersions. */
@@ -97,8 +99,7 @@ export class ClusterMonitor {
   });
   readonly #registry = new ClientRegistry({
     findProcess: (connectionId) => this.groups.connections.findProcess(connectionId),
-    listFetchedTopics: (connection) =>
-      this.#fetches.listTopics(connection).map((topic) => this.#host.inspector.findTopicName(topic) ?? topic),
+    listFetchedTopics: (connection) => this.#listFetchedTopics(connection),
     listTopicNames: () => this.#host.inspector.listTopics().map(({ name }) => name),
   });
   readonly #recognizer = new LibraryRecognizer();
@@ -123,6 +124,12 @@ export class ClusterMonitor {
   constructor(host: MonitorHost) {
     this.#host = host;
     this.#deadLetters = new DeadLetterIndex(host.inspector);
+    this.#connect = new ConnectMonitor({
+      inspector: host.inspector,
+      publishers: this.#publishers,
+      clients: this.#clients,
+      listFetchedTopics: (connection) => this.#listFetchedTopics(connection),
+    });
     this.#rules = rules.filter(({ id }) => !host.disabledRules.includes(id));
     this.groups = new GroupMonitor({
       inspector: host.inspector,
@@ -137,7 +144,8 @@ export class ClusterMonitor {
   diagnose(): DiagnosisReport {
     const findings = this.#evaluate();
     const stalls = this.#diagnoser?.stalls;
-    return { findings, stalls, unavailableRules: [], isPaused: this.#diagnoser === undefined };
+    const connect = this.#connect.state;
+    return { findings, stalls, connect, unavailableRules: [], isPaused: this.#diagnoser === undefined };
   }
 
   listClients(): ClientList {
@@ -227,6 +235,7 @@ export class ClusterMonitor {
     const client = batch.connection && this.#clients.get(batch.connection);
     this.#publishers.add(batch, client?.connectionId);
     this.groups.deliveries.addAppend(batch);
+    this.#connect.onBatchAppended(batch.topic);
   }
 
   onOffsetChanged(change: OffsetChange): void {
@@ -242,6 +251,7 @@ export class ClusterMonitor {
   }
 
   onTopicAutoCreated(topic: string, clientId: string): void {
+    this.#connect.onTopicAutoCreated(topic, clientId);
     if (this.#getFamily(clientId) !== 'eddy')
       this.#emit({ type: 'topicAutoCreated', at: this.#host.now(), topic, clientId });
   }
@@ -249,6 +259,12 @@ export class ClusterMonitor {
   onTopicDeleted(topic: string): void {
     this.groups.lag.recorder.deleteTopic(topic);
     this.#emit({ type: 'topicDeleted', at: this.#host.now(), topic });
+  }
+
+  #listFetchedTopics(connection: object): readonly string[] {
+    return this.#fetches
+      .listTopics(connection)
+      .map((topic) => this.#host.inspector.findTopicName(topic) ?? topic);
   }
 
   #describePublisher(position: MessagePosition): MessagePublisher {
@@ -321,7 +337,7 @@ export class ClusterMonitor {
   /** An idle cluster is evaluated only on request. */
   #evaluateIfActive(): void {
     if (this.#findReusable() !== undefined) return;
-    if (this.#hasNewActivity || this.#diagnoser === undefined) this.#evaluate();
+    if (this.#hasNewActivity || this.#connect.isBehind || this.#diagnoser === undefined) this.#evaluate();
     this.#hasNewActivity = false;
   }
 
@@ -354,8 +370,10 @@ export class ClusterMonitor {
     };
     try {
       const { source, groups, consumers } = this.groups.update();
+      const connect = this.#connect.update(groups);
       if (this.#diagnoser === undefined || this.#rules.length === 0) return [];
-      const findings = this.#diagnoser.evaluate(readClusterState(sources, source, groups), consumers);
+      const state = { ...readClusterState(sources, source, groups), connect };
+      const findings = this.#diagnoser.evaluate(state, consumers);
       this.#latest = { at: source.now, findings };
       this.#recordFindings(findings);
       if (!this.#host.disabledRules.includes('stuck-consumer'))

@@ -12,6 +12,7 @@ import { blockedRebalance } from '../../../src/diagnosis/rules/blockedRebalance.
 import { commitOffByOne } from '../../../src/diagnosis/rules/commitOffByOne.ts';
 import { duplicateInstanceId } from '../../../src/diagnosis/rules/duplicateInstanceId.ts';
 import { emptyAssignment } from '../../../src/diagnosis/rules/emptyAssignment.ts';
+import { failedConnector } from '../../../src/diagnosis/rules/failedConnector.ts';
 import { ignoredCommits } from '../../../src/diagnosis/rules/ignoredCommits.ts';
 import { missingSourceTopic } from '../../../src/diagnosis/rules/missingSourceTopic.ts';
 import { mixedFormats } from '../../../src/diagnosis/rules/mixedFormats.ts';
@@ -24,6 +25,7 @@ import { producerPerMessage } from '../../../src/diagnosis/rules/producerPerMess
 import { rejectedRequests } from '../../../src/diagnosis/rules/rejectedRequests.ts';
 import { skippedMessages } from '../../../src/diagnosis/rules/skippedMessages.ts';
 import { stuckConsumer } from '../../../src/diagnosis/rules/stuckConsumer.ts';
+import { uncompactedWorkerTopic } from '../../../src/diagnosis/rules/uncompactedWorkerTopic.ts';
 import { unknownTopic } from '../../../src/diagnosis/rules/unknownTopic.ts';
 import { unreadableType } from '../../../src/diagnosis/rules/unreadableType.ts';
 import { unsupportedRequest } from '../../../src/diagnosis/rules/unsupportedRequest.ts';
@@ -171,9 +173,21 @@ function explainOtherRules(): readonly string[] {
   ];
 }
 
+function explainConnectRules(): readonly string[] {
+  const failure = { connector: 'order outbox', workerId: 'localhost:8083', cause: 'IOException: disk full' };
+  return [
+    explain(failedConnector, [
+      { ...failure, task: 0, failedTaskCount: 1 },
+      { ...failure, task: 1, failedTaskCount: 2, hasWorker: false },
+      { ...failure, failedTaskCount: 0, cause: undefined },
+    ]),
+    explain(uncompactedWorkerTopic, [{ setting: 'offset.storage.topic', cleanupPolicy: 'delete' }]),
+  ];
+}
+
 describe('the explanations of findings', () => {
   it('match the transcript, which covers every rule', () => {
-    const text = [...explainConsumerRules(), ...explainOtherRules()].join('\n');
+    const text = [...explainConsumerRules(), ...explainOtherRules(), ...explainConnectRules()].join('\n');
     assert.deepEqual(
       ruleIds.filter((id) => !text.includes(`# ${id} `)),
       [],

@@ -18,10 +18,17 @@ describe('the table of diagnosis rules', () => {
     assert.deepEqual(ruleIds.toSorted(), ids);
   });
 
-  it('has five rules that also run on a remote cluster', () => {
+  it('has six rules that also run on a remote cluster', () => {
     assert.deepEqual(
       rules.filter(({ needsActivity }) => !needsActivity).map(({ id }) => id),
-      ['mixed-subscriptions', 'stuck-consumer', 'mixed-partitioners', 'mixed-formats', 'open-transaction'],
+      [
+        'mixed-subscriptions',
+        'stuck-consumer',
+        'mixed-partitioners',
+        'mixed-formats',
+        'open-transaction',
+        'failed-connector',
+      ],
     );
   });
 });

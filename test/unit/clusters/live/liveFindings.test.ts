@@ -114,7 +114,14 @@ describe('LiveFindings', () => {
   it('notifies the views of a report, and clears it when the connection changes', async () => {
     const states: unknown[] = [];
     live.onDidChange(() => states.push(live.state));
-    report = { findings: [], unavailableRules: ['poll-timeout'], isPaused: true, omittedTopicCount: 7 };
+    const connect = { connectors: [], workerTopics: [] };
+    report = {
+      findings: [],
+      connect,
+      unavailableRules: ['poll-timeout'],
+      isPaused: true,
+      omittedTopicCount: 7,
+    };
     live.connect({ ...permissions, isRemote: false, read });
     await poll();
     live.connect(undefined);
