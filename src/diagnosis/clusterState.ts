@@ -11,6 +11,8 @@ export interface TopicPartition {
 export interface GroupState {
   readonly groupId: string;
   readonly kind: 'classic' | 'consumer' | 'share' | 'streams';
+  /** The protocol type of a classic group, such as `consumer` or `connect`, if it is known. */
+  readonly protocolType?: string | undefined;
   /** Kafka's name, such as `Stable`. */
   readonly state: string;
   readonly members: readonly MemberState[];

@@ -29,6 +29,8 @@ export interface MemberSnapshot {
 export interface GroupSnapshot {
   readonly groupId: string;
   readonly kind: AnyGroup['kind'];
+  /** The protocol type of a classic group, such as `consumer` or `connect`, if it is known. */
+  readonly protocolType?: string | undefined;
   readonly state: AnyGroup['state'];
   readonly members: readonly MemberSnapshot[];
   readonly offsets: readonly (NamedPartition & { readonly offset: number; readonly committedAt: number })[];
@@ -38,6 +40,7 @@ export function snapshotGroups(shard: ShardState): readonly GroupSnapshot[] {
   return allGroups(shard).map((group) => ({
     groupId: group.groupId,
     kind: group.kind,
+    protocolType: group.kind === 'classic' ? (group.protocolType ?? undefined) : undefined,
     state: group.state,
     members: snapshotMembers(group, shard.topics),
     offsets: [...shard.offsets.getGroupOffsets(group.groupId)].flatMap(([topic, partitions]) =>

@@ -34,7 +34,7 @@ const storePattern = /^(.+)-(configs|configs-leader|offsets|statuses)$/;
 /** Debezium 1 uses `dbhistory`. */
 const schemaHistoryPattern = /^(.+)-(?:schemahistory|dbhistory)$/;
 
-/** The kind `store` alone is no evidence of a worker, because an application can be named `order-statuses`. */
+/** The kind `store` does not prove a worker, because an application can be named `order-statuses`. */
 export function parseConnectClientId(clientId: string): ConnectClient | undefined {
   const [, kindName = '', connector = '', task] = connectorPattern.exec(clientId) ?? [];
   const kind = connectorKinds[kindName];

@@ -65,7 +65,7 @@ function readName({ name }: Readonly<Record<string, unknown>>): string {
   return typeof name === 'string' ? name : '';
 }
 
-/** The key is the connector's name and a source partition. Connect allows only primitive values in both maps. */
+/** The key is the connector's name and a source partition. Partitions and offsets are flat maps. */
 function isSourceOffset(key: string, record: ConnectRecord): boolean {
   if (!key.startsWith('["')) return false;
   const parts = readJsonBytes(record.key);

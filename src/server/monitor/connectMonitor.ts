@@ -10,6 +10,7 @@ import type { ConnectState, ConnectTopicRole } from '../../diagnosis/connect/con
 import { ConnectStore } from '../../diagnosis/connect/connectStore.ts';
 import { parseConnectClientId } from '../../diagnosis/connect/parseConnectClientId.ts';
 import { findRoleByClient, findRoleByRecord } from '../../diagnosis/connect/topicRole.ts';
+import type { ObservedClient } from '../../diagnosis/events.ts';
 import type { MessagePosition } from '../control.ts';
 import { LogCursor, type ReadBudget } from './logCursor.ts';
 import type { PublisherIndex } from './publisherIndex.ts';
@@ -18,7 +19,7 @@ interface ConnectMonitorHost {
   readonly inspector: ClusterInspector;
   readonly publishers: PublisherIndex;
   /** The clients of the open connections. */
-  readonly clients: ReadonlyMap<object, { readonly clientId: string }>;
+  readonly clients: ReadonlyMap<object, ObservedClient>;
   listFetchedTopics(connection: object): readonly string[];
 }
 

@@ -29,7 +29,7 @@ interface SessionChange {
 }
 
 export class FetchIndex {
-  readonly #fetches = new Map<ClientConnection, FetchedPartitions>();
+  readonly #fetches = new Map<object, FetchedPartitions>();
   /** The time of each group's latest rebalance step. */
   readonly #rebalanceTimes = new Map<string, number>();
 
@@ -59,7 +59,7 @@ export class FetchIndex {
   }
 
   /** Returns the name or the ID of each topic that the connection fetches. */
-  listTopics(connection: ClientConnection): readonly string[] {
+  listTopics(connection: object): readonly string[] {
     const topics = this.#fetches.get(connection)?.topics ?? [];
     return [...topics].filter(([, partitions]) => partitions.size > 0).map(([topic]) => topic);
   }
