@@ -118,7 +118,7 @@ export class Cluster {
     return this.#node(id).state;
   }
 
-  /** Returns the running broker of a node. Only for invariant checkers and the host's status report. */
+  /** Returns the running broker of a node. Only for invariant checkers and for the host to read. */
   broker(id: number): Broker | undefined {
     return this.#node(id).broker;
   }

@@ -206,6 +206,7 @@ export interface Cluster extends AsyncDisposable {
   /**
    * Removes the messages of your topics, and publishes the seed messages of `file` again. Topics, configs,
    * schemas and ACLs stay, and connected clients keep working. Offsets continue instead of restarting at 0.
+   * The internal topics of Kafka Connect and Debezium keep their messages, and `log` receives their names.
    */
   reset(): Promise<void>;
   /** Saves the topics, messages, offsets and schemas to a file. The cluster keeps running. */

@@ -10,21 +10,21 @@ import { reseedCluster } from './seedCluster.ts';
  * @param removeMessages sends the `reset` request to the brokers
  * @throws {SeedError}
  */
-export async function resetCluster(
+export async function resetCluster<Result>(
   file: LoadedClusterFile,
   {
     bootstrapServers,
     security,
     registryUrl,
   }: Pick<StartedCluster, 'bootstrapServers' | 'security' | 'registryUrl'>,
-  removeMessages: () => Promise<void>,
-): Promise<void> {
+  removeMessages: () => Promise<Result>,
+): Promise<Result> {
   const service = new ClusterClient({
     profile: { id: 'embedded', name: 'embedded', bootstrapServers, security },
   });
   const registry = registryUrl === undefined ? undefined : new RegistryClient({ url: registryUrl });
   try {
-    await reseedCluster(file, { service, registry }, removeMessages);
+    return await reseedCluster(file, { service, registry }, removeMessages);
   } finally {
     await service.close();
   }

@@ -36,14 +36,15 @@ export async function seedCluster(file: LoadedClusterFile, target: SeedTarget): 
  * Removes all messages and seeds again. All seed messages are encoded before any message is removed.
  * @throws {SeedError}
  */
-export async function reseedCluster(
+export async function reseedCluster<Result>(
   file: LoadedClusterFile,
   target: SeedTarget,
-  removeMessages: () => Promise<void>,
-): Promise<void> {
+  removeMessages: () => Promise<Result>,
+): Promise<Result> {
   const inputs = await dryRunSeeds(file, target);
-  await removeMessages();
+  const result = await removeMessages();
   for (const input of inputs) await runSeed(input, target);
+  return result;
 }
 
 /**

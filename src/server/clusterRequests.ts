@@ -57,8 +57,7 @@ export async function handleClusterRequest(
       server.advance(request.by);
       return { type: 'done' };
     case 'reset':
-      await server.resetMessages();
-      return { type: 'done' };
+      return { type: 'done', keptTopics: await server.resetMessages() };
     default:
       await changeNode(server, request, timeline);
       return { type: 'done' };

@@ -294,7 +294,7 @@ export type ClusterRequest =
   | NodeRequest
   /** Moves the cluster's clock forward by a duration such as `7d`, or by milliseconds. */
   | { readonly type: 'advance'; readonly by: string | number }
-  /** Removes the messages of all user topics, and moves committed offsets past them. It does not seed. */
+  /** Empties the user topics, and does not seed. The response lists Connect's topics as `keptTopics`. */
   | { readonly type: 'reset' }
   | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
   | { readonly type: 'listStoppedMembers'; readonly groupId: string }
@@ -316,7 +316,7 @@ export type ClusterRequest =
   | { readonly type: 'status' };
 
 export type ClusterResponse =
-  | { readonly type: 'done' }
+  | { readonly type: 'done'; readonly keptTopics?: readonly string[] }
   /** `obstacle` describes the state of a group that does not meet the condition. */
   | { readonly type: 'groupChecked'; readonly obstacle: string | undefined }
   | { readonly type: 'progress'; readonly groups: readonly GroupProgress[] }

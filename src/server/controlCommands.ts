@@ -65,7 +65,7 @@ const pastTenses = { kill: 'killed', stop: 'stopped', start: 'started', isolate:
 export async function runControlCommand(
   server: ControllableServer,
   line: string,
-  reset = (): Promise<void> => server.resetMessages(),
+  reset = (): Promise<unknown> => server.resetMessages(),
   changeNode = async (request: NodeRequest): Promise<void> => await applyNodeRequest(server, request),
 ): Promise<string> {
   const [command = '', ...args] = line.trim().split(/\s+/);

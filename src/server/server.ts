@@ -12,7 +12,6 @@ import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import { codecs } from '../compression/codecs.ts';
 import type { HoldMode } from '../diagnosis/events.ts';
 import { validateDelay, validateFault } from '../faults/faultValidation.ts';
-import { schemasTopic } from '../schema/schemasTopic.ts';
 import { Alarm } from './alarm.ts';
 import { ClientSockets } from './clientSockets.ts';
 import { ClusterEventLog, findActiveController } from './clusterEventLog.ts';
@@ -28,6 +27,7 @@ import type {
 import { createMissingTopics } from './createMissingTopics.ts';
 import { createObserver } from './createObserver.ts';
 import { parseClockAdvance } from './duration.ts';
+import { emptyUserTopics } from './emptyUserTopics.ts';
 import {
   closeListener,
   listClientIds,
@@ -337,11 +337,12 @@ export class KafkaServer {
     this.monitor.restart();
   }
 
-  /** Removes the messages of all user topics, and waits until the removal is persisted. */
-  async resetMessages(): Promise<void> {
-    this.#run(() => this.#cluster.resetMessages([schemasTopic]));
+  /** Empties the user topics, and waits until that is persisted. Returns the retained topics of Connect. */
+  async resetMessages(): Promise<readonly string[]> {
+    const keptTopics = emptyUserTopics(this.#cluster, this.#host, (action) => this.#run(action));
     this.monitor.restart();
     await this.#persistence?.written();
+    return keptTopics;
   }
 
   /** @throws RangeError if the file cannot be written */

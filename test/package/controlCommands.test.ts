@@ -140,6 +140,29 @@ describe('reset, fault and status', function () {
     assert.deepEqual(await readOffsets(), [1]);
   });
 
+  it('keeps the state of Kafka Connect in a restarted cluster, and reports that outside stdout', async () => {
+    const dataDirectory = join(directory(), 'data');
+    await using first = await startCluster({ dataDirectory, topics: { positions: {} } });
+    servers = first.bootstrapServers;
+    writeFileSync(
+      join(directory(), 'offset.jsonl'),
+      JSON.stringify({ key: '["shop",{}]', value: { lsn: 7 } }),
+    );
+    await succeed('publish positions offset.jsonl');
+    await first.stop();
+
+    const lines: string[] = [];
+    await using second = await startCluster({ dataDirectory, log: (line) => lines.push(line) });
+    servers = second.bootstrapServers;
+    const report = 'the reset kept the state of Kafka Connect in positions';
+    await second.reset();
+    assert.ok(lines.includes(report), lines.join('\n'));
+    const { stdout, stderr } = await eddy('reset --yes');
+    assert.equal(stdout, 'reset\n');
+    assert.ok(stderr.includes(report), stderr);
+    assert.match(await succeed('read positions'), /lsn/);
+  });
+
   it('resets a stored cluster only with --yes', async () => {
     await startBroker('--file', writeProject(), '--data-dir', 'data');
     await fail('reset', 2, /stores its data.*Add --yes/s);

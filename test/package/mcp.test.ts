@@ -218,6 +218,13 @@ describe('eddy mcp', () => {
     assert.equal((await temporary.call('cluster', { action: 'reset' })).owner, 'user');
   });
 
+  it('lists the topics of Kafka Connect that a reset has kept', async () => {
+    const mcp = await open(await createWorkspace());
+    await mcp.call('cluster', { action: 'start' });
+    await mcp.call('publish', { topic: 'positions', messages: [{ key: '["shop",{}]', value: '{"lsn":7}' }] });
+    assert.deepEqual((await mcp.call('cluster', { action: 'reset' })).keptConnectTopics, ['positions']);
+  });
+
   it("resets the editor's in-memory cluster without an argument", async () => {
     const folder = await createWorkspace();
     const options = mergeServerOptions({}, { brokers: 1, port: 0, memoryFile: join(folder, 'saved') });

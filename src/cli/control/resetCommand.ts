@@ -1,12 +1,13 @@
 /** The `reset` command: removes the messages of a running Eddy cluster, and runs its seed files again. */
 import { UsageError } from '../../base/errors.ts';
+import { describeKeptTopics } from '../../diagnosis/connect/describeKeptTopics.ts';
 import { findEditorCluster } from '../../project/editorCluster.ts';
 import { type LoadedClusterFile, loadClusterFile } from '../../project/loadClusterFile.ts';
 import { resetCluster } from '../../project/resetCluster.ts';
 import { printPreview } from '../admin/subcommands.ts';
 import { parseClusterArguments } from '../clusterCommand.ts';
 import { confirm } from '../confirm.ts';
-import { writeStdout } from '../output.ts';
+import { printError, writeStdout } from '../output.ts';
 import { type ControlledCluster, withControl } from './withControl.ts';
 
 const options = { yes: { type: 'boolean' } } as const;
@@ -25,10 +26,13 @@ export async function resetCommand(args: readonly string[]): Promise<number> {
       printPreview(`${risk} A reset removes the messages of all its topics.\n`);
       if (!(await confirm('Reset the cluster?', values.yes))) return 1;
     }
-    const removeMessages = async () => void (await control.request({ type: 'reset' }, 'done'));
+    const removeMessages = () => control.request({ type: 'reset' }, 'done');
     const { bootstrapServers, security = {} } = profile;
     const target = { bootstrapServers, security, registryUrl: status.schemaRegistry?.url };
-    await (file === undefined ? removeMessages() : resetCluster(file, target, removeMessages));
+    const { keptTopics = [] } = await (file === undefined
+      ? removeMessages()
+      : resetCluster(file, target, removeMessages));
+    if (keptTopics.length > 0) printError(describeKeptTopics(keptTopics));
     await writeStdout('reset\n');
     return 0;
   });

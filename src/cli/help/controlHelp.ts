@@ -8,8 +8,8 @@ export const resetHelp: CommandHelp = {
   summary: 'remove all messages of an Eddy cluster, and seed it again',
   usage: '[options]',
   text: `Removes the messages of all topics of a running Eddy cluster, and runs the seed files of its cluster file again.
-Topics, schemas and ACLs stay. It prompts for confirmation if the cluster stores its data, as the editor's does,
-or if it finds the cluster of another project on its port.
+Topics, schemas, ACLs and the state of Kafka Connect stay. It prompts for confirmation if the cluster stores its
+data, as the editor's does, or if it finds the cluster of another project on its port.
 
 ${yesOption}
 ${connectionOptions}

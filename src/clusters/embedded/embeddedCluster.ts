@@ -47,7 +47,7 @@ export type StartResult =
   | { readonly kind: 'otherBrokerCount'; readonly storedCount: number }
   | { readonly kind: 'failed'; readonly reason: string };
 
-type DataRequest = Extract<ControlRequest, { readonly type: 'reset' | 'saveSnapshot' | 'restoreSnapshot' }>;
+type DataRequest = Extract<ControlRequest, { readonly type: 'saveSnapshot' | 'restoreSnapshot' }>;
 
 const interruptedStart: StartResult = { kind: 'failed', reason: 'stopped while starting' };
 
@@ -181,12 +181,19 @@ export class EmbeddedCluster {
   }
 
   /**
-   * Resets the cluster, or saves or restores a snapshot.
+   * Saves or restores a snapshot.
    * @throws {Error} if the worker rejects the request
    */
   async manageData(request: DataRequest): Promise<void> {
     await this.#channel?.request(request, 'done');
     await this.refreshNodes();
+  }
+
+  /** Empties the user topics, and returns the retained topics of Kafka Connect. */
+  async resetMessages(): Promise<readonly string[]> {
+    const response = await this.#channel?.request({ type: 'reset' }, 'done');
+    await this.refreshNodes();
+    return response?.keptTopics ?? [];
   }
 
   /**

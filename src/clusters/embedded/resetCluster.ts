@@ -4,11 +4,11 @@ import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
 import { reseedCluster } from '../../project/seedCluster.ts';
 
 /** @throws {SeedError} An invalid seed file is reported before any message is removed. */
-export async function resetCluster(
+export async function resetCluster<Result>(
   file: LoadedClusterFile | undefined,
   { service, registry }: TargetCluster,
-  removeMessages: () => Promise<void>,
-): Promise<void> {
+  removeMessages: () => Promise<Result>,
+): Promise<Result> {
   if (file === undefined) return await removeMessages();
-  await reseedCluster(file, { service, registry, environment: 'embedded' }, removeMessages);
+  return await reseedCluster(file, { service, registry, environment: 'embedded' }, removeMessages);
 }

@@ -27,7 +27,7 @@ reset: deletes the messages of all topics and publishes the seeds again. A joine
   async run({ action, useEditor, allowDeletion = false }, { clusters, root }) {
     if (useEditor && action !== 'start') throw new Error('useEditor requires the action "start".');
     if (allowDeletion && action !== 'reset') throw new Error('allowDeletion requires the action "reset".');
-    if (action === 'reset') await reset(clusters, allowDeletion);
+    const keptConnectTopics = action === 'reset' ? await reset(clusters, allowDeletion) : [];
     const cluster = await (action === 'start'
       ? clusters.select(useEditor ? 'editor' : 'start')
       : clusters.select('current'));
@@ -39,6 +39,7 @@ reset: deletes the messages of all topics and publishes the seeds again. A joine
         note: 'The editor now runs another cluster, so the user does not see this one. To switch, call start with useEditor, and restart the application with the new addresses.',
       }),
       ...(warnings.length > 0 && { warnings }),
+      keptConnectTopics: keptConnectTopics.length > 0 ? keptConnectTopics : undefined,
       otherClusters: clusters.remotes.map(({ name, service }) => ({
         name,
         readOnly: service.profile.readOnly,
@@ -78,16 +79,20 @@ async function describeCluster(cluster: EmbeddedCluster): Promise<object> {
   };
 }
 
-async function reset(clusters: McpClusters, allowsDeletion: boolean): Promise<void> {
+/** Returns the retained topics of Kafka Connect. */
+async function reset(clusters: McpClusters, allowsDeletion: boolean): Promise<readonly string[]> {
   const cluster = await clusters.select('default');
   const control = await getControl(cluster);
   if (!allowsDeletion && !(await isInMemory(cluster, control)))
     throw new Error(
       'Nothing was deleted, because the user started this cluster and it stores its data. If the user agrees to delete all its messages, repeat the call with allowDeletion: true.',
     );
-  const removeMessages = async () => void (await control.request({ type: 'reset' }, 'done'));
+  const removeMessages = () => control.request({ type: 'reset' }, 'done');
   const file = await clusters.loadFile(cluster.address.clusterFile);
-  await (file === undefined ? removeMessages() : resetCluster(file, cluster.address, removeMessages));
+  const { keptTopics = [] } = await (file === undefined
+    ? removeMessages()
+    : resetCluster(file, cluster.address, removeMessages));
+  return keptTopics;
 }
 
 /**

@@ -212,11 +212,11 @@ export class LocalCluster implements vscode.Disposable {
     this.#afterConflict = this.#conflict && action;
   }
 
-  /** Removes all messages, and runs the seed files again. Clients stay connected. */
-  async reset(): Promise<void> {
+  /** Removes the messages, and runs the seed files again. Returns the retained topics of Kafka Connect. */
+  async reset(): Promise<readonly string[]> {
     const connection = await this.#requireEmbedded();
     const { resetCluster } = await import('../../clusters/embedded/resetCluster.ts');
-    await resetCluster(this.project.file, connection, () => this.#embedded.manageData({ type: 'reset' }));
+    return await resetCluster(this.project.file, connection, () => this.#embedded.resetMessages());
   }
 
   async saveSnapshot(path: string): Promise<void> {

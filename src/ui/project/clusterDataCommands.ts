@@ -38,7 +38,14 @@ async function reset({ local }: WindowClusters): Promise<void> {
     sentences.push(vscode.l10n.t('The seed messages are published again.'));
   const question = vscode.l10n.t('Reset the embedded cluster?');
   if (!(await confirmDeletion(question, sentences.join(' '), vscode.l10n.t('Reset')))) return;
-  await withViewProgress(() => local.reset());
+  const keptTopics = await withViewProgress(() => local.reset());
+  if (keptTopics.length > 0) {
+    const message = vscode.l10n.t(
+      'The cluster was reset. The state of Kafka Connect was kept in these topics: {0}.',
+      keptTopics.join(', '),
+    );
+    return void showNotice('info', message);
+  }
   vscode.window.setStatusBarMessage(vscode.l10n.t('The cluster was reset'), statusMessageMs);
 }
 

@@ -40,7 +40,10 @@ describe('runControlCommand', () => {
       healNode: (id) => void calls.push(`heal ${id}`),
       healAll: () => void calls.push('heal all'),
       advance: (by) => void calls.push(`advance ${by}`),
-      resetMessages: async () => void calls.push('reset'),
+      resetMessages: async () => {
+        calls.push('reset');
+        return [];
+      },
     };
   });
 

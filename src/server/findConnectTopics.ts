@@ -1,0 +1,66 @@
+/**
+ * Finds the topics in which Kafka Connect and Debezium store their state, so that a reset can retain them.
+ * It samples the disks of all nodes, so it needs no running worker, no leader and no earlier observation.
+ */
+import type { Cluster } from '../broker/cluster.ts';
+import { isInternalTopic } from '../broker/internalTopics.ts';
+import type { Log } from '../broker/log/log.ts';
+import { codecs } from '../compression/codecs.ts';
+import { findRoleByRecord } from '../diagnosis/connect/topicRole.ts';
+import { isControl, RecordError, readLastOffset } from '../protocol/recordBatch.ts';
+import { type DecodedRecord, decodeRecords } from '../protocol/records.ts';
+
+/** Tombstones do not count, because deleted connectors can leave many of them. */
+const maxValuesPerSample = 10;
+const maxBytesPerSample = 64 * 1024;
+
+/** Returns the sorted names. An empty topic is omitted, because it has nothing to lose. */
+export function findConnectTopics(cluster: Cluster): readonly string[] {
+  const topics = new Set<string>();
+  const sampledLogs = new Set<string>();
+  for (const nodeId of cluster.nodeIds) {
+    for (const { topic, topicId, partition, log } of cluster.disk(nodeId).partitions) {
+      // Replicas that are in sync have the same records.
+      const logKey = `${topicId} ${partition} ${log.logEndOffset}`;
+      if (isInternalTopic(topic) || topics.has(topic) || sampledLogs.has(logKey)) continue;
+      sampledLogs.add(logKey);
+      if (hasConnectRecord(log)) topics.add(topic);
+    }
+  }
+  return [...topics].sort();
+}
+
+/** Samples both ends, because either can consist of records that prove nothing, such as restart requests. */
+function hasConnectRecord(log: Log): boolean {
+  if (hasConnectRecordAt(log, log.logStartOffset)) return true;
+  const tailOffset = log.logEndOffset - maxValuesPerSample;
+  return tailOffset > log.logStartOffset && hasConnectRecordAt(log, tailOffset);
+}
+
+function hasConnectRecordAt(log: Log, offset: number): boolean {
+  let valueCount = 0;
+  for (const record of readSample(log, offset)) {
+    if (record.offset < offset || record.value === null) continue;
+    if (findRoleByRecord(record) !== undefined) return true;
+    valueCount++;
+    if (valueCount === maxValuesPerSample) break;
+  }
+  return false;
+}
+
+function* readSample(log: Log, offset: number): Generator<DecodedRecord> {
+  let nextOffset = offset;
+  let sizeBytes = 0;
+  while (sizeBytes < maxBytesPerSample) {
+    const [batch] = log.read(nextOffset, 1, log.logEndOffset, true).records;
+    if (batch === undefined) return;
+    sizeBytes += batch.length;
+    nextOffset = readLastOffset(batch, 0) + 1;
+    try {
+      if (!isControl(batch, 0)) yield* decodeRecords(batch, codecs);
+    } catch (error) {
+      // Brokers store a batch without opening it, so it can be malformed.
+      if (!(error instanceof RecordError)) throw error;
+    }
+  }
+}
