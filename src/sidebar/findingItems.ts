@@ -1,6 +1,8 @@
 /** Builds the Problems row of a cluster, and marks the group and topic rows that its findings concern. */
+
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
+import { describeConnectGap } from '../client/diagnosis/connect/connectGap.ts';
 import type { DisplayedFinding } from '../clusters/live/displayedFinding.ts';
 import type { FindingsState } from '../clusters/live/liveFindings.ts';
 import { commaList, joinLabels } from './labels.ts';
@@ -74,7 +76,7 @@ function explanationText({ message, fix }: DisplayedFinding): string {
  * after a fault, and a change of the cluster's row cancels the context menu of a broker below it.
  */
 function statusNotes(
-  { unavailableRules, omittedTopicCount = 0, failure }: FindingsState,
+  { unavailableRules, omittedTopicCount = 0, connectGaps = [], failure }: FindingsState,
   l10n: FormattingLocalizer,
 ): readonly string[] {
   if (failure !== undefined) return [l10n.t('Cannot check for problems: {0}', failure)];
@@ -85,6 +87,7 @@ function statusNotes(
     ...(omittedTopicCount === 0
       ? []
       : [l10n.t('Topics not checked for problems: {0}', l10n.count(omittedTopicCount))]),
+    ...connectGaps.map((gap) => l10n.t('Connectors not checked: {0}', describeConnectGap(gap, l10n))),
   ];
 }
 

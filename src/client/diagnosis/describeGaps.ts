@@ -1,4 +1,6 @@
 /** Describes the checks that a diagnosis omitted, for the `doctor` command and the MCP server. */
+import { englishLocalizer } from '../../base/localizer.ts';
+import { describeConnectGap } from './connect/connectGap.ts';
 import type { FindingsReport } from './findingsReader.ts';
 
 /**
@@ -6,7 +8,7 @@ import type { FindingsReport } from './findingsReader.ts';
  * @param healAction the caller's instruction for clearing all faults
  */
 export function describeGaps(
-  { unavailableRules, omittedTopicCount, isPaused }: FindingsReport,
+  { unavailableRules, omittedTopicCount, isPaused, connectGaps = [] }: FindingsReport,
   healAction: string,
 ): readonly string[] {
   return [
@@ -14,6 +16,7 @@ export function describeGaps(
       `these rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}`,
     omittedTopicCount > 0 &&
       `the cluster is large, so topics with consumers were checked first. Topics not checked: ${omittedTopicCount}`,
+    ...connectGaps.map((gap) => `connectors not checked: ${describeConnectGap(gap, englishLocalizer)}`),
     isPaused &&
       `the diagnosis is paused, because a fault is active or a broker has just failed. ${healAction}, and try again after 5 s`,
   ].filter((note) => note !== false);

@@ -11,6 +11,7 @@ import type { Rule } from '../../diagnosis/rule.ts';
 import { rules as allRules } from '../../diagnosis/ruleTable.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
+import { ConnectReader, type ConnectReport } from './connect/connectReader.ts';
 import { type KnownState, toRemoteState } from './knownState.ts';
 import { ProgressReader } from './progressReader.ts';
 import { loadRemoteState } from './remoteState.ts';
@@ -23,7 +24,7 @@ interface FindingsReaderOptions {
   readonly now?: () => number;
 }
 
-export interface FindingsReport extends DiagnosisReport {
+export interface FindingsReport extends DiagnosisReport, ConnectReport {
   /** True if the rules ran in this process. Those that measure a duration then need repeated reads. */
   readonly isPolled: boolean;
   /** The number of topics that were not checked, because of the cluster's size or the focus. */
@@ -47,6 +48,7 @@ export class FindingsReader {
   readonly #service: ClusterService;
   readonly #options: Required<FindingsReaderOptions>;
   readonly #samples: SampleFetcher;
+  readonly #connect: ConnectReader;
   readonly #progress: ProgressReader;
   #polling: Polling | undefined;
   #sampledAt: number | undefined;
@@ -56,6 +58,7 @@ export class FindingsReader {
     this.#service = service;
     this.#options = { disabledRules: () => [], rules: allRules, now: Date.now, ...options };
     this.#samples = new SampleFetcher(service);
+    this.#connect = new ConnectReader(service);
     this.#progress = new ProgressReader(service, this.#options.now);
   }
 
@@ -66,7 +69,7 @@ export class FindingsReader {
 
   /**
    * Concurrent calls share one result.
-   * @param known the data of a scheduler. Only samples of stalls and watched topics are then requested.
+   * @param known the data of a scheduler. Only samples and the status of connectors are then requested.
    * @throws {KafkaError} if the cluster does not respond. Missing permissions only reduce the findings.
    */
   read(known?: KnownState): Promise<FindingsReport> {
@@ -105,19 +108,21 @@ export class FindingsReader {
     const unavailableRules = rules.filter(({ needsActivity }) => needsActivity).map(({ id }) => id);
     const report = { findings: [], unavailableRules, isPaused: false, isPolled: true, omittedTopicCount: 0 };
     if (runnable.length === 0) return report;
-    const { omittedTopicCount, details, ...loaded } = known
+    const { omittedTopicCount, details, allTopics, ...loaded } = known
       ? toRemoteState(known)
       : await loadRemoteState(this.#service);
     const now = this.#options.now();
     const sampling = this.#samples.begin({ ...loaded, now }, { isBackground: known !== undefined });
     const maySample = this.#selectSampledTopics(known, now);
-    const state = { ...loaded, now, maySample, readMessages: sampling.readMessages };
     const { diagnoser, progress } = this.#continuePolling(runnable, now);
     const consumers =
       known?.progress.getConsumers(details) ?? (await progress.poll(details, { readsMessages: 'stalls' }));
+    const connectReport = await this.#connect.read({ allTopics, details }, now, known);
+    const { connect } = connectReport;
+    const state = { ...loaded, now, connect, maySample, readMessages: sampling.readMessages };
     let findings = diagnoser.evaluate(state, consumers);
     if (await sampling.fetchRequested()) findings = diagnoser.evaluate(state, consumers);
-    return { ...report, findings, stalls: diagnoser.stalls, omittedTopicCount };
+    return { ...report, ...connectReport, findings, stalls: diagnoser.stalls, omittedTopicCount };
   }
 
   #selectSampledTopics(known: KnownState | undefined, now: number): (topic: string) => boolean {

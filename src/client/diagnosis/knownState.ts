@@ -1,5 +1,6 @@
 /** Builds the state that diagnosis rules read from the data of a scheduler, without any request. */
 import { formatPartition, isApplicationGroup } from '../../diagnosis/clusterState.ts';
+import type { ConnectorState } from '../../diagnosis/connect/connectState.ts';
 import type { OpenTransaction } from '../adminService.ts';
 import type { GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
 import type { ProgressReader } from './progressReader.ts';
@@ -21,6 +22,8 @@ export interface KnownState {
   readonly progress: ProgressReader;
   /** Returns true if the user has opened the topic, or has it in focus. */
   isWatched(topic: string): boolean;
+  /** Default: true. */
+  isConnectorInFocus?(connector: ConnectorState): boolean;
 }
 
 export function toRemoteState(known: KnownState): RemoteState {
@@ -29,6 +32,7 @@ export function toRemoteState(known: KnownState): RemoteState {
   const latest = indexLatestOffsets([...known.offsets, ...listGroupOffsets(details)]);
   return {
     details,
+    allTopics: topics,
     groups: details.map(toGroupState).filter(isApplicationGroup),
     topics: topics.map(toTopicState),
     openTransactions: known.openTransactions.map(toTransactionState),

@@ -17,6 +17,8 @@ import type { GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
 
 export interface RemoteState extends Omit<ClusterState, 'now' | 'readMessages'> {
   readonly omittedTopicCount: number;
+  /** Includes the omitted topics, but not Kafka's internal ones. */
+  readonly allTopics: readonly TopicInfo[];
   /** The groups that could be described. */
   readonly details: readonly GroupDetail[];
 }
@@ -41,6 +43,7 @@ export async function loadRemoteState(service: ClusterService): Promise<RemoteSt
   const ranges = await loadRanges(service, await service.offsets([...names]));
   return {
     details,
+    allTopics: userTopics,
     groups,
     topics: topics.map(toTopicState),
     openTransactions,

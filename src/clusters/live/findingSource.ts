@@ -1,5 +1,6 @@
 /** Connects the diagnosis to one connection. The rules are loaded on the first read. */
 import type { Localizer } from '../../base/localizer.ts';
+import { matchesPattern } from '../../base/wildcard.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { KnownState } from '../../client/diagnosis/knownState.ts';
 import type { WorkspaceFindingsReader } from '../../project/workspaceFindingsReader.ts';
@@ -7,6 +8,7 @@ import type { TypeIdCheck } from '../../workspace/control.ts';
 import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import type { LiveCluster } from './liveCluster.ts';
 import type { FindingSource } from './liveFindings.ts';
+import type { FocusSelection } from './selectFocus.ts';
 
 interface FindingSourceOptions {
   readonly service: ClusterService;
@@ -57,6 +59,7 @@ function getKnownState(live: LiveCluster): KnownState | undefined {
   const { snapshot, failure, progressReader } = live;
   if (failure !== undefined) throw new Error(failure.message);
   if (snapshot === undefined || progressReader === undefined) return undefined;
+  let focus: FocusSelection | undefined;
   return {
     topics: snapshot.cluster.topics,
     groups: snapshot.groups.filter(({ lastKnown }) => !lastKnown),
@@ -64,5 +67,12 @@ function getKnownState(live: LiveCluster): KnownState | undefined {
     openTransactions: snapshot.transactions?.open ?? [],
     progress: progressReader,
     isWatched: (topic) => live.isWatchedTopic(topic),
+    isConnectorInFocus({ name, topics }) {
+      focus ??= live.focus.select(snapshot.cluster.topics, snapshot.groups);
+      if (!focus?.isNarrowed || focus.groups.has(`connect-${name}`)) return true;
+      if (topics.some((topic) => focus?.topics.has(topic) || live.isWatchedTopic(topic))) return true;
+      // A connector that fails at its start has no topics yet.
+      return live.focus.settings.patterns.some((pattern) => matchesPattern(pattern, name));
+    },
   };
 }

@@ -7,11 +7,12 @@ import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { Poller } from '../../base/poller.ts';
+import type { ConnectReport } from '../../client/diagnosis/connect/connectReader.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Explanation, Finding } from '../../diagnosis/rule.ts';
 import { type ActionContext, type DisplayedFinding, listFindingActions } from './displayedFinding.ts';
 
-interface ReportStatus extends Omit<DiagnosisReport, 'findings'> {
+interface ReportStatus extends Omit<DiagnosisReport, 'findings'>, ConnectReport {
   /** The number of topics that were not checked, because of the cluster's size or the focus. */
   readonly omittedTopicCount?: number;
 }
@@ -118,11 +119,19 @@ export class LiveFindings {
   }
 
   async #read(source: FindingSource): Promise<FindingsState> {
-    const { findings, connect, unavailableRules, isPaused, omittedTopicCount = 0 } = await source.read();
+    const {
+      findings,
+      connect,
+      connectGaps,
+      unavailableRules,
+      isPaused,
+      omittedTopicCount = 0,
+    } = await source.read();
     const hadFindings = this.#state.findings.length > 0 || this.#state.hasSuspendedFindings;
     return {
       findings: findings.map((finding) => this.#toExplained(finding, source)),
       connect,
+      connectGaps,
       unavailableRules,
       omittedTopicCount,
       isPaused,

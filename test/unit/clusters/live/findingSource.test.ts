@@ -107,6 +107,22 @@ describe('openFindingSource', () => {
     );
   });
 
+  it('limits connectors to the focus, if there is one', async () => {
+    await harness.show();
+    const connectors = Object.entries({ mine: ['t0'], other: ['t1'], 'shop-cdc': [] });
+    const listFocused = async (): Promise<readonly string[]> => {
+      const read = mock.method(WorkspaceFindingsReader.prototype, 'read', { times: 1 });
+      await open().read();
+      const known = read.mock.calls[0]?.arguments[0];
+      return connectors
+        .filter(([name, topics]) => known?.isConnectorInFocus?.({ name, topics, statusTopic: '', tasks: [] }))
+        .map(([name]) => name);
+    };
+    assert.deepEqual(await listFocused(), ['mine', 'other', 'shop-cdc']);
+    await harness.live.focus.setPatterns(['t0', 'shop-*']);
+    assert.deepEqual(await listFocused(), ['mine', 'shop-cdc']);
+  });
+
   it('reports an outage instead of diagnosing old data', async () => {
     await harness.show();
     fake.isDown = true;

@@ -118,6 +118,7 @@ describe('LiveFindings', () => {
     report = {
       findings: [],
       connect,
+      connectGaps: [{ reason: 'notFound' }],
       unavailableRules: ['poll-timeout'],
       isPaused: true,
       omittedTopicCount: 7,
