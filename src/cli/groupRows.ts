@@ -1,12 +1,14 @@
 /**
  * The rows of `groups` and `group describe`. Scripts get Kafka's offsets, and a terminal shows the progress.
  */
+
 import { errorMessage } from '../base/errors.ts';
 import { englishFormatter } from '../base/formattingLocalizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { GroupDetail, GroupPartition } from '../client/model.ts';
 import { formatPartition } from '../diagnosis/clusterState.ts';
+import { isElectionGroup } from '../diagnosis/isElectionGroup.ts';
 import { describeNote, describeStatus } from '../diagnosis/progress/describeProgress.ts';
 import {
   findIdleReason,
@@ -149,7 +151,9 @@ function formatAge(ageMs: number | undefined): string | undefined {
 }
 
 /** A fact about the whole group is listed once. */
-function listNotes({ groupId, progress, failure }: GroupDetail): readonly string[] {
+function listNotes({ groupId, protocolType, progress, failure }: GroupDetail): readonly string[] {
+  if (failure === undefined && isElectionGroup({ protocolType }))
+    return [`${groupId}: This group only coordinates its members (protocol type: ${protocolType}).`];
   if (progress === undefined) return failure === undefined ? [] : [`${groupId}: ${failure.message}`];
   const notes = [progress, ...progress.partitions.map((partition) => summarizeProgress([partition]))].flatMap(
     (item) => describeNote(item, englishFormatter) ?? [],

@@ -2,8 +2,10 @@
  * Builds the cluster summary: the name, broker counts, topics and groups. It is used by the dashboard frame,
  * the part of the page that all views share.
  */
+
 import type { ClusterInfo, TopicInfo } from '../client/model.ts';
 import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
+import { isElectionGroup } from '../diagnosis/isElectionGroup.ts';
 import type { ClusterChoices, ClusterSummary } from './dashboardProtocol.ts';
 
 interface SummaryInput {
@@ -50,7 +52,10 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
       name: topic.name,
       partitions: topic.partitions.length,
     })),
-    groups: groups.map((group) => group.groupId).sort(),
+    groups: groups
+      .filter((group) => !isElectionGroup(group))
+      .map((group) => group.groupId)
+      .sort(),
     staleGroups: groups
       .filter(({ isPending }) => isPending !== true)
       .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))

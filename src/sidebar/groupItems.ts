@@ -6,6 +6,7 @@ import { shortClientId } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
 import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
 import { isSamePartition } from '../diagnosis/clusterState.ts';
+import { isElectionGroup } from '../diagnosis/isElectionGroup.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
 import { groupLinkNodes } from './groupLinks.ts';
 import {
@@ -31,6 +32,7 @@ import type { TreeNode } from './tree.ts';
 
 export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNode {
   if (group.isPending) return pendingGroupNode(group, l10n);
+  if (isElectionGroup(group) && group.failure === undefined) return electionGroupNode(group, l10n);
   const { groupId, members, progress = group.lastWarning, failure } = group;
   const idleCount = members.filter((member) => isIdle(group, member)).length;
   const idleText = idleCount === 0 ? undefined : l10n.t('{0} idle', l10n.count(idleCount));
@@ -75,6 +77,31 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
       ...unassignedPartitions.map((partition) => lagNode(group, partition, l10n)),
       ...oldOffsetNodes(group, oldTopics, l10n),
     ],
+  };
+}
+
+/** The row has no lag, and no rows for members, because they own no partitions. */
+function electionGroupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNode {
+  const { groupId, members, protocolType } = group;
+  const description = joinLabels([
+    l10n.t('election group'),
+    membersText(members.length, l10n),
+    notableStateText(group, l10n),
+  ]);
+  const explanation = l10n.t('This group only coordinates its members (protocol type: {0}).', protocolType);
+  return {
+    id: `group ${groupId}`,
+    target: { group: groupId },
+    view: {
+      label: groupId,
+      description,
+      tooltip: [explanation, ...members.map(({ clientId }) => clientId)].join('\n'),
+      icon: 'organization',
+      context: groupContext(group),
+      collapsible: 'none',
+      accessibilityLabel: joinLabels([l10n.t('group {0}', groupId), description]),
+    },
+    children: [],
   };
 }
 

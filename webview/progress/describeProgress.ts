@@ -60,6 +60,7 @@ function explainWait({ state, kind, next, elapsedMs, note }: MessageProgress): s
   // Most commits arrive within a second, and a note that appears so briefly would only move the list.
   if (elapsedMs < 1_000) return '';
   if (kind === 'share' || note !== '') return note;
+  if (kind === 'sink') return l10n.t('By default, Kafka Connect commits every 60 s.');
   return kind === 'streams'
     ? l10n.t('By default, Kafka Streams commits every 30 s.')
     : l10n.t('By default, consumers commit every 5 s.');

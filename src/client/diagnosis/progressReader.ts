@@ -3,6 +3,7 @@
  * computes both itself. For another cluster, this class runs the same model on offsets and on a sample of
  * messages.
  */
+
 import { BoundedMap } from '../../base/boundedMap.ts';
 import {
   formatPartition,
@@ -11,6 +12,7 @@ import {
   type ProgressSource,
   type TopicPartition,
 } from '../../diagnosis/clusterState.ts';
+import { isElectionGroup } from '../../diagnosis/isElectionGroup.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
 import { isSuspectedStall } from '../../diagnosis/progress/judgePartition.ts';
 import {
@@ -89,14 +91,16 @@ export class ProgressReader {
   }
 
   /**
-   * Returns the groups with their `progress`. A group that could not be described gets none.
+   * Returns the groups with their `progress`. Election groups and groups without a description get none.
    * @throws {KafkaError} if the cluster does not respond
    */
   async addProgress<Group extends GroupDetail>(
     groups: readonly Group[],
     options?: PollOptions,
   ): Promise<readonly Group[]> {
-    const described = groups.filter(({ failure, state }) => failure === undefined && state !== 'Dead');
+    const described = groups
+      .filter(({ failure, state }) => failure === undefined && state !== 'Dead')
+      .filter((group) => !isElectionGroup(group));
     if (described.length === 0) return groups;
     const groupId = described.length === 1 ? described[0]?.groupId : undefined;
     const response = await queryEddy(this.#service, { type: 'readProgress', groupId }, 'progress');
@@ -281,8 +285,9 @@ function listBacklogs(
   states: readonly GroupState[],
   isWatched: PolledOffsets['isWatched'],
 ): readonly Backlog[] {
+  const shareGroupIds = new Set(states.filter(({ kind }) => kind === 'share').map(({ groupId }) => groupId));
   return groups
-    .filter((_, index) => states[index]?.kind !== 'share')
+    .filter(({ groupId }) => !shareGroupIds.has(groupId))
     .flatMap(({ groupId, partitions }) => partitions.filter(({ topic }) => isWatched(groupId, topic)))
     .flatMap(({ topic, partition, from, isOwned }) =>
       from === undefined ? [] : { topic, partition, from, isOwned },

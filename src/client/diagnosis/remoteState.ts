@@ -174,6 +174,7 @@ export function toTopicState({ name, id, partitions }: TopicInfo): TopicState {
 export function toGroupState({
   groupId,
   type = 'classic',
+  protocolType,
   state,
   members,
   partitions,
@@ -181,6 +182,7 @@ export function toGroupState({
   return {
     groupId,
     kind: type,
+    protocolType,
     state,
     members: members.map(({ memberId, clientId, subscribedTopics = [], assignment }) => ({
       memberId,

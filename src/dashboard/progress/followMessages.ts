@@ -12,7 +12,7 @@ import {
 import type { GroupDelivery, MessageHistory } from '../../diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../diagnosis/progress/describeProgress.ts';
 import { findIdleReason, type ProgressFact } from '../../diagnosis/progress/groupProgress.ts';
-import { isStreamsApplication } from '../../diagnosis/progress/judgePartition.ts';
+import { isConnectSink, isStreamsApplication } from '../../diagnosis/progress/judgePartition.ts';
 import type { MessageProgress } from './progressProtocol.ts';
 
 /** The messages of one send. */
@@ -189,5 +189,6 @@ function findNextSent(pending: readonly SentRange[]): Outcome['next'] {
 
 function getKind({ type, members }: GroupDetail): MessageProgress['kind'] {
   if (type === 'share') return 'share';
+  if (isConnectSink({ members })) return 'sink';
   return isStreamsApplication({ kind: type, members }) ? 'streams' : 'consumer';
 }

@@ -19,7 +19,7 @@ export interface SendProgress {
 export interface MessageProgress {
   readonly groupId: string;
   /** Determines the normal commit interval, and whether the group commits offsets at all. */
-  readonly kind: 'consumer' | 'streams' | 'share';
+  readonly kind: 'consumer' | 'streams' | 'sink' | 'share';
   /**
    * `retried` has committed a message after seeking back to it, and `repeated` after receiving it again for
    * another reason. `missed` is past a message without having received it. `stuck` is on one of the messages,

@@ -4,7 +4,12 @@
  */
 import { type ClusterState, formatPartition, type GroupState, type TopicPartition } from '../clusterState.ts';
 import type { Reader } from '../history/reader.ts';
-import { isSuspectedStall, maxCommitDelayMs } from '../progress/judgePartition.ts';
+import {
+  getAllowedDelayMs,
+  getMaxCommitDelayMs,
+  isSuspectedStall,
+  maxCommitDelayMs,
+} from '../progress/judgePartition.ts';
 import type { Consumer, PartitionHistory, Wait } from '../progress/partitionHistory.ts';
 import type { ConsumerState, WaitingPartition } from '../progress/progressModel.ts';
 import { findOutliers, type Outlier, readNeighbourhood } from './outlier.ts';
@@ -36,6 +41,8 @@ export interface Stall
   readonly previousClient: Consumer | undefined;
   readonly isOwned: boolean;
   readonly durationMs: number;
+  /** The time for which a message can wait for a regular commit of `client`. */
+  readonly allowedDelayMs: number;
   readonly backlog: Backlog;
   /** Empty without client activity. */
   readonly readers: readonly Reader[];
@@ -94,6 +101,10 @@ export class StallSampler {
     return {
       ...{ groupId, topic, partition, committed, ownedSince, group, readers, durationMs },
       client: consumer,
+      allowedDelayMs: Math.max(
+        getAllowedDelayMs(waitingPartition),
+        getMaxCommitDelayMs({ ...group, members: [consumer] }),
+      ),
       previousClient: history.previousConsumer,
       restarts: wait.restarts,
       restartedAt: wait.restartedAt,

@@ -1,4 +1,4 @@
-/** Learns how long a group normally takes to commit, on a cluster that reports only offsets. */
+/** Learns how long a group normally takes to commit. */
 import type { Wait } from './partitionHistory.ts';
 
 const maxCommits = 8;
@@ -16,14 +16,21 @@ export class CommitInterval {
     return Math.max(0, ...this.#commits.map(({ waitedMs }) => waitedMs));
   }
 
+  /** The longest duration that two separate waits have reached. A single long wait can be a stall. */
+  get repeatedDurationMs(): number {
+    return this.#commits.map(({ waitedMs }) => waitedMs).sort((a, b) => b - a)[1] ?? 0;
+  }
+
   /** Records a wait that a commit of the same consumer has ended. */
-  add({ ownedMs, messageAgeMs = 0 }: Wait, at: number): void {
-    if (ownedMs > maxIntervalMs) return;
+  add({ since, ownedMs, messageAgeMs = 0, wasRetried }: Wait, at: number): void {
+    if (wasRetried || ownedMs > maxIntervalMs) return;
     // The first wait has started before the first poll.
     const usesTimestamp = this.#commits.length === 0 && messageAgeMs <= maxIntervalMs;
     const waitedMs = usesTimestamp ? Math.max(ownedMs, messageAgeMs) : ownedMs;
     const latest = this.#commits.at(-1);
-    if (latest?.at === at) latest.waitedMs = Math.max(latest.waitedMs, waitedMs);
+    // Overlapping waits in several partitions belong to one interval.
+    if (latest !== undefined && (latest.at === at || since < latest.at))
+      latest.waitedMs = Math.max(latest.waitedMs, waitedMs);
     else if (this.#commits.push({ at, waitedMs }) > maxCommits) this.#commits.shift();
   }
 }

@@ -1,5 +1,7 @@
 /** Explains why a group does not yet meet the condition that a test or an agent waits for. */
+
 import { formatPartition, type GroupState, listSubscribedTopics } from '../clusterState.ts';
+import { isElectionGroup } from '../isElectionGroup.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import { describeNote } from './describeProgress.ts';
 import { type GroupProgress, type PartitionProgress, summarizeProgress } from './groupProgress.ts';
@@ -7,7 +9,10 @@ import { type GroupProgress, type PartitionProgress, summarizeProgress } from '.
 const maxListedPartitions = 10;
 
 /** Returns a description of the group's state, or undefined if the group is stable and has partitions. */
-export function checkAssignment({ state, members }: GroupState): string | undefined {
+export function checkAssignment(group: GroupState): string | undefined {
+  const { state, members, protocolType } = group;
+  if (isElectionGroup(group))
+    return `It consumes no messages, because its protocol type is "${protocolType}". Wait for a consumer group instead.`;
   if (members.length === 0) return `Its state is ${state}, and it has no members. Start a consumer.`;
   const summary = `Its state is ${state}. Members: ${members.length}.`;
   if (state !== 'Stable') return `${summary} The rebalance has not finished.`;

@@ -2,6 +2,7 @@
 
 import { isRetryName } from '../../naming/derivedTopics.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
+import { parseConnectClientId } from '../connect/parseConnectClientId.ts';
 import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
 import { findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
@@ -14,6 +15,8 @@ export type Verdict = Pick<Progress, 'status' | 'isFine' | 'fact'>;
 export const maxCommitDelayMs = 15_000;
 /** Kafka Streams commits every 30 s by default. */
 const maxStreamsCommitDelayMs = 40_000;
+/** A sink of Kafka Connect commits every 60 s by default (`offset.flush.interval.ms`). */
+const maxSinkCommitDelayMs = 75_000;
 /** Covers a group that commits once per minute, and the delay of the polls. */
 const maxUnknownIntervalMs = 75_000;
 /** Shorter waits for a transaction are normal. */
@@ -107,13 +110,25 @@ export function isStreamsApplication({ kind, members }: GroupClients): boolean {
   return kind === 'streams' || members.some(({ clientId }) => clientId.includes('-StreamThread-'));
 }
 
-/** Returns the time after which a group without a commit is `not-committing`. */
+/** The group ID does not identify a sink, because a connector can override it. */
+export function isConnectSink({ members }: Pick<GroupClients, 'members'>): boolean {
+  return members.some(({ clientId }) => parseConnectClientId(clientId)?.kind === 'consumer');
+}
+
+/** Returns the time after which a commit is overdue with the default settings of the group's clients. */
 export function getMaxCommitDelayMs(group: GroupClients): number {
+  if (isConnectSink(group)) return maxSinkCommitDelayMs;
   return isStreamsApplication(group) ? maxStreamsCommitDelayMs : maxCommitDelayMs;
 }
 
-function getAllowedDelayMs({ group, commitInterval }: PartitionView): number {
-  return Math.max(getMaxCommitDelayMs(group), 2 * (commitInterval?.durationMs ?? 0));
+/** Returns the time after which a group without a commit is `not-committing`. */
+export function getAllowedDelayMs({ source, group, commitInterval }: PartitionView): number {
+  const defaultMs = getMaxCommitDelayMs(group);
+  if (commitInterval === undefined) return defaultMs;
+  if (!source.reportsFetches) return Math.max(defaultMs, 2 * commitInterval.durationMs);
+  // An Eddy cluster observes whole waits, so the default applies until it has proved too short.
+  const { repeatedDurationMs } = commitInterval;
+  return repeatedDurationMs < defaultMs ? defaultMs : 2 * repeatedDurationMs;
 }
 
 function isCommitOverdue(view: PartitionView): boolean {

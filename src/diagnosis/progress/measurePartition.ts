@@ -26,7 +26,6 @@ export interface PartitionView {
   readonly readers: readonly Reader[];
   /** The lag of a share group, which its brokers compute. */
   readonly reportedLag: number | undefined;
-  /** The group's commit interval. It is learned only if the cluster does not report fetches. */
   readonly commitInterval?: CommitInterval;
   readonly outputs?: OutputIndex;
 }

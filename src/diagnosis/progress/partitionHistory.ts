@@ -26,6 +26,8 @@ export interface Wait {
   receivedAt?: number | undefined;
   /** The age of the message at the latest update, according to its timestamp. */
   messageAgeMs?: number | undefined;
+  /** True if the consumer has retried a message during the wait. */
+  wasRetried?: boolean;
   /** The highest lag of the whole group during the wait. */
   peakGroupLag?: number;
   /** The number of later members that received the partition and left. */

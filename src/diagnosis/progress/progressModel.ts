@@ -2,6 +2,7 @@
  * The one model of how consumer groups are doing. An Eddy cluster runs it with the activity of its clients.
  * For another cluster, Eddy's client runs it on polled offsets, and it then knows no positions or deliveries.
  */
+
 import { BoundedMap } from '../../base/boundedMap.ts';
 import { addTo } from '../../base/multimap.ts';
 import {
@@ -15,6 +16,7 @@ import {
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
+import { isElectionGroup } from '../isElectionGroup.ts';
 import { CommitInterval } from './commitInterval.ts';
 import {
   type GroupProgress,
@@ -101,10 +103,12 @@ export class ProgressModel {
     }
   }
 
-  /** Measures the given groups. The history of other groups is retained. */
+  /** Measures the given groups, except election groups. The history of other groups is retained. */
   update(source: ProgressSource, groups: readonly GroupState[]): ConsumerState {
     const waitingPartitions: WaitingPartition[] = [];
-    const progress = groups.map((group) => this.#updateGroup(source, group, waitingPartitions));
+    const progress = groups
+      .filter((group) => !isElectionGroup(group))
+      .map((group) => this.#updateGroup(source, group, waitingPartitions));
     return { groups: progress, waitingPartitions, members: this.members, readers: this.readers };
   }
 
@@ -177,7 +181,7 @@ export class ProgressModel {
       isRebalancing(group.state) && !haveAllLeft ? (history.rebalancingSince ?? source.now) : undefined;
     history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
     this.#adoptManualConsumers(source, history);
-    if (!source.reportsFetches) learnCommitInterval(history, group, source.now);
+    learnCommitInterval(history, group, source.now);
     const views = this.#listViews(source, group);
     const membership: Membership = {
       group,
@@ -192,6 +196,8 @@ export class ProgressModel {
     const partitions = [...views, ...listUnreadViews(source, group, views)].flatMap((view) => {
       const measurement = measurePartition(view, this.members);
       const verdict = judgePause(membership, view, judgeMembers(membership, view, measurement));
+      if (verdict.status === 'retrying' && view.history.wait !== undefined)
+        view.history.wait.wasRetried = true;
       if (isUnsubscribed(verdict)) {
         view.history.consumer = undefined;
         if (view.history.committed === undefined) return [];

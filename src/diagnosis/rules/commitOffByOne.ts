@@ -2,11 +2,13 @@
  * Reports a consumer that commits the offset of the processed message instead of the next offset. It has
  * received the last message, committed promptly, and keeps fetching, but the message stays uncommitted.
  */
+
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { keepOnePerGroup, type Stall, toKey } from '../consumers/stalls.ts';
 import { minRetryAttempts } from '../history/deliveryLog.ts';
 import { findLibraryTerm } from '../libraryTerms.ts';
+import { isConnectSink } from '../progress/judgePartition.ts';
 import { listSeeks } from '../progress/listRedeliveries.ts';
 import type { Rule, Subject } from '../rule.ts';
 import { findSymptom } from './stuckConsumer.ts';
@@ -47,6 +49,8 @@ export const commitOffByOne: Rule<Evidence> = {
         const matches = stalls.filter(
           (stall) =>
             !stuck.has(stall.group) &&
+            // A sink's periodic commit can fall between the delivery of a message and its processing.
+            !isConnectSink(stall.group) &&
             isOneBehind(stall, commits.get(toKey(stall.groupId, stall)), state.now),
         );
         return keepOnePerGroup(matches.map((stall) => ({ key: stall.groupId, stall }))).map(

@@ -2,10 +2,12 @@
  * Reports a group that has never committed, and reads the same messages again after a restart. A consumer
  * that stores its offsets elsewhere continues at a later offset, so it is not reported.
  */
+
 import type { Localizer } from '../../base/localizer.ts';
 import { type Consumers, keepOnePerGroup, type Stall } from '../consumers/stalls.ts';
 import type { Reader } from '../history/reader.ts';
 import { findLibraryTerm } from '../libraryTerms.ts';
+import { isConnectSink } from '../progress/judgePartition.ts';
 import type { Rule, Subject } from '../rule.ts';
 import { findSymptom, isReplaying } from './stuckConsumer.ts';
 
@@ -29,6 +31,8 @@ export const neverCommits: Rule<Evidence> = {
         return keepOnePerGroup(
           stalls.flatMap((stall) => {
             const { groupId, topic, partition, readers, client, group } = stall;
+            // A worker commits for its sinks, and can restart before the first commit is due.
+            if (isConnectSink(group)) return [];
             const current = readers.at(-1);
             if (current === undefined || stuck.has(group) || !isReplaying(stall, state.now)) return [];
             if (!repeatsPredecessor(stall, current, consumers)) return [];

@@ -2,10 +2,12 @@
  * Reports a consumer that repeatedly loses its partitions because it processes messages for too long. One
  * eviction is not reported, because a breakpoint can cause it.
  */
+
 import type { Localizer } from '../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
 import type { ClusterState, GroupState } from '../clusterState.ts';
 import { keepOnePerGroup } from '../consumers/stalls.ts';
+import { isElectionGroup } from '../isElectionGroup.ts';
 import { getSettingName } from '../libraryTerms.ts';
 import { type Evictions, MemberIndex } from '../progress/memberIndex.ts';
 import type { Rule, Subject } from '../rule.ts';
@@ -27,7 +29,8 @@ export const pollTimeout: Rule<Evidence> = {
         keepOnePerGroup(
           members.listEvictions(state.now).flatMap(({ groupId, client, count, cause, topic }) => {
             const group = state.groups.find((candidate) => candidate.groupId === groupId);
-            if (count < minEvictions || group === undefined || isCaughtUp(state, group)) return [];
+            if (group === undefined || isElectionGroup(group)) return [];
+            if (count < minEvictions || isCaughtUp(state, group)) return [];
             const { clientId, family } = client;
             const subject = { role: 'consumer', groupId, topic, clientId, family } as const;
             return [{ key: groupId, subject, evidence: { count, cause } }];

@@ -10,7 +10,7 @@ import { type Difference, type Outlier, typeHeader } from '../consumers/outlier.
 import { type Consumers, keepOnePerGroup, type Stall } from '../consumers/stalls.ts';
 import type { Reader } from '../history/reader.ts';
 import { describePayload, describePayloads } from '../payloadKind.ts';
-import { getMaxCommitDelayMs, isStreamsApplication, maxCommitDelayMs } from '../progress/judgePartition.ts';
+import { isStreamsApplication, maxCommitDelayMs } from '../progress/judgePartition.ts';
 import { listSeeks } from '../progress/listRedeliveries.ts';
 import { minLoopRestarts } from '../progress/partitionHistory.ts';
 import type { Explanation, Problem, Rule, Subject } from '../rule.ts';
@@ -151,8 +151,7 @@ function findSilentFailure(stall: Stall, consumers: Consumers, now: number): Sym
   if (last !== undefined && open.length === 0) return findCrash(stall, last, consumers);
   const outlier = backlog.outliers.find(({ offset }) => offset === backlog.firstOffset);
   if (outlier === undefined || consumers.members.isSilent(client.memberId, now)) return undefined;
-  if (Math.min(stall.durationMs, now - ownedSince) < getMaxCommitDelayMs({ ...group, members: [client] }))
-    return undefined;
+  if (Math.min(stall.durationMs, now - ownedSince) < stall.allowedDelayMs) return undefined;
   if (last === undefined) return { symptom: 'waiting', outlier, mayHaveSkipped: hasOnlyOutliers(stall) };
   // A paused partition is not fetched.
   if (!open.some((reader) => reader.hasReceived(outlier.offset))) return undefined;
