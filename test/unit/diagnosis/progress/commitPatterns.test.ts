@@ -43,7 +43,7 @@ describe('CommitInterval', () => {
   function add(at: number, ownedMs: number, messageAgeMs?: number): number {
     const wait = {
       from: 0,
-      since: 0,
+      since: at - 1,
       initialMembers: [],
       ownedAt: 0,
       pausedMs: 0,
