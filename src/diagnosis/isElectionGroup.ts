@@ -4,8 +4,8 @@
 const consumingProtocolTypes: ReadonlySet<string> = new Set(['', 'consumer', 'share', 'streams']);
 
 /**
- * Returns true for the workers of Kafka Connect (`connect`), a schema registry (`sr`) and similar groups. They
- * have no partitions, lag or status. A group retains its protocol type while it is empty.
+ * Returns true for the workers of Kafka Connect (`connect`), a schema registry (`sr`) and similar groups.
+ * They have no partitions, lag or status. A group retains its protocol type while it is empty.
  */
 export function isElectionGroup({
   protocolType = '',
