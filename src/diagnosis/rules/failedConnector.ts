@@ -79,7 +79,7 @@ function describeCause({ cause }: Evidence, l10n: Localizer): string {
 }
 
 function describeFix({ connector, hasWorker }: Evidence, l10n: Localizer): string {
-  if (hasWorker === false) return l10n.t('No worker is running now. Fix the cause, then start a worker.');
+  if (hasWorker === false) return l10n.t('No worker is running now. Remove the cause, then start a worker.');
   const request = `POST /connectors/${encodeURIComponent(connector)}/restart?includeTasks=true`;
-  return l10n.t('Fix the cause, then send "{0}" to the REST API of the worker.', request);
+  return l10n.t('Remove the cause, then send "{0}" to the REST API of the worker.', request);
 }

@@ -1,4 +1,5 @@
 /** Reports an internal topic of Kafka Connect whose cleanup policy a worker rejects at its next start. */
+import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterState } from '../clusterState.ts';
 import type { Problem, Rule } from '../rule.ts';
 
@@ -6,6 +7,7 @@ interface Evidence {
   /** The worker's setting that names the topic. */
   readonly setting: string;
   readonly cleanupPolicy: string;
+  readonly partitionCount?: number | undefined;
 }
 
 const topicSettings = {
@@ -28,21 +30,32 @@ export const uncompactedWorkerTopic: Rule<Evidence> = {
       evidence.setting,
       evidence.cleanupPolicy,
     ),
-    fix: l10n.t(
-      'Run "{0}". To prevent its automatic creation without compaction, declare the topic with this policy in .eddy/cluster.json.',
-      `eddy topic alter ${topic} --set cleanup.policy=compact`,
-    ),
+    fix: describeFix(topic, evidence, l10n),
   }),
 };
 
-function evaluate({ connect }: ClusterState): readonly Problem<Evidence>[] {
+function evaluate({ connect, topics }: ClusterState): readonly Problem<Evidence>[] {
   const problems: Problem<Evidence>[] = [];
   for (const { topic, role, cleanupPolicy } of connect?.workerTopics ?? []) {
     // Debezium's schema history has no keys, and must not be compacted.
     if (role === 'schemaHistory') continue;
     if (cleanupPolicy === undefined || cleanupPolicy === 'compact') continue;
-    const evidence = { setting: topicSettings[role], cleanupPolicy };
+    const partitionCount = topics.find(({ name }) => name === topic)?.partitionCount;
+    const evidence = { setting: topicSettings[role], cleanupPolicy, partitionCount };
     problems.push({ key: topic, subject: { role: 'producer', topic }, evidence });
   }
   return problems;
+}
+
+function describeFix(topic: string, { setting, partitionCount }: Evidence, l10n: Localizer): string {
+  if (setting === topicSettings.config && partitionCount !== undefined && partitionCount > 1) {
+    return l10n.t(
+      'This topic must also have exactly one partition, but it has {0}. Stop the workers, delete the topic, start the workers, and register the connectors again.',
+      partitionCount,
+    );
+  }
+  return l10n.t(
+    'Run "{0}". To prevent its automatic creation without compaction, declare the topic with this policy in .eddy/cluster.json.',
+    `eddy topic alter ${topic} --set cleanup.policy=compact`,
+  );
 }

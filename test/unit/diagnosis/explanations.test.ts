@@ -181,7 +181,10 @@ function explainConnectRules(): readonly string[] {
       { ...failure, task: 1, failedTaskCount: 2, hasWorker: false },
       { ...failure, failedTaskCount: 0, cause: undefined },
     ]),
-    explain(uncompactedWorkerTopic, [{ setting: 'offset.storage.topic', cleanupPolicy: 'delete' }]),
+    explain(uncompactedWorkerTopic, [
+      { setting: 'offset.storage.topic', cleanupPolicy: 'delete', partitionCount: 3 },
+      { setting: 'config.storage.topic', cleanupPolicy: 'delete', partitionCount: 3 },
+    ]),
   ];
 }
 
