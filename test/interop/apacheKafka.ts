@@ -158,7 +158,7 @@ async function waitUntilReady(nodes: readonly KafkaProcess[], bootstrapServers: 
 }
 
 /** Holds all ports open before releasing any, so that they are distinct. */
-async function findFreePorts(count: number): Promise<readonly number[]> {
+export async function findFreePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
   const ports = servers.map((server) => {

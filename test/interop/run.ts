@@ -34,6 +34,7 @@ const browser = 'test/interop/browser/*.test.ts';
 const sharedCluster = 'test/interop/sharedCluster/*.test.ts';
 const diagnosis = 'test/interop/diagnosis/*.test.ts';
 const healthyServices = 'test/interop/diagnosis/healthyLifecycle.test.ts';
+const connect = 'test/interop/connect/*.test.ts';
 const breakpoints = 'test/interop/debugger/*.test.ts';
 /** The tests of the requests that the explorer, the dashboard and `.kafka` files send to any cluster. */
 const externalClusterTests = [
@@ -67,6 +68,7 @@ const steps: readonly Step[] = [
     'Apache Kafka 2.8 with ZooKeeper: the explorer',
     () => runTests('apache-kafka-2.8', ...externalClusterTests, practiceConsumers),
   ],
+  ['A Kafka Connect worker', () => runTests(eddyCluster(), connect)],
   ['Clients in a separate network namespace', () => runTests(eddyCluster(), containers)],
   ['Apache Kafka 4.4: the traffic of untouched views', () => runTests(eddyCluster(), sharedCluster)],
   ['Apache Kafka 4.4 with authentication and ACLs: the explorer', () => runTests(eddyCluster(), logins)],
