@@ -49,6 +49,7 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     flowCode: createFlowCodeSource(host, project.flowCode),
     serviceNames: new ServiceNameReader({
       live: cluster.live,
+      findings: cluster.findings,
       flowCode: project.flowCode,
       connection: () => access.current,
     }),

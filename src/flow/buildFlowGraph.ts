@@ -8,6 +8,7 @@ import {
   isHiddenTopic,
 } from '../naming/derivedTopics.ts';
 import { CodeIndex, type Direction } from './codeIndex.ts';
+import { ConnectorIndex } from './connectorIndex.ts';
 import { findDeadLetterMismatches, findMismatches } from './findMismatches.ts';
 import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';
@@ -15,6 +16,7 @@ import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInp
 import { markInferredEdges } from './markInferredEdges.ts';
 import { matchGroups } from './matchGroups.ts';
 import { PublisherMatcher } from './matchPublishers.ts';
+import { omitWorkers } from './omitWorkers.ts';
 import { findOnly, type Owner, toOwner } from './owner.ts';
 import { placeFindings } from './placeFindings.ts';
 import { ServiceNodes } from './serviceNodes.ts';
@@ -24,7 +26,7 @@ import { unfoldTopics } from './unfoldTopics.ts';
 
 /** The result does not depend on the order of the input's lists, except for the findings. */
 export function buildFlowGraph(input: FlowInput): FlowGraph {
-  return new GraphBuilder(input).build();
+  return new GraphBuilder(omitWorkers(input)).build();
 }
 
 class GraphBuilder {
@@ -34,6 +36,9 @@ class GraphBuilder {
   readonly #clusterTopics: ReadonlyMap<string, FlowTopic>;
   readonly #topicNames: Set<string>;
   readonly #derived: Map<string, DerivedTopic>;
+  readonly #connectors: ConnectorIndex;
+  /** The internal topics of Connect that get no node. */
+  readonly #workerTopics: Set<string>;
   readonly #services: ServiceNodes;
   readonly #edges = new Map<string, FlowEdge & { readonly readings: FlowReading[] }>();
   readonly #readings: FlowReading[] = [];
@@ -50,7 +55,9 @@ class GraphBuilder {
       this.#topicNames,
       new Set([...groupIds, ...this.#code.byGroupId.keys()]),
     );
-    this.#unfoldStreamsTopics();
+    this.#connectors = new ConnectorIndex(input.cluster);
+    this.#workerTopics = new Set(input.cluster?.connect?.workerTopics.map(({ topic }) => topic));
+    this.#unfoldUsedTopics();
     this.#applyHeaderOwners();
     this.#services = new ServiceNodes(this.#code, input);
   }
@@ -61,6 +68,7 @@ class GraphBuilder {
     let groups = this.#matchGroups();
     while (unfoldTopics(this.#derived, this.#code, groups)) groups = this.#matchGroups();
     for (const [subscription, owner] of groups) this.#addSubscription(subscription, owner);
+    this.#addConnectors();
     const publishers = (this.#cluster?.publishers ?? []).toSorted(comparePublishers);
     const matcher = new PublisherMatcher(this.#code, this.#derived, groups);
     for (const [publisher, owner] of matcher.match(publishers)) this.#addPublisher(publisher, owner);
@@ -76,7 +84,9 @@ class GraphBuilder {
     }));
     const topics = this.#createTopicNodes(groups, problems.byTopic);
     const troubled = readings.filter(({ needsAttention }) => needsAttention);
-    const services = this.#services.list(new Set(troubled.map(({ service }) => service)));
+    const services = this.#services
+      .list(new Set(troubled.map(({ service }) => service)))
+      .map((node) => this.#connectors.withStatus(node));
     const mismatches = findMismatches(pairs, edges, services, this.#cluster);
     const markedTopics = topics.map((topic) => {
       const mismatchedWith = mismatches.get(topic.name);
@@ -88,13 +98,15 @@ class GraphBuilder {
       edges: marked.edges.sort((a, b) => compareIds(a.id, b.id)),
       readings,
       otherProblems: problems.others,
+      workerTopics: [...this.#workerTopics].sort().map((name) => this.#toFoldedTopic(name, 'connect')),
       publishersFrom: this.#cluster?.publishers === undefined ? 'code' : 'traffic',
     };
   }
 
-  /** A topic that the code uses, or that another group reads, is not internal to a Streams application. */
-  #unfoldStreamsTopics(): void {
+  /** A topic that the code uses, or that another group reads, is not internal to Streams or Connect. */
+  #unfoldUsedTopics(): void {
     const unfold = (topic: string, groupId?: string): void => {
+      this.#workerTopics.delete(topic);
       const derived = this.#derived.get(topic);
       if (derived?.kind === 'streams' && derived.owner !== groupId) this.#derived.delete(topic);
     };
@@ -117,16 +129,23 @@ class GraphBuilder {
   }
 
   #matchGroups(): ReadonlyMap<Subscription, Owner> {
-    return matchGroups(this.#code, listSubscriptions(this.#cluster?.groups ?? [], this.#derived));
+    return matchGroups(
+      this.#code,
+      this.#connectors,
+      listSubscriptions(this.#cluster?.groups ?? [], this.#derived),
+    );
   }
 
   /** A topic needs its own node to show a problem. The finding of a group is shown on the group's arrow. */
   #unfoldProblems(mismatches: FlowInput['mismatches']): void {
-    for (const topic of mismatches.flat()) this.#derived.delete(topic);
-    for (const { name, outage } of this.#clusterTopics.values())
-      if (outage !== undefined) this.#derived.delete(name);
+    const unfold = (topic: string): void => {
+      this.#derived.delete(topic);
+      this.#workerTopics.delete(topic);
+    };
+    for (const topic of mismatches.flat()) unfold(topic);
+    for (const { name, outage } of this.#clusterTopics.values()) if (outage !== undefined) unfold(name);
     for (const { subject } of this.#cluster?.findings ?? [])
-      if (subject.groupId === undefined && subject.topic !== undefined) this.#derived.delete(subject.topic);
+      if (subject.groupId === undefined && subject.topic !== undefined) unfold(subject.topic);
   }
 
   #addSubscription(subscription: Subscription, owner: Owner): void {
@@ -146,6 +165,16 @@ class GraphBuilder {
     const hasEdge = this.#hasNode(topic) && this.#clusterTopics.has(topic);
     this.#services.addPublisher(publisher, owner, hasEdge);
     if (hasEdge) this.#addEdge(owner, 'publishes', topic, true);
+  }
+
+  #addConnectors(): void {
+    for (const owner of this.#connectors.owners) {
+      this.#services.addConnector(owner);
+      const direction = this.#connectors.getDirection(owner.name);
+      for (const topic of this.#connectors.listActiveTopics(owner.name))
+        if (this.#hasNode(topic) && this.#clusterTopics.has(topic))
+          this.#addEdge(owner, direction, topic, true);
+    }
   }
 
   #addCodeEdges(): void {
@@ -188,7 +217,12 @@ class GraphBuilder {
   }
 
   #hasNode(topic: string | undefined): topic is string {
-    return topic !== undefined && !isHiddenTopic(topic) && !this.#derived.has(topic);
+    return (
+      topic !== undefined &&
+      !isHiddenTopic(topic) &&
+      !this.#derived.has(topic) &&
+      !this.#workerTopics.has(topic)
+    );
   }
 
   #createTopicNodes(
@@ -198,8 +232,7 @@ class GraphBuilder {
     const groupOwners = new Map([...groups].map(([{ group }, owner]) => [group.groupId, owner]));
     const foldedByTopic = new Map<string, FoldedTopic[]>();
     for (const [name, { kind, owner }] of [...this.#derived].sort(([a], [b]) => compareIds(a, b))) {
-      const { messageCount, facts } = this.#clusterTopics.get(name) ?? {};
-      const folded = { name, kind, messageCount, facts, isMissing: this.#getState(name) === 'missing' };
+      const folded = this.#toFoldedTopic(name, kind);
       if (kind !== 'streams') {
         addTo(foldedByTopic, owner, folded);
         continue;
@@ -213,6 +246,11 @@ class GraphBuilder {
     return names.map((name) =>
       this.#createTopicNode(name, foldedByTopic.get(name) ?? [], problems.get(name)),
     );
+  }
+
+  #toFoldedTopic(name: string, kind: FoldedTopic['kind']): FoldedTopic {
+    const { messageCount, facts } = this.#clusterTopics.get(name) ?? {};
+    return { name, kind, messageCount, facts, isMissing: this.#getState(name) === 'missing' };
   }
 
   #createTopicNode(

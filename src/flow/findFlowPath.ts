@@ -76,7 +76,7 @@ function hasReceived(progress: PartitionProgress, { topic, partition, offset }: 
  * message of the path is assumed. Otherwise none is marked.
  */
 function findPublisher(
-  { nodes }: FlowGraph,
+  { nodes, publishersFrom }: FlowGraph,
   edges: readonly FlowEdge[],
   { isFromEddy, clientId }: PathMessage,
   passedIds: ReadonlySet<string>,
@@ -89,7 +89,7 @@ function findPublisher(
       (node) =>
         node.id === service && node.type === 'service' && node.clients.some(({ id }) => id === clientId),
     );
-  const possible = seen.length > 0 ? seen : all;
+  const possible = seen.length > 0 && publishersFrom === 'traffic' ? seen : all;
   const candidates = clientId === undefined ? possible : seen.filter(hasClient);
   return findOnly(candidates) ?? findOnly(candidates.filter(({ service }) => passedIds.has(service)));
 }

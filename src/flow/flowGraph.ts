@@ -26,7 +26,19 @@ export interface ServiceNode {
   readonly id: string;
   readonly name: string;
   /** `group` and `client` belong to no service of the workspace, and are shown under their own ID. */
-  readonly origin: 'code' | 'group' | 'client';
+  readonly origin: 'code' | 'connector' | 'group' | 'client';
+  /** The worst state of a connector and its tasks. Undefined if its status is unknown. */
+  readonly connectorState?:
+    | 'FAILED'
+    | 'STOPPED'
+    | 'PAUSED'
+    | 'RESTARTING'
+    | 'UNASSIGNED'
+    | 'RUNNING'
+    | 'noWorker'
+    | undefined;
+  /** The finding of a failed connector. */
+  readonly problem?: FlowProblem | undefined;
   /** `unknown` if the cluster cannot show it, as for a service that only publishes to another Kafka. */
   readonly state: 'running' | 'notRunning' | 'unknown';
   /** Set if no client is active, and the processes are known. `silent` means that one of them still runs. */
@@ -100,7 +112,7 @@ export interface TopicFacts {
 
 /** A finding of the diagnosis. Its texts are localized. */
 export interface FlowProblem {
-  /** The group, or else the topic, or else the client ID. */
+  /** The group, or else the topic, or else the client ID. Empty if the finding has none of them. */
   readonly name: string;
   /** A few words, as in the tree. */
   readonly label: string;
@@ -111,7 +123,7 @@ export interface FlowProblem {
 
 export interface FoldedTopic {
   readonly name: string;
-  readonly kind: 'retry' | 'deadLetter' | 'streams';
+  readonly kind: 'retry' | 'deadLetter' | 'streams' | 'connect';
   readonly messageCount: number | undefined;
   readonly facts?: TopicFacts | undefined;
   /** True if the code uses the topic, and the cluster lacks it. */
@@ -149,7 +161,7 @@ export interface FlowEdge {
   readonly service: string;
   /** The ID of the topic node. */
   readonly topic: string;
-  /** `unknown`: the code names the topic, but does not show whether it publishes or reads. */
+  /** `unknown`: the code or a connector's status names the topic, but does not show the direction. */
   readonly direction: 'publishes' | 'reads' | 'unknown';
   /** True if the traffic shows this edge. False if only the code does. */
   readonly isSeen: boolean;
@@ -168,12 +180,14 @@ export interface FlowGraph {
   /** Sorted by ID, so that an unchanged graph has an unchanged layout. */
   readonly nodes: readonly FlowNode[];
   readonly edges: readonly FlowEdge[];
-  /** All readings, worst first. Every group has at least one, or is in the `foldedGroups` of one. */
+  /** All readings, worst first. Every consuming group has one, or is in the `foldedGroups` of one. */
   readonly readings: readonly FlowReading[];
   /** The findings that no reading shows, such as those of publishers, worst first. */
   readonly otherProblems: readonly FlowProblem[];
   /** Newest first. A topic that has not been read is omitted. */
   readonly latestDeadLetters?: readonly FlowDeadLetter[];
+  /** The internal topics of Connect and Debezium that have no node. They belong to no single connector. */
+  readonly workerTopics?: readonly FoldedTopic[];
   /** Only an Eddy cluster reports who publishes. */
   readonly publishersFrom: 'traffic' | 'code';
 }

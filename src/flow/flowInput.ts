@@ -1,5 +1,6 @@
 /** The facts about the code and the cluster from which `buildFlowGraph` builds the graph. */
 
+import type { ConnectState } from '../diagnosis/connect/connectState.ts';
 import type { MemberProcess, ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Subject } from '../diagnosis/rule.ts';
@@ -51,10 +52,13 @@ export interface FlowCluster {
   readonly publishers: readonly FlowPublisher[] | undefined;
   /** In the order of the report, worst first. */
   readonly findings: readonly FlowFinding[];
+  readonly connect?: ConnectState | undefined;
 }
 
 /** The part of a displayed finding that the graph needs. */
 export interface FlowFinding extends Pick<Explanation, 'label' | 'message'> {
+  /** The rule's ID and the problem's key, joined by a space. */
+  readonly id?: string;
   readonly subject: Pick<Subject, 'groupId' | 'topic' | 'clientId'>;
 }
 
@@ -68,6 +72,7 @@ export interface FlowTopic extends Pick<TopicNode, 'outage' | 'facts'> {
 /** The part of a `GroupDetail` that the graph needs. */
 export interface FlowGroup extends Pick<FlowReading, 'unreadReason' | 'staleAt'> {
   readonly groupId: string;
+  readonly protocolType?: string | undefined;
   readonly processes?: readonly MemberProcess[] | undefined;
   readonly members: readonly {
     readonly memberId?: string;

@@ -3,6 +3,7 @@ import { addTo } from '../base/multimap.ts';
 import { isEddyClientId, removeNestJsPostfix } from '../diagnosis/clientFamily.ts';
 import { removeFailureSuffix } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
+import type { ConnectorIndex } from './connectorIndex.ts';
 import type { FlowGroup } from './flowInput.ts';
 import { findDeclaringClient } from './matchPublishers.ts';
 import {
@@ -19,6 +20,7 @@ import { listProcesses, type Subscription } from './subscriptions.ts';
 /** Keeps the order of the subscriptions. */
 export function matchGroups(
   code: CodeIndex,
+  connectors: ConnectorIndex,
   subscriptions: readonly Subscription[],
 ): ReadonlyMap<Subscription, Owner> {
   const byGroup = new Map<FlowGroup, Subscription[]>();
@@ -33,7 +35,9 @@ export function matchGroups(
       { kind: 'group', id: group.groupId } as const,
       ...clientIds.map((id) => ({ kind: 'client', id }) as const),
     ];
-    const mayInfer = declaring.length === 0 && !isEddyGroup(group) && !isToolId(group.groupId);
+    const connector = connectors.findByGroup(group);
+    const mayInfer =
+      connector === undefined && declaring.length === 0 && !isEddyGroup(group) && !isToolId(group.groupId);
     const users = own.flatMap(({ topic = '' }) => code.findPossibleUsers(topic, 'reads'));
     const similar = mayInfer ? findSimilarName(code, group.groupId, [...new Set(users)]) : undefined;
     for (const subscription of own) {
@@ -42,7 +46,10 @@ export function matchGroups(
       // The last member of a group that several services share has not read all of its topics.
       const isAmbiguous = group.members.length === 0 && declaring.length > 1;
       const process = isAmbiguous ? undefined : code.findRunning(listProcesses(subscription));
-      owners.set(subscription, selectOwner({ assigned, process, declared, similar }) ?? toGroupOwner(group));
+      owners.set(
+        subscription,
+        selectOwner({ assigned, connector, process, declared, similar }) ?? toGroupOwner(group),
+      );
     }
     const unmatched = own.filter((subscription) => owners.get(subscription)?.service === undefined);
     const reader = mayInfer && unmatched.length > 0 ? findOnlyReader(code, unmatched) : undefined;

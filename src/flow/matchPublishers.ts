@@ -4,6 +4,7 @@ import { addTo } from '../base/multimap.ts';
 import { isDefaultClientId, isEddyClientId, removeNestJsPostfix } from '../diagnosis/clientFamily.ts';
 import type { DerivedTopic } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
+import { findClientConnector } from './connectorIndex.ts';
 import { eddyNodeId } from './flowIds.ts';
 import type { FlowPublisher } from './flowInput.ts';
 import {
@@ -91,6 +92,7 @@ export class PublisherMatcher {
     if (assigned === undefined && declaring.length === 0 && isEddyClientId(clientId)) return eddyOwner;
     return selectOwner({
       assigned,
+      connector: findClientConnector(clientId),
       process: process && this.#code.findRunning([process]),
       declared:
         selectDeclaring(declaring, users, [{ kind: 'client', id: clientId }]) ??

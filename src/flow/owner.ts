@@ -26,6 +26,7 @@ export function toOwner(service: CodeService, match?: ServiceMatch): Owner {
 /** The owners that the kinds of evidence suggest for one group or client. */
 interface OwnerEvidence {
   readonly assigned: CodeService | undefined;
+  readonly connector: Owner | undefined;
   readonly process: CodeService | undefined;
   readonly declared: Owner | undefined;
   /** The owner of the consumers that share the publisher's process or client ID. */
@@ -36,12 +37,14 @@ interface OwnerEvidence {
 /** Defines the order of evidence. Only a group or client without any is inferred from its topics. */
 export function selectOwner({
   assigned,
+  connector,
   process,
   declared,
   sibling,
   similar,
 }: OwnerEvidence): Owner | undefined {
   if (assigned !== undefined) return toOwner(assigned, 'assigned');
+  if (connector !== undefined) return connector;
   if (process !== undefined) return toOwner(process, 'process');
   return declared ?? sibling ?? similar;
 }

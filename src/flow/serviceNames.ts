@@ -4,13 +4,15 @@ import { isEddyClientId } from '../diagnosis/clientFamily.ts';
 import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
 import { buildFlowGraph } from './buildFlowGraph.ts';
 import { CodeIndex } from './codeIndex.ts';
+import { findClientConnector } from './connectorIndex.ts';
 import { findPublishingService } from './findPublishingService.ts';
 import type { FlowGraph, ServiceNode } from './flowGraph.ts';
 import type { FlowInput } from './flowInput.ts';
+import { omitWorkers } from './omitWorkers.ts';
 import { findOnly } from './owner.ts';
 
 export interface GroupService extends Pick<ServiceNode, 'processState'> {
-  /** Set if a process or an assignment selects the service, and its name differs from the group ID. */
+  /** The connector, or the service that a process or an assignment selects, unless it equals the group ID. */
   readonly service?: string | undefined;
 }
 
@@ -22,7 +24,7 @@ export class ServiceNames {
   readonly #processesByProgram = new Map<string, ClientProcess[]>();
 
   constructor(input: FlowInput) {
-    this.#code = new CodeIndex(input);
+    this.#code = new CodeIndex(omitWorkers(input));
     this.#graph = buildFlowGraph(input);
     for (const node of this.#graph.nodes) {
       if (node.type !== 'service') continue;
@@ -34,15 +36,17 @@ export class ServiceNames {
       if (process !== undefined) addTo(this.#processesByProgram, toProgramKey(process), process);
   }
 
-  /** Returns undefined unless a process or an assignment selects the service. */
+  /** Returns the connector, or the service that a process or an assignment selects. */
   findPublisher(
     topic: string,
     clientId: string | undefined,
     process: ClientProcess | undefined,
   ): string | undefined {
     if (clientId === undefined || isEddyClientId(clientId)) return undefined;
-    if (process === undefined) return findPublishingService(this.#graph, topic, clientId);
     const assigned = this.#code.findAssigned({ kind: 'client', id: clientId, topic });
+    const connector = findClientConnector(clientId);
+    if (connector !== undefined) return (assigned ?? connector).name;
+    if (process === undefined) return findPublishingService(this.#graph, topic, clientId);
     if (assigned !== undefined) return assigned.name;
     const instances = this.#processesByProgram.get(toProgramKey(process)) ?? [];
     const listed = instances.find(({ id }) => id === process.id);
@@ -54,7 +58,7 @@ export class ServiceNames {
     if (node === undefined) return {};
     const { name, groups, processState } = node;
     const match = groups.find(({ id }) => id === groupId)?.match;
-    const isKnown = match === 'process' || match === 'assigned';
+    const isKnown = node.origin === 'connector' || match === 'process' || match === 'assigned';
     return { service: isKnown && name !== groupId ? name : undefined, processState };
   }
 

@@ -69,7 +69,7 @@ export class ServiceNodes {
       findIdleReason(group.progress?.fact) === 'silent' && processes.length === 1 && processes[0]?.isRunning;
     if (!isSilent) draft.isRunning = true;
     for (const member of members) draft.members.add(member);
-    if (owner.service !== undefined || owner.isEddy || isToolId(group.groupId)) return;
+    if (owner.origin !== 'group' || owner.isEddy || isToolId(group.groupId)) return;
     for (const service of this.#code.findPossibleUsers(topic, 'reads')) this.#possibleReaders.add(service);
   }
 
@@ -95,6 +95,10 @@ export class ServiceNodes {
     // The connections of a frozen process stay open, so only its messages show that it is active.
     if (process?.isRunning && !isToolProcess(process) && draft.groups.size > 0 && rate === 0) return;
     draft.isRunning ||= isConnected;
+  }
+
+  addConnector(owner: Owner): void {
+    this.#get(owner);
   }
 
   addFoldedTopic(owner: Owner, topic: FoldedTopic): void {

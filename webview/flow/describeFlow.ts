@@ -150,7 +150,8 @@ function listOutages(graph: FlowGraph, { staleGroups }: FlowCluster, numbers: Nu
 function listWarnings(graph: FlowGraph, numbers: NumberFormatter): string[] {
   const warnings: string[] = [];
   const [problem, ...moreProblems] = graph.otherProblems;
-  if (problem !== undefined) warnings.push(`${problem.name}: ${problem.label}.`);
+  if (problem?.name === '') warnings.push(l10n.t('Needs attention: {0}.', problem.label));
+  else if (problem !== undefined) warnings.push(`${problem.name}: ${problem.label}.`);
   if (moreProblems.length > 0)
     warnings.push(l10n.t('Other problems: {0}.', numbers.count(moreProblems.length)));
   for (const { name, mismatchedWith = '' } of listTopics(graph))

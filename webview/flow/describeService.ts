@@ -3,13 +3,14 @@ import * as l10n from '@vscode/l10n';
 import type { ServiceNode } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeProcessState } from '../describeProcessState.ts';
 import * as frame from '../state.ts';
+import { describeConnector } from './describeState.ts';
 
 export function describeService(service: ServiceNode): string {
   const { origin, isEddy, consumerCount, publishRate = 0 } = service;
   if (isEddy && origin === 'client') return l10n.t('your messages');
   const numbers = frame.numbers.value;
-  const parts = [describeState(service)];
-  if (origin !== 'code') parts.push(l10n.t('code unknown'));
+  const parts = [origin === 'connector' ? describeConnector(service) : describeState(service)];
+  if (origin === 'group' || origin === 'client') parts.push(l10n.t('code unknown'));
   if (consumerCount > 0) parts.push(l10n.t('consumers: {0}', numbers.count(consumerCount)));
   if (publishRate > 0) parts.push(l10n.t('publishes {0}/s', numbers.rate(publishRate)));
   return parts.join(' · ');

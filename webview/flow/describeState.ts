@@ -1,6 +1,11 @@
 /** The labels for the state of a group or a topic, shared by the headline, the picture and the tables. */
 import * as l10n from '@vscode/l10n';
-import type { FlowDeadLetter, FlowReading, TopicNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type {
+  FlowDeadLetter,
+  FlowReading,
+  ServiceNode,
+  TopicNode,
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { describeStatus } from '../../src/diagnosis/progress/describeProgress.ts';
 import { formatClock } from '../format.ts';
 
@@ -13,6 +18,23 @@ export function describeReadingStatus(reading: FlowReading): string {
   if (reading.unreadReason === 'pending') return l10n.t('not loaded yet');
   if (reading.unreadReason === 'denied') return l10n.t('no Describe permission');
   return reading.isUnmeasured ? l10n.t('state unknown') : describeStatus(reading, l10n);
+}
+
+/** Without a status, the connector's clients show whether it is connected. */
+export function describeConnector({ connectorState, state }: ServiceNode): string {
+  const labels = {
+    FAILED: l10n.t('failed'),
+    STOPPED: l10n.t('stopped'),
+    PAUSED: l10n.t('paused'),
+    RESTARTING: l10n.t('restarting'),
+    UNASSIGNED: l10n.t('unassigned'),
+    RUNNING: l10n.t('running'),
+    noWorker: l10n.t('no worker'),
+    running: l10n.t('connected'),
+    notRunning: l10n.t('not connected'),
+    unknown: l10n.t('state unknown'),
+  };
+  return `${labels[connectorState ?? state]} · ${l10n.t('connector')}`;
 }
 
 export function describeOutage(outage: NonNullable<TopicNode['outage']>): string {

@@ -75,7 +75,8 @@ export function assignToService(service: string, group?: string): void {
   post({ type: 'flowAssign', service, group });
 }
 
-export function canAssign({ isEddy, groups, clients }: ServiceNode): boolean {
+export function canAssign({ origin, isEddy, groups, clients }: ServiceNode): boolean {
+  if (origin === 'connector') return false;
   return state.flow.value?.code === 'read' && !isEddy && groups.length + clients.length > 0;
 }
 

@@ -83,9 +83,16 @@ export function listTopicRows(
   filter: string,
   focused = graph,
 ): readonly NodeRow<TopicNode>[] {
-  const folded = filter.trim() === '' ? [] : graph.nodes.flatMap(({ foldedTopics }) => foldedTopics);
+  const folded = filter.trim() === '' ? [] : listFoldedTopics(graph);
   const existing = folded.filter(({ facts }) => facts !== undefined);
   return listNodeRows(graph, [...listTopics(graph), ...existing.map(unfoldTopic)], filter, focused);
+}
+
+export function listFoldedTopics({
+  nodes,
+  workerTopics = [],
+}: Pick<FlowGraph, 'nodes' | 'workerTopics'>): readonly FoldedTopic[] {
+  return [...nodes.flatMap(({ foldedTopics }) => foldedTopics), ...workerTopics];
 }
 
 function unfoldTopic({ name, kind, messageCount, facts }: FoldedTopic): TopicNode {

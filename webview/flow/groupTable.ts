@@ -51,7 +51,7 @@ function renderCells(row: GroupRow): TemplateResult {
 }
 
 function renderService({ service, reading }: GroupRow): TemplateResult {
-  if (service?.origin !== 'code') {
+  if (service?.origin !== 'code' && service?.origin !== 'connector') {
     const focus = state.flow.value?.focus;
     if (focus?.isNarrowed && !focus.groups.includes(reading.groupId))
       return html`<span class="muted cut">${l10n.t('outside the focus')}</span>`;

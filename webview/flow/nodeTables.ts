@@ -81,7 +81,7 @@ function renderService(row: NodeRow<ServiceNode>): TemplateResult {
     ? renderLink(goToCode, () => openCode(id), `${goToCode}: ${name}`)
     : nothing;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}<span class="flow-name">${renderBreakable(name)}</span></span>
-    <span role="cell" class="sentence">${describeService(node)}${inferred}${renderFoldedTopics(node)}</span>
+    <span role="cell" class="sentence">${renderProblem(node.problem)}${describeService(node)}${inferred}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Publishes to'), l10n.t('Reads from'))}
     <span role="cell" class="actions">${codeLink}${renderAssignButton(node)}</span>`;
 }

@@ -1,6 +1,6 @@
 /** Reports the topics and groups on screen to the host, which refreshes them before all others. */
 import { post } from '../host.ts';
-import { toReadingKey } from './flowRows.ts';
+import { listFoldedTopics, toReadingKey } from './flowRows.ts';
 import * as state from './flowState.ts';
 
 /** Rows that appear briefly while the user scrolls or types cause no requests. */
@@ -24,10 +24,10 @@ export function reportShown(): void {
 }
 
 function listShown(): Record<'topics' | 'groups' | 'detailedTopics', string[]> {
-  const { nodes = [], readings = [] } = state.flow.value?.graph ?? {};
+  const { nodes = [], readings = [], workerTopics = [] } = state.flow.value?.graph ?? {};
   const keys = listRowKeys();
   const listed = nodes.filter(({ id }) => keys.has(id));
-  const listedFolded = nodes.flatMap(({ foldedTopics }) => foldedTopics).filter(({ name }) => keys.has(name));
+  const listedFolded = listFoldedTopics({ nodes, workerTopics }).filter(({ name }) => keys.has(name));
   const hasPicture = (document.querySelector('.flow-upper')?.clientHeight ?? 0) > 0;
   const shown = hasPicture ? [...listed, ...state.visibleNodes.value.nodes] : listed;
   const topics = shown.flatMap((node) => (node.type === 'topic' ? [node, ...node.foldedTopics] : []));

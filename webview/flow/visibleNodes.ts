@@ -80,7 +80,7 @@ export function chooseVisibleNodes(graph: Picture, choice: NodeChoice): VisibleN
 
 /** The services of the workspace come first, then other groups, then other clients, then topics. */
 function rankForSample(node: FlowNode): number {
-  return node.type === 'topic' ? 3 : { code: 0, group: 1, client: 2 }[node.origin];
+  return node.type === 'topic' ? 3 : { code: 0, connector: 1, group: 1, client: 2 }[node.origin];
 }
 
 /** Returns the neighbours of every node. Those with a recent problem come first. */

@@ -152,9 +152,15 @@ export class FlowSession implements ViewSession {
       snapshot === undefined || snapshot.offsets === this.#outdatedOffsets || watcher?.state === 'loading';
     if (connection !== undefined && isLoading && !isFailing) return;
     const isStale = isFailing || watcher?.state === 'failed';
-    const { findings } = this.#deps.findings.state;
+    const { findings, connect } = this.#deps.findings.state;
     const latestDeadLetters = this.#deadLetters.letters;
-    const inputs = [code, connection, snapshot, isStale, JSON.stringify([findings, latestDeadLetters])];
+    const inputs = [
+      code,
+      connection,
+      snapshot,
+      isStale,
+      JSON.stringify([findings, connect, latestDeadLetters]),
+    ];
     if (inputs.every((input, index) => input === this.#inputs[index])) return;
     this.#inputs = inputs;
     const focus = snapshot && live.focus.select(snapshot.cluster.topics, snapshot.groups);
@@ -162,9 +168,10 @@ export class FlowSession implements ViewSession {
     const graph = buildFlowGraph({
       ...code,
       latestDeadLetters,
-      cluster:
-        snapshot &&
-        toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics, watcher?.members),
+      cluster: snapshot && {
+        ...toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics, watcher?.members),
+        connect,
+      },
     });
     this.#graph = graph;
     const canCreateTopics =

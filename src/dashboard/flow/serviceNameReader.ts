@@ -5,7 +5,7 @@ import type { FlowDependencies } from './flowSession.ts';
 import { PublisherWatcher } from './publisherWatcher.ts';
 import { toFlowCluster } from './toFlowCluster.ts';
 
-interface NameDependencies extends Pick<FlowDependencies, 'live' | 'connection'> {
+interface NameDependencies extends Pick<FlowDependencies, 'live' | 'findings' | 'connection'> {
   readonly flowCode: Pick<FlowDependencies['flowCode'], 'read'>;
 }
 
@@ -32,6 +32,7 @@ export class ServiceNameReader {
     await watcher.refresh();
     if (watcher.publishers === undefined) return undefined;
     const cluster = toFlowCluster(snapshot, watcher.publishers, [], new Set(), watcher.members);
-    return new ServiceNames({ ...this.#deps.flowCode.read(), cluster });
+    const { connect } = this.#deps.findings.state;
+    return new ServiceNames({ ...this.#deps.flowCode.read(), cluster: { ...cluster, connect } });
   }
 }

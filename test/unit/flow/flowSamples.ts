@@ -2,6 +2,7 @@
 import { type PartitionProgress, summarizeProgress } from '../../../src/diagnosis/progress/groupProgress.ts';
 import type { FlowGraph, ServiceNode, TopicNode } from '../../../src/flow/flowGraph.ts';
 import type {
+  FlowCluster,
   FlowFinding,
   FlowGroup,
   FlowInput,
@@ -13,7 +14,7 @@ export type SampleService = Partial<
   Omit<ServiceIds, 'service'> & Record<'reads' | 'writes' | 'unknown' | 'named', readonly string[]>
 >;
 
-export interface SampleCluster {
+export interface SampleCluster extends Pick<FlowCluster, 'connect'> {
   /** The message counts by topic. */
   readonly topics: Readonly<Record<string, number>>;
   readonly isDenied?: (topic: string) => boolean | undefined;

@@ -13,7 +13,7 @@ import type {
 import { describeNotableStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { describeProcessState } from '../../describeProcessState.ts';
 import { numbers } from '../../state.ts';
-import { describeOutage, describeReadingStatus } from '../describeState.ts';
+import { describeConnector, describeOutage, describeReadingStatus } from '../describeState.ts';
 import {
   describeUnresolvedUse,
   explainInference,
@@ -63,7 +63,7 @@ export function describeEdge(
   service: string,
   topic: string,
 ): string[] {
-  const lines = [describeDirection(direction, service, topic)];
+  const lines = [describeDirection(direction, isSeen, service, topic)];
   if (!isSeen) lines.push(l10n.t('Only in the code'));
   if (isInferred) lines.push(l10n.t('Inferred for {0}: {1}', service, explainInferredEdge()));
   const groups = readings.map((reading) => {
@@ -74,9 +74,15 @@ export function describeEdge(
   return [...lines, ...limitList(groups)];
 }
 
-function describeDirection(direction: FlowEdge['direction'], service: string, topic: string): string {
+function describeDirection(
+  direction: FlowEdge['direction'],
+  isSeen: boolean,
+  service: string,
+  topic: string,
+): string {
   if (direction === 'reads') return l10n.t('{0} reads {1}', service, topic);
   if (direction === 'publishes') return l10n.t('{0} publishes to {1}', service, topic);
+  if (isSeen) return l10n.t('{0} has used {1}, but the direction is unknown', service, topic);
   return l10n.t('{0} uses {1}, but the code does not show the direction', service, topic);
 }
 
@@ -112,15 +118,17 @@ function summarizeTopic(
 function describeService(service: ServiceNode): string[] {
   const titles = {
     code: l10n.t('Service {0}', service.name),
+    connector: l10n.t('Connector {0}', service.name),
     group: l10n.t('Group {0}', service.name),
     client: l10n.t('Client {0}', service.name),
   };
-  return [
+  const lines = [
     titles[service.origin],
     listServiceFacts(service).join(', '),
     ...limitList(describeInferences(service)),
     ...limitList((service.unresolvedUses ?? []).map(describeUnresolvedUse)),
   ];
+  return service.problem === undefined ? lines : [...lines, service.problem.message];
 }
 
 function summarizeService(service: ServiceNode): string {
@@ -128,17 +136,13 @@ function summarizeService(service: ServiceNode): string {
 }
 
 /** Returns at least one fact. The most important one is first. */
-function listServiceFacts({
-  origin,
-  state,
-  processState,
-  consumerCount,
-  publishRate = 0,
-}: ServiceNode): string[] {
+function listServiceFacts(service: ServiceNode): string[] {
+  const { origin, state, processState, consumerCount, publishRate = 0 } = service;
   const facts: string[] = [];
-  if (processState !== undefined) facts.push(describeProcessState(processState));
+  if (origin === 'connector') facts.push(describeConnector(service));
+  else if (processState !== undefined) facts.push(describeProcessState(processState));
   else if (state === 'notRunning') facts.push(l10n.t('not running'));
-  if (origin !== 'code') facts.push(l10n.t('code unknown'));
+  if (origin === 'group' || origin === 'client') facts.push(l10n.t('code unknown'));
   if (consumerCount === 1) facts.push(l10n.t('1 consumer'));
   if (consumerCount > 1) facts.push(l10n.t('{0} consumers', formatCount(consumerCount)));
   if (publishRate > 0) facts.push(l10n.t('publishes {0}/s', formatRate(publishRate)));
@@ -162,6 +166,7 @@ function describeFoldedTopic({ name, kind, messageCount }: FoldedTopic): string 
   const kinds = {
     retry: l10n.t('Retry topic {0}', name),
     deadLetter: l10n.t('Dead-letter topic {0}', name),
+    connect: l10n.t('Topic {0}', name),
     streams: l10n.t('Streams topic {0}', name),
   };
   return messageCount === undefined ? kinds[kind] : `${kinds[kind]}: ${formatCount(messageCount)}`;

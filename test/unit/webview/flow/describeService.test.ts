@@ -18,4 +18,10 @@ describe('the status of a service in the Flow table', () => {
     assert.equal(describeService(client), 'running · code unknown');
     assert.equal(describeService({ ...client, isEddy: true }), 'your messages');
   });
+
+  it('shows the state of a connector, or else whether its clients are connected', () => {
+    const connector: ServiceNode = { ...idle, origin: 'connector', state: 'running' };
+    assert.equal(describeService({ ...connector, connectorState: 'PAUSED' }), 'paused · connector');
+    assert.equal(describeService(connector), 'connected · connector');
+  });
 });
