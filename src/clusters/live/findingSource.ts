@@ -44,7 +44,8 @@ export function openFindingSource(options: FindingSourceOptions): FindingSource 
       const isScheduled = isRemote && (await service.eddy()) === undefined;
       const known = isScheduled ? getKnownState(live) : undefined;
       if (isScheduled && known === undefined) return { findings: [], unavailableRules: [], isPaused: false };
-      const report = await reader.read(known);
+      const currentReader = reader;
+      const report = await live.charge(() => currentReader.read(known));
       const findings = report.findings.map((finding) => ({ ...finding, ...explainFinding(finding, l10n) }));
       return { ...report, findings };
     },

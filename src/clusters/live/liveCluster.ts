@@ -114,6 +114,11 @@ export class LiveCluster {
     return service && this.#getProgressReader(service);
   }
 
+  /** Runs an automatic read outside the polls, and charges it to the traffic budget of a shared cluster. */
+  charge<Result>(read: () => Promise<Result>): Promise<Result> {
+    return this.#scheduler?.charge(read) ?? read();
+  }
+
   /** Returns true if the user has opened the topic or has it in focus, so that its messages may be read. */
   isWatchedTopic(topic: string): boolean {
     return this.#demand.openedTopics.has(topic);

@@ -2,7 +2,7 @@
 import { monotonicNow, toWallTime } from '../../../base/clock.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { findPartitionInfo, findTopicInfo } from '../../../client/connection/metadata.ts';
-import { getNetworkUsage } from '../../../client/connection/networkUsage.ts';
+import { getNetworkUsage, type NetworkUsage } from '../../../client/connection/networkUsage.ts';
 import type { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
 import { type GroupState, listGroupPartitions, withLag } from '../../../client/groups/groups.ts';
 import type { ClusterInfo, GroupDetail } from '../../../client/model.ts';
@@ -58,12 +58,16 @@ export class Scheduler {
   #roundAt = never;
   #fullRoundAt = never;
   #isReloadRequested = false;
+  #chargedReadCount = 0;
+  /** The counters from which the next charge starts, so that overlapping reads are charged once. */
+  #chargedUsage: NetworkUsage;
 
   /** @param cluster the complete metadata, which the caller has just read */
   constructor(service: ScheduledCluster, cluster: ClusterInfo, host: SchedulerHost) {
     this.#service = service;
     this.#cluster = cluster;
     this.#host = host;
+    this.#chargedUsage = { ...getNetworkUsage(service.profile) };
     this.#groups = new GroupCache(service);
     this.#offsets = new OffsetCache(service.polling);
   }
@@ -96,22 +100,15 @@ export class Scheduler {
    * @throws {KafkaError} if no broker responds
    */
   async poll(): Promise<ClusterDetails> {
-    const usage = getNetworkUsage(this.#service.profile);
-    const before = { ...usage };
     const isReload = this.#isReloadRequested;
     try {
-      await this.#runRound();
+      await this.charge(() => this.#runRound());
     } catch (error) {
       this.#fullRoundAt = never;
       this.#isReloadRequested ||= isReload;
       this.#host.progressReader.suspendWaits();
       throw error;
     }
-    // Reading and publishing messages must not use up the budget. Automatic fetches have their own limits.
-    const spent = (key: keyof typeof usage): number => usage[key] - before[key];
-    const requests = spent('requests') - spent('messageRequests');
-    const bytes = Math.max(0, spent('sentBytes') + spent('receivedBytes') - spent('messageBytes'));
-    this.#budget.spend({ requests, bytes }, this.#cluster.brokers.length, monotonicNow());
     const { offsets, times } = this.#offsets;
     const offsetsAt = new Map([...times].map(([topic, at]) => [topic, toWallTime(at)]));
     const messageCounts = await this.#host.progressReader
@@ -126,6 +123,21 @@ export class Scheduler {
       messageCounts,
       topicsAt: toWallTime(this.#topicsAt),
     };
+  }
+
+  /** Runs an automatic read. If it succeeds, its traffic is charged to the budget. */
+  async charge<Result>(read: () => Promise<Result>): Promise<Result> {
+    const usage = getNetworkUsage(this.#service.profile);
+    if (this.#chargedReadCount === 0) this.#chargedUsage = { ...usage };
+    this.#chargedReadCount++;
+    const result = await read().finally(() => this.#chargedReadCount--);
+    // Reading and publishing messages must not use up the budget. Automatic fetches have their own limits.
+    const spent = (key: keyof typeof usage): number => usage[key] - this.#chargedUsage[key];
+    const requests = spent('requests') - spent('messageRequests');
+    const bytes = Math.max(0, spent('sentBytes') + spent('receivedBytes') - spent('messageBytes'));
+    this.#budget.spend({ requests, bytes }, this.#cluster.brokers.length, monotonicNow());
+    this.#chargedUsage = { ...usage };
+    return result;
   }
 
   /** Stores a group that was described outside a round. */

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
+import { getNetworkUsage } from '../../../../src/client/connection/networkUsage.ts';
 import { openFindingSource } from '../../../../src/clusters/live/findingSource.ts';
 import type { FindingSource } from '../../../../src/clusters/live/liveFindings.ts';
 import { WorkspaceFindingsReader } from '../../../../src/project/workspaceFindingsReader.ts';
@@ -50,6 +51,23 @@ describe('openFindingSource', () => {
   it('sends no request to a shared cluster before the first poll', async () => {
     assert.deepEqual(await open().read(), { findings: [], unavailableRules: [], isPaused: false });
     assert.deepEqual(fake.calls, []);
+  });
+
+  it('delays the polls after a diagnosis has exceeded the traffic budget', async () => {
+    harness.live.watch(() => ({}));
+    await harness.live.updateDemand();
+    const read = mock.method(WorkspaceFindingsReader.prototype, 'read', async () => {
+      getNetworkUsage(fake.service.profile).receivedBytes += 5_000_000;
+      return { findings: [] };
+    });
+    await open()
+      .read()
+      .finally(() => read.mock.restore());
+    fake.calls = [];
+    await advanceSeconds(50);
+    assert.equal(fake.count(/ groups$/), 0);
+    await advanceSeconds(20);
+    assert.notEqual(fake.count(/ groups$/), 0);
   });
 
   it('reads a local cluster without waiting for a poll', async () => {
