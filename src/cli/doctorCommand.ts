@@ -58,7 +58,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     // A fact is not a finding. Standard output and the exit code contain only the findings.
     const groups = await reader.readProgress();
     for (const fact of describeGroupFacts(groups, englishFormatter)) printError(fact);
-    for (const fact of await describeLateStarts(service)) printError(fact);
+    for (const fact of await describeLateStarts(service, report.connect)) printError(fact);
     for (const fact of await describeDeadLetters(service, groups, () => code.read())) printError(fact);
     for (const problem of await checkAssignments(findProjectFolder(path))) printError(problem);
     const findings = await locateFindings(report.findings, path);

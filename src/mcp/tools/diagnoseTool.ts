@@ -66,7 +66,7 @@ export async function readFindings(
   }
   const groups = [
     ...describeGroupFacts(await cluster.findings.readProgress(), englishFormatter),
-    ...(await describeLateStarts(cluster.service)),
+    ...(await describeLateStarts(cluster.service, report.connect)),
   ];
   return { findings, groups, notes: [...listNotes(report), ...(code?.problem ? [code.problem] : [])] };
 }
