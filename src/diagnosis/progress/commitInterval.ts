@@ -4,6 +4,8 @@ import type { Wait } from './partitionHistory.ts';
 const maxCommits = 8;
 /** The default of `max.poll.interval.ms`. A longer wait was a stall. */
 const maxIntervalMs = 5 * 60_000;
+/** Covers the default of `auto.commit.interval.ms`. */
+const maxPromptWaitMs = 6_000;
 
 export class CommitInterval {
   /** True after two commits in one partition, which enclose a complete interval. */
@@ -16,8 +18,12 @@ export class CommitInterval {
     return Math.max(0, ...this.#commits.map(({ waitedMs }) => waitedMs));
   }
 
-  /** The longest duration that two separate waits have reached. A single long wait can be a stall. */
+  /**
+   * The longest duration that two separate waits have reached. A single long wait can be a stall. It is zero
+   * after two prompt commits, because the long waits were then pauses, for example at a breakpoint.
+   */
   get repeatedDurationMs(): number {
+    if (this.#commits.slice(-2).every(({ waitedMs }) => waitedMs <= maxPromptWaitMs)) return 0;
     return this.#commits.map(({ waitedMs }) => waitedMs).sort((a, b) => b - a)[1] ?? 0;
   }
 

@@ -19,6 +19,8 @@ const maxStreamsCommitDelayMs = 40_000;
 const maxSinkCommitDelayMs = 75_000;
 /** Covers a group that commits once per minute, and the delay of the polls. */
 const maxUnknownIntervalMs = 75_000;
+/** The time by which a wait on an Eddy cluster may exceed the learned interval. */
+const learnedMarginMs = 30_000;
 /** Shorter waits for a transaction are normal. */
 const minBlockedMs = 10_000;
 /** A consumer that has not received a message again for this long is no longer retrying it. */
@@ -128,7 +130,7 @@ export function getAllowedDelayMs({ source, group, commitInterval }: PartitionVi
   if (!source.reportsFetches) return Math.max(defaultMs, 2 * commitInterval.durationMs);
   // An Eddy cluster observes whole waits, so the default applies until it has proved too short.
   const { repeatedDurationMs } = commitInterval;
-  return repeatedDurationMs < defaultMs ? defaultMs : 2 * repeatedDurationMs;
+  return repeatedDurationMs < defaultMs ? defaultMs : repeatedDurationMs + learnedMarginMs;
 }
 
 function isCommitOverdue(view: PartitionView): boolean {

@@ -7,6 +7,16 @@ import { fakeGroup, fakeMember } from './fakeCluster.ts';
 const javaPollTimeout = 'consumer poll timeout has expired.';
 
 describe('commit-off-by-one', () => {
+  for (const [clientId, rules] of [
+    ['app', ['commit-off-by-one']],
+    ['connector-consumer-archive-0', []],
+  ] as const)
+    it(`distinguishes a sink by its client ID (${clientId})`, () => {
+      const scenario = Object.assign(new ConsumerScenario('java'), { clientId });
+      scenario.publish(3).start().fetch(0, 3).commit(2).run(40);
+      assert.deepEqual([...scenario.reported], rules);
+    });
+
   it('reports an idle consumer that is one message behind, until it commits the next offset', () => {
     const scenario = caughtUp('java').publish(3).fetch(24, 27).commit(26);
     scenario.run(20);
@@ -80,6 +90,16 @@ describe('poll-timeout', () => {
       assert.deepEqual(scenario.commit(29).run(1), []);
     });
   }
+
+  it('ignores the evictions of an election group', () => {
+    const scenario = Object.assign(caughtUp('java').publish(5), { protocolType: 'connect' });
+    repeat(5, () => {
+      scenario.fetch(24).run(6, 'blocked');
+      scenario.remove('left', javaPollTimeout).run(2);
+      scenario.join();
+    });
+    assert.deepEqual([...scenario.reported], []);
+  });
 
   it('reports a handler that ends just after its session timeout', () => {
     const scenario = caughtUp('kafkajs').publish(5);

@@ -41,6 +41,7 @@ export class ConsumerScenario {
   /** A remote cluster reports no activity. */
   isRemote = false;
   clientId = 'app';
+  protocolType = 'consumer';
   readonly #family: ClientFamily;
   #connectionId = 0;
   #memberCount = 0;
@@ -129,7 +130,9 @@ export class ConsumerScenario {
       ? [{ ...fakeMember(this.clientId, orders), memberId, family: this.#family }]
       : [];
     const offsets = this.#committed === undefined ? [] : [{ ...orders, offset: this.#committed }];
-    this.cluster.groups = [{ ...fakeGroup(groupId, members, offsets), kind: this.kind }];
+    this.cluster.groups = [
+      { ...fakeGroup(groupId, members, offsets), kind: this.kind, protocolType: this.protocolType },
+    ];
     for (let second = 0; second < seconds; second++) {
       if (this.#isMember && mode !== 'silent') this.#observe({ type: 'memberActive', ...this.#identity });
       if (this.#isMember && mode === 'polling')

@@ -29,6 +29,9 @@ describe('The commit interval', () => {
 
   for (const [waits, deliveryCount, overdueSeconds] of [
     [[30, 30], 1, 60],
+    [[120, 120], 1, 150],
+    [[30, 30, 2], 1, 60],
+    [[30, 30, 2, 2], 1, 15],
     [[30, 2], 1, 15],
     [[12, 12], 1, 15],
     [[30, 30], 4, 15],
