@@ -6,7 +6,8 @@ import type { Cluster } from '../broker/cluster.ts';
 import { isInternalTopic } from '../broker/internalTopics.ts';
 import type { Log } from '../broker/log/log.ts';
 import { codecs } from '../compression/codecs.ts';
-import { findRoleByRecord } from '../diagnosis/connect/topicRole.ts';
+import type { ConnectTopicRole } from '../diagnosis/connect/connectState.ts';
+import { findRoleByRecord, provesWorker } from '../diagnosis/connect/topicRole.ts';
 import { isControl, RecordError, readLastOffset } from '../protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../protocol/records.ts';
 
@@ -17,6 +18,9 @@ const maxBytesPerSample = 64 * 1024;
 /** Returns the sorted names. An empty topic is omitted, because it has nothing to lose. */
 export function findConnectTopics(cluster: Cluster): readonly string[] {
   const topics = new Set<string>();
+  // An application's composite key can have the shape of a source offset.
+  const unprovenTopics = new Set<string>();
+  let hasWorkerTopic = false;
   const sampledLogs = new Set<string>();
   for (const nodeId of cluster.nodeIds) {
     for (const { topic, topicId, partition, log } of cluster.disk(nodeId).partitions) {
@@ -24,28 +28,34 @@ export function findConnectTopics(cluster: Cluster): readonly string[] {
       const logKey = `${topicId} ${partition} ${log.logEndOffset}`;
       if (isInternalTopic(topic) || topics.has(topic) || sampledLogs.has(logKey)) continue;
       sampledLogs.add(logKey);
-      if (hasConnectRecord(log)) topics.add(topic);
+      const role = findRole(log);
+      if (role === undefined) continue;
+      topics.add(topic);
+      hasWorkerTopic ||= provesWorker(role);
+      if (role === 'offsets' && !log.configs.cleanupPolicy.includes('compact')) unprovenTopics.add(topic);
     }
   }
-  return [...topics].sort();
+  return [...topics].filter((topic) => hasWorkerTopic || !unprovenTopics.has(topic)).sort();
 }
 
 /** Samples both ends, because either can consist of records that prove nothing, such as restart requests. */
-function hasConnectRecord(log: Log): boolean {
-  if (hasConnectRecordAt(log, log.logStartOffset)) return true;
+function findRole(log: Log): ConnectTopicRole | undefined {
+  const role = findRoleAt(log, log.logStartOffset);
+  if (role !== undefined) return role;
   const tailOffset = log.logEndOffset - maxValuesPerSample;
-  return tailOffset > log.logStartOffset && hasConnectRecordAt(log, tailOffset);
+  return tailOffset > log.logStartOffset ? findRoleAt(log, tailOffset) : undefined;
 }
 
-function hasConnectRecordAt(log: Log, offset: number): boolean {
+function findRoleAt(log: Log, offset: number): ConnectTopicRole | undefined {
   let valueCount = 0;
   for (const record of readSample(log, offset)) {
     if (record.offset < offset || record.value === null) continue;
-    if (findRoleByRecord(record) !== undefined) return true;
+    const role = findRoleByRecord(record);
+    if (role !== undefined) return role;
     valueCount++;
     if (valueCount === maxValuesPerSample) break;
   }
-  return false;
+  return undefined;
 }
 
 function* readSample(log: Log, offset: number): Generator<DecodedRecord> {

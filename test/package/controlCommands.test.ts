@@ -142,25 +142,25 @@ describe('reset, fault and status', function () {
 
   it('keeps the state of Kafka Connect in a restarted cluster, and reports that outside stdout', async () => {
     const dataDirectory = join(directory(), 'data');
-    await using first = await startCluster({ dataDirectory, topics: { positions: {} } });
+    await using first = await startCluster({ dataDirectory, topics: { settings: {} } });
     servers = first.bootstrapServers;
     writeFileSync(
-      join(directory(), 'offset.jsonl'),
-      JSON.stringify({ key: '["shop",{}]', value: { lsn: 7 } }),
+      join(directory(), 'config.jsonl'),
+      JSON.stringify({ key: 'commit-shop', value: { tasks: 1 } }),
     );
-    await succeed('publish positions offset.jsonl');
+    await succeed('publish settings config.jsonl');
     await first.stop();
 
     const lines: string[] = [];
     await using second = await startCluster({ dataDirectory, log: (line) => lines.push(line) });
     servers = second.bootstrapServers;
-    const report = 'the reset kept the state of Kafka Connect in positions';
+    const report = 'the reset kept the state of Kafka Connect in settings';
     await second.reset();
     assert.ok(lines.includes(report), lines.join('\n'));
     const { stdout, stderr } = await eddy('reset --yes');
     assert.equal(stdout, 'reset\n');
     assert.ok(stderr.includes(report), stderr);
-    assert.match(await succeed('read positions'), /lsn/);
+    assert.match(await succeed('read settings'), /tasks/);
   });
 
   it('resets a stored cluster only with --yes', async () => {

@@ -221,8 +221,11 @@ describe('eddy mcp', () => {
   it('lists the topics of Kafka Connect that a reset has kept', async () => {
     const mcp = await open(await createWorkspace());
     await mcp.call('cluster', { action: 'start' });
-    await mcp.call('publish', { topic: 'positions', messages: [{ key: '["shop",{}]', value: '{"lsn":7}' }] });
-    assert.deepEqual((await mcp.call('cluster', { action: 'reset' })).keptConnectTopics, ['positions']);
+    await mcp.call('publish', {
+      topic: 'settings',
+      messages: [{ key: 'commit-shop', value: '{"tasks":1}' }],
+    });
+    assert.deepEqual((await mcp.call('cluster', { action: 'reset' })).keptConnectTopics, ['settings']);
   });
 
   it("resets the editor's in-memory cluster without an argument", async () => {

@@ -37,6 +37,11 @@ export function findRoleByClient(
   return isWorker ? client.role : undefined;
 }
 
+/** Returns true for the roles whose records only a worker writes. */
+export function provesWorker(role: ConnectTopicRole): boolean {
+  return role === 'config' || role === 'status';
+}
+
 function isStatus(key: string, record: ConnectRecord): boolean {
   const statusKey = parseStatusKey(key);
   if (statusKey === undefined) return false;

@@ -9,7 +9,7 @@ import type { GroupState, TopicState } from '../../diagnosis/clusterState.ts';
 import type { ConnectState, ConnectTopicRole } from '../../diagnosis/connect/connectState.ts';
 import { ConnectStore } from '../../diagnosis/connect/connectStore.ts';
 import { parseConnectClientId } from '../../diagnosis/connect/parseConnectClientId.ts';
-import { findRoleByClient, findRoleByRecord } from '../../diagnosis/connect/topicRole.ts';
+import { findRoleByClient, findRoleByRecord, provesWorker } from '../../diagnosis/connect/topicRole.ts';
 import type { ObservedClient } from '../../diagnosis/events.ts';
 import type { MessagePosition } from '../control.ts';
 import { LogCursor, type ReadBudget } from './logCursor.ts';
@@ -30,6 +30,8 @@ interface WatchedTopic {
   /** The number of sampled records that are not Connect's. */
   otherCount: number;
   hasUnread: boolean;
+  /** True if only the shape of a stored record suggests source offsets. */
+  isUnproven?: boolean;
 }
 
 interface OpenLog {
@@ -134,7 +136,7 @@ export class ConnectMonitor {
       for (const record of cursor.read(leader, budget)) {
         const role = findRoleByRecord(record);
         const position = { topic: topic.name, partition, offset: record.offset };
-        if (role !== undefined && this.#isPlausible(role, position)) this.#setRole(topic.name, role);
+        if (role !== undefined) this.#adoptRole(role, position, watched);
         else if (record.value !== null) watched.otherCount++;
         if (!this.#isUndecided(topic.name)) return;
       }
@@ -144,10 +146,16 @@ export class ConnectMonitor {
   }
 
   /** An application's composite key can have the shape of a source offset. */
-  #isPlausible(role: ConnectTopicRole, position: MessagePosition): boolean {
-    if (role !== 'offsets' || this.#findCleanupPolicy(position.topic) === 'compact') return true;
-    const clientId = this.#host.publishers.find(position);
-    return clientId === undefined || parseConnectClientId(clientId)?.kind === 'store';
+  #adoptRole(role: ConnectTopicRole, position: MessagePosition, watched: WatchedTopic): void {
+    if (role === 'offsets' && this.#findCleanupPolicy(position.topic) !== 'compact') {
+      const clientId = this.#host.publishers.find(position);
+      if (clientId !== undefined && parseConnectClientId(clientId)?.kind !== 'store') {
+        watched.otherCount++;
+        return;
+      }
+      watched.isUnproven = clientId === undefined;
+    }
+    this.#setRole(position.topic, role);
   }
 
   /** Finds the topics without records, such as the offsets topic of a worker that runs only sinks. */
@@ -203,9 +211,14 @@ export class ConnectMonitor {
   #readState(workerGroups: readonly GroupState[]): ConnectState | undefined {
     const state = this.#store.read();
     if (state === undefined) return undefined;
+    const usesConnect = workerGroups.length > 0 || state.workerTopics.some(({ role }) => provesWorker(role));
+    const workerTopics = state.workerTopics.filter(
+      ({ topic }) => usesConnect || !this.#topics.get(topic)?.isUnproven,
+    );
+    if (workerTopics.length === 0) return undefined;
     return {
       ...state,
-      workerTopics: state.workerTopics.map(({ topic, role }) => ({
+      workerTopics: workerTopics.map(({ topic, role }) => ({
         topic,
         role,
         cleanupPolicy: this.#findCleanupPolicy(topic),

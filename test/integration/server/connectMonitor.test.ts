@@ -130,6 +130,20 @@ describe('Kafka Connect on the embedded cluster', () => {
     assert.deepEqual(await readFindings('topic'), []);
   });
 
+  it('reports stored records with the shape of source offsets only if Connect has other topics', async () => {
+    await publish('c', [sourceOffset]);
+    await stop();
+    await start();
+    assert.deepEqual(await readFindings('topic'), []);
+    await publish('a', [running]);
+    assert.deepEqual(await readFindings('topic'), ['c']);
+  });
+
+  it('retains compacted source offsets in a reset, also without a worker', async () => {
+    await publish('a', [sourceOffset]);
+    assert.deepEqual(await server.resetMessages(), ['a']);
+  });
+
   it('recognises an empty topic that a worker has created before it joined its group', async () => {
     for (const clientId of ['workers-statuses', 'order-statuses']) {
       const consumer = createKafka(clientId).consumer({ groupId: 'unused' });

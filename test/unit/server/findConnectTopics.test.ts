@@ -38,6 +38,11 @@ describe('findConnectTopics', () => {
     assert.deepEqual(findConnectTopics(cluster), expected);
   });
 
+  it("omits an application's topic whose keys resemble those of source offsets", () => {
+    const { cluster } = createCluster({ stock: [createRecord('["shop",{"sku":7}]', { count: 3 })] });
+    assert.deepEqual(findConnectTopics(cluster), []);
+  });
+
   it('samples both ends of a partition, and skips tombstones', () => {
     const tombstones = Array<NewRecord>(100).fill(createRecord('connector-old', null));
     const restarts = Array<NewRecord>(100).fill(createRecord('restart-connector-shop', {}));
