@@ -132,6 +132,7 @@ describe('ConnectReader', () => {
       { topic: statusTopic, role: 'status' },
     ]);
     assert.doesNotMatch(JSON.stringify(report), /db-secret/);
+    assert.deepEqual(report.connectGaps, []);
     await setState('RUNNING');
     assert.deepEqual((await findings.read()).findings, []);
   });
