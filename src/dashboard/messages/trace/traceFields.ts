@@ -40,7 +40,12 @@ export function findFields(
     if (names?.length === field.names.length && names.every((name, index) => name === field.names[index]))
       return [field];
   }
-  return offered;
+  return offered.sort((a, b) => Number(isContextHeader(a)) - Number(isContextHeader(b)));
+}
+
+/** These headers identify Debezium's task instead of the message, so they are offered last. */
+function isContextHeader({ origin }: TraceField): boolean {
+  return origin.kind === 'header' && origin.name.startsWith('__debezium.context.');
 }
 
 /** Unlike a filter expression, a trace matches the payload of a key, and JSON inside a string. */

@@ -36,6 +36,13 @@ describe('Connect envelopes in Messages', () => {
     assert.equal(listOffered(record(0, { key: wrap({ a: 1, b: 2 }) }), 'trace')[0], 'key {"a":1,"b":2}');
   });
 
+  it("offers Debezium's context headers last", () => {
+    const headers = ['__debezium.context.taskId', 'id'].map((key) => ({ key, value: Buffer.from('0') }));
+    const message = { ...record(0, { key: null, value: { ref: 'a1' } }), headers };
+    const expected = ['headers.id 0', 'value.ref a1', 'headers["__debezium.context.taskId"] 0'];
+    assert.deepEqual(listOffered(message, 'trace'), expected);
+  });
+
   it('offers only exact values for a filter', () => {
     const expected = [`key ${wrap('13')}`, 'key.payload 13', 'value.payload {"ref": "a1"}'];
     assert.deepEqual(listOffered(event, 'filter'), expected);
