@@ -20,8 +20,10 @@ export const flowTab: View = {
 function renderStatus(): TemplateResult {
   const snapshot = state.flow.value;
   if (snapshot === undefined) return html`<span>${l10n.t('Loading the cluster…')}</span>`;
-  const { at, code, graph } = snapshot;
+  const { at, code, graph, connectGap } = snapshot;
   const notes = [describeSource(code, graph.publishersFrom === 'code')];
+  if (connectGap !== undefined)
+    notes.unshift(`${l10n.t('Connectors not checked: {0}', connectGap.replace(/\.$/, ''))}.`);
   if (graph.edges.some(({ isSeen }) => !isSeen)) notes.push(l10n.t('Dashed arrows are only in the code.'));
   const text = notes.join(' ').trim();
   const age = html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(at))}</span>`;

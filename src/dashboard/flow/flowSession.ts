@@ -5,6 +5,7 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
+import { describeConnectGap } from '../../client/diagnosis/connect/connectGap.ts';
 import type { GroupDetail, TopicInfo } from '../../client/model.ts';
 import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
 import type { Demand } from '../../clusters/live/demand.ts';
@@ -141,7 +142,7 @@ export class FlowSession implements ViewSession {
    */
   #update(): void {
     if (this.#subscriptions === undefined) return;
-    const { live, flowCode } = this.#deps;
+    const { live, flowCode, l10n } = this.#deps;
     const code = flowCode.read();
     const connection = this.#deps.connection();
     const watcher = this.#publisherWatcher;
@@ -152,14 +153,14 @@ export class FlowSession implements ViewSession {
       snapshot === undefined || snapshot.offsets === this.#outdatedOffsets || watcher?.state === 'loading';
     if (connection !== undefined && isLoading && !isFailing) return;
     const isStale = isFailing || watcher?.state === 'failed';
-    const { findings, connect } = this.#deps.findings.state;
+    const { findings, connect, connectGaps: [connectGap] = [] } = this.#deps.findings.state;
     const latestDeadLetters = this.#deadLetters.letters;
     const inputs = [
       code,
       connection,
       snapshot,
       isStale,
-      JSON.stringify([findings, connect, latestDeadLetters]),
+      JSON.stringify([findings, connect, connectGap, latestDeadLetters]),
     ];
     if (inputs.every((input, index) => input === this.#inputs[index])) return;
     this.#inputs = inputs;
@@ -176,7 +177,7 @@ export class FlowSession implements ViewSession {
     this.#graph = graph;
     const canCreateTopics =
       snapshot !== undefined && !isFailing && connection?.service.profile.readOnly !== true;
-    const assignmentProblems = describeAssignmentProblems(code, this.#deps.l10n);
+    const assignmentProblems = describeAssignmentProblems(code, l10n);
     const message = {
       type: 'flow',
       graph: { ...graph, latestDeadLetters },
@@ -184,6 +185,7 @@ export class FlowSession implements ViewSession {
       canCreateTopics,
       isStale,
       assignmentProblems,
+      connectGap: connectGap && describeConnectGap(connectGap, l10n),
       focus: focus && toFlowFocus(focus),
     } as const;
     const json = JSON.stringify(message);

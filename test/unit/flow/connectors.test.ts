@@ -67,6 +67,15 @@ describe('connectors in the flow graph', () => {
     );
   });
 
+  it('has no reading for the election of workers or schema registries', () => {
+    const groups = ['connect', 'sr'].map((protocolType) => ({
+      ...createGroup(protocolType, []),
+      protocolType,
+      progress: undefined,
+    }));
+    assert.deepEqual(buildFlowGraph(createStack({ groups })).readings, []);
+  });
+
   it('infers no service for a source or a stopped sink', () => {
     const groups = [createGroup('connect-archive', ['orders'], { status: 'stopped' })];
     const graph = buildFlowGraph(

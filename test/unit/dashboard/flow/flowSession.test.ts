@@ -95,6 +95,15 @@ describe('FlowSession', () => {
     assert.deepEqual(flow.findings.state.findings, []);
   });
 
+  it('reports why connectors may be missing', async () => {
+    const connectGaps = [{ reason: 'unreadable', topic: 'states' }] as const;
+    const read = async () => ({ findings: [], unavailableRules: [], isPaused: false, connectGaps });
+    flow.findings.connect({ isRemote: true, canWrite: false, hasProject: false, read });
+    await flow.open();
+    await clock.advance(1_000);
+    assert.match(flow.last.connectGap ?? '', /^Eddy cannot read the status topic states\./);
+  });
+
   it('marks the last graph as stale while the cluster does not respond', async () => {
     await flow.open();
     cluster.isDown = true;
