@@ -120,7 +120,8 @@ function problemsNodes(
 function findingNode(finding: DisplayedFinding): TreeNode {
   const { id, rule, severity, label, message, actions } = finding;
   const { groupId, topic, clientId } = finding.subject;
-  const name = groupId ?? topic ?? clientId ?? rule;
+  const name = groupId ?? topic ?? clientId;
+  const description = joinLabels([label, topic === name ? undefined : topic]);
   const command = groupId === undefined ? 'eddy.topic.messages' : 'eddy.group.watch';
   return {
     id: `finding ${id}`,
@@ -130,8 +131,8 @@ function findingNode(finding: DisplayedFinding): TreeNode {
       ...(topic === undefined ? {} : { topic }),
     },
     view: {
-      label: name,
-      description: joinLabels([label, topic === name ? undefined : topic]),
+      label: name ?? label,
+      description: name === undefined ? '' : description,
       tooltip: `${explanationText(finding)}\n(${rule})`,
       icon: severity,
       color: severity === 'error' ? 'list.errorForeground' : 'list.warningForeground',

@@ -61,9 +61,14 @@ function listNames(names: ReadonlySet<string>): string {
   return names.size > maxListedNames ? `${text}, …` : text;
 }
 
-/** Returns the text for screen readers. It changes only if a group gets or loses a warning, or stops. */
-export function describeForAnnouncement({ readings }: FlowGraph): string {
-  const troubled = toGroupIds(readings.filter(({ needsAttention }) => needsAttention));
+/**
+ * Returns the text for screen readers. It changes only if a group or connector gets or loses a warning, or if
+ * a group stops.
+ */
+export function describeForAnnouncement(graph: FlowGraph): string {
+  const { readings } = graph;
+  const troubled = new Set(toGroupIds(readings.filter(({ needsAttention }) => needsAttention)));
+  for (const { name, problem } of listServices(graph)) if (problem !== undefined) troubled.add(name);
   const stopped = toGroupIds(
     readings.filter(({ status, isUnmeasured }) => status === 'stopped' && !isUnmeasured),
   );

@@ -81,9 +81,16 @@ function renderService(row: NodeRow<ServiceNode>): TemplateResult {
     ? renderLink(goToCode, () => openCode(id), `${goToCode}: ${name}`)
     : nothing;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}<span class="flow-name">${renderBreakable(name)}</span></span>
-    <span role="cell" class="sentence">${renderProblem(node.problem)}${describeService(node)}${inferred}${renderFoldedTopics(node)}</span>
+    <span role="cell" class="sentence">${renderServiceStatus(node)}${inferred}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Publishes to'), l10n.t('Reads from'))}
     <span role="cell" class="actions">${codeLink}${renderAssignButton(node)}</span>`;
+}
+
+/** Omits the label of a connector's finding, which would repeat the name and the state. */
+function renderServiceStatus(node: ServiceNode): TemplateResult | string {
+  const status = describeService(node);
+  if (node.problem === undefined) return status;
+  return html`<span class="warn" title=${node.problem.message}>${status}</span>`;
 }
 
 function renderTopic(row: NodeRow<TopicNode>): TemplateResult {

@@ -32,7 +32,9 @@ export function clusterDataCommands(clusters: WindowClusters, store: SnapshotSto
 
 async function reset({ local }: WindowClusters): Promise<void> {
   const sentences = [
-    vscode.l10n.t('All messages are deleted permanently. Topics, schemas, and client connections remain.'),
+    vscode.l10n.t(
+      'All messages are deleted permanently. Topics, schemas, connectors, and client connections remain.',
+    ),
   ];
   if (local.projectFile?.content.seed?.length)
     sentences.push(vscode.l10n.t('The seed messages are published again.'));

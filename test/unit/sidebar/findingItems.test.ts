@@ -47,6 +47,16 @@ describe('findings in the tree', () => {
     );
   });
 
+  it('names a finding by its label if it has no group, topic or client', () => {
+    const failed: DisplayedFinding = {
+      ...finding,
+      subject: { role: 'producer' },
+      label: 'connector a failed',
+    };
+    const view = buildCluster({ findings: [failed] }).children.at(-1)?.children[0]?.view;
+    assert.deepEqual([view?.label, view?.description], ['connector a failed', '']);
+  });
+
   it('keeps the warning of a group during a broker failure, also without its coordinator', () => {
     const groups = createGroups(retrying);
     const stale = groups.map((group) => ({

@@ -133,4 +133,9 @@ describe('the headline of the Flow view', () => {
     ];
     assert.equal(describeForAnnouncement(graphOf(readings)), 'Needs attention: a, b. Stopped: c.');
   });
+
+  it('announces a failed connector', () => {
+    const nodes = [{ ...serviceNode('outbox'), problem: createProblem('outbox', 'failed') }];
+    assert.equal(describeForAnnouncement({ ...graphOf([]), nodes }), 'Needs attention: outbox.');
+  });
 });
