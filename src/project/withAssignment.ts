@@ -1,6 +1,19 @@
 /** Edits the text of `.eddy/services.json`. */
-import { applyEdits, createScanner, findNodeAtLocation, modify, type Node, parseTree } from 'jsonc-parser';
+import {
+  applyEdits,
+  createScanner,
+  findNodeAtLocation,
+  getNodePath,
+  modify,
+  type Node,
+  parseTree,
+} from 'jsonc-parser';
 import type { AssignmentTarget } from '../workspace/model/assignment.ts';
+import { normalizeFolder } from '../workspace/model/assignmentFile.ts';
+import type { Denial } from '../workspace/model/denial.ts';
+
+/** An entry at the end would separate the previous entry from the comment in its line. */
+const insertFirst = { formattingOptions: { insertSpaces: true, tabSize: 2 }, getInsertionIndex: () => 0 };
 
 /**
  * Returns the text with the target assigned to a folder. `text` must be valid. Comments stay.
@@ -17,15 +30,46 @@ export function withAssignment(
   if (folder === undefined) {
     const tree = parseTree(original);
     const property = tree && findNodeAtLocation(tree, path)?.parent;
-    return property === undefined ? text : removeProperty(original, property);
+    return property === undefined ? text : removeEntry(original, property);
   }
-  // An entry at the end would separate the previous entry from the comment in its line.
-  const options = { formattingOptions: { insertSpaces: true, tabSize: 2 }, getInsertionIndex: () => 0 };
-  return applyEdits(original, modify(original, path, folder, options));
+  return applyEdits(original, modify(original, path, folder, insertFirst));
 }
 
-/** `modify` would also remove the comments around the property. */
-function removeProperty(text: string, property: Node): string {
+/** Returns the text with a denial added or removed. `text` must be valid. Comments stay. */
+export function withDenial(text: string, denial: Denial, isDenied: boolean): string {
+  const original = text.trim() === '' ? '{}\n' : text;
+  const value = denial.kind === 'service' ? denial.folder : denial.topic;
+  const path =
+    denial.kind === 'arrow' ? ['ignore', denial.role, denial.folder] : ['ignore', `${denial.kind}s`];
+  const lists = findNodes(original, path);
+  const item = lists
+    .flatMap(({ children = [] }) => children)
+    .find((node) => (denial.kind === 'service' ? normalizeFolder(node.value) : node.value) === value);
+  // The file may contain a denial more than once.
+  if (!isDenied) return item === undefined ? text : withDenial(removeEntry(original, item), denial, false);
+  if (item !== undefined) return text;
+  const listPath = lists[0] === undefined ? path : getNodePath(lists[0]);
+  return applyEdits(
+    original,
+    modify(original, [...listPath, 0], value, { ...insertFirst, isArrayInsertion: true }),
+  );
+}
+
+/** Like `findNodeAtLocation`, but accepts each spelling of a folder, such as `./shop/`. */
+function findNodes(text: string, path: readonly string[]): readonly Node[] {
+  const tree = parseTree(text);
+  let nodes = tree === undefined ? [] : [tree];
+  for (const name of path) {
+    const properties = nodes.flatMap(({ children = [] }) => children);
+    nodes = properties.flatMap(({ children: [key, value] = [] }) =>
+      value && normalizeFolder(key?.value) === name ? value : [],
+    );
+  }
+  return nodes;
+}
+
+/** Removes a property or a list item. `modify` would also remove the comments around it. */
+function removeEntry(text: string, entry: Node): string {
   const findCommaAfter = (node: Node | undefined): number | undefined => {
     if (node === undefined) return undefined;
     const scanner = createScanner(text, true);
@@ -33,10 +77,10 @@ function removeProperty(text: string, property: Node): string {
     scanner.scan();
     return text[scanner.getTokenOffset()] === ',' ? scanner.getTokenOffset() : undefined;
   };
-  const comma = findCommaAfter(property) ?? findCommaAfter(property.parent?.children?.at(-2));
-  const end = property.offset + property.length;
+  const comma = findCommaAfter(entry) ?? findCommaAfter(entry.parent?.children?.at(-2));
+  const end = entry.offset + entry.length;
   const endsLine = /^,?[ \t]*\r?\n/.test(text.slice(end));
-  const offset = endsLine ? text.slice(0, property.offset).trimEnd().length : property.offset;
+  const offset = endsLine ? text.slice(0, entry.offset).trimEnd().length : entry.offset;
   const edits = [{ offset, length: end - offset, content: '' }];
   if (comma !== undefined) edits.push({ offset: comma, length: 1, content: '' });
   return applyEdits(text, edits);

@@ -18,6 +18,7 @@ export async function readAssignmentFile(folder: string): Promise<AssignmentFile
     return parseAssignmentFile(decoded.text);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    return { entries: [], problems: code === 'ENOENT' || code === 'ENOTDIR' ? [] : [`1: ${message}`] };
+    const problems = code === 'ENOENT' || code === 'ENOTDIR' ? [] : [`1: ${message}`];
+    return { entries: [], services: [], denials: [], problems };
   }
 }

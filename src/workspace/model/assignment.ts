@@ -1,6 +1,8 @@
 /** The user's choice of the service to which a group or client belongs. It overrides the analysis. */
 
 import type { Localizer } from '../../base/localizer.ts';
+import type { TopicRole } from '../../scan/recogniser.ts';
+import type { Denial } from './denial.ts';
 
 export const assignmentsPath = '.eddy/services.json';
 const maxListedProblems = 3;
@@ -17,7 +19,24 @@ export interface Assignment extends AssignmentTarget {
   readonly service: string;
 }
 
+/** A folder that the user declares as a service. */
+export interface StatedService {
+  readonly folder: string;
+  /** The active profiles. An empty list selects none. Undefined leaves the choice to the service's files. */
+  readonly profiles: readonly string[] | undefined;
+  readonly arrows: readonly StatedArrow[];
+}
+
+export interface StatedArrow {
+  readonly role: TopicRole;
+  readonly topic: string;
+  /** The zero-based line in the file. */
+  readonly line: number;
+}
+
 export interface AssignmentFile {
+  readonly services: readonly StatedService[];
+  readonly denials: readonly Denial[];
   /** `folder` is the folder of the service, relative to the scanned folder. */
   readonly entries: readonly (AssignmentTarget & { readonly folder: string })[];
   /** English messages, which start with the line number. */

@@ -6,6 +6,7 @@
 import { addTo } from '../../base/multimap.ts';
 import { type AssignmentFile, type AssignmentModel, linkAssignments } from './assignment.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
+import type { WorkspaceDenial } from './denial.ts';
 import type { Service } from './service.ts';
 import { uniquePathSuffixes } from './services.ts';
 import { type NameOccurrence, type ServiceLocation, topicLocations, type UsedTopic } from './topicMap.ts';
@@ -16,6 +17,8 @@ export interface WorkspaceModel extends AssignmentModel {
   readonly references: readonly TopicReference[];
   readonly services: readonly WorkspaceService[];
   readonly declaredTopics: readonly (DeclaredTopic & ServiceFile)[];
+  /** The other fields already omit the denied items. */
+  readonly denials: readonly WorkspaceDenial[];
 }
 
 export type TopicReference = ServiceLocation & ServiceFile;
@@ -57,6 +60,7 @@ export const emptyModel: WorkspaceModel = {
   references: [],
   services: [],
   declaredTopics: [],
+  denials: [],
   assignments: [],
   assignmentProblems: [],
 };
@@ -72,6 +76,7 @@ export function buildWorkspaceModel(scans: readonly FolderFacts[]): WorkspaceMod
       assignmentFiles,
       models.flatMap(({ services }) => services),
     ),
+    denials: models.flatMap(({ denials }) => denials),
     references: mergeScans(
       models.map(({ references }) => references),
       ({ file, line, act, name }) => `${file}:${line} ${act} ${name}`,
@@ -115,6 +120,9 @@ function buildFolderModel(
     references: [...topicLocations(occurrences, uses), ...unresolvedLocations(uses)].map(locate),
     services: services.map((service) => ({ ...service, root, name: getName(service.folder) })),
     declaredTopics: declaredTopics.map(locate),
+    denials: (scan.assignmentFile?.denials ?? []).map((denial) =>
+      denial.kind === 'topic' ? { ...denial, root } : { ...denial, root, service: getName(denial.folder) },
+    ),
   };
 }
 
@@ -123,6 +131,9 @@ function listServicePaths(scan: FolderFacts): readonly string[] {
   const folders = new Set([
     '.',
     ...projects,
+    ...(scan.assignmentFile?.denials ?? []).flatMap((denial) =>
+      denial.kind === 'topic' ? [] : denial.folder,
+    ),
     ...folderServices.map(([, service]) => service),
     ...services.map(({ folder }) => folder),
     ...[...uses, ...declaredTopics].flatMap(({ serviceFolder }) => serviceFolder ?? []),

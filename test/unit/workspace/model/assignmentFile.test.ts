@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { withAssignment } from '../../../../src/project/withAssignment.ts';
+import { withAssignment, withDenial } from '../../../../src/project/withAssignment.ts';
 import { parseAssignmentFile } from '../../../../src/workspace/model/assignmentFile.ts';
 
 describe('.eddy/services.json', () => {
@@ -25,8 +25,35 @@ describe('.eddy/services.json', () => {
     const target = { kind: 'client', id: 'rdkafka', topic: 'orders' } as const;
     assert.deepEqual(parseAssignmentFile(withAssignment('', target, '.')), {
       entries: [{ ...target, folder: '.' }],
+      services: [],
+      denials: [],
       problems: [],
     });
+  });
+
+  for (const denial of [
+    { kind: 'topic', topic: 'not a name' },
+    { kind: 'service', folder: 'tools' },
+    { kind: 'arrow', folder: 'shop', role: 'reads', topic: 'b' },
+    { kind: 'arrow', folder: '.', role: 'publishes', topic: 'a' },
+  ] as const) {
+    it(`adds and removes ${JSON.stringify(denial)}, and keeps the comments`, () => {
+      assert.deepEqual(parseAssignmentFile(withDenial('', denial, true)).denials, [denial]);
+      const original =
+        '{ "ignore": { "topics": [ /* one */ ], "reads": { "./shop/": [ // two\n"a", // three\n] } } }';
+      const added = withDenial(original, denial, true);
+      assert.equal(parseAssignmentFile(added).denials.length, 2);
+      assert.equal(withDenial(added, denial, true), added);
+      const removed = withDenial(added, denial, false);
+      assert.deepEqual(parseAssignmentFile(removed), parseAssignmentFile(original));
+      assert.match(removed, /one.*two.*three/s);
+    });
+  }
+
+  it('removes each spelling of a denied folder', () => {
+    const original = '{ "ignore": { "services": ["./a", "b", "a/"] } }';
+    const edited = withDenial(original, { kind: 'service', folder: 'a' }, false);
+    assert.deepEqual(JSON.parse(edited).ignore.services, ['b']);
   });
 
   it('reports an invalid entry, and returns the others', () => {
