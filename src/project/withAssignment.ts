@@ -9,7 +9,7 @@ import {
   parseTree,
 } from 'jsonc-parser';
 import type { AssignmentTarget } from '../workspace/model/assignment.ts';
-import { normalizeFolder } from '../workspace/model/assignmentFile.ts';
+import { normalizeFolder, roleKeys } from '../workspace/model/assignmentFile.ts';
 import type { Denial } from '../workspace/model/denial.ts';
 
 /** An entry at the end would separate the previous entry from the comment in its line. */
@@ -40,7 +40,9 @@ export function withDenial(text: string, denial: Denial, isDenied: boolean): str
   const original = text.trim() === '' ? '{}\n' : text;
   const value = denial.kind === 'service' ? denial.folder : denial.topic;
   const path =
-    denial.kind === 'arrow' ? ['ignore', denial.role, denial.folder] : ['ignore', `${denial.kind}s`];
+    denial.kind === 'arrow'
+      ? ['ignore', roleKeys[denial.role], denial.folder]
+      : ['ignore', `${denial.kind}s`];
   const lists = findNodes(original, path);
   const item = lists
     .flatMap(({ children = [] }) => children)

@@ -21,7 +21,9 @@ import type { Denial } from './denial.ts';
 
 const maxProblems = 10;
 const maxProfiles = 32;
-const roles = ['publishes', 'reads'] as const;
+const roles = ['writes', 'reads'] as const;
+/** The key of each role in the file. */
+export const roleKeys = { writes: 'publishes', reads: 'reads' } as const;
 const topicName = /^[\w.-]{1,249}$/;
 
 const serviceFolder = described(
@@ -130,7 +132,7 @@ function listServices(node: JsonNode | undefined, lines: LineIndex): readonly St
     const hasProfiles = list?.type === 'array' && list.items.length <= maxProfiles;
     const profiles = hasProfiles ? listStrings(list).map(({ value }) => value) : undefined;
     const arrows = roles.flatMap((role) =>
-      listStrings(getMember(service, role))
+      listStrings(getMember(service, roleKeys[role]))
         .filter(({ value }) => topicName.test(value))
         .map(({ value, start }) => ({ role, topic: value, line: lines.positionAt(start).line })),
     );
@@ -146,7 +148,7 @@ function listDenials(node: JsonNode | undefined): readonly Denial[] {
   for (const { value } of listStrings(getMember(node, 'services')))
     denials.push({ kind: 'service', folder: normalizeFolder(value) });
   for (const role of roles)
-    for (const [folder, topics] of listMembers(getMember(node, role)))
+    for (const [folder, topics] of listMembers(getMember(node, roleKeys[role])))
       for (const { value } of listStrings(topics))
         denials.push({ kind: 'arrow', folder: normalizeFolder(folder), role, topic: value });
   return denials;

@@ -35,7 +35,7 @@ describe('.eddy/services.json', () => {
     { kind: 'topic', topic: 'not a name' },
     { kind: 'service', folder: 'tools' },
     { kind: 'arrow', folder: 'shop', role: 'reads', topic: 'b' },
-    { kind: 'arrow', folder: '.', role: 'publishes', topic: 'a' },
+    { kind: 'arrow', folder: '.', role: 'writes', topic: 'a' },
   ] as const) {
     it(`adds and removes ${JSON.stringify(denial)}, and keeps the comments`, () => {
       assert.deepEqual(parseAssignmentFile(withDenial('', denial, true)).denials, [denial]);
