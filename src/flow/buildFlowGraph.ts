@@ -87,12 +87,12 @@ class GraphBuilder {
     const services = this.#services
       .list(new Set(troubled.map(({ service }) => service)))
       .map((node) => this.#connectors.withStatus(node));
-    const mismatches = findMismatches(pairs, edges, services, this.#cluster);
+    const marked = markInferredEdges(this.#code.processes.locations, edges, services);
+    const mismatches = findMismatches(pairs, marked.edges, services, this.#cluster);
     const markedTopics = topics.map((topic) => {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
     });
-    const marked = markInferredEdges(this.#code.processes.locations, edges, services);
     return {
       nodes: [...marked.services, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
       edges: marked.edges.sort((a, b) => compareIds(a.id, b.id)),

@@ -9,7 +9,7 @@ import { listGroupTopics } from './subscriptions.ts';
 
 /**
  * Returns the other topic of each pair, by topic name. A pair is omitted if the traffic shows an application
- * on a side that the code lacks.
+ * on a side that the code lacks, or if one of its topics has only inferred edges, which Flow hides.
  */
 export function findMismatches(
   pairs: FlowInput['mismatches'],
@@ -31,7 +31,10 @@ export function findMismatches(
     if (!listened.has(topic)) sides.delete(`reads ${toTopicNodeId(topic)}`);
   const hasBothSides = (topic: string) =>
     ['publishes', 'reads'].every((direction) => sides.has(`${direction} ${toTopicNodeId(topic)}`));
-  return new Map(pairs.filter((pair) => !pair.some(hasBothSides)));
+  const onlyInferred = new Set(edges.map(({ topic }) => topic));
+  for (const { topic, isInferred } of edges) if (!isInferred) onlyInferred.delete(topic);
+  const isOnlyInferred = (topic: string) => onlyInferred.has(toTopicNodeId(topic));
+  return new Map(pairs.filter((pair) => !pair.some(hasBothSides) && !pair.some(isOnlyInferred)));
 }
 
 /** Returns the topics of all groups, except those that only an automatic group reads. */

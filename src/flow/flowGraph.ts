@@ -67,6 +67,8 @@ export interface UnresolvedUse {
   readonly path: string;
   /** The zero-based line. */
   readonly line: number;
+  /** True for library code that the service may not run. */
+  readonly isInferred?: boolean;
 }
 
 export interface TopicNode {

@@ -48,9 +48,10 @@ export class ServiceNodes {
     this.#code = code;
     this.#cluster = cluster;
     for (const service of code.services.values()) this.#get(toOwner(service));
-    for (const { name, act, service, path, line } of code.processes.locations) {
+    for (const { name, act, service, path, line, isServiceInferred } of code.processes.locations) {
       if (name !== '' || (act !== 'reads' && act !== 'writes')) continue;
-      addTo(this.#unresolvedUses, service, { direction: act === 'reads' ? act : 'publishes', path, line });
+      const use: UnresolvedUse = { direction: act === 'reads' ? act : 'publishes', path, line };
+      addTo(this.#unresolvedUses, service, isServiceInferred ? { ...use, isInferred: true } : use);
     }
   }
 

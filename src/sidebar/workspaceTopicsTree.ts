@@ -42,8 +42,9 @@ export function workspaceTopicsTree(
 
 function topicNode(topic: Topic, isOnCluster: boolean, l10n: FormattingLocalizer): TreeNode {
   const { name } = topic;
+  const known = selectUses(topic, 'known');
   const details = [
-    ...usageTexts(topic, l10n),
+    ...usageTexts(known, l10n),
     ...(isOnCluster ? [l10n.t('Exists on the connected cluster')] : []),
   ];
   return {
@@ -51,29 +52,62 @@ function topicNode(topic: Topic, isOnCluster: boolean, l10n: FormattingLocalizer
     target: { topic: name },
     view: {
       label: name,
-      description: joinLabels([flowText(topic, l10n), isOnCluster ? l10n.t('on the cluster') : undefined]),
+      description: joinLabels([flowText(known, l10n), isOnCluster ? l10n.t('on the cluster') : undefined]),
       tooltip: [name, ...details].join('\n'),
       icon: 'layers',
       context: 'workspaceTopic',
       collapsible: 'collapsed',
       accessibilityLabel: joinLabels([name, ...details]),
     },
-    children: [...serviceNodes(topic, l10n), ...otherReferenceNodes(topic, l10n)],
+    children: [
+      ...serviceNodes(known, l10n),
+      ...inferredNodes(topic, l10n),
+      ...otherReferenceNodes(topic, l10n),
+    ],
   };
 }
 
 function unknownTopicsNode(topic: Topic, l10n: FormattingLocalizer): TreeNode {
   const label = l10n.t('Unknown topics');
-  const details = usageTexts(topic, l10n);
+  const known = selectUses(topic, 'known');
+  const details = usageTexts(known, l10n);
   const reason = l10n.t('The topic names are set at run time, or Eddy could not determine them.');
-  return folderNode('unknown topics', serviceNodes(topic, l10n), {
+  return folderNode('unknown topics', [...serviceNodes(known, l10n), ...inferredNodes(topic, l10n)], {
     label,
-    description: commaList(serviceNamesIn([...topic.writes, ...topic.reads])),
+    description: commaList(serviceNamesIn([...known.writes, ...known.reads])),
     tooltip: [reason, ...details].join('\n'),
     icon: 'question',
     collapsible: 'collapsed',
     accessibilityLabel: joinLabels([label, ...details]),
   });
+}
+
+/** A service is inferred if all its uses in one direction are in library code that it may not run. */
+function selectUses(topic: Topic, evidence: 'known' | 'inferred'): Topic {
+  const select = (uses: readonly TopicReference[]): readonly TopicReference[] => {
+    const known = new Set(serviceNamesIn(uses.filter(({ isServiceInferred }) => !isServiceInferred)));
+    return uses.filter(({ service }) => known.has(service) === (evidence === 'known'));
+  };
+  return {
+    ...topic,
+    writes: select(topic.writes),
+    reads: select(topic.reads),
+    unknown: select(topic.unknown),
+  };
+}
+
+function inferredNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNode[] {
+  const nodes = serviceNodes(selectUses(topic, 'inferred'), l10n);
+  if (nodes.length === 0) return [];
+  return [
+    folderNode(`${topic.name} inferred`, nodes, {
+      label: l10n.t('Possible uses through a library'),
+      description: l10n.count(nodes.length),
+      tooltip: l10n.t('The code is in a library, and Eddy could not determine which services run it.'),
+      icon: 'library',
+      collapsible: 'collapsed',
+    }),
+  ];
 }
 
 function flowText({ writes, reads, unknown }: Topic, l10n: FormattingLocalizer): string {
@@ -103,11 +137,10 @@ function serviceNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNod
   return groups.flatMap(({ act, description, icon }) =>
     serviceNamesIn(topic[act]).map((service) => {
       const references = topic[act].filter((reference) => reference.service === service);
-      const isInferred = references.every(({ isServiceInferred }) => isServiceInferred);
       const lines = references.map((reference) => referenceNode(reference, reference.pathInService));
       return folderNode(`${topic.name} ${act} ${service}`, lines, {
         label: service,
-        description: joinLabels([description, isInferred ? l10n.t('inferred') : undefined]),
+        description,
         icon,
       });
     }),

@@ -114,6 +114,10 @@ export function toggleShowAll(): void {
   state.showsAll.value = !state.showsAll.value;
 }
 
+export function toggleInferred(): void {
+  state.showsInferred.value = !state.showsInferred.value;
+}
+
 export function selectTable(table: state.FlowTableId): void {
   batch(() => {
     state.selectedTable.value = table;

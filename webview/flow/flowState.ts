@@ -3,6 +3,7 @@ import { batch, computed, signal } from '@preact/signals-core';
 import type { DashboardUpdate, FlowPath, FlowUpdate } from '../../src/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
 import { narrowToFocus } from './narrowToFocus.ts';
+import { omitInferredEdges } from './omitInferredEdges.ts';
 import { chooseVisibleNodes, type RecentProblems, trackProblems } from './visibleNodes.ts';
 
 export type FlowSnapshot = Extract<FlowUpdate, { readonly type: 'flow' }>;
@@ -11,7 +12,20 @@ export const flowTables = ['groups', 'services', 'topics'] as const;
 export type FlowTableId = (typeof flowTables)[number];
 
 /** The last graph. The host sends one only when it has changed. */
-export const flow = signal<FlowSnapshot | undefined>(undefined);
+const received = signal<FlowSnapshot | undefined>(undefined);
+/** True if the user has chosen to see the arrows that are only inferred. */
+export const showsInferred = signal(false);
+export const inferredCount = computed(
+  () => received.value?.graph.edges.filter(({ isInferred }) => isInferred).length ?? 0,
+);
+/** True if the toolbar offers to show something that the graph omits by default. */
+export const hasOmissions = computed(() => inferredCount.value > 0);
+/** The graph that the picture, the tables and the headline show. */
+export const flow = computed((): FlowSnapshot | undefined => {
+  const snapshot = received.value;
+  if (snapshot === undefined || showsInferred.value) return snapshot;
+  return { ...snapshot, graph: omitInferredEdges(snapshot.graph) };
+});
 /** True while the cluster does not respond. */
 export const isStale = computed(() => flow.value?.isStale === true || frame.error.value?.source === 'poll');
 /** The marked path of the last published or traced message. */
@@ -53,7 +67,7 @@ export function receive(message: DashboardUpdate): void {
   if (message.type === 'flowPath') flowPath.value = message.path;
   if (message.type !== 'flow') return;
   batch(() => {
-    flow.value = message;
+    received.value = message;
     problems.value = trackProblems(problems.value, focusedGraph.value ?? message.graph, message.at);
   });
 }

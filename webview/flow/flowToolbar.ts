@@ -10,12 +10,14 @@ import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import { isNarrowWindow } from '../windowSize.ts';
 import { describeFlow } from './describeFlow.ts';
+import { explainInferredEdge } from './describeUncertainty.ts';
 import {
   clearPath,
   createTopics,
   editFocus,
   promptForTopic,
   setFilter,
+  toggleInferred,
   toggleTables,
 } from './flowActions.ts';
 import { listTopics } from './flowRows.ts';
@@ -38,7 +40,7 @@ export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult 
       <b class=${isWarning ? 'warn' : ''}>${lead}</b> ${rest}</p>
     ${renderPath()}${renderButton({ ...snapshot, graph })}${renderNewTopicButton()}${renderFilter()}${renderTablesButton()}
   </div>
-  ${renderFocus(snapshot)}
+  ${renderFocus(snapshot)}${renderOmissions()}
   ${snapshot.assignmentProblems?.map((problem) => html`<p class="flow-file-problem">${icon('warning', 'warn')} ${problem}</p>`)}`;
 }
 
@@ -53,6 +55,20 @@ function renderFocus({ focus }: state.FlowSnapshot): TemplateResult | typeof not
       ? l10n.t('The focus is empty. Other topics: {0}. Other groups: {1}.', ...counts.slice(2))
       : l10n.t('Topics in the focus: {0} ({2} outside). Groups in the focus: {1} ({3} outside).', ...counts);
   return html`<p class="flow-focus"><span class="muted">${text}</span> ${renderLink(l10n.t('Edit Focus'), editFocus)}</p>`;
+}
+
+function renderOmissions(): TemplateResult | typeof nothing {
+  if (!state.hasOmissions.value) return nothing;
+  return html`<p class="flow-omissions">${renderInferredToggle()}</p>`;
+}
+
+function renderInferredToggle(): TemplateResult | typeof nothing {
+  if (state.inferredCount.value === 0) return nothing;
+  const count = frame.numbers.value.count(state.inferredCount.value);
+  const label = state.showsInferred.value
+    ? l10n.t('Hide unconfirmed arrows ({0})', count)
+    : l10n.t('Show unconfirmed arrows ({0})', count);
+  return html`<button type="button" class="link" title=${explainInferredEdge()} @click=${toggleInferred}>${label}</button>`;
 }
 
 function renderPath(): TemplateResult | typeof nothing {

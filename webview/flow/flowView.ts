@@ -23,7 +23,7 @@ import { maxVisibleNodes, type VisibleNodes } from './visibleNodes.ts';
 
 export function renderFlowView(): TemplateResult {
   const snapshot = state.flow.value;
-  if (snapshot === undefined || snapshot.graph.nodes.length === 0) {
+  if (snapshot === undefined || (snapshot.graph.nodes.length === 0 && !state.hasOmissions.value)) {
     return html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-flow" data-region tabindex="-1">${renderEmpty(snapshot)}</div>`;
   }
   const showsTables = !isNarrowWindow.value || state.prefersTables.value;
@@ -77,10 +77,11 @@ function renderEmpty(snapshot: state.FlowSnapshot | undefined): TemplateResult |
 
 function renderPicture(visible: VisibleNodes): TemplateResult {
   reportShown();
-  const picture =
-    visible.nodes.length === 0
-      ? renderEmptyState({ message: l10n.t('Nothing matches the filter.') })
-      : flowPicture(visible);
+  const isEmpty = state.flow.value?.graph.nodes.length === 0;
+  const message = isEmpty
+    ? l10n.t('All services and topics are hidden.')
+    : l10n.t('Nothing matches the filter.');
+  const picture = visible.nodes.length === 0 ? renderEmptyState({ message }) : flowPicture(visible);
   return html`<div class="flow-upper">${renderHiddenNote(visible)}<div class="flow-canvas" data-region tabindex="-1">${picture}</div></div>`;
 }
 

@@ -37,17 +37,24 @@ describe('Topics in This Workspace', () => {
       reference('reads', 'mail', 'bus/Inbox.java'),
       { ...reference('reads', 'till', 'bus/Inbox.java'), isServiceInferred: true },
     ];
-    const services = workspaceTopicsTree(listeners, () => false, l10n).flatMap(({ children }) => children);
+    const rows = workspaceTopicsTree(listeners, () => false, l10n);
+    const [known, inferred] = rows.flatMap(({ children }) => children);
 
     it('gives the line a different ID under each service', () => {
-      assert.equal(new Set(services.map(({ children }) => children[0]?.id)).size, 2);
+      assert.notEqual(known?.children[0]?.id, inferred?.children[0]?.children[0]?.id);
     });
 
-    it('marks a service that is only inferred', () => {
-      assert.deepEqual(
-        services.map(({ view }) => view.description),
-        ['reads', 'reads · inferred'],
-      );
+    it('lists a service that is only inferred in a collapsed row', () => {
+      assert.deepEqual(outline(rows), [
+        'orders | → mail',
+        '  mail | reads',
+        '    Inbox.java:1',
+        '  Possible uses through a library | 1',
+        '    till | reads',
+        '      Inbox.java:1',
+      ]);
+      assert.equal(inferred?.view.collapsible, 'collapsed');
+      assert.equal(rows[0]?.view.tooltip, 'orders\nRead by mail');
     });
   });
 
