@@ -21,9 +21,10 @@ import { ComposeError, ProjectFolder } from '../project/compose/projectFolder.ts
 import { ClusterFileError, loadClusterFile } from '../project/loadClusterFile.ts';
 import { configRules } from '../server/configRules.ts';
 import { validateTopicConfig } from '../server/validateConfigs.ts';
-import type { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
+import { longScanTimeoutMs, type WorkspaceIndex } from '../workspace/workspaceIndex.ts';
 import { type PromptStreams, prompt } from './confirm.ts';
 import { escapeControls, getTerminal, writeStdout, writeStyled } from './output.ts';
+import { withCodeProgress } from './withCodeProgress.ts';
 
 const options = {
   from: { type: 'string', multiple: true },
@@ -157,9 +158,12 @@ async function offerTopics(
   { code, terminal }: InitDependencies,
 ): Promise<{ topics: CodeTopics; hints: readonly string[]; warnings: readonly string[] }> {
   const none = { topics: new Map(), hints: [], warnings: [] };
-  const { references = [], declaredTopics = [], problem } = (await code?.read()) ?? {};
+  const model = await withCodeProgress(async (progress) =>
+    code?.read({ timeoutMs: longScanTimeoutMs, progress }),
+  );
+  const { references = [], declaredTopics = [], problem } = model ?? {};
   if (problem !== undefined) {
-    const warning = `Your code was not searched for topics ("eddy init --add-topics"). ${problem}`;
+    const warning = `No topics were added from your code ("eddy init --add-topics"). ${problem}`;
     return { ...none, warnings: [warning] };
   }
   const { topics, notes } = findCodeTopics({ references, declaredTopics }, content, validateTopicConfig);

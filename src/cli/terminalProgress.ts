@@ -1,4 +1,4 @@
-/** The progress line of `read`, `trace` and `publish`. It appears only if standard error is a terminal. */
+/** The progress line of a long command. It appears only if standard error is a terminal. */
 import { fstatSync } from 'node:fs';
 import { ProgressLine } from '../base/progressLine.ts';
 import type { ScanProgress } from '../client/search/scanRequest.ts';

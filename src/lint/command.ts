@@ -14,7 +14,6 @@ import { NameLinter } from '../naming/nameLinter.ts';
 import type { TopicUsage } from '../naming/usage.ts';
 import { findWorkTree } from '../workspace/files/ignoreRules.ts';
 import { describeError, type SkippedFile } from '../workspace/files/walk.ts';
-import type { ScanProgress } from '../workspace/folderScan.ts';
 import { formatAsyncApi } from '../workspace/model/asyncApiDocument.ts';
 import { formatMermaidDiagram } from '../workspace/model/mermaidDiagram.ts';
 import { findMismatchedTopics } from '../workspace/model/mismatchedTopics.ts';
@@ -24,6 +23,7 @@ import { TopicOrigins } from '../workspace/model/topicOrigins.ts';
 import { buildWorkspaceModel } from '../workspace/model/workspaceModel.ts';
 import { describeUnusedEntries, type LintTarget, withDefaultConfig, writeBaselines } from './baselines.ts';
 import { formatProposal, withProposal } from './conventionProposal.ts';
+import { formatFileProgress } from './formatFileProgress.ts';
 import {
   findNearestConfig,
   type LoadedConfig,
@@ -87,7 +87,7 @@ export async function runLintCommand(
     const scan: Scanner['scan'] = (folder, options) =>
       scanner.scan(folder, {
         ...options,
-        progress: (progress) => progressLine?.update(() => formatProgress(progress)),
+        progress: (progress) => progressLine?.update(() => formatFileProgress(progress)),
       });
     const scanned = await scanPaths(paths, scan, config).finally(() => {
       progressLine?.clear();
@@ -388,9 +388,4 @@ async function isFilePath(path: string): Promise<boolean> {
 
 function severityRank(severity: FindingSeverity): number {
   return severityRanks[severity] ?? 0;
-}
-
-function formatProgress({ finished, total }: ScanProgress): string {
-  const count = [finished, total].flatMap((number) => number?.toLocaleString('en') ?? []).join(' of ');
-  return `Searching for topic names: ${count} files`;
 }

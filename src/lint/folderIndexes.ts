@@ -2,15 +2,15 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
-import { LintThread } from '../host/lintThread.ts';
 import { assignmentsPath, describeAssignmentProblems } from '../workspace/model/assignment.ts';
 import { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
+import { openScanner } from './openScanner.ts';
 
 const indexes = new Map<string, WorkspaceIndex>();
 
 /** Returns the same index for each call, so that a scan reuses the previous one. */
 export function getFolderIndex(root: string): WorkspaceIndex {
-  const index = indexes.get(root) ?? new WorkspaceIndex([root], openBackgroundScanner);
+  const index = indexes.get(root) ?? new WorkspaceIndex([root], openScanner);
   indexes.set(root, index);
   return index;
 }
@@ -21,9 +21,4 @@ export async function checkAssignments(root: string): Promise<readonly string[]>
   const model = await getFolderIndex(root).read();
   if (model.problem !== undefined) return [`${assignmentsPath} was not checked. ${model.problem}`];
   return describeAssignmentProblems(model, englishLocalizer);
-}
-
-/** The thread exists only in a build, and starts with the first request. */
-export function openBackgroundScanner(): LintThread {
-  return new LintThread(join(__dirname, 'lintWorker.cjs'));
 }

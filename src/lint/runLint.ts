@@ -2,17 +2,16 @@
  * The entry point of the bundle that `eddy lint` and `eddy sample` load. It connects them to the process and
  * to the linter's thread.
  */
-import { join } from 'node:path';
-import { getUserCacheFolder } from '../base/userCacheFolder.ts';
-import { LintThread } from '../host/lintThread.ts';
 import type { TopicPayloads } from '../workspace/control.ts';
 import { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
 import { runLintCommand } from './command.ts';
+import { openScanner } from './openScanner.ts';
 import type { TerminalInfo } from './report/terminalReport.ts';
 
 /** Returns the exit code. */
 export function runLint(args: readonly string[], terminal: TerminalInfo | undefined): Promise<number> {
-  return runLintCommand(args, openScanner, process.env.EDDY_VERSION ?? '0.0.0', {
+  const open = (usesCache: boolean) => openScanner({ ownsProcess: true, usesCache });
+  return runLintCommand(args, open, process.env.EDDY_VERSION ?? '0.0.0', {
     terminal,
     showsProgress: process.stderr.isTTY && process.env.TERM !== 'dumb',
     writeOutput: (text) => process.stdout.write(text),
@@ -21,17 +20,10 @@ export function runLint(args: readonly string[], terminal: TerminalInfo | undefi
 }
 
 export async function findPayloads(folder: string, topic: string): Promise<TopicPayloads> {
-  const index = new WorkspaceIndex([folder], () => openScanner(true));
+  const index = new WorkspaceIndex([folder], () => openScanner({ ownsProcess: true }));
   try {
     return await index.findPayloads(folder, topic);
   } finally {
     await index.close();
   }
-}
-
-function openScanner(usesCache: boolean): LintThread {
-  return new LintThread(join(__dirname, 'lintWorker.cjs'), {
-    ownsProcess: true,
-    cacheDirectory: usesCache ? join(process.env.EDDY_CACHE_DIR || getUserCacheFolder(), 'lint') : undefined,
-  });
 }

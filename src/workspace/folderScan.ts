@@ -165,10 +165,7 @@ export class FolderScan {
     };
   }
 
-  /**
-   * Rejects with the signal's reason if the scan is aborted. The next scan reuses the analyses that were
-   * finished.
-   */
+  /** Rejects with the signal's reason if it is aborted. The next scan reuses the finished analyses. */
   async scan(options: ScanOptions = {}): Promise<FolderScanResult> {
     const result = await this.#enqueueScan(options);
     // The check runs outside the queue, so that a request for a sample does not wait for it.
@@ -182,7 +179,13 @@ export class FolderScan {
 
   #enqueueScan(options: ScanOptions): Promise<FolderScanResult> {
     // Scans share the file records, so they run one after the other.
-    const result = Promise.allSettled([this.#latestScanPromise]).then(() => this.#scan(options));
+    const result = Promise.allSettled([this.#latestScanPromise])
+      .then(() => this.#scan(options))
+      .catch((error: unknown) => {
+        // The next process continues a cancelled scan.
+        if (options.signal?.aborted && this.#records) this.#options.cache?.save(this.#records);
+        throw error;
+      });
     this.#latestScanPromise = result;
     return result;
   }

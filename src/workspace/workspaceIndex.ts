@@ -14,6 +14,7 @@ import type {
   FileNames,
   FolderScanResult,
   LocatedUse,
+  ScanProgress,
   TextScanResult,
   TopicPayloads,
   TypeIdCheck,
@@ -32,6 +33,10 @@ export interface FolderScanner {
 
 interface PayloadOptions extends ScanOptions {
   readonly preferred?: CodeLocation | undefined;
+}
+
+interface ReadOptions extends Pick<ScanOptions, 'progress'> {
+  readonly timeoutMs?: number;
 }
 
 interface IndexHooks {
@@ -54,6 +59,8 @@ interface FolderState {
   lastScan?: FolderScanResult;
   /** Set if the last scan failed. `count` is the number of consecutive failures. */
   failure?: { readonly reason: string; readonly count: number } | undefined;
+  /** The last report of the current or last scan. */
+  progress?: ScanProgress;
   backgroundScan?: Promise<void> | undefined;
   timer?: NodeJS.Timeout;
   /** The time of the first change since the last background scan started. */
@@ -65,6 +72,8 @@ export type IndexedFolder = Readonly<Omit<FolderState, 'timer' | 'changedAtMs' |
 
 /** The time for which a command or a form waits for the code. */
 export const readTimeoutMs = 10_000;
+/** The limit for a scan that shows its progress, and that the user can interrupt. */
+export const longScanTimeoutMs = 600_000;
 /** The delay before a rescan. A checkout changes many files at once. */
 const debounceMs = 2_000;
 /** A file that is written continuously postpones a rescan by at most this long. */
@@ -122,6 +131,15 @@ export class WorkspaceIndex {
     return folders.some(({ lastScan }) => lastScan !== undefined) ? 'read' : 'unavailable';
   }
 
+  /** The file counts of all folders while the status is `reading`. They change without `onDidChange`. */
+  get progress(): ScanProgress | undefined {
+    if (this.status !== 'reading') return undefined;
+    const reports = this.#listScannable().map(({ progress }) => progress);
+    const finished = reports.reduce((sum, report) => sum + (report?.finished ?? 0), 0);
+    if (reports.some((report) => report?.total === undefined)) return { finished };
+    return { finished, total: reports.reduce((sum, report) => sum + (report?.total ?? 0), 0) };
+  }
+
   get folders(): readonly IndexedFolder[] {
     return [...this.#folders.values()];
   }
@@ -170,15 +188,18 @@ export class WorkspaceIndex {
   }
 
   /** Scans now, and leaves no work behind. Never rejects: after a failure, the model is empty. */
-  async read(): Promise<WorkspaceModel & { readonly problem?: string }> {
-    const signal = AbortSignal.timeout(readTimeoutMs);
+  async read({
+    timeoutMs = readTimeoutMs,
+    ...options
+  }: ReadOptions = {}): Promise<WorkspaceModel & { readonly problem?: string }> {
+    const signal = AbortSignal.timeout(timeoutMs);
     try {
       for (const { root } of this.folders)
-        await this.#tryTwice(root, () => this.scan(root, { signal }), signal);
+        await this.#tryTwice(root, () => this.scan(root, { ...options, signal }), signal);
       return this.model;
     } catch (error) {
       const problem = signal.aborted
-        ? `The code scan did not finish within ${readTimeoutMs / 1000} s. Repeat the call to continue it.`
+        ? `The code scan did not finish within ${timeoutMs / 1000} s. Repeat the call to continue it.`
         : `The code could not be scanned: ${errorMessage(error)}`;
       return { ...emptyModel, problem };
     }
@@ -188,9 +209,13 @@ export class WorkspaceIndex {
   async scan(root: string, options: ScanOptions = {}): Promise<void> {
     const [folder] = this.#listScannable(root);
     if (folder === undefined) return;
+    const progress = (report: ScanProgress): void => {
+      folder.progress = report;
+      options.progress?.(report);
+    };
     let scan: FolderScanResult;
     try {
-      scan = await this.#getScanner().scan(root, options);
+      scan = await this.#getScanner().scan(root, { ...options, progress });
     } catch (error) {
       const isTimeout = options.signal?.reason?.name === 'TimeoutError';
       if (options.signal?.aborted && !isTimeout) throw error;

@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import type { ServiceNode } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeProcessState } from '../describeProcessState.ts';
 import * as frame from '../state.ts';
+import { describeMissingService } from './describeScan.ts';
 import { describeConnector } from './describeState.ts';
 
 export function describeService(service: ServiceNode): string {
@@ -10,7 +11,7 @@ export function describeService(service: ServiceNode): string {
   if (isEddy && origin === 'client') return l10n.t('your messages');
   const numbers = frame.numbers.value;
   const parts = [origin === 'connector' ? describeConnector(service) : describeState(service)];
-  if (origin === 'group' || origin === 'client') parts.push(l10n.t('code unknown'));
+  if (origin === 'group' || origin === 'client') parts.push(describeMissingService());
   if (consumerCount > 0) parts.push(l10n.t('consumers: {0}', numbers.count(consumerCount)));
   if (publishRate > 0) parts.push(l10n.t('publishes {0}/s', numbers.rate(publishRate)));
   return parts.join(' · ');

@@ -26,6 +26,11 @@ export const flow = computed((): FlowSnapshot | undefined => {
   if (snapshot === undefined || showsInferred.value) return snapshot;
   return { ...snapshot, graph: omitInferredEdges(snapshot.graph) };
 });
+/** True during the first scan. A client without a service may still get one. */
+export const isScanning = computed(() => flow.value?.code === 'reading');
+export const scanProgress = signal<Extract<FlowUpdate, { readonly type: 'flowScanProgress' }> | undefined>(
+  undefined,
+);
 /** True while the cluster does not respond. */
 export const isStale = computed(() => flow.value?.isStale === true || frame.error.value?.source === 'poll');
 /** The marked path of the last published or traced message. */
@@ -65,6 +70,7 @@ export const visibleNodes = computed(() =>
 export function receive(message: DashboardUpdate): void {
   if (message.type === 'init') reportedJson.value = '';
   if (message.type === 'flowPath') flowPath.value = message.path;
+  if (message.type === 'flowScanProgress') scanProgress.value = message;
   if (message.type !== 'flow') return;
   batch(() => {
     received.value = message;

@@ -7,6 +7,7 @@ import { formatClock, formatLagCount } from '../format.ts';
 import { icon } from '../icons.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import * as frame from '../state.ts';
+import { describeMissingService } from './describeScan.ts';
 import { describeReadingStatus } from './describeState.ts';
 import { canOpenCode, openCode, openGroup, openMessages } from './flowActions.ts';
 import { type GroupRow, isWorking, listDeadLetters } from './flowRows.ts';
@@ -55,7 +56,9 @@ function renderService({ service, reading }: GroupRow): TemplateResult {
     const focus = state.flow.value?.focus;
     if (focus?.isNarrowed && !focus.groups.includes(reading.groupId))
       return html`<span class="muted cut">${l10n.t('outside the focus')}</span>`;
-    return html`<span class="muted cut" title=${l10n.t('No service in the workspace matches this group.')}>${l10n.t('code unknown')}</span>`;
+    const isCodeRead = state.flow.value?.code === 'read';
+    const title = isCodeRead ? l10n.t('No service in the workspace matches this group.') : nothing;
+    return html`<span class="muted cut" title=${title}>${describeMissingService()}</span>`;
   }
   const match = service.groups.find(({ id }) => id === reading.groupId)?.match;
   return html`<span class="flow-name">${renderBreakable(service.name)}</span>${renderMatch(match)}`;

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import type { View } from '../view.ts';
+import { describeScan } from './describeScan.ts';
 import { flowModel } from './flowActions.ts';
 import * as state from './flowState.ts';
 import { onFlowKey, renderFlowView } from './flowView.ts';
@@ -36,7 +37,7 @@ function describeSource(
   code: state.FlowSnapshot['code'],
   arePublishersFromCode: boolean,
 ): string | undefined {
-  if (code === 'reading') return l10n.t('Looking for services and topics in the code…');
+  if (code === 'reading') return describeScan();
   if (code === 'read')
     return arePublishersFromCode ? l10n.t('Publishers are taken from the code.') : undefined;
   return arePublishersFromCode

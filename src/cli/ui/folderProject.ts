@@ -20,11 +20,21 @@ import { conventionFor } from '../../naming/teamConfig.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { CodeLocation, TopicPayloads, TypeIdCheck } from '../../workspace/control.ts';
 import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
-import { type FolderScanner, WorkspaceIndex, waitForPayloads } from '../../workspace/workspaceIndex.ts';
+import {
+  type FolderScanner,
+  longScanTimeoutMs,
+  WorkspaceIndex,
+  waitForPayloads,
+} from '../../workspace/workspaceIndex.ts';
+import { withCodeProgress } from '../withCodeProgress.ts';
 import { SchemaFileWatcher } from './folderFiles.ts';
 import { FolderSettings } from './folderSettings.ts';
 
-const scanTimeoutMs = 60_000;
+interface ProjectOutput {
+  warn(message: string): void;
+  /** If true, the first scan shows its progress in the terminal. */
+  readonly showsProgress: boolean;
+}
 
 export class FolderProject {
   readonly settings: FolderSettings;
@@ -38,13 +48,20 @@ export class FolderProject {
   #suggestions: WorkspaceSuggestions | undefined;
   #conventionUse: boolean | undefined;
 
-  constructor(folder: string, scanner: FolderScanner, warn: (message: string) => void) {
+  constructor(folder: string, scanner: FolderScanner, { warn, showsProgress }: ProjectOutput) {
     this.#warn = warn;
     this.#needsHomeWarning = containsPath(folder, homedir());
     const index = new WorkspaceIndex(this.#needsHomeWarning ? [] : [folder], () => scanner, {
-      runInBackground: (scan) => scan({ signal: AbortSignal.timeout(scanTimeoutMs) }),
-      afterScan: ({ failure }) => {
-        if (failure?.count === 1) this.#warnUnread(`${failure.reason}. Eddy will try again`);
+      runInBackground: (scan) => {
+        const signal = AbortSignal.timeout(longScanTimeoutMs);
+        if (!showsProgress || this.#index.status === 'read') return scan({ signal });
+        return withCodeProgress((progress) => scan({ signal, progress }));
+      },
+      afterScan: ({ failure, lastScan }) => {
+        if (failure?.count !== 1) return;
+        const reason = `${failure.reason}. Eddy will try again`;
+        if (lastScan === undefined) this.#warnUnread(reason);
+        else warn(`the latest changes to the code in ${folder} are not read: ${reason}`);
       },
     });
     this.#folder = folder;
@@ -63,8 +80,10 @@ export class FolderProject {
     return this.#index;
   }
 
+  /** Does not wait for the first scan, which would delay the findings that need no code. */
   async readCode(): Promise<WorkspaceModel> {
-    await this.#refresh();
+    const refresh = this.#refresh();
+    if (this.#index.status === 'read') await refresh;
     return this.#index.model;
   }
 

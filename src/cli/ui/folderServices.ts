@@ -14,7 +14,7 @@ import { Example } from '../../dashboard/example/example.ts';
 import { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { DashboardHost } from '../../dashboard/host/dashboardHost.ts';
 import { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
-import { openBackgroundScanner } from '../../lint/folderIndexes.ts';
+import { openScanner } from '../../lint/openScanner.ts';
 import { mergeServerOptions } from '../../project/mergeServerOptions.ts';
 import type { FolderScanner } from '../../workspace/workspaceIndex.ts';
 import { ConnectedCluster, type ConnectOptions } from './connectCluster.ts';
@@ -40,9 +40,11 @@ const maxFirstProbeMs = 300;
 
 /** Does not wait for a scan or for a slow cluster. The cluster does not have to run. */
 export async function openFolderServices(options: FolderServicesOptions): Promise<FolderServices> {
-  const { folder, warn, scanner = openBackgroundScanner() } = options;
+  const { folder, warn, scanner = openScanner() } = options;
   const cluster = new ConnectedCluster(options);
-  const project = new FolderProject(folder, scanner, warn);
+  // The log of `broker --ui` would be appended to a progress line.
+  const showsProgress = options.inProcess === undefined;
+  const project = new FolderProject(folder, scanner, { warn, showsProgress });
   const live = new LiveCluster(cluster, {
     store: openFocusStore(join(getUserStateFolder(), 'ui'), warn),
     index: project.index,

@@ -54,6 +54,7 @@ export function createFlowCode(
       return code;
     },
     onDidChange: index.onDidChange,
+    getProgress: () => index.progress,
     getDeclaredTopics: () => index.model.declaredTopics,
     locate: async (service, selection) => locateService(service, selection, index.model),
   };

@@ -5,6 +5,7 @@ import type { FlowInput } from '../../flow/flowInput.ts';
 import type { AssignmentModel } from '../../workspace/model/assignment.ts';
 import type { DeclaredTopic } from '../../workspace/model/declaredTopic.ts';
 import type { SourceLine } from '../../workspace/model/fact.ts';
+import type { WorkspaceIndex } from '../../workspace/workspaceIndex.ts';
 
 export interface FlowCode
   extends Pick<FlowInput, 'locations' | 'serviceIds' | 'mismatches' | 'linkedRoots'>,
@@ -21,6 +22,8 @@ export interface FlowCodeSource {
   read(): FlowCode;
   /** Fires when `read` should be called again. */
   onDidChange(listener: () => void): Disposable;
+  /** Returns undefined after the first scan. The counts change without `onDidChange`. */
+  getProgress(): WorkspaceIndex['progress'];
   getDeclaredTopics(): readonly DeclaredTopic[];
   /** Opens a listener or publisher of the service. Prompts for one if several match. */
   open(

@@ -39,6 +39,7 @@ export function createFlowCodeSource(host: DashboardHost, code: ProjectFlowCode)
   return {
     read: () => code.read(),
     onDidChange: (listener) => code.onDidChange(listener),
+    getProgress: () => code.getProgress(),
     getDeclaredTopics: () => code.getDeclaredTopics(),
     async open(service, selection) {
       const opener = requireMember(host, 'code').code;

@@ -4,6 +4,8 @@ import type { FlowGraph } from '../../flow/flowGraph.ts';
 export type * from '../../flow/flowGraph.ts';
 
 export type FlowUpdate =
+  /** The file counts of the first scan. `total` is undefined while the files are being listed. */
+  | { readonly type: 'flowScanProgress'; readonly finished: number; readonly total?: number }
   | {
       readonly type: 'flow';
       readonly graph: FlowGraph;

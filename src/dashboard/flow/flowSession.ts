@@ -119,9 +119,11 @@ export class FlowSession implements ViewSession {
     this.#update();
   }
 
-  /** Reports a cluster that has stopped responding, while `poll` still waits for it. */
+  /** Reports the scan's progress, and a cluster that has stopped responding while `poll` waits for it. */
   async pollLocal(): Promise<void> {
     this.#update();
+    const progress = this.#subscriptions && this.#deps.flowCode.getProgress();
+    if (progress !== undefined) this.#frame.postIfChanged({ type: 'flowScanProgress', ...progress });
   }
 
   async close(): Promise<void> {

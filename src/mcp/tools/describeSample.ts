@@ -35,15 +35,16 @@ export async function describeSample(
     : undefined;
   const notes: string[] = [];
   let found: TopicPayloads | undefined;
+  const signal = AbortSignal.timeout(readTimeoutMs);
   try {
     if (scanProblem !== undefined) throw new Error(scanProblem);
-    found = await getFolderIndex(root).findPayloads(root, topic, {
-      signal: AbortSignal.timeout(readTimeoutMs),
-    });
+    found = await getFolderIndex(root).findPayloads(root, topic, { signal });
   } catch (error) {
+    const timeout = `The search for the message types did not finish within ${readTimeoutMs / 1000} s.`;
+    const failure = signal.aborted ? new Error(timeout) : error;
     // Recent messages are enough for a sample.
-    if (shape === undefined) throw error;
-    notes.push(`The types in the code are missing. ${errorMessage(error)}`);
+    if (shape === undefined) throw failure;
+    notes.push(`The types in the code are missing. ${errorMessage(failure)}`);
   }
   const schemas = { registry: cluster.registry, choices, folder: root, root, l10n };
   const sample = await createTopicSample(topic, { found, shape, schemas }, typeName, 'type');

@@ -79,6 +79,18 @@ describe('ScanCache', () => {
     assert.equal((await scan.scan()).files[0]?.names[0]?.name, 'alone');
   });
 
+  it('lets the next process continue a cancelled scan', async () => {
+    rmSync(cacheFile());
+    const controller = new AbortController();
+    const cache = new ScanCache(cacheFolder.root, folder.root, 'build 1');
+    const scan = new FolderScan(folder.root, installedGrammars, { cache }).scan({
+      signal: controller.signal,
+      progress: ({ path }) => path === 'bus.ts' && controller.abort(),
+    });
+    await assert.rejects(scan, { name: 'AbortError' });
+    assert.deepEqual(await analysedFiles(), ['till.ts', 'names.ts']);
+  });
+
   it('is ignored by another build', async () => {
     assert.deepEqual(await analysedFiles('build 2'), allAnalysed);
   });

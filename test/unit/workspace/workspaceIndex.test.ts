@@ -1,6 +1,6 @@
 /** Tests when the index scans, and how it recovers from a failed scan. */
 import assert from 'node:assert/strict';
-import { FolderScan, type FolderScanResult } from '../../../src/workspace/folderScan.ts';
+import { FolderScan, type FolderScanResult, type ScanOptions } from '../../../src/workspace/folderScan.ts';
 import { buildWorkspaceModel } from '../../../src/workspace/model/workspaceModel.ts';
 import { WorkspaceIndex } from '../../../src/workspace/workspaceIndex.ts';
 import { useFakeClock } from '../fakeClock.ts';
@@ -88,6 +88,24 @@ describe('WorkspaceIndex', () => {
       await clock.advance(1_000);
     }
     assert.equal(scanner.count, 2);
+  });
+
+  it('adds up the progress of the folders, until their first scans have ended', async () => {
+    const { promise, resolve } = Promise.withResolvers<FolderScanResult>();
+    const reporters: ScanOptions['progress'][] = [];
+    const scan = (_root: string, options?: ScanOptions) => {
+      reporters.push(options?.progress);
+      return promise;
+    };
+    const index = new WorkspaceIndex([root, '/projects/mail'], () => ({ ...open(0).scanner, scan }));
+    const refresh = index.refresh();
+    reporters[0]?.({ finished: 3, total: 10 });
+    assert.deepEqual(index.progress, { finished: 3 });
+    reporters[1]?.({ finished: 1, total: 5 });
+    assert.deepEqual(index.progress, { finished: 4, total: 15 });
+    resolve(result);
+    await refresh;
+    assert.equal(index.progress, undefined);
   });
 
   it('prefers an unsaved text to the scanned file', async () => {

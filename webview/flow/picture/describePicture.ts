@@ -13,6 +13,7 @@ import type {
 import { describeNotableStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { describeProcessState } from '../../describeProcessState.ts';
 import { numbers } from '../../state.ts';
+import { describeMissingService } from '../describeScan.ts';
 import { describeConnector, describeOutage, describeReadingStatus } from '../describeState.ts';
 import {
   describeUnresolvedUse,
@@ -142,7 +143,7 @@ function listServiceFacts(service: ServiceNode): string[] {
   if (origin === 'connector') facts.push(describeConnector(service));
   else if (processState !== undefined) facts.push(describeProcessState(processState));
   else if (state === 'notRunning') facts.push(l10n.t('not running'));
-  if (origin === 'group' || origin === 'client') facts.push(l10n.t('code unknown'));
+  if (origin === 'group' || origin === 'client') facts.push(describeMissingService());
   if (consumerCount === 1) facts.push(l10n.t('1 consumer'));
   if (consumerCount > 1) facts.push(l10n.t('{0} consumers', formatCount(consumerCount)));
   if (publishRate > 0) facts.push(l10n.t('publishes {0}/s', formatRate(publishRate)));

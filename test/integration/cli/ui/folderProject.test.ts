@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { DashboardProject } from '../../../../src/dashboard/dashboardInputs.ts';
+import type { FolderScanner } from '../../../../src/workspace/workspaceIndex.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { producerSource } from '../../../unit/lint/testFolder.ts';
 import { useFolderFixture } from './folderFixture.ts';
@@ -53,9 +54,13 @@ describe('the folder of eddy ui', function () {
     await waitForTopics(project, 'payments');
   });
 
-  it('shows the cluster while the scan is running', async () => {
+  it('shows the cluster and the progress while the scan is running', async () => {
     const never = () => new Promise<never>(() => {});
-    const scanner = { scan: never, findPayloads: never, checkTypeId: never, close: async () => {} };
+    const scan: FolderScanner['scan'] = (_root, options) => {
+      options?.progress?.({ finished: 3, total: 10 });
+      return never();
+    };
+    const scanner = { scan, findPayloads: never, checkTypeId: never, close: async () => {} };
     const { openTab, project } = await open((await startEddy()).profile, { scanner });
     const { session, last } = openTab();
     await session.receive({ type: 'ready', view: 'flow' });
@@ -64,6 +69,8 @@ describe('the folder of eddy ui', function () {
       () => /"name":"orders"/.exec(JSON.stringify(last('flow') ?? '')) ?? undefined,
     );
     assert.equal(project.flowCode.read().status, 'reading');
+    await session.pollLocal();
+    assert.partialDeepStrictEqual(last('flowScanProgress'), { finished: 3, total: 10 });
   });
 
   it('does not scan the home folder, and reports that once', async () => {

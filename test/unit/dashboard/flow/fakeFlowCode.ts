@@ -2,6 +2,7 @@
 
 import { Emitter } from '../../../../src/base/emitter.ts';
 import type { FlowCode, FlowCodeSource } from '../../../../src/dashboard/flow/flowCode.ts';
+import type { ScanProgress } from '../../../../src/workspace/control.ts';
 import type { DeclaredTopic } from '../../../../src/workspace/model/declaredTopic.ts';
 import type { ServiceLocation } from '../../../../src/workspace/model/topicMap.ts';
 
@@ -9,6 +10,7 @@ export class FakeFlowCode implements FlowCodeSource {
   readonly declaredTopics: DeclaredTopic[] = [];
   readonly opened: (readonly (string | undefined)[])[] = [];
   readCount = 0;
+  progress: ScanProgress | undefined;
   readonly #changed = new Emitter();
   #code: FlowCode = {
     status: 'read',
@@ -30,6 +32,10 @@ export class FakeFlowCode implements FlowCodeSource {
   read(): FlowCode {
     this.readCount++;
     return this.#code;
+  }
+
+  getProgress(): ScanProgress | undefined {
+    return this.progress;
   }
 
   getDeclaredTopics(): readonly DeclaredTopic[] {

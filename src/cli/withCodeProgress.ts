@@ -1,0 +1,14 @@
+/** Shows the progress of a code scan, if standard error is a terminal. */
+import { formatFileProgress } from '../lint/formatFileProgress.ts';
+import type { ScanProgress } from '../workspace/control.ts';
+import { clearProgress, showProgress } from './terminalProgress.ts';
+
+export async function withCodeProgress<Result>(
+  scan: (report: (progress: ScanProgress) => void) => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await scan((progress) => showProgress(() => formatFileProgress(progress)));
+  } finally {
+    clearProgress();
+  }
+}
