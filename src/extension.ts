@@ -6,6 +6,7 @@
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { every } from './base/every.ts';
+import { getUserStateFolder } from './base/userStateFolder.ts';
 import { resolveDataPaths } from './clusters/embedded/dataPaths.ts';
 import { serveClusterRequests } from './clusters/embedded/handOver.ts';
 import { Activities } from './clusters/live/activities.ts';
@@ -14,6 +15,8 @@ import { LiveFindings } from './clusters/live/liveFindings.ts';
 import { StoppedActivities } from './clusters/live/stoppedActivities.ts';
 import { DashboardViewState } from './dashboard/dashboardViewState.ts';
 import { Example } from './dashboard/example/example.ts';
+import { createFlowCode } from './dashboard/flow/createFlowCode.ts';
+import { LiveFlow } from './dashboard/flow/liveFlow.ts';
 import { PracticePool } from './dashboard/groups/practicePool.ts';
 import { PublishedFiles } from './dashboard/publish/publishedFiles.ts';
 import { LintThread } from './host/lintThread.ts';
@@ -95,6 +98,17 @@ function createServices(context: vscode.ExtensionContext) {
     startScan: () => names.startScan(),
     getProfileId: () => clusters.selected,
   });
+  const liveFlow = new LiveFlow({
+    clusters,
+    live,
+    flowCode: createFlowCode(
+      names.index,
+      () => names.startScan(),
+      (reference) => names.getConvention(reference),
+    ),
+    stateFolder: getUserStateFolder(),
+    warn: (message) => log.warn(message),
+  });
   const findings = new LiveFindings();
   const topics = new KnownTopics(live);
   const payloads = new WorkspacePayloads(names.index, log);
@@ -103,9 +117,10 @@ function createServices(context: vscode.ExtensionContext) {
   const explorer = new Explorer(live, findings, clusters, remotes, naming, activities, context.globalState);
   const practice = new PracticePool(activities, live);
   const disposables = { log, local, clusters, live, findings, topics, conventions, names, naming, explorer };
-  context.subscriptions.push(...Object.values(disposables));
+  context.subscriptions.push(liveFlow, ...Object.values(disposables));
   return {
     ...disposables,
+    liveFlow,
     remotes,
     keys,
     activities,
@@ -120,7 +135,7 @@ function createServices(context: vscode.ExtensionContext) {
  */
 function registerFeatures(context: vscode.ExtensionContext, services: ReturnType<typeof createServices>) {
   const { log, clusters, remotes, keys, live, explorer, activities, practice } = services;
-  const { topics, conventions, names, naming, findings, payloads, publishedFiles } = services;
+  const { topics, conventions, names, naming, findings, payloads, publishedFiles, liveFlow } = services;
   const { workspaceState } = context;
   const recreationNotice = new TopicRecreationNotice(live, clusters);
   context.subscriptions.push(recreationNotice);
@@ -136,7 +151,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     topicsChanged,
   });
   const sources = { topics, conventions, names };
-  const shared = { clusters, live, practice, activities, dashboardState: new DashboardViewState() };
+  const shared = { clusters, live, liveFlow, practice, activities, dashboardState: new DashboardViewState() };
   const onClusterChanged = () => void topicsChanged();
   return {
     ...registerClusterCommands(context, clusters, log),

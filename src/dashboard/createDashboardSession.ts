@@ -9,6 +9,7 @@ import { DashboardSession, type SessionDependencies } from './dashboardSession.t
 import { DashboardViewState } from './dashboardViewState.ts';
 import { assignToService } from './flow/assignToService.ts';
 import { confirmNewTopics, createFlowCodeSource } from './flow/flowDialogs.ts';
+import { forgetObservations } from './flow/forgetObservations.ts';
 import { ServiceNameReader } from './flow/serviceNameReader.ts';
 import { checkWritable } from './host/checkWritable.ts';
 import type { DashboardHost, HostCapability } from './host/dashboardHost.ts';
@@ -49,12 +50,15 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     flowCode: createFlowCodeSource(host, project.flowCode),
     serviceNames: new ServiceNameReader({
       live: cluster.live,
+      liveFlow: cluster.liveFlow,
       findings: cluster.findings,
       flowCode: project.flowCode,
       connection: () => access.current,
     }),
     confirmNewTopics: (topics) => confirmNewTopics(host, topics, access.choices),
     assignToService: (targets) => assignToService(host, project.flowCode.read(), targets),
+    liveFlow: cluster.liveFlow,
+    forgetObservations: () => forgetObservations(host, project.flowCode.read(), cluster.liveFlow),
     editFocus: () => editFocus(host, cluster.live),
     every,
     now: () => Date.now(),

@@ -18,6 +18,7 @@ import type { ClusterChoices, DashboardUpdate } from './dashboardProtocol.ts';
 import type { DashboardViewState } from './dashboardViewState.ts';
 import type { Example } from './example/example.ts';
 import type { FlowCodeSource } from './flow/flowCode.ts';
+import type { LiveFlow } from './flow/liveFlow.ts';
 import type { PracticePool } from './groups/practicePool.ts';
 import type { DashboardHost, FileLine } from './host/dashboardHost.ts';
 import type { AdvisorDependencies } from './publish/draftAdvisor.ts';
@@ -41,6 +42,7 @@ export interface DashboardCluster {
   readonly access: DashboardClusterAccess;
   /** The cached state of the selected cluster. */
   readonly live: LiveCluster;
+  readonly liveFlow: LiveFlow;
   readonly findings: LiveFindings;
   readonly practice: PracticePool;
   readonly activities: Activities;

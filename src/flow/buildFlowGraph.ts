@@ -16,6 +16,8 @@ import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInp
 import { markInferredEdges } from './markInferredEdges.ts';
 import { matchGroups } from './matchGroups.ts';
 import { PublisherMatcher } from './matchPublishers.ts';
+import { listObservations, type MatchedTraffic } from './memory/listObservations.ts';
+import { directionByKind, type LiveObservation } from './memory/observation.ts';
 import { omitWorkers } from './omitWorkers.ts';
 import { findOnly, type Owner, toOwner } from './owner.ts';
 import { placeFindings } from './placeFindings.ts';
@@ -27,6 +29,11 @@ import { unfoldTopics } from './unfoldTopics.ts';
 /** The result does not depend on the order of the input's lists, except for the findings. */
 export function buildFlowGraph(input: FlowInput): FlowGraph {
   return new GraphBuilder(omitWorkers(input)).build();
+}
+
+/** Returns the part of the traffic that can be remembered. */
+export function observeTraffic(input: FlowInput): readonly LiveObservation[] {
+  return new GraphBuilder(omitWorkers(input)).observe();
 }
 
 class GraphBuilder {
@@ -42,6 +49,7 @@ class GraphBuilder {
   readonly #services: ServiceNodes;
   readonly #edges = new Map<string, FlowEdge & { readonly readings: FlowReading[] }>();
   readonly #readings: FlowReading[] = [];
+  readonly #traffic: MatchedTraffic[] = [];
 
   constructor(input: FlowInput) {
     this.#cluster = input.cluster;
@@ -50,6 +58,7 @@ class GraphBuilder {
     const topics = (input.cluster?.topics ?? []).filter(({ name }) => !isHiddenTopic(name));
     this.#clusterTopics = new Map(topics.map((topic) => [topic.name, topic]));
     this.#topicNames = new Set([...this.#clusterTopics.keys(), ...this.#code.topics]);
+    for (const { topic } of this.#code.processes.remembered) this.#topicNames.add(topic);
     const groupIds = (input.cluster?.groups ?? []).map(({ groupId }) => groupId);
     this.#derived = findDerivedTopics(
       this.#topicNames,
@@ -72,6 +81,7 @@ class GraphBuilder {
     const publishers = (this.#cluster?.publishers ?? []).toSorted(comparePublishers);
     const matcher = new PublisherMatcher(this.#code, this.#derived, groups);
     for (const [publisher, owner] of matcher.match(publishers)) this.#addPublisher(publisher, owner);
+    this.#addRememberedEdges();
     this.#addCodeEdges();
     this.#addReplyEdges();
     const problems = placeFindings(this.#cluster?.findings ?? [], this.#readings, this.#derived);
@@ -101,6 +111,11 @@ class GraphBuilder {
       workerTopics: [...this.#workerTopics].sort().map((name) => this.#toFoldedTopic(name, 'connect')),
       publishersFrom: this.#cluster?.publishers === undefined ? 'code' : 'traffic',
     };
+  }
+
+  observe(): readonly LiveObservation[] {
+    this.build();
+    return listObservations(this.#input, this.#code, this.#traffic);
   }
 
   /** A topic that the code uses, or that another group reads, is not internal to Streams or Connect. */
@@ -156,6 +171,7 @@ class GraphBuilder {
     if (!this.#hasNode(topic)) return;
     // A consumer can subscribe to a topic that does not exist.
     this.#topicNames.add(topic);
+    this.#traffic.push({ source: subscription, topic, owner });
     const { readings } = this.#addEdge(owner, 'reads', topic, true);
     if (reading !== undefined) readings.push(reading);
   }
@@ -164,7 +180,9 @@ class GraphBuilder {
     const { topic } = publisher;
     const hasEdge = this.#hasNode(topic) && this.#clusterTopics.has(topic);
     this.#services.addPublisher(publisher, owner, hasEdge);
-    if (hasEdge) this.#addEdge(owner, 'publishes', topic, true);
+    if (!hasEdge) return;
+    this.#traffic.push({ source: publisher, topic, owner });
+    this.#addEdge(owner, 'publishes', topic, true);
   }
 
   #addConnectors(): void {
@@ -174,6 +192,16 @@ class GraphBuilder {
       for (const topic of this.#connectors.listActiveTopics(owner.name))
         if (this.#hasNode(topic) && this.#clusterTopics.has(topic))
           this.#addEdge(owner, direction, topic, true);
+    }
+  }
+
+  #addRememberedEdges(): void {
+    for (const { service: name, kind, topic, seenAt } of this.#code.processes.remembered) {
+      const service = this.#code.services.get(name);
+      if (service === undefined || !this.#hasNode(topic)) continue;
+      const edge = this.#addEdge(toOwner(service), directionByKind[kind], topic, false);
+      if (edge.isSeen) continue;
+      this.#edges.set(edge.id, { ...edge, lastSeenAt: Math.max(seenAt, edge.lastSeenAt ?? 0) });
     }
   }
 

@@ -9,6 +9,7 @@ import { serviceTopics } from '../workspace/model/topicMap.ts';
 import type { FlowEdge } from './flowGraph.ts';
 import type { FlowInput, ServiceIds } from './flowInput.ts';
 import { matchProcesses, type ProcessMatches } from './matchProcesses.ts';
+import { type RecalledObservation, recallObservations } from './memory/recallObservations.ts';
 
 export type Direction = FlowEdge['direction'];
 
@@ -40,11 +41,12 @@ export class CodeIndex {
     reads: new Map(),
     unknown: new Map(),
   };
+  readonly #rememberedById = new Map<string, RecalledObservation[]>();
   readonly #ids: ReadonlyMap<string, ServiceIds>;
 
   constructor(input: FlowInput) {
     const { serviceIds, assignments } = input;
-    this.processes = matchProcesses(input);
+    this.processes = matchProcesses(input, recallObservations(input));
     const { locations } = this.processes;
     this.#ids = new Map(serviceIds.map((ids) => [ids.service, ids]));
     const uses = locations.filter(({ act, name }) => act !== 'named' && !isHiddenTopic(name));
@@ -55,6 +57,11 @@ export class CodeIndex {
     }
     this.#assignments = assignments;
     const names = [...assignments.map(({ service }) => service), ...this.processes.services.values()];
+    for (const observation of this.processes.remembered) {
+      names.push(observation.service);
+      // Assignments and declared IDs are read from the files again, because they may have changed.
+      if (observation.match === 'process') addTo(this.#rememberedById, observation.id, observation);
+    }
     for (const service of names) if (!this.services.has(service)) this.#addService(service);
   }
 
@@ -66,6 +73,19 @@ export class CodeIndex {
   /** Returns the service that the processes run, unless they run several. */
   findRunning(processes: readonly ClientProcess[]): CodeService | undefined {
     const [name, other] = new Set(processes.flatMap(({ id }) => this.processes.services.get(id) ?? []));
+    return name === undefined || other !== undefined ? undefined : this.services.get(name);
+  }
+
+  /** Returns the earlier owner of an ID. The program of a current process is newer evidence. */
+  findRemembered(
+    { kind, id, topic }: AssignmentTarget,
+    processes: readonly ClientProcess[],
+  ): CodeService | undefined {
+    if (processes.some(({ program }) => program !== undefined)) return undefined;
+    const observations = (this.#rememberedById.get(id) ?? []).filter(
+      (observation) => observation.kind === kind && (topic === undefined || observation.topic === topic),
+    );
+    const [name, other] = new Set(observations.map(({ service }) => service));
     return name === undefined || other !== undefined ? undefined : this.services.get(name);
   }
 

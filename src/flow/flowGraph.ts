@@ -12,6 +12,8 @@ export type ServiceMatch =
   | 'assigned'
   /** Its process runs the service's program. */
   | 'process'
+  /** Its process is unknown, and an earlier one ran the service's program. */
+  | 'remembered'
   /** The ID is the service's, but the model has only inferred it. */
   | InferenceReason
   /** The service's code or configuration declares the ID. */
@@ -165,8 +167,10 @@ export interface FlowEdge {
   readonly topic: string;
   /** `unknown`: the code or a connector's status names the topic, but does not show the direction. */
   readonly direction: 'publishes' | 'reads' | 'unknown';
-  /** True if the traffic shows this edge. False if only the code does. */
+  /** True if the traffic shows this edge. False if only the code or earlier traffic does. */
   readonly isSeen: boolean;
+  /** The time at which the traffic last showed this edge. Set only if it no longer does. */
+  readonly lastSeenAt?: number;
   /** True if only library code shows this edge, and it is unknown whether the service runs that code. */
   readonly isInferred?: boolean;
   /** The groups of a `reads` edge, worst first. */

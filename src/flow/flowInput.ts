@@ -9,6 +9,7 @@ import type { ServiceLocation } from '../workspace/model/topicMap.ts';
 import type { WorkspaceService } from '../workspace/model/workspaceModel.ts';
 import type { FlowDeadLetter, FlowReading, TopicNode } from './flowGraph.ts';
 import type { InferredId } from './listInferences.ts';
+import type { Observation } from './memory/observation.ts';
 
 /** A scanned folder whose path contains a symbolic link. The operating system reports its real path. */
 export interface LinkedRoot {
@@ -26,6 +27,8 @@ export interface FlowInput {
   /** Each pair of mismatched topics in both orders, except for the pairs that the team accepts. */
   readonly mismatches: readonly (readonly [string, string])[];
   readonly latestDeadLetters?: readonly Pick<FlowDeadLetter, 'topic' | 'owners'>[];
+  /** The remembered traffic. The graph ignores that of other projects. */
+  readonly observations?: readonly Observation[] | undefined;
   /** Undefined if no cluster is running. */
   readonly cluster: FlowCluster | undefined;
 }

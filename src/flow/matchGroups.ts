@@ -42,13 +42,15 @@ export function matchGroups(
     const similar = mayInfer ? findSimilarName(code, group.groupId, [...new Set(users)]) : undefined;
     for (const subscription of own) {
       const declared = selectDeclaring(declaring, code.findUsers(subscription.topic ?? '', 'reads'), seenIds);
-      const assigned = code.findAssigned({ kind: 'group', id: group.groupId, topic: subscription.topic });
+      const target = { kind: 'group', id: group.groupId, topic: subscription.topic } as const;
+      const assigned = code.findAssigned(target);
+      const remembered = code.findRemembered(target, listProcesses(subscription));
       // The last member of a group that several services share has not read all of its topics.
       const isAmbiguous = group.members.length === 0 && declaring.length > 1;
       const process = isAmbiguous ? undefined : code.findRunning(listProcesses(subscription));
       owners.set(
         subscription,
-        selectOwner({ assigned, connector, process, declared, similar }) ?? toGroupOwner(group),
+        selectOwner({ assigned, connector, process, remembered, declared, similar }) ?? toGroupOwner(group),
       );
     }
     const unmatched = own.filter((subscription) => owners.get(subscription)?.service === undefined);

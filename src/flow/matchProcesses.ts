@@ -1,7 +1,9 @@
 /** Assigns each process to a service, and splits a service in whose folder several programs run. */
+
 import { addTo } from '../base/multimap.ts';
 import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
 import type { FlowInput } from './flowInput.ts';
+import type { RecalledObservation } from './memory/recallObservations.ts';
 import { isGenericBinary, isToolProcess, type Program, parseProgram } from './program.ts';
 import { isDependency, type ServiceFolder, ServiceLocator } from './serviceLocator.ts';
 import { listGroupTopics } from './subscriptions.ts';
@@ -11,6 +13,8 @@ export interface ProcessMatches {
   readonly services: ReadonlyMap<number, string>;
   /** The service of the workspace from which each program was split. */
   readonly parents: ReadonlyMap<string, string>;
+  /** The observations. Those of a split service belong to its programs. */
+  readonly remembered: readonly RecalledObservation[];
   /** The input's locations. Those of a split service belong to its programs. */
   readonly locations: FlowInput['locations'];
 }
@@ -22,10 +26,11 @@ interface ProcessTraffic {
   readonly writes: Set<string>;
 }
 
-export function matchProcesses(input: FlowInput): ProcessMatches {
+export function matchProcesses(input: FlowInput, recalled: readonly RecalledObservation[]): ProcessMatches {
   const locator = new ServiceLocator(input);
   const byService = new Map<ServiceFolder, ProcessTraffic[]>();
-  for (const process of listTraffic(input)) {
+  const earlier = listEarlierTraffic(recalled);
+  for (const process of [...listTraffic(input), ...earlier.values()]) {
     const service = locator.find(process.program, new Set([...process.reads, ...process.writes]));
     if (service !== undefined) addTo(byService, service, process);
   }
@@ -58,6 +63,11 @@ export function matchProcesses(input: FlowInput): ProcessMatches {
   return {
     services,
     parents,
+    remembered: recalled.map((observation) => {
+      const process = observation.program && earlier.get(observation.program.path);
+      const service = process && services.get(process.id);
+      return service === undefined ? observation : { ...observation, service };
+    }),
     locations: input.locations.flatMap((location) => moved.get(location) ?? location),
   };
 }
@@ -83,6 +93,24 @@ function findUsers(
   return processes.filter(
     ({ reads, writes }) => (act !== 'writes' && reads.has(name)) || (act !== 'reads' && writes.has(name)),
   );
+}
+
+/** Returns the remembered programs by path. Their IDs are negative, so that no live process has them. */
+function listEarlierTraffic(recalled: readonly RecalledObservation[]): ReadonlyMap<string, ProcessTraffic> {
+  const byPath = new Map<string, ProcessTraffic>();
+  for (const { program, kind, topic } of recalled) {
+    if (program === undefined) continue;
+    const id = -1 - byPath.size;
+    const traffic: ProcessTraffic = byPath.get(program.path) ?? {
+      id,
+      program,
+      reads: new Set(),
+      writes: new Set(),
+    };
+    traffic[kind === 'group' ? 'reads' : 'writes'].add(topic);
+    byPath.set(program.path, traffic);
+  }
+  return byPath;
 }
 
 function listTraffic({ cluster, linkedRoots }: FlowInput): Iterable<ProcessTraffic> {

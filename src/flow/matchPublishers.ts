@@ -94,12 +94,18 @@ export class PublisherMatcher {
       assigned,
       connector: findClientConnector(clientId),
       process: process && this.#code.findRunning([process]),
+      remembered: this.#findRemembered(publisher),
       declared:
         selectDeclaring(declaring, users, [{ kind: 'client', id: clientId }]) ??
         selectDeclaring(this.#findDeclaringTransaction(transactionalId), users),
       sibling: this.#findSibling(publisher),
       similar: declaring.length === 0 ? this.#findSimilar(publisher) : undefined,
     });
+  }
+
+  #findRemembered({ clientId, topic, process }: FlowPublisher): CodeService | undefined {
+    if (isSharedId(clientId)) return undefined;
+    return this.#code.findRemembered({ kind: 'client', id: clientId, topic }, process ? [process] : []);
   }
 
   /** A chosen client ID is not merged by its process, because one process can run several services. */

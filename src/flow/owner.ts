@@ -28,6 +28,7 @@ interface OwnerEvidence {
   readonly assigned: CodeService | undefined;
   readonly connector: Owner | undefined;
   readonly process: CodeService | undefined;
+  readonly remembered: CodeService | undefined;
   readonly declared: Owner | undefined;
   /** The owner of the consumers that share the publisher's process or client ID. */
   readonly sibling?: Owner | undefined;
@@ -39,6 +40,7 @@ export function selectOwner({
   assigned,
   connector,
   process,
+  remembered,
   declared,
   sibling,
   similar,
@@ -46,6 +48,8 @@ export function selectOwner({
   if (assigned !== undefined) return toOwner(assigned, 'assigned');
   if (connector !== undefined) return connector;
   if (process !== undefined) return toOwner(process, 'process');
+  const isDeclared = declared?.match === 'declaredId' && declared.service === remembered;
+  if (remembered !== undefined && !isDeclared) return toOwner(remembered, 'remembered');
   return declared ?? sibling ?? similar;
 }
 

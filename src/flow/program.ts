@@ -8,7 +8,7 @@ export interface Program {
   /** The absolute path of the file. For a class, the end of its source file's path, without the extension. */
   readonly path: string;
   /** The last part of the path that is not generic: `orders` for `orders/src/main.js`. */
-  readonly name: string | undefined;
+  readonly name?: string | undefined;
   readonly folder: string;
 }
 

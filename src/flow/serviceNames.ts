@@ -58,7 +58,8 @@ export class ServiceNames {
     if (node === undefined) return {};
     const { name, groups, processState } = node;
     const match = groups.find(({ id }) => id === groupId)?.match;
-    const isKnown = node.origin === 'connector' || match === 'process' || match === 'assigned';
+    const isKnown =
+      node.origin === 'connector' || match === 'process' || match === 'assigned' || match === 'remembered';
     return { service: isKnown && name !== groupId ? name : undefined, processState };
   }
 

@@ -1,12 +1,15 @@
 /** The texts for inferred matches, unresolved topics and mismatched topics, in the picture and the tables. */
+
 import * as l10n from '@vscode/l10n';
 import type { ServiceMatch, UnresolvedUse } from '../../src/dashboard/dashboardProtocol.ts';
+import { formatTimestamp } from '../format.ts';
 
 /** Returns the reason for a match, or undefined if it is not an inference. */
 export function explainInference(match: ServiceMatch | undefined): string | undefined {
   const reasons: Record<ServiceMatch, string | undefined> = {
     assigned: undefined,
     process: undefined,
+    remembered: undefined,
     declaredId: undefined,
     similarName: l10n.t('The ID resembles the name of the service.'),
     sameTopics: l10n.t('No other service in the code uses these topics in this way.'),
@@ -21,6 +24,10 @@ export function explainInference(match: ServiceMatch | undefined): string | unde
 
 export function explainInferredEdge(): string {
   return l10n.t('The code is in a library, and Eddy could not determine which services run it.');
+}
+
+export function describeLastSeen(at: number): string {
+  return l10n.t('last seen {0}', formatTimestamp(at).slice(0, 'yyyy-mm-dd'.length));
 }
 
 export function formatUseLocation({ path, line }: UnresolvedUse): string {

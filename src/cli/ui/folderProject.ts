@@ -87,15 +87,19 @@ export class FolderProject {
     return this.#index.model;
   }
 
+  createFlowCode(): DashboardProject['flowCode'] {
+    return createFlowCode(
+      this.#index,
+      () => void this.#refresh(),
+      ({ file }) => this.settings.getConvention(file),
+    );
+  }
+
   /** Returns the project for a tab with this language. */
   toDashboardProject(l10n: Localizer): DashboardProject {
     return {
       folders: () => [this.#folder],
-      flowCode: createFlowCode(
-        this.#index,
-        () => void this.#refresh(),
-        ({ file }) => this.settings.getConvention(file),
-      ),
+      flowCode: this.createFlowCode(),
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,
       findPayloads: (topic, listener) => this.#findPayloads(topic, listener),

@@ -11,6 +11,7 @@ import { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import type { DashboardClusterAccess, DashboardInputs } from '../../dashboard/dashboardInputs.ts';
 import { Example } from '../../dashboard/example/example.ts';
+import { LiveFlow } from '../../dashboard/flow/liveFlow.ts';
 import { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { DashboardHost } from '../../dashboard/host/dashboardHost.ts';
 import { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
@@ -51,6 +52,14 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
     startScan: () => void project.readCode(),
     getProfileId: () => cluster.choices.selected,
   });
+  const flowCode = project.createFlowCode();
+  const liveFlow = new LiveFlow({
+    clusters: cluster,
+    live,
+    flowCode,
+    stateFolder: getUserStateFolder(),
+    warn,
+  });
   const activities = new Activities();
   const publishedFiles = new PublishedFiles();
   const practice = new PracticePool(activities, live);
@@ -88,13 +97,24 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
       findingsByTranslations.set(key, findings);
       const onChanged = () => void live.refresh();
       return {
-        cluster: { access, live, findings, practice, activities, publishedFiles, example, onChanged },
+        cluster: {
+          access,
+          live,
+          liveFlow,
+          findings,
+          practice,
+          activities,
+          publishedFiles,
+          example,
+          onChanged,
+        },
         project: project.toDashboardProject(l10n),
       };
     },
     async close() {
       example.stop();
       for (const findings of findingsByTranslations.values()) findings.dispose();
+      liveFlow.dispose();
       live.dispose();
       // The consumers cannot leave their group if the cluster is down.
       await practice.closeAll().catch(() => undefined);

@@ -19,6 +19,7 @@ export const flowRequest = z.discriminatedUnion('type', [
   request('flowOpenUnresolved', { service: resourceName, index: z.optional(z.int()) }),
   // Without `group`, the user selects one of the node's groups and clients.
   request('flowAssign', { service: resourceName, group: z.optional(resourceName) }),
+  request('flowForget', {}),
   request('flowClearPath', {}),
   // The names on screen. `detailedTopics` are the rows of the Topics table.
   request('flowShown', { topics: shownNames, groups: shownNames, detailedTopics: shownNames }),

@@ -22,6 +22,7 @@ import { DeadLetterWatcher } from './deadLetterWatcher.ts';
 import type { FlowCodeSource } from './flowCode.ts';
 import type { FlowFocus, FlowGraph, ServiceNode } from './flowProtocol.ts';
 import { type FlowRequest, flowRequest } from './flowRequests.ts';
+import type { LiveFlow } from './liveFlow.ts';
 import { PathTracker } from './pathTracker.ts';
 import { PublisherWatcher } from './publisherWatcher.ts';
 import { toFlowCluster } from './toFlowCluster.ts';
@@ -34,6 +35,8 @@ export interface FlowDependencies extends TopicCreationDependencies {
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly flowCode: FlowCodeSource;
   assignToService(targets: readonly AssignmentTarget[]): Promise<void>;
+  readonly liveFlow?: Pick<LiveFlow, 'observations' | 'recall' | 'onDidChange'>;
+  forgetObservations?(): Promise<void>;
   editFocus(): Promise<void>;
   /** Returns undefined while no cluster is running. */
   connection(): SessionConnection | undefined;
@@ -89,7 +92,8 @@ export class FlowSession implements ViewSession {
       live.deniedTopics.onDidChange(() => this.#update()),
       findings.watch(),
       flowCode.onDidChange(() => this.#update()),
-    ];
+      this.#deps.liveFlow?.onDidChange(() => this.#update()),
+    ].filter((subscription) => subscription !== undefined);
     void this.poll();
   }
 
@@ -161,6 +165,7 @@ export class FlowSession implements ViewSession {
       code,
       connection,
       snapshot,
+      this.#deps.liveFlow?.observations,
       isStale,
       JSON.stringify([findings, connect, connectGap, latestDeadLetters]),
     ];
@@ -170,6 +175,7 @@ export class FlowSession implements ViewSession {
     if (connection && snapshot && !isFailing) void this.#readDeadLetters(connection, snapshot, focus);
     const graph = buildFlowGraph({
       ...code,
+      observations: this.#deps.liveFlow?.recall(),
       latestDeadLetters,
       cluster: snapshot && {
         ...toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics, watcher?.members),
@@ -270,6 +276,9 @@ export class FlowSession implements ViewSession {
         return;
       case 'flowEditFocus':
         return await this.#deps.editFocus();
+      case 'flowForget':
+        await this.#deps.forgetObservations?.();
+        return this.#update();
       case 'flowClearPath':
         this.#path.clear();
         return this.#postPath();

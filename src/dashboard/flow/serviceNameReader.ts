@@ -5,7 +5,7 @@ import type { FlowDependencies } from './flowSession.ts';
 import { PublisherWatcher } from './publisherWatcher.ts';
 import { toFlowCluster } from './toFlowCluster.ts';
 
-interface NameDependencies extends Pick<FlowDependencies, 'live' | 'findings' | 'connection'> {
+interface NameDependencies extends Pick<FlowDependencies, 'live' | 'findings' | 'connection' | 'liveFlow'> {
   readonly flowCode: Pick<FlowDependencies['flowCode'], 'read'>;
 }
 
@@ -33,6 +33,10 @@ export class ServiceNameReader {
     if (watcher.publishers === undefined) return undefined;
     const cluster = toFlowCluster(snapshot, watcher.publishers, [], new Set(), watcher.members);
     const { connect } = this.#deps.findings.state;
-    return new ServiceNames({ ...this.#deps.flowCode.read(), cluster: { ...cluster, connect } });
+    return new ServiceNames({
+      ...this.#deps.flowCode.read(),
+      observations: this.#deps.liveFlow?.recall(),
+      cluster: { ...cluster, connect },
+    });
   }
 }

@@ -10,6 +10,7 @@ import type { DashboardSession } from '../../dashboard/dashboardSession.ts';
 import type { DashboardViewState } from '../../dashboard/dashboardViewState.ts';
 import type { Example } from '../../dashboard/example/example.ts';
 import { createFlowCode } from '../../dashboard/flow/createFlowCode.ts';
+import type { LiveFlow } from '../../dashboard/flow/liveFlow.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
 import type { TemplateFunctionLoader } from '../../run/templates.ts';
@@ -23,6 +24,7 @@ import { createWorkspaceScope } from '../schemas/encoders.ts';
 
 export interface DashboardDependencies {
   readonly live: LiveCluster;
+  readonly liveFlow: LiveFlow;
   readonly findings: LiveFindings;
   readonly clusters: ClusterAccess;
   readonly names: WorkspaceNames;
@@ -53,6 +55,7 @@ export function createSession(
       access: clusters,
       live,
       findings,
+      liveFlow: dependencies.liveFlow,
       practice,
       activities,
       publishedFiles: dependencies.publishedFiles,

@@ -1,0 +1,170 @@
+/**
+ * Joins the code with live and remembered traffic, also while Flow is closed. There is one per window or
+ * `eddy ui`. It polls and records only a local Eddy cluster, and sends no request to a remote one.
+ */
+import { DisposableStore } from '../../base/disposable.ts';
+import { Emitter } from '../../base/emitter.ts';
+import { errorMessage } from '../../base/errors.ts';
+import { Poller } from '../../base/poller.ts';
+import type { LiveCluster, WatchedCluster } from '../../clusters/live/liveCluster.ts';
+import { buildFlowGraph, observeTraffic } from '../../flow/buildFlowGraph.ts';
+import type { FlowGraph } from '../../flow/flowGraph.ts';
+import type { FlowCluster, FlowInput } from '../../flow/flowInput.ts';
+import { mergeObservations, observationIntervalMs } from '../../flow/memory/mergeObservations.ts';
+import { type Observation, toArrowKey, toServicePath } from '../../flow/memory/observation.ts';
+import type { FlowCodeSource } from './flowCode.ts';
+import { ObservationStore } from './observationStore.ts';
+import { readTraffic } from './readTraffic.ts';
+import { toFlowCluster } from './toFlowCluster.ts';
+
+interface LiveFlowDependencies {
+  readonly clusters: Pick<WatchedCluster, 'current' | 'remote' | 'onDidChange'>;
+  readonly live: Pick<LiveCluster, 'snapshot' | 'cluster' | 'deniedTopics'>;
+  readonly flowCode: Pick<FlowCodeSource, 'read' | 'onDidChange'>;
+  readonly stateFolder: string;
+  warn(message: string): void;
+}
+
+const pollIntervalMs = 3_000;
+
+export class LiveFlow {
+  readonly #deps: LiveFlowDependencies;
+  readonly #store: ObservationStore;
+  readonly #poller = new Poller(
+    () => this.#poll(),
+    () => pollIntervalMs,
+  );
+  readonly #changed = new Emitter();
+  readonly #disposables = new DisposableStore();
+  /** The cluster still lists a disconnected publisher, which must not restore its forgotten arrow. */
+  readonly #forgottenArrows = new Set<string>();
+  /** Undefined unless an application has connected to the local cluster. */
+  #traffic: FlowCluster | undefined;
+  /** The inputs of the last recording. They are cleared when the code changes. */
+  #recorded: readonly unknown[] = [];
+  #joined: { readonly inputs: readonly unknown[]; readonly graph: FlowGraph } | undefined;
+  #isStarted = false;
+  #hasWarned = false;
+
+  /** Fires when the local traffic or the observations change. */
+  readonly onDidChange = this.#changed.event;
+
+  constructor(dependencies: LiveFlowDependencies) {
+    const { clusters, flowCode, stateFolder, warn } = dependencies;
+    this.#deps = dependencies;
+    this.#store = new ObservationStore(stateFolder, warn);
+    this.#disposables.addAll(
+      clusters.onDidChange(() => {
+        this.#traffic = undefined;
+        this.#changed.fire();
+        if (clusters.current !== undefined) this.#start();
+      }),
+      flowCode.onDidChange(() => {
+        this.#recorded = [];
+      }),
+    );
+    if (clusters.current !== undefined) this.#start();
+  }
+
+  /** The observations of all projects. The array is the same until they change. */
+  get observations(): readonly Observation[] {
+    this.#start();
+    return this.#store.observations;
+  }
+
+  /** The owners and arrows. On a local cluster, the graph has no lag, rates or findings. */
+  get graph(): FlowGraph {
+    const { clusters, live, flowCode } = this.#deps;
+    const inputs = [flowCode.read(), this.observations, this.#traffic, clusters.remote && live.snapshot];
+    if (this.#joined === undefined || !areSame(inputs, this.#joined.inputs))
+      this.#joined = { inputs, graph: buildFlowGraph(this.#createInput()) };
+    return this.#joined.graph;
+  }
+
+  /** Returns the observations for the selected cluster. A remote one may use other topic names. */
+  recall(): readonly Observation[] {
+    const { clusters, live } = this.#deps;
+    if (clusters.remote === undefined) return this.observations;
+    const topics = new Set(live.cluster?.topics.map(({ name }) => name));
+    return this.observations.filter(({ topic }) => topics.has(topic));
+  }
+
+  /**
+   * Removes the arrows of these observations, with their owners.
+   * @throws if the store cannot be written
+   */
+  async forget(observations: readonly Observation[]): Promise<void> {
+    const keys = new Set(observations.map(toArrowKey));
+    for (const key of keys) this.#forgottenArrows.add(key);
+    await this.#store.update((stored) => stored.filter((observation) => !keys.has(toArrowKey(observation))));
+    this.#changed.fire();
+  }
+
+  async refresh(): Promise<void> {
+    await this.#poller.pollNow();
+  }
+
+  dispose(): void {
+    // A later read must not start the poller.
+    this.#isStarted = true;
+    this.#poller.dispose();
+    this.#disposables.dispose();
+    this.#changed.dispose();
+  }
+
+  /** Nothing is read until a cluster is connected or a view needs the observations. */
+  #start(): void {
+    if (this.#isStarted) return;
+    this.#isStarted = true;
+    this.#poller.setActive(true);
+  }
+
+  #createInput(): FlowInput {
+    const { clusters, live, flowCode } = this.#deps;
+    const snapshot = clusters.remote && live.snapshot;
+    const cluster = snapshot ? toFlowCluster(snapshot, undefined, [], live.deniedTopics) : this.#traffic;
+    return { ...flowCode.read(), cluster, observations: this.recall() };
+  }
+
+  async #poll(): Promise<boolean> {
+    const before = [this.#traffic, this.#store.observations];
+    await this.#store.reload();
+    await this.#updateTraffic();
+    try {
+      await this.#record();
+    } catch (error) {
+      if (!this.#hasWarned) this.#deps.warn(`Flow cannot remember the traffic. ${errorMessage(error)}`);
+      this.#hasWarned = true;
+    }
+    if (!areSame(before, [this.#traffic, this.#store.observations])) this.#changed.fire();
+    return true;
+  }
+
+  async #updateTraffic(): Promise<void> {
+    const { clusters } = this.#deps;
+    const service = clusters.current?.service;
+    if (service === undefined || clusters.remote !== undefined) return;
+    // `LiveCluster` reports a cluster that does not respond.
+    const traffic = await readTraffic(service).catch(() => undefined);
+    if (clusters.current?.service !== service) return;
+    if (JSON.stringify(traffic) !== JSON.stringify(this.#traffic)) this.#traffic = traffic;
+  }
+
+  async #record(): Promise<void> {
+    const now = Date.now();
+    const inputs = [this.#traffic, Math.floor(now / observationIntervalMs)];
+    if (this.#traffic === undefined || areSame(inputs, this.#recorded)) return;
+    const { status, services } = this.#deps.flowCode.read();
+    if (status !== 'read') return;
+    this.#recorded = inputs;
+    const live = observeTraffic(this.#createInput()).filter(
+      (observation) => observation.isConnected || !this.#forgottenArrows.has(toArrowKey(observation)),
+    );
+    const folders = new Set(services.map(toServicePath));
+    await this.#store.update((stored) => mergeObservations(stored, live, folders, now));
+  }
+}
+
+function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.every((item, index) => item === b[index]);
+}
