@@ -18,7 +18,8 @@ export function markInferredEdges(
   const topicsByService = new Map<string, string[]>();
   const marked = edges.map((edge) => {
     const uses = usesByEdge.get(edge.id);
-    if (edge.isSeen || !uses?.every(({ isServiceInferred }) => isServiceInferred)) return edge;
+    const isObserved = edge.isSeen || edge.lastSeenAt !== undefined;
+    if (isObserved || !uses?.every(({ isServiceInferred }) => isServiceInferred)) return edge;
     for (const { name } of uses) addTo(topicsByService, edge.service, name);
     return { ...edge, isInferred: true };
   });

@@ -30,7 +30,12 @@ const maxListedNames = 3;
 
 export function describeFlow(graph: FlowGraph, cluster: FlowCluster, numbers: NumberFormatter): Headline {
   if (cluster.status !== 'running') {
-    const details = [l10n.t('These services and topics come from the code.')];
+    const isRemembered = graph.edges.some(({ lastSeenAt }) => lastSeenAt !== undefined);
+    const details = [
+      isRemembered
+        ? l10n.t('These services and topics come from the code and from earlier traffic.')
+        : l10n.t('These services and topics come from the code.'),
+    ];
     return { isWarning: false, lead: l10n.t('The cluster is not running.'), details };
   }
   if (!cluster.isResponding) {

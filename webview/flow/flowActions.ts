@@ -89,6 +89,10 @@ export function promptForTopic(): void {
   post({ type: 'promptForTopic' });
 }
 
+export function forgetArrows(): void {
+  post({ type: 'flowForget' });
+}
+
 export function editFocus(): void {
   post({ type: 'flowEditFocus' });
 }

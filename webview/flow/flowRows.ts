@@ -28,6 +28,7 @@ export interface Neighbour {
   readonly name: string;
   readonly direction: 'publishes' | 'reads' | 'unknown';
   readonly isSeen: boolean;
+  readonly lastSeenAt?: number;
   readonly isInferred?: boolean;
 }
 
@@ -150,8 +151,10 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
   const inside = new Set(focused.nodes);
   const names = new Map(graph.nodes.map(({ id, name }) => [id, name]));
   const neighboursById = new Map(nodes.map(({ id }): [string, Neighbour[]] => [id, []]));
-  for (const { service, topic, direction, isSeen, isInferred } of graph.edges) {
-    const edge = isInferred ? { direction, isSeen, isInferred } : { direction, isSeen };
+  for (const { service, topic, direction, isSeen, isInferred, lastSeenAt } of graph.edges) {
+    let edge: Omit<Neighbour, 'name'> = { direction, isSeen };
+    if (isInferred) edge = { ...edge, isInferred };
+    if (lastSeenAt !== undefined) edge = { ...edge, lastSeenAt };
     neighboursById.get(service)?.push({ name: names.get(topic) ?? topic, ...edge });
     neighboursById.get(topic)?.push({ name: names.get(service) ?? service, ...edge });
   }

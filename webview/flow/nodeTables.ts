@@ -10,6 +10,7 @@ import { describeService } from './describeService.ts';
 import { describeOutage } from './describeState.ts';
 import { describeCount, describeTopicFacts, listFactColumns } from './describeTopicFacts.ts';
 import {
+  describeLastSeen,
   describeUnresolvedUse,
   explainInferredEdge,
   explainMismatch,
@@ -185,9 +186,11 @@ function renderNeighbours(
 }
 
 function renderNeighbour(
-  { name, direction, isSeen, isInferred }: Neighbour,
+  { name, direction, isSeen, isInferred, lastSeenAt }: Neighbour,
   marksUnseen: boolean,
 ): TemplateResult {
+  if (lastSeenAt !== undefined)
+    return html`<span>${renderBreakable(name)} <span class="muted">(${describeLastSeen(lastSeenAt)})</span> </span>`;
   if (isInferred && direction !== 'unknown')
     return html`<span>${renderBreakable(name)} ${renderInference(explainInferredEdge())} </span>`;
   if (direction !== 'unknown' && (isSeen || !marksUnseen))

@@ -1,12 +1,15 @@
 /** The Flow tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import type { View } from '../view.ts';
 import { describeScan } from './describeScan.ts';
-import { flowModel } from './flowActions.ts';
+import { flowModel, forgetArrows } from './flowActions.ts';
+import { listServices } from './flowRows.ts';
 import * as state from './flowState.ts';
+import { renderLink } from './flowTable.ts';
 import { onFlowKey, renderFlowView } from './flowView.ts';
 
 export const flowTab: View = {
@@ -25,11 +28,24 @@ function renderStatus(): TemplateResult {
   const notes = [describeSource(code, graph.publishersFrom === 'code')];
   if (connectGap !== undefined)
     notes.unshift(`${l10n.t('Connectors not checked: {0}', connectGap.replace(/\.$/, ''))}.`);
-  if (graph.edges.some(({ isSeen }) => !isSeen)) notes.push(l10n.t('Dashed arrows are only in the code.'));
+  if (graph.edges.some(({ isSeen, lastSeenAt }) => !isSeen && lastSeenAt === undefined))
+    notes.push(l10n.t('Dashed arrows are only in the code.'));
+  if (graph.edges.some(({ lastSeenAt }) => lastSeenAt !== undefined))
+    notes.push(l10n.t('Dotted arrows are remembered.'));
+  const forget = renderForgetLink(snapshot);
   const text = notes.join(' ').trim();
   const age = html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(at))}</span>`;
-  if (text === '' && !state.isStale.value) return html``;
-  return html`<span class="grow"><span class="cut" title=${text}>${text}</span></span>${state.isStale.value ? age : nothing}`;
+  if (text === '' && forget === nothing && !state.isStale.value) return html``;
+  return html`<span class="grow"><span class="cut" title=${text}>${text}</span></span>${forget}${state.isStale.value ? age : nothing}`;
+}
+
+function renderForgetLink({ graph }: state.FlowSnapshot): TemplateResult | typeof nothing {
+  const hasArrow = graph.edges.some(({ lastSeenAt }) => lastSeenAt !== undefined);
+  const hasOwner = listServices(graph).some(({ groups, clients }) =>
+    [...groups, ...clients].some(({ match }) => match === 'remembered'),
+  );
+  if (!hasArrow && !hasOwner) return nothing;
+  return html`<span>${renderLink(l10n.t('Forget Arrows…'), forgetArrows)}</span>`;
 }
 
 /** Returns the limitation of the picture's sources, if there is one. */

@@ -40,6 +40,7 @@ export function renderStaleTime(at: number | undefined): TemplateResult | typeof
 export function renderMatch(match: ServiceMatch | undefined): TemplateResult | typeof nothing {
   if (match === 'assigned')
     return html`<span class="tag" title=".eddy/services.json">${l10n.t('assigned')}</span>`;
+  if (match === 'remembered') return html`<span class="tag">${l10n.t('remembered')}</span>`;
   const reason = explainInference(match);
   return reason === undefined ? nothing : renderInference(reason);
 }

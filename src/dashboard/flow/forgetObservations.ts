@@ -6,7 +6,7 @@ import type { FlowCode } from './flowCode.ts';
 import type { LiveFlow } from './liveFlow.ts';
 
 export async function forgetObservations(
-  host: Pick<DashboardHost, 'l10n' | 'language' | 'pick' | 'notify'>,
+  host: DashboardHost,
   { services }: Pick<FlowCode, 'services'>,
   flow: Pick<LiveFlow, 'observations' | 'forget'>,
 ): Promise<void> {
@@ -15,12 +15,16 @@ export async function forgetObservations(
   const own = flow.observations.filter(({ folder }) => names.has(folder));
   const oldestFirst = own.toSorted((a, b) => a.seenAt - b.seenAt);
   const latestByArrow = new Map(oldestFirst.map((observation) => [toArrowKey(observation), observation]));
+  const dates = new Intl.DateTimeFormat(host.language, {
+    dateStyle: 'medium',
+    timeZone: host.showsUtc() ? 'UTC' : undefined,
+  });
   const items = [...latestByArrow.values()].map((observation): PickItem<readonly Observation[]> => {
     const { folder, program, kind, topic, seenAt } = observation;
     const service = program?.name ?? names.get(folder);
     return {
       label: kind === 'group' ? `${topic} → ${service}` : `${service} → ${topic}`,
-      description: l10n.t('last seen {0}', formatDay(seenAt)),
+      description: l10n.t('last seen {0}', dates.format(seenAt)),
       value: [observation],
     };
   });

@@ -16,6 +16,7 @@ import { numbers } from '../../state.ts';
 import { describeMissingService } from '../describeScan.ts';
 import { describeConnector, describeOutage, describeReadingStatus } from '../describeState.ts';
 import {
+  describeLastSeen,
   describeUnresolvedUse,
   explainInference,
   explainInferredEdge,
@@ -60,12 +61,13 @@ export function summarizeReading(
 
 /** Returns the lines of an arrow's tooltip and accessible name. */
 export function describeEdge(
-  { direction, isSeen, isInferred, readings }: FlowEdge,
+  { direction, isSeen, isInferred, lastSeenAt, readings }: FlowEdge,
   service: string,
   topic: string,
 ): string[] {
   const lines = [describeDirection(direction, isSeen, service, topic)];
-  if (!isSeen) lines.push(l10n.t('Only in the code'));
+  if (lastSeenAt !== undefined) lines.push(l10n.t('Remembered, {0}', describeLastSeen(lastSeenAt)));
+  else if (!isSeen) lines.push(l10n.t('Only in the code'));
   if (isInferred) lines.push(l10n.t('Inferred for {0}: {1}', service, explainInferredEdge()));
   const groups = readings.map((reading) => {
     const progress = `${describeLag(reading, formatCount)}, ${describeReadingStatus(reading)}`;

@@ -174,6 +174,7 @@ export function renderArrow(edge: FlowEdge, route: EdgeRoute, context: PictureCo
   const classes = {
     'flow-arrow': true,
     'flow-unseen': !edge.isSeen,
+    'flow-remembered': edge.lastSeenAt !== undefined,
     'flow-problem': edge.readings.some((reading) => reading.needsAttention),
     'flow-marked': context.marked.has(key),
     'flow-near': context.highlighted.has(key),

@@ -42,6 +42,16 @@ export function useFolderFixture() {
   const folder = new TestFolder();
   beforeEach(() => folder.create());
   afterEach(() => folder.remove());
+  const stateFolder = new TestFolder();
+  const originalStateFolder = process.env.EDDY_STATE_DIR ?? '';
+  beforeEach(async () => {
+    await stateFolder.create();
+    process.env.EDDY_STATE_DIR = stateFolder.root;
+  });
+  afterEach(async () => {
+    process.env.EDDY_STATE_DIR = originalStateFolder;
+    await stateFolder.remove();
+  });
   return {
     folder,
     defer,
