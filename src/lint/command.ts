@@ -119,8 +119,7 @@ export async function runLintCommand(
     if (format === 'mermaid' || format === 'asyncapi')
       for (const text of formatMismatchLines(report)) writeNote(text);
     if (format !== 'text' || printsProposal) for (const text of formatSkippedLines(report)) writeNote(text);
-    for (const text of [...formatIncompleteLines(report), ...targets.flatMap(describeUnhandledTypes)])
-      writeNote(text);
+    for (const text of [...formatIncompleteLines(report), ...targets.flatMap(listScanNotes)]) writeNote(text);
     for (const text of await describeUnusedEntries(targets)) writeNote(text);
     for (const { path, detail } of report.unreadableTargets)
       writeError(`eddy: cannot read ${path}, so it was not checked: ${detail ?? ''}\n`);
@@ -142,7 +141,7 @@ export async function runLintCommand(
 }
 
 /** These are notes instead of findings, so that they cannot fail a build. */
-function describeUnhandledTypes(target: LintTarget): readonly string[] {
+function listScanNotes(target: LintTarget): readonly string[] {
   const { types = [], problem } = target.result.unhandled ?? {};
   const notes = types.map(
     ({ topic, typeName, listener, publisher }) =>
@@ -151,6 +150,8 @@ function describeUnhandledTypes(target: LintTarget): readonly string[] {
       'Add a @KafkaHandler for it.',
   );
   if (problem !== undefined) notes.push(`the check of @KafkaHandler methods is incomplete: ${problem}`);
+  for (const { path, message } of target.result.correctionProblems ?? [])
+    notes.push(`${displayPathInFolder(target, path)}:${message}`);
   return notes;
 }
 

@@ -40,7 +40,7 @@ import {
 import { collectPayloads } from './analysis/topicPayloads.ts';
 import { findTopicSerializers } from './analysis/topicSerializers.ts';
 import { findEnclosingProject } from './files/findEnclosingProject.ts';
-import { readAssignmentFile } from './files/readAssignmentFile.ts';
+import { type Corrections, readCorrections } from './files/readCorrections.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { type FileLinker, type LinkedFacts, type LinkedFolder, linkFolder } from './linker/linkFolder.ts';
 import type { AssignmentFile } from './model/assignment.ts';
@@ -78,6 +78,7 @@ export interface FolderScanResult extends LinkedFacts {
   readonly origins: NameOrigins;
   readonly unhandled?: UnhandledTypes;
   readonly assignmentFile?: AssignmentFile;
+  readonly correctionProblems?: Corrections['problems'];
   /** The number of files of a supported type. */
   readonly fileCount: number;
   /** The number of steps that the scan used. See `ScanLimits`. */
@@ -154,12 +155,9 @@ export class FolderScan {
       await this.#analyseText(path, text, folderAnalysis),
     );
     const analysis = toFileAnalysis(path, text, findings);
+    const labelledNames = recogniser ? findLabelledNames(recogniser, text) : [];
     return {
-      names: fileLinker.linkNames(
-        path,
-        analysis.names,
-        recogniser ? findLabelledNames(recogniser, text) : [],
-      ),
+      names: fileLinker.linkNames(path, analysis.names, labelledNames, text),
       uses: fileLinker.linkUses(path, analysis, text),
       skipReason: analysis.skipReason ?? (analysis.isIncomplete ? 'incomplete' : undefined),
     };
@@ -228,10 +226,12 @@ export class FolderScan {
     const projects = [...build.projects];
     const analysis = await this.#analyse(listing, options);
     const origins = readNameOrigins(this.#folder, build, paths);
+    const { corrections, assignmentFile } = await readCorrections(this.#folder);
     const { facts, modules, settings, fileLinker } = await this.#link(
       listing,
       analysis,
       origins.connectorRules,
+      corrections,
     );
     // Linking adds to the records, so they are saved afterwards.
     if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
@@ -244,7 +244,8 @@ export class FolderScan {
       enclosingProject: await findEnclosingProject(this.#folder),
       origins,
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
-      assignmentFile: await readAssignmentFile(this.#folder),
+      assignmentFile,
+      correctionProblems: corrections.problems,
       fileCount: paths.length,
       steps: analysis.steps,
     };
@@ -254,6 +255,7 @@ export class FolderScan {
     { files, build }: Pick<FileListing, 'files' | 'build'>,
     analysis: FolderAnalysis,
     connectorRules: NameOrigins['connectorRules'],
+    corrections: Corrections,
   ): Promise<LinkedFolder> {
     return linkFolder({
       root: this.#folder,
@@ -261,6 +263,7 @@ export class FolderScan {
       build,
       analysis,
       connectorRules,
+      corrections,
       grammars: this.#grammars,
       parsedSettings: this.#parsedSettings,
     });
@@ -270,7 +273,8 @@ export class FolderScan {
   async #createEmptyContext(): Promise<TextContext> {
     const build = new BuildFiles(this.#folder);
     const analysis = this.#createAnalysis([], build, async () => undefined);
-    const { fileLinker } = await this.#link({ files: [], build }, analysis, []);
+    const { corrections } = await readCorrections(this.#folder);
+    const { fileLinker } = await this.#link({ files: [], build }, analysis, [], corrections);
     return { analysis, fileLinker };
   }
 

@@ -71,7 +71,7 @@ describe('unknowns and assignments in Flow', function () {
     const text = '{ "groups": { "mail": "old" }, "client": {} }';
     writeFileSync(file(), text);
     await page.getByText('.eddy/services.json:1: Unknown key "client".').waitFor();
-    await page.getByText('assigns mail to the folder "old", which has no service').waitFor();
+    await page.getByText('assigns mail to the folder "old", which does not exist').waitFor();
     await assign(/^kafkajs/);
     await pickItem(page, /ecommerce/);
     await page.getByText('The assignment was not saved.').waitFor();

@@ -78,7 +78,7 @@ export async function checkTypeId(
 
 function readLocalTypeSettings(
   { root, serviceFolder }: TypeIdQuery,
-  { files, modules }: FolderSettings,
+  { files, modules, profiles }: FolderSettings,
 ): TypeSettings | undefined {
   const localPaths = settingsFolders.flatMap((folder) =>
     listFolder(join(root, serviceFolder, folder)).map(({ name }) => joinPath(serviceFolder, folder, name)),
@@ -89,7 +89,10 @@ function readLocalTypeSettings(
   ];
   if (environments.some((path) => overridePattern.test(files.readText(path)))) return undefined;
   const allFiles = new SettingsFiles([...new Set([...files.paths, ...localPaths])], files.readText);
-  return readTypeSettings(readServiceSettings(allFiles, serviceFolder, modules.listLibraries(serviceFolder)));
+  const libraries = modules.listLibraries(serviceFolder);
+  return readTypeSettings(
+    readServiceSettings(allFiles, serviceFolder, libraries, [], profiles.get(serviceFolder)),
+  );
 }
 
 /** Searches all modules and packages. The name of a nested class is `Outer$Inner`. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { isTestPath } from '../../base/projectPaths.ts';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { findPropertySources } from '../../scan/payload/jvm/serviceConfig.ts';
+import type { StatedService } from '../model/assignment.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import { readServiceSettings } from '../settings/readServiceSettings.ts';
 import { ServiceSettings } from '../settings/serviceSettings.ts';
@@ -15,10 +16,21 @@ import { maxFileBytes, type SourceFile } from './sourceFile.ts';
 export class FolderSettings {
   readonly files: SettingsFiles;
   readonly modules: ModuleGraph;
+  /** The profiles that the user has selected, by service folder. */
+  readonly profiles: ReadonlyMap<string, readonly string[]>;
   readonly #sources: readonly SourceFile[];
   readonly #services = new Map<string, ServiceSettings>();
 
-  constructor(folder: string, files: readonly SourceFile[], modules: ModuleGraph, parsed: ParsedSettings) {
+  constructor(
+    folder: string,
+    files: readonly SourceFile[],
+    modules: ModuleGraph,
+    parsed: ParsedSettings,
+    services: readonly StatedService[] = [],
+  ) {
+    this.profiles = new Map(
+      services.toReversed().flatMap(({ folder, profiles }) => (profiles ? [[folder, profiles]] : [])),
+    );
     const paths = files.flatMap((file) => (file.language ? [] : file.path));
     this.files = new SettingsFiles(
       paths,
@@ -30,7 +42,8 @@ export class FolderSettings {
   }
 
   readonly getSettings = (serviceFolder: string): ServiceSettings => {
-    const settings = this.#services.get(serviceFolder) ?? this.#read(serviceFolder);
+    const settings =
+      this.#services.get(serviceFolder) ?? this.#read(serviceFolder, this.profiles.get(serviceFolder));
     this.#services.set(serviceFolder, settings);
     return settings;
   };
@@ -44,17 +57,22 @@ export class FolderSettings {
     return [...services, ...services.flatMap(({ variants }) => variants), own];
   }
 
-  /** Returns the settings of the service that owns a file, with the file's text in an editor. */
-  readWithText(path: string, text: string): ServiceSettings {
-    return this.#read(this.modules.findOwner(path), this.files.withText(path, text));
+  /** Returns the settings of a service, with a file's text in an editor. */
+  readWithText(path: string, text: string, service = this.modules.findOwner(path)): ServiceSettings {
+    return this.#read(service, this.profiles.get(service), this.files.withText(path, text));
   }
 
-  #read(folder: string, files = this.files): ServiceSettings {
+  /** Ignores the selected profiles, so that each profile is a variant. */
+  readWithoutSelection(service: string): ServiceSettings {
+    return this.profiles.has(service) ? this.#read(service, undefined) : this.getSettings(service);
+  }
+
+  #read(folder: string, profiles: readonly string[] | undefined, files = this.files): ServiceSettings {
     const libraries = this.modules.listLibraries(folder);
     const propertySources = this.#sources
       .filter(({ path }) => [folder, ...libraries].includes(this.modules.findModule(path)))
       .flatMap(({ record }) => record.propertySources ?? []);
-    return readServiceSettings(files, folder, libraries, propertySources);
+    return readServiceSettings(files, folder, libraries, propertySources, profiles);
   }
 }
 

@@ -11,6 +11,7 @@ import type { Grammars } from '../analysis/grammars.ts';
 import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { NameOrigins } from '../analysis/nameOrigins.ts';
 import type { SourceFile } from '../analysis/sourceFile.ts';
+import type { Corrections } from '../files/readCorrections.ts';
 import type { DeclaredTopic } from '../model/declaredTopic.ts';
 import type { Service } from '../model/service.ts';
 import type { BuildFiles } from '../modules/buildFiles.ts';
@@ -18,10 +19,12 @@ import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import { readModules } from '../modules/readModules.ts';
 import type { ParsedSettings } from '../settings/settingsFiles.ts';
 import { ConfiguredTopics } from './configuredTopics.ts';
+import { Corrector } from './corrector.ts';
 import { expandDestinations } from './expandDestinations.ts';
 import { FolderLinker } from './folderLinker.ts';
 import { IdLinker } from './idLinker.ts';
 import { linkDeclaredTopics } from './linkDeclaredTopics.ts';
+import { ProfileFilter } from './profileFilter.ts';
 import { ServiceAssigner } from './serviceAssigner.ts';
 import { UnusedSettings } from './unusedSettings.ts';
 
@@ -40,7 +43,7 @@ export interface LinkedFacts {
   readonly uses: readonly LocatedUse[];
   /** The service of each folder that contains names. A shared library maps to its own folder. */
   readonly folderServices: readonly (readonly [folder: string, service: string])[];
-  /** The services that use or name a topic. */
+  /** The services that use or name a topic, and those that the user has declared. */
   readonly services: readonly Service[];
   readonly declaredTopics: readonly DeclaredTopic[];
 }
@@ -53,7 +56,13 @@ export interface LinkedFolder {
 }
 
 /** Links one analysis, which can be that of an unsaved text, with the rest of the folder. */
-export interface FileLinker extends Pick<FolderLinker, 'linkNames'> {
+export interface FileLinker {
+  linkNames(
+    path: string,
+    names: readonly LocatedName[],
+    labelledNames: readonly LocatedName[],
+    text?: string,
+  ): readonly LocatedName[];
   /** @param text the text in an editor, which replaces the saved one */
   linkUses(path: string, analysis: FileAnalysis, text?: string): readonly LocatedUse[];
 }
@@ -66,17 +75,69 @@ interface AnalysedFolder {
   readonly connectorRules: NameOrigins['connectorRules'];
   readonly grammars: Grammars;
   readonly parsedSettings: ParsedSettings;
+  readonly corrections: Corrections;
 }
 
 export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> {
-  const { root, files, build, connectorRules, grammars } = folder;
-  const { results, binders } = folder.analysis;
+  const { root, files, build, grammars, corrections, analysis } = folder;
+  const modules = readModules(
+    build,
+    files,
+    [...analysis.results.values()].flatMap(({ uses }) => uses),
+  );
+  await readPropertySources(files, grammars);
+  const settings = new FolderSettings(root, files, modules, folder.parsedSettings, corrections.services);
+  const candidates = files.filter(
+    (file) => analysis.results.has(file) || file.record.labelledNames.length > 0,
+  );
+  const profiles = new ProfileFilter(settings, grammars);
+  await profiles.prepare(candidates);
+  const results = new Map(
+    [...analysis.results].map(([file, result]) => [file, profiles.filterAnalysis(file.path, result)]),
+  );
+  const { linker, ids, assigner } = await createLinkers(folder, results, settings);
+  const foundUses = candidates.flatMap((file) => {
+    const result = results.get(file);
+    return result === undefined ? [] : linker.linkUses(file.path, result);
+  });
+  const corrector = new Corrector(corrections, modules, foundUses);
+  const fileLinker: FileLinker = {
+    linkNames: (path, names, labelledNames, text) => {
+      const linked = corrector.correctNames(path, linker.linkNames(path, names, labelledNames));
+      const isActive = profiles.getFilter(path, text);
+      return isActive === undefined ? linked : linked.filter(isActive);
+    },
+    linkUses: (path, result, text) =>
+      corrector.correctFileUses(
+        path,
+        linker.linkUses(path, profiles.filterAnalysis(path, result, text), text),
+      ),
+  };
+  const declaredTopics = linkDeclaredTopics(
+    [...results.values()],
+    foundUses,
+    assigner.assign,
+    settings.getSettings,
+  );
+  const facts: LinkedFacts = {
+    files: candidates.flatMap((file) => linkFileNames(file, results.get(file), fileLinker) ?? []),
+    uses: corrector.uses,
+    folderServices: candidates.map(({ path }) => [posix.dirname(path), corrector.findOwner(path)]),
+    services: corrector.listServices(ids),
+    declaredTopics: corrector.correctDeclarations(declaredTopics),
+  };
+  return { facts, modules, settings, fileLinker };
+}
+
+/** Creates the linkers whose results `Corrector` receives. */
+async function createLinkers(
+  { root, files, build, connectorRules, grammars, analysis: { binders } }: AnalysedFolder,
+  results: ReadonlyMap<SourceFile, FileAnalysis>,
+  settings: FolderSettings,
+): Promise<{ readonly linker: FileLinker; readonly ids: IdLinker; readonly assigner: ServiceAssigner }> {
   const analyses = [...results.values()];
   const unresolvedUses = analyses.flatMap(({ uses }) => uses);
-  const modules = readModules(build, files, unresolvedUses);
-  await readPropertySources(files, grammars);
-  const settings = new FolderSettings(root, files, modules, folder.parsedSettings);
-  const { getSettings } = settings;
+  const { modules, getSettings } = settings;
   const configured = new ConfiguredTopics(analyses, modules, settings, binders);
   const listeners = unresolvedUses.filter(({ role, path }) => role === 'reads' && !isTestPath(path));
   const assigner = new ServiceAssigner({ modules, build, files, listeners, grammars, getSettings });
@@ -97,7 +158,7 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     const own = text === undefined ? getSettings(modules.findOwner(path)) : settings.readWithText(path, text);
     return expandDestinations(path, analysis, own);
   };
-  const fileLinker: FileLinker = {
+  const linker: FileLinker = {
     linkNames: topics.linkNames.bind(topics),
     linkUses: (path, analysis, text) => {
       const expanded = expand(path, analysis, text);
@@ -105,23 +166,7 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
       return ids.linkUses(topics.linkUses(expanded.uses, assign), expanded);
     },
   };
-  const candidates = files.filter((file) => results.has(file) || file.record.labelledNames.length > 0);
-  const uses = candidates.flatMap((file) => {
-    const analysis = results.get(file);
-    return analysis === undefined ? [] : fileLinker.linkUses(file.path, analysis);
-  });
-  const facts: LinkedFacts = {
-    files: candidates.flatMap((file) => linkFileNames(file, results.get(file), fileLinker) ?? []),
-    uses,
-    folderServices: candidates.map(({ path }) => [posix.dirname(path), modules.findOwner(path)]),
-    services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((serviceFolder) => ({
-      folder: serviceFolder,
-      libraries: modules.listLibraries(serviceFolder),
-      ...ids.listIds(serviceFolder, uses),
-    })),
-    declaredTopics: linkDeclaredTopics(analyses, uses, assigner.assign, getSettings),
-  };
-  return { facts, modules, settings, fileLinker };
+  return { linker, ids, assigner };
 }
 
 function linkFileNames(

@@ -22,6 +22,8 @@ export interface Assignment extends AssignmentTarget {
 /** A folder that the user declares as a service. */
 export interface StatedService {
   readonly folder: string;
+  /** The zero-based line in the file. */
+  readonly line: number;
   /** The active profiles. An empty list selects none. Undefined leaves the choice to the service's files. */
   readonly profiles: readonly string[] | undefined;
   readonly arrows: readonly StatedArrow[];
@@ -51,7 +53,7 @@ export interface AssignableService {
   readonly folder: string;
 }
 
-/** An invalid part of the file in `root`, or an entry whose folder has no service. */
+/** An invalid part of the file in `root`, or an entry whose folder does not exist. */
 export type AssignmentProblem = { readonly root: string } & (
   | { readonly message: string }
   | { readonly id: string; readonly folder: string }
@@ -70,9 +72,10 @@ export function linkAssignments(
 ): Omit<AssignmentModel, 'services'> {
   const assignments: AssignmentModel['assignments'][number][] = [];
   const assignmentProblems: AssignmentProblem[] = [];
-  for (const { root, entries, problems } of files) {
+  for (const { root, entries, denials, problems } of files) {
     assignmentProblems.push(...problems.map((message) => ({ root, message })));
     for (const { folder, ...target } of entries) {
+      if (denials.some((denial) => denial.kind === 'service' && denial.folder === folder)) continue;
       const service = services.find((candidate) => candidate.root === root && candidate.folder === folder);
       if (service === undefined) assignmentProblems.push({ root, id: target.id, folder });
       else assignments.push({ ...target, root, service: service.name });
@@ -96,7 +99,7 @@ export function describeAssignmentProblems(
     const file = `${problem.root.split(/[\\/]/).at(-1)}/${assignmentsPath}`;
     if ('message' in problem) return `${file}:${problem.message}`;
     return l10n.t(
-      '{0} assigns {1} to the folder "{2}", which has no service. Change or remove the entry.',
+      '{0} assigns {1} to the folder "{2}", which does not exist. Change or remove the entry.',
       file,
       problem.id,
       problem.folder,

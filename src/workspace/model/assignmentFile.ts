@@ -134,9 +134,9 @@ function listServices(node: JsonNode | undefined, lines: LineIndex): readonly St
     const arrows = roles.flatMap((role) =>
       listStrings(getMember(service, roleKeys[role]))
         .filter(({ value }) => topicName.test(value))
-        .map(({ value, start }) => ({ role, topic: value, line: lines.positionAt(start).line })),
+        .map(({ value, start }) => ({ role, topic: value, line: lines.lineAt(start) })),
     );
-    return { folder: normalizeFolder(folder), profiles, arrows };
+    return { folder: normalizeFolder(folder), line: lines.lineAt(service.start), profiles, arrows };
   });
 }
 

@@ -17,12 +17,16 @@ const configNames = [
 const envNames = ['app.env', '.env', '.env.development', '.env.local'];
 const exampleNames = ['.env.example', '.env.sample', '.env.template', '.env.dist', '.env.dev'];
 
-/** @param libraries the folders of the modules that the service uses, in the order of the classpath */
+/**
+ * @param libraries the folders of the modules that the service uses, in the order of the classpath
+ * @param selectedProfiles the user's selection, which excludes all other profiles
+ */
 export function readServiceSettings(
   files: SettingsFiles,
   folder: string,
   libraries: readonly string[] = [],
   propertySources: readonly PropertySource[] = [],
+  selectedProfiles?: readonly string[],
 ): ServiceSettings {
   const classpath = [folder, ...libraries]
     .map((module) => joinPath(module, 'src/main/resources'))
@@ -38,14 +42,16 @@ export function readServiceSettings(
   const getBuildProperty = (name: string) => readMavenProperty(files, folder, name);
   const application: JvmApplication = { files, folder, classpath, propertySources, getBuildProperty };
   const read = isQuarkus ? readQuarkusSources : readSpringSources;
-  const sources = read(application, []);
+  const selection = selectedProfiles && (selectedProfiles.join() || 'default');
+  const sources = read(application, [], selection);
+  const otherProfiles = selection === undefined ? [...sources.declaredProfiles] : [];
   const listVariants = (): readonly ServiceSettings[] => {
-    const profiles = [...sources.declaredProfiles].filter((name) => name !== 'test').slice(0, maxProfiles);
+    const profiles = otherProfiles.filter((name) => name !== 'test').slice(0, maxProfiles);
     const environments = [...readComposeEnvironments(files, folder), ...readNearest(files, folder, envNames)];
     if (environments.length === 0) environments.push(...readNearest(files, folder, exampleNames));
     return [
       ...profiles.map((profile) => read(application, [], profile)),
-      ...environments.map((environment) => read(application, [environment])),
+      ...environments.map((environment) => read(application, [environment], selection)),
     ].map((variant) => new ServiceSettings(variant));
   };
   return new ServiceSettings({ ...sources, listVariants });

@@ -126,6 +126,15 @@ export class ServiceSettings {
     return found;
   }
 
+  /** Lists the settings of a file that apply, because no readable setting overrides them. */
+  listEffective(path: string): readonly Setting[] {
+    return this.list().filter((setting) => {
+      if (setting.source.path !== path || this.#isInReplacedList(setting.key)) return false;
+      const winner = this.find(setting.key);
+      return winner === setting || winner?.text === undefined;
+    });
+  }
+
   /** Returns the unexpanded setting with the highest precedence. It ignores the variants. */
   find(key: string): Setting | undefined {
     const { documents, environment = [] } = this.#sources;

@@ -1,0 +1,174 @@
+/** Tests that `.eddy/services.json` changes the scan, which all front ends use. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { runLintCommand, type Scanner } from '../../../src/lint/command.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
+import { assignmentsPath } from '../../../src/workspace/model/assignment.ts';
+import { buildWorkspaceModel } from '../../../src/workspace/model/workspaceModel.ts';
+import { installedGrammars } from '../lint/installedGrammars.ts';
+import { TestFolder } from '../lint/testFolder.ts';
+
+const imports = `import org.springframework.kafka.annotation.KafkaListener;
+import org.apache.kafka.clients.admin.NewTopic;\n`;
+const resources = 'shop/src/main/resources';
+const placeholder = (key: string): string => `\${${key}}`;
+const listener = (topic: string, annotation = ''): string =>
+  `${imports}${annotation} class Desk { @KafkaListener(topics = "${topic}") void on(String text) {} }`;
+const script = (read: string, published: string): string => `const { Kafka } = require('kafkajs');
+const kafka = new Kafka({});
+const consumer = kafka.consumer({ groupId: '${read}-group' });
+consumer.subscribe({ topic: '${read}' });
+kafka.producer().send({ topic: '${published}', messages: [] });`;
+
+const folder = new TestFolder();
+let folderScan: FolderScan;
+
+function createProject(files: Readonly<Record<string, string>>): void {
+  folder.create();
+  folder.write(files);
+  folderScan = new FolderScan(folder.root, installedGrammars);
+}
+
+async function scan(corrections: object) {
+  folder.write({ [assignmentsPath]: JSON.stringify(corrections) });
+  const model = buildWorkspaceModel([{ ...(await folderScan.scan()), root: folder.root }]);
+  const uses = model.references.filter(({ act }) => act !== 'named');
+  return {
+    ...model,
+    arrows: uses.map(({ service, act, name }) => `${service} ${act} ${name}`).sort(),
+    names: [...new Set(model.references.map(({ name }) => name))].sort(),
+  };
+}
+
+async function lint(path: string, ...args: readonly string[]) {
+  const scanner: Scanner = {
+    scan: (root, options) => new FolderScan(root, installedGrammars).scan(options),
+    close: async () => {},
+  };
+  const output: string[] = [];
+  const write = (text: string): void => void output.push(text);
+  const code = await runLintCommand([join(folder.root, path), ...args], () => scanner, '1', {
+    writeOutput: write,
+    writeError: write,
+  });
+  return { code, output: output.join('') };
+}
+
+describe('corrections', () => {
+  beforeEach(() =>
+    createProject({
+      'shop/package.json': '{}',
+      'shop/src/main.js': script('orders', 'orders'),
+      'shop/worker/main.js': script('jobs', 'not valid'),
+      'legacy/run.txt': '',
+    }),
+  );
+  afterEach(() => folder.remove());
+
+  it('removes one direction, and restores it in the next scan', async () => {
+    const { arrows } = await scan({});
+    const denied = await scan({ ignore: { publishes: { shop: ['orders'] } } });
+    assert.deepEqual(
+      arrows.filter((arrow) => !denied.arrows.includes(arrow)),
+      ['shop writes orders'],
+    );
+    assert.deepEqual((await scan({})).arrows, arrows);
+  });
+
+  it('removes a name from the model, from an unsaved text, and from each lint target', async () => {
+    assert.equal((await lint('.')).code, 1);
+    assert.deepEqual((await scan({ ignore: { topics: ['not valid'] } })).names, ['jobs', 'orders']);
+    const { names, uses } = await folderScan.scanText('shop/worker/main.js', script('jobs', 'not valid'));
+    assert.deepEqual(
+      [...names, ...uses].map(({ name }) => name),
+      ['jobs', 'jobs'],
+    );
+    for (const path of ['.', 'shop', 'shop/worker/main.js']) assert.equal((await lint(path)).code, 0, path);
+  });
+
+  it('removes a service, also from the diagram of a subfolder', async () => {
+    await scan({ ignore: { services: ['.'] } });
+    assert.match((await lint('shop/src', '--format=mermaid')).output, /orders/);
+    const model = await scan({ ignore: { services: ['shop'] }, groups: { mail: 'shop' } });
+    assert.deepEqual([model.names, model.services, model.assignmentProblems], [[], [], []]);
+    assert.doesNotMatch((await lint('shop/src', '--format=mermaid')).output, /orders/);
+    assert.deepEqual((await scan({ ignore: { services: ['shop/worker'] } })).names, ['orders']);
+  });
+
+  for (const file of [{ services: { 'shop/worker': {} } }, { groups: { mail: 'shop/worker' } }]) {
+    it(`gives a folder its uses and IDs with ${JSON.stringify(file)}`, async () => {
+      const { arrows, services } = await scan(file);
+      assert.deepEqual(
+        arrows.filter((arrow) => arrow.includes('reads')),
+        ['shop reads orders', 'worker reads jobs'],
+      );
+      const owners = services.filter(({ groupIds }) => JSON.stringify(groupIds).includes('jobs-group'));
+      assert.deepEqual(
+        owners.map(({ name }) => name),
+        ['worker'],
+      );
+    });
+  }
+
+  it('accepts a folder without code, and reports a missing or outside one', async () => {
+    const model = await scan({ groups: { a: 'legacy', b: 'old', c: '..' }, services: { moved: {} } });
+    assert.deepEqual(
+      model.assignments.map(({ service }) => service),
+      ['legacy'],
+    );
+    assert.equal(model.assignmentProblems.length, 3);
+    const { code, output } = await lint('shop/src');
+    assert.equal(code, 0);
+    assert.match(output, /services\.json:1: The project has no folder "moved"/);
+  });
+
+  it('adds the stated arrows, which remain while the file is open', async () => {
+    const { arrows } = await scan({ services: { legacy: { publishes: ['jobs'], reads: ['audit'] } } });
+    assert.deepEqual(arrows.slice(0, 2), ['legacy reads audit', 'legacy writes jobs']);
+    assert.equal((await folderScan.scanText(assignmentsPath, '{}')).uses.length, 2);
+    assert.deepEqual((await folderScan.findTopicPayloads('audit')).payloads, []);
+  });
+});
+
+describe('selected profiles', () => {
+  const base = 'app.topic: base-orders\n---\nspring.config.activate.on-profile: eu\napp.topic: eu-orders\n';
+  const select = (...profiles: readonly string[]) => scan({ services: { shop: { profiles } } });
+  beforeEach(() =>
+    createProject({
+      'shop/build.gradle': '',
+      'shop/src/main/java/Desk.java': listener(placeholder('app.topic')),
+      'shop/src/main/java/audit/Desk.java': listener('prod-audit', '@Profile("prod")'),
+      'shop/src/main/java/Topics.java': `${imports}class Topics { @Value("${placeholder('app.topic')}") String name;
+        @Bean NewTopic orders() { return new NewTopic(name, 3, (short) 1); } }`,
+      [`${resources}/application.yml`]: base,
+      [`${resources}/application-prod.yml`]: 'app.topic: prod-orders',
+      [`${resources}/application-test.yml`]: 'app.topic: test-orders',
+    }),
+  );
+  afterEach(() => folder.remove());
+
+  it('leaves only the topics of those profiles', async () => {
+    assert.ok((await scan({})).names.length >= 4);
+    assert.deepEqual((await select()).names, ['base-orders']);
+    assert.deepEqual((await select('prod')).names, ['prod-audit', 'prod-orders']);
+    const { names, arrows, declaredTopics } = await select('eu');
+    assert.deepEqual([names, arrows], [['eu-orders'], ['shop reads eu-orders']]);
+    assert.deepEqual(
+      declaredTopics.map(({ name }) => name),
+      ['eu-orders'],
+    );
+  });
+
+  it('uses the lines of an unsaved text', async () => {
+    await select('eu');
+    const { names } = await folderScan.scanText(`${resources}/application.yml`, `\n\n\n${base}`);
+    assert.deepEqual(
+      names.map(({ name }) => name),
+      ['eu-orders'],
+    );
+  });
+
+  it('removes the declaration of a denied topic', async () => {
+    assert.deepEqual((await scan({ ignore: { topics: ['base-orders'] } })).declaredTopics, []);
+  });
+});
