@@ -8,6 +8,7 @@ import type { DashboardInputs } from './dashboardInputs.ts';
 import { DashboardSession, type SessionDependencies } from './dashboardSession.ts';
 import { DashboardViewState } from './dashboardViewState.ts';
 import { assignToService } from './flow/assignToService.ts';
+import { denyClaims, restoreDenials } from './flow/denialDialogs.ts';
 import { confirmNewTopics, createFlowCodeSource } from './flow/flowDialogs.ts';
 import { forgetObservations } from './flow/forgetObservations.ts';
 import { ServiceNameReader } from './flow/serviceNameReader.ts';
@@ -56,9 +57,11 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
       connection: () => access.current,
     }),
     confirmNewTopics: (topics) => confirmNewTopics(host, topics, access.choices),
-    assignToService: (targets) => assignToService(host, project.flowCode.read(), targets),
     liveFlow: cluster.liveFlow,
     forgetObservations: () => forgetObservations(host, project.flowCode.read(), cluster.liveFlow),
+    assignToService: (targets) => assignToService(host, project.flowCode.read(), targets, project.folders()),
+    denyClaims: (claims) => denyClaims(host, project.flowCode.getModel(), claims),
+    restoreDenials: () => restoreDenials(host, project.flowCode.getModel()),
     editFocus: () => editFocus(host, cluster.live),
     every,
     now: () => Date.now(),

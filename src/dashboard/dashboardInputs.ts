@@ -14,6 +14,7 @@ import type { LiveCluster } from '../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../clusters/live/liveFindings.ts';
 import type { TemplateFunctionLoader } from '../run/templates.ts';
 import type { NameRules } from '../sidebar/nameChoices.ts';
+import type { WorkspaceModel } from '../workspace/model/workspaceModel.ts';
 import type { ClusterChoices, DashboardUpdate } from './dashboardProtocol.ts';
 import type { DashboardViewState } from './dashboardViewState.ts';
 import type { Example } from './example/example.ts';
@@ -105,6 +106,7 @@ export interface DashboardProject extends Pick<AdvisorDependencies, 'findPayload
 }
 
 export interface ProjectFlowCode extends Omit<FlowCodeSource, 'open'> {
+  getModel(): WorkspaceModel;
   /** Finds the listeners and publishers of a service. Only a host that can open code needs it. */
   locate?(...selection: Parameters<FlowCodeSource['open']>): Promise<readonly FileLine[]>;
 }

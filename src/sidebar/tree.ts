@@ -27,6 +27,10 @@ export interface Target {
   readonly activity?: string;
   /** The ID of a finding of the diagnosis. */
   readonly finding?: string;
+  /** A service of the workspace. */
+  readonly serviceName?: string;
+  /** The way in which that service uses the topic. */
+  readonly role?: 'writes' | 'reads' | 'unknown';
 }
 
 /** The appearance and behavior of a row. */

@@ -138,11 +138,13 @@ function serviceNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNod
     serviceNamesIn(topic[act]).map((service) => {
       const references = topic[act].filter((reference) => reference.service === service);
       const lines = references.map((reference) => referenceNode(reference, reference.pathInService));
-      return folderNode(`${topic.name} ${act} ${service}`, lines, {
+      const node = folderNode(`${topic.name} ${act} ${service}`, lines, {
         label: service,
         description,
         icon,
+        context: 'workspaceTopicService',
       });
+      return { ...node, target: { topic: topic.name, serviceName: service, role: act } };
     }),
   );
 }

@@ -1,7 +1,7 @@
 /** The user's actions in the Flow view. Each function updates the state and notifies the host. */
 
 import { batch, computed } from '@preact/signals-core';
-import type { ServiceNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FlowNode, ServiceNode } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { changeQuery } from '../messages/messagesActions.ts';
@@ -78,6 +78,19 @@ export function assignToService(service: string, group?: string): void {
 export function canAssign({ origin, isEddy, groups, clients }: ServiceNode): boolean {
   if (origin === 'connector') return false;
   return state.flow.value?.code === 'read' && !isEddy && groups.length + clients.length > 0;
+}
+
+/** `item` is the ID of a node or an edge. The host prompts for the statements that are false. */
+export function markAsFalse(item: string): void {
+  post({ type: 'flowDeny', item, includesInferred: state.showsInferred.value });
+}
+
+export function canMarkAsFalse({ id }: Pick<FlowNode, 'id'>): boolean {
+  return state.deniableIds.value.has(id);
+}
+
+export function restoreDenials(): void {
+  post({ type: 'flowRestore' });
 }
 
 /** Creates the first 1,000 topics. Any others remain missing, and the toolbar offers them again. */

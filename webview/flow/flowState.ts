@@ -19,7 +19,7 @@ export const inferredCount = computed(
   () => received.value?.graph.edges.filter(({ isInferred }) => isInferred).length ?? 0,
 );
 /** True if the toolbar offers to show something that the graph omits by default. */
-export const hasOmissions = computed(() => inferredCount.value > 0);
+export const hasOmissions = computed(() => inferredCount.value + (received.value?.denialCount ?? 0) > 0);
 /** The graph that the picture, the tables and the headline show. */
 export const flow = computed((): FlowSnapshot | undefined => {
   const snapshot = received.value;
@@ -31,6 +31,15 @@ export const isScanning = computed(() => flow.value?.code === 'reading');
 export const scanProgress = signal<Extract<FlowUpdate, { readonly type: 'flowScanProgress' }> | undefined>(
   undefined,
 );
+/** The IDs of the workspace's services, of their edges and of their topics. */
+export const deniableIds = computed((): ReadonlySet<string> => {
+  if (flow.value?.code !== 'read') return new Set();
+  const { nodes, edges } = flow.value.graph;
+  const services = nodes.filter((node) => node.type === 'service' && node.origin === 'code');
+  const ids = new Set(services.map(({ id }) => id));
+  for (const { id, service, topic } of edges) if (ids.has(service)) ids.add(id).add(topic);
+  return ids;
+});
 /** True while the cluster does not respond. */
 export const isStale = computed(() => flow.value?.isStale === true || frame.error.value?.source === 'poll');
 /** The marked path of the last published or traced message. */

@@ -16,6 +16,7 @@ import {
   createTopics,
   editFocus,
   promptForTopic,
+  restoreDenials,
   setFilter,
   toggleInferred,
   toggleTables,
@@ -59,7 +60,13 @@ function renderFocus({ focus }: state.FlowSnapshot): TemplateResult | typeof not
 
 function renderOmissions(): TemplateResult | typeof nothing {
   if (!state.hasOmissions.value) return nothing;
-  return html`<p class="flow-omissions">${renderInferredToggle()}</p>`;
+  return html`<p class="flow-omissions">${renderInferredToggle()}${renderRestoreLink()}</p>`;
+}
+
+function renderRestoreLink(): TemplateResult | typeof nothing {
+  const count = state.flow.value?.denialCount ?? 0;
+  if (count === 0) return nothing;
+  return renderLink(l10n.t('Marked as false ({0})', frame.numbers.value.count(count)), restoreDenials);
 }
 
 function renderInferredToggle(): TemplateResult | typeof nothing {

@@ -29,6 +29,7 @@ import * as state from './flowState.ts';
 import { FlowTable, renderBreakable, renderCellLabel, renderLink } from './flowTable.ts';
 import {
   renderAssignButton,
+  renderDenyButton,
   renderFoldedTopic,
   renderInference,
   renderLatestReason,
@@ -84,7 +85,7 @@ function renderService(row: NodeRow<ServiceNode>): TemplateResult {
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}<span class="flow-name">${renderBreakable(name)}</span></span>
     <span role="cell" class="sentence">${renderServiceStatus(node)}${inferred}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Publishes to'), l10n.t('Reads from'))}
-    <span role="cell" class="actions">${codeLink}${renderAssignButton(node)}</span>`;
+    <span role="cell" class="actions">${codeLink}${renderAssignButton(node)}${renderDenyButton(node)}</span>`;
 }
 
 /** Omits the label of a connector's finding, which would repeat the name and the state. */
@@ -105,7 +106,7 @@ function renderTopic(row: NodeRow<TopicNode>): TemplateResult {
     <span role="cell" class="sentence">${renderStaleTime(node.facts?.staleAt)}${renderOutage(node)}${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderLatestReason(name)}${renderFoldedTopics(node)}</span>
     ${renderFacts(node)}
     ${renderNeighbours(row, l10n.t('Published by'), l10n.t('Read by'))}
-    <span role="cell" class="actions">${renderTopicAction(node)}</span>`;
+    <span role="cell" class="actions">${renderTopicAction(node)}${renderDenyButton(node)}</span>`;
 }
 
 function renderOutage({ outage }: TopicNode): TemplateResult | typeof nothing {

@@ -3,6 +3,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type {
+  FlowNode,
   FlowProblem,
   FoldedTopic,
   ServiceMatch,
@@ -14,7 +15,7 @@ import * as frame from '../state.ts';
 import { describeLatestReason } from './describeLatestReason.ts';
 import { describeCount } from './describeTopicFacts.ts';
 import { explainInference } from './describeUncertainty.ts';
-import { assignToService, canAssign, openMessages } from './flowActions.ts';
+import { assignToService, canAssign, canMarkAsFalse, markAsFalse, openMessages } from './flowActions.ts';
 import { renderLink } from './flowTable.ts';
 
 export function renderWarning(needsAttention: boolean): TemplateResult | typeof nothing {
@@ -75,4 +76,10 @@ export function renderAssignButton(
   if (service === undefined || !canAssign(service)) return nothing;
   const label = l10n.t('Assign to Service…');
   return html`<button type="button" class="link flow-assign" title=${label} aria-label="${label} (${group ?? service.name})" @click=${() => assignToService(service.id, group)}>${service.origin === 'code' ? icon('edit') : label}</button>`;
+}
+
+export function renderDenyButton(node: FlowNode): TemplateResult | typeof nothing {
+  if (!canMarkAsFalse(node)) return nothing;
+  const label = l10n.t('Mark as False…');
+  return html`<button type="button" class="link flow-assign" title=${label} aria-label="${label} (${node.name})" @click=${() => markAsFalse(node.id)}>${icon('circle-slash')}</button>`;
 }

@@ -1,9 +1,5 @@
-/** The dialog of Assign to Service. It writes `.eddy/services.json`, which the next scan reads. */
+/** The dialog of Assign to Service. */
 
-import { existsSync } from 'node:fs';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { decodeText } from '../../base/decodeText.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { withAssignment } from '../../project/withAssignment.ts';
 import {
@@ -13,17 +9,19 @@ import {
   assignmentsPath,
   findAssignment,
 } from '../../workspace/model/assignment.ts';
-import { parseAssignmentFile } from '../../workspace/model/assignmentFile.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
+import { editServicesFile } from './editServicesFile.ts';
+import { pickServiceFolder, type ServiceFolder } from './pickServiceFolder.ts';
 
 /** Prompts for one of the targets if there are several, and then for its service. */
 export async function assignToService(
   host: HostDialogs,
   model: AssignmentModel,
   targets: readonly AssignmentTarget[],
+  roots: readonly string[],
 ): Promise<void> {
   const { l10n } = host;
-  if (model.services.length === 0) {
+  if (roots.length === 0) {
     void host.notify(
       'info',
       l10n.t('No services were found yet. Open the folder of your project, and wait for its scan.'),
@@ -33,12 +31,13 @@ export async function assignToService(
   const target = await pickTarget(host, targets);
   if (target === undefined) return;
   const current = findAssignment(model.assignments, target);
-  const service = await pickService(host, model.services, current ?? target, current?.service);
+  const choice = await pickService(host, model.services, current ?? target, current?.service);
+  const service = choice === 'browse' ? await pickServiceFolder(host, roots) : choice;
   if (service === undefined) return;
   try {
-    if (service !== null) await saveAssignment(service.root, current ?? target, service.folder);
+    if (service !== null) saveAssignment(service.root, current ?? target, service.folder);
     if (current !== undefined && current.root !== service?.root)
-      await saveAssignment(current.root, current, undefined);
+      saveAssignment(current.root, current, undefined);
     void host.notify('info', l10n.t('Updated {0}. Commit it to share it with your team.', assignmentsPath));
   } catch (error) {
     void host.notify(
@@ -63,10 +62,10 @@ function pickService(
   services: readonly AssignableService[],
   target: AssignmentTarget,
   current: string | undefined,
-): Promise<AssignableService | null | undefined> {
+): Promise<ServiceFolder | 'browse' | null | undefined> {
   const { l10n } = host;
   const items = services.map(
-    (service): PickItem<AssignableService | null> => ({
+    (service): PickItem<ServiceFolder | 'browse' | null> => ({
       label: service.name,
       description: service.folder === service.name ? '' : service.folder,
       icon: service.name === current ? 'check' : 'blank',
@@ -74,6 +73,7 @@ function pickService(
       value: service,
     }),
   );
+  items.push({ label: l10n.t('Another folder…'), icon: 'folder', alwaysShow: true, value: 'browse' });
   if (current !== undefined)
     items.push({ label: l10n.t('Remove the assignment'), icon: 'close', value: null });
   return host.pick(items, {
@@ -88,21 +88,8 @@ function describeTarget({ l10n }: HostDialogs, { kind, id, topic }: AssignmentTa
   return topic === undefined ? label : `${label} → ${topic}`;
 }
 
-/** Leaves an invalid file unchanged. */
-async function saveAssignment(
-  root: string,
-  target: AssignmentTarget,
-  folder: string | undefined,
-): Promise<void> {
-  const file = join(root, assignmentsPath);
-  const exists = existsSync(file);
-  const bytes = exists ? await readFile(file) : Buffer.alloc(0);
-  const text = decodeText(bytes)?.text ?? bytes.toString();
-  const { entries, problems } = parseAssignmentFile(text);
-  if (problems.length > 0) throw new Error(`${assignmentsPath}:${problems[0]}`);
-  await mkdir(dirname(file), { recursive: true });
-  // `wx` does not follow a broken link out of the project.
-  await writeFile(file, withAssignment(text, findAssignment(entries, target) ?? target, folder), {
-    flag: exists ? 'w' : 'wx',
-  });
+function saveAssignment(root: string, target: AssignmentTarget, folder: string | undefined): void {
+  editServicesFile(root, (text, { entries }) =>
+    withAssignment(text, findAssignment(entries, target) ?? target, folder),
+  );
 }

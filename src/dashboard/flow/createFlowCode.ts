@@ -55,6 +55,7 @@ export function createFlowCode(
     },
     onDidChange: index.onDidChange,
     getProgress: () => index.progress,
+    getModel: () => index.model,
     getDeclaredTopics: () => index.model.declaredTopics,
     locate: async (service, selection) => locateService(service, selection, index.model),
   };

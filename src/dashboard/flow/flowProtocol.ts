@@ -19,6 +19,8 @@ export type FlowUpdate =
       readonly canCreateTopics: boolean;
       /** The first problems of `.eddy/services.json`. */
       readonly assignmentProblems?: readonly string[];
+      /** The number of results that the user has marked as false. */
+      readonly denialCount?: number;
       /** The first reason why connectors or their states may be missing. It is localized. */
       readonly connectGap?: string | undefined;
       /** Undefined on a local cluster, which is shown completely. */

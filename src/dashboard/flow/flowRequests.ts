@@ -20,6 +20,9 @@ export const flowRequest = z.discriminatedUnion('type', [
   // Without `group`, the user selects one of the node's groups and clients.
   request('flowAssign', { service: resourceName, group: z.optional(resourceName) }),
   request('flowForget', {}),
+  // `item` is the ID of a node or an edge.
+  request('flowDeny', { item: resourceName, includesInferred: z.boolean() }),
+  request('flowRestore', {}),
   request('flowClearPath', {}),
   // The names on screen. `detailedTopics` are the rows of the Topics table.
   request('flowShown', { topics: shownNames, groups: shownNames, detailedTopics: shownNames }),

@@ -14,7 +14,9 @@ import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { type FocusSelection, remotePageSize } from '../../clusters/live/selectFocus.ts';
 import { buildFlowGraph } from '../../flow/buildFlowGraph.ts';
 import { listAssignmentTargets } from '../../flow/listAssignmentTargets.ts';
+import { listClaims } from '../../flow/listClaims.ts';
 import { type AssignmentTarget, describeAssignmentProblems } from '../../workspace/model/assignment.ts';
+import type { Claim } from '../../workspace/model/claim.ts';
 import type { DashboardUpdate, DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { createFlowTopics, type TopicCreationDependencies } from './createFlowTopics.ts';
@@ -37,6 +39,8 @@ export interface FlowDependencies extends TopicCreationDependencies {
   assignToService(targets: readonly AssignmentTarget[]): Promise<void>;
   readonly liveFlow?: Pick<LiveFlow, 'observations' | 'recall' | 'onDidChange'>;
   forgetObservations?(): Promise<void>;
+  denyClaims(claims: readonly Claim[]): Promise<void>;
+  restoreDenials(): Promise<void>;
   editFocus(): Promise<void>;
   /** Returns undefined while no cluster is running. */
   connection(): SessionConnection | undefined;
@@ -193,6 +197,7 @@ export class FlowSession implements ViewSession {
       canCreateTopics,
       isStale,
       assignmentProblems,
+      denialCount: code.denials?.length ?? 0,
       connectGap: connectGap && describeConnectGap(connectGap, l10n),
       focus: focus && toFlowFocus(focus),
     } as const;
@@ -270,6 +275,11 @@ export class FlowSession implements ViewSession {
       }
       case 'flowAssign':
         return await this.#assign(request.service, request.group);
+      case 'flowDeny':
+        if (this.#graph === undefined) return;
+        return await this.#deps.denyClaims(listClaims(this.#graph, request.item, request.includesInferred));
+      case 'flowRestore':
+        return await this.#deps.restoreDenials();
       case 'flowShown':
         this.#shown = request;
         if (this.#subscriptions !== undefined) await this.#deps.live.updateDemand();

@@ -79,6 +79,8 @@ const rowFields: Record<keyof Row, (value: unknown) => boolean> = {
   ...{ broker: isNumber, partition: isNumber, version: isNumber, id: isNumber },
   ...{ subject: isString, activity: isString, transactionalId: (id) => isString(id) && id !== '' },
   finding: isString,
+  serviceName: isString,
+  role: (role) => role === 'writes' || role === 'reads' || role === 'unknown',
   acl: (acl) => isString(Object(acl).principal) && isString(Object(acl).name),
 };
 

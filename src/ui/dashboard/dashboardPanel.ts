@@ -11,7 +11,6 @@ import { pageStateKey } from '../../dashboard/createDashboardSession.ts';
 import { DashboardPoller } from '../../dashboard/dashboardPoller.ts';
 import type { DashboardUpdate, DashboardViewId, MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import type { DashboardSession } from '../../dashboard/dashboardSession.ts';
-import { assignToService } from '../../dashboard/flow/assignToService.ts';
 import { dashboardViewId } from '../../dashboard/frameRequests.ts';
 import { createLargeValueStore } from '../../dashboard/publish/largeValueStore.ts';
 import { type ListenerLocation, listenerLocation } from '../../dashboard/publish/publishRequests.ts';
@@ -19,6 +18,7 @@ import { UpdateBatcher } from '../../dashboard/updateBatcher.ts';
 import type { Target } from '../../sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
+import { createCorrectionCommands } from './correctionCommands.ts';
 import { createSession, type DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
 import { createVsCodeHost } from './vsCodeHost.ts';
@@ -100,12 +100,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   return {
     'eddy.panel.open': show,
     'eddy.panel.openFlow': () => show({ view: 'flow' }),
-    async 'eddy.group.assignToService'({ group }) {
-      if (group === undefined) return;
-      const { index } = dependencies.names;
-      await index.refresh();
-      await assignToService(createVsCodeHost(workspaceState), index.model, [{ kind: 'group', id: group }]);
-    },
+    ...createCorrectionCommands(() => createVsCodeHost(workspaceState), dependencies.names.index),
   } satisfies Handlers;
 }
 

@@ -1,10 +1,12 @@
 /**
- * The quick fixes for naming findings: rename here or everywhere, ignore the name, or adopt the convention.
+ * The quick fixes for naming findings: rename here or everywhere, ignore the name, adopt the convention, or
+ * mark the name as false.
  */
 
 import * as vscode from 'vscode';
 import type { CommandId } from '../../commands/table.ts';
 import { isCompleteSuggestion } from '../../naming/check.ts';
+import { isKafkaFile } from '../common/blocks.ts';
 import { diagnosticSource } from './diagnostics.ts';
 import { type NameSources, occurrencesInDocument, type TopicOccurrence } from './topicOccurrences.ts';
 
@@ -25,7 +27,10 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
       .filter(
         (occurrence) => occurrence.range.intersection(range) !== undefined && occurrence.findings.length > 0,
       )
-      .flatMap((occurrence) => this.#actionsAt(document, occurrence));
+      .flatMap((occurrence) => [
+        ...this.#actionsAt(document, occurrence),
+        ...denialActions(document, occurrence),
+      ]);
     for (const action of actions) action.diagnostics = diagnostics;
     return actions;
   }
@@ -75,6 +80,17 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
     }
     return actions;
   }
+}
+
+/** A name in a `.kafka` file is always a topic. */
+function denialActions(
+  document: vscode.TextDocument,
+  { name }: TopicOccurrence,
+): readonly vscode.CodeAction[] {
+  const folder = vscode.workspace.getWorkspaceFolder(document.uri);
+  if (folder?.uri.scheme !== 'file' || isKafkaFile(document)) return [];
+  const title = vscode.l10n.t('Mark as false: {0} is not a topic', name);
+  return [commandAction(title, 'eddy.naming.markAsFalse', [name, document.uri])];
 }
 
 /** The action is never preferred, because only the user knows whether both names mean the same topic. */

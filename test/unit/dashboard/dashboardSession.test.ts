@@ -144,6 +144,8 @@ describe('DashboardSession', () => {
       flowCode: new FakeFlowCode(),
       editFocus: async () => undefined,
       assignToService: async () => undefined,
+      denyClaims: async () => undefined,
+      restoreDenials: async () => undefined,
       confirmNewTopics: async () => true,
       findings: new LiveFindings(),
       findingAction: async () => undefined,

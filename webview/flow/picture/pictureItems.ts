@@ -10,8 +10,10 @@ import { describeLatestReason } from '../describeLatestReason.ts';
 import {
   assignToService,
   canAssign,
+  canMarkAsFalse,
   canOpenCode,
   createTopics,
+  markAsFalse,
   openCode,
   openGroup,
   openMessages,
@@ -80,7 +82,7 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
     event.preventDefault();
     openPublish(node.name);
   };
-  return html`<div class=${classMap(classes)} data-item=${key} title=${lines.join('\n')} ${place(box)}>
+  return html`<div class=${classMap(classes)} data-item=${key} title=${lines.join('\n')} ${place(box)} @keydown=${denyOnRequest(node)} @contextmenu=${denyOnRequest(node)}>
     <button
       type="button"
       class="flow-face"
@@ -99,7 +101,7 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
     </button>
     ${hasOwnMessages ? html`<div class="flow-tags flow-own" aria-hidden="true"><span>${l10n.t('your messages')}</span></div>` : nothing}
     ${node.needsAttention ? icon('warning', 'flow-warning') : nothing}
-    ${canPublish ? renderPublishButton(node.name) : nothing}${renderTags(node, context)}
+    ${canPublish ? renderPublishButton(node.name) : nothing}${renderDenyBadge(node)}${renderTags(node, context)}
   </div>`;
 }
 
@@ -127,6 +129,22 @@ function renderNameLine(line: string): TemplateResult {
 function renderPublishButton(topic: string): TemplateResult {
   const label = l10n.t('Publish to {0}', topic);
   return html`<button type="button" class="flow-publish" tabindex="-1" aria-label=${label} title="${label} (Shift+Enter)" @click=${() => openPublish(topic)}>${icon('send')}</button>`;
+}
+
+function renderDenyBadge(node: FlowNode): TemplateResult | typeof nothing {
+  if (!canMarkAsFalse(node)) return nothing;
+  const label = l10n.t('Mark as False…');
+  return html`<button type="button" class="flow-deny" tabindex="-1" aria-label=${label} title="${label} (Delete)" @click=${() => markAsFalse(node.id)}>${icon('circle-slash')}</button>`;
+}
+
+/** Returns a listener for a right click and for the Delete key, which is Backspace on a Mac. */
+function denyOnRequest(item: FlowNode | FlowEdge): (event: Event) => void {
+  return (event) => {
+    if (event instanceof KeyboardEvent && event.key !== 'Delete' && event.key !== 'Backspace') return;
+    if (!canMarkAsFalse(item)) return;
+    event.preventDefault();
+    markAsFalse(item.id);
+  };
 }
 
 /** The tags overlap the lower border, so they do not change the size of the node. */
@@ -179,7 +197,7 @@ export function renderArrow(edge: FlowEdge, route: EdgeRoute, context: PictureCo
     'flow-marked': context.marked.has(key),
     'flow-near': context.highlighted.has(key),
   };
-  return svg`<g class=${classMap(classes)} data-item=${key} @click=${() => openEdge(edge, context)}>
+  return svg`<g class=${classMap(classes)} data-item=${key} @click=${() => openEdge(edge, context)} @contextmenu=${denyOnRequest(edge)}>
     <title>${describe(edge, context)}</title>
     <path class="flow-halo" d=${route.line} /><path class="flow-line" d=${route.line} /><path class="flow-head" d=${route.arrowhead} />
   </g>`;
@@ -212,6 +230,8 @@ export function renderLabel(
       aria-label="${lag} ${detail ?? ''}. ${description}"
       title=${description}
       @click=${() => openEdge(edge, context)}
+      @keydown=${denyOnRequest(edge)}
+      @contextmenu=${denyOnRequest(edge)}
     >${worst.needsAttention ? icon('warning') : nothing}${lag}${detail === undefined ? nothing : html` <small>${detail}</small>`}</button>
   </div>`;
 }

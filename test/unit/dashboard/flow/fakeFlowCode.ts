@@ -5,6 +5,7 @@ import type { FlowCode, FlowCodeSource } from '../../../../src/dashboard/flow/fl
 import type { ScanProgress } from '../../../../src/workspace/control.ts';
 import type { DeclaredTopic } from '../../../../src/workspace/model/declaredTopic.ts';
 import type { ServiceLocation } from '../../../../src/workspace/model/topicMap.ts';
+import { emptyModel, type WorkspaceModel } from '../../../../src/workspace/model/workspaceModel.ts';
 
 export class FakeFlowCode implements FlowCodeSource {
   readonly declaredTopics: DeclaredTopic[] = [];
@@ -36,6 +37,10 @@ export class FakeFlowCode implements FlowCodeSource {
 
   getProgress(): ScanProgress | undefined {
     return this.progress;
+  }
+
+  getModel(): WorkspaceModel {
+    return emptyModel;
   }
 
   getDeclaredTopics(): readonly DeclaredTopic[] {

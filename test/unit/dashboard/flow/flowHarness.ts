@@ -48,6 +48,8 @@ export class FlowHarness {
         topicDefaults: () => ({ partitions: 2, replicas: 5 }),
         editFocus: async () => undefined,
         assignToService: async () => undefined,
+        denyClaims: async () => undefined,
+        restoreDenials: async () => undefined,
         confirmNewTopics: async () => this.isConfirmed,
       },
     );

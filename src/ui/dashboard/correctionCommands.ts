@@ -1,0 +1,37 @@
+/** The commands that correct the analysis outside Flow. They use Flow's dialogs. */
+import * as vscode from 'vscode';
+import { assignToService } from '../../dashboard/flow/assignToService.ts';
+import { addDenials, denyClaims, restoreDenials } from '../../dashboard/flow/denialDialogs.ts';
+import type { HostDialogs } from '../../dashboard/host/dashboardHost.ts';
+import type { Target } from '../../sidebar/tree.ts';
+import type { Claim } from '../../workspace/model/claim.ts';
+import type { WorkspaceIndex } from '../../workspace/workspaceIndex.ts';
+import type { Handlers } from '../commands/register.ts';
+
+export function createCorrectionCommands(createHost: () => HostDialogs, index: WorkspaceIndex) {
+  return {
+    async 'eddy.group.assignToService'({ group }) {
+      if (group === undefined) return;
+      await index.refresh();
+      const roots = index.folders.map(({ root }) => root);
+      await assignToService(createHost(), index.model, [{ kind: 'group', id: group }], roots);
+    },
+    'eddy.workspaceTopics.markAsFalse': (row) => denyClaims(createHost(), index.model, listRowClaims(row)),
+    'eddy.workspaceTopics.restore': () => restoreDenials(createHost(), index.model),
+    'eddy.naming.markAsFalse'(topic, resource) {
+      if (typeof topic !== 'string' || !(resource instanceof vscode.Uri)) return;
+      const root = vscode.workspace.getWorkspaceFolder(resource)?.uri.fsPath;
+      if (root !== undefined) addDenials(createHost(), [{ kind: 'topic', topic, root }]);
+    },
+  } satisfies Handlers;
+}
+
+function listRowClaims({ topic, serviceName: service, role }: Target): readonly Claim[] {
+  if (service === undefined) return topic ? [{ kind: 'topic', topic }] : [];
+  // An unknown topic has the name '', and no arrow.
+  if (!topic || role === undefined) return [{ kind: 'service', service }];
+  return [
+    { kind: 'arrow', service, role, topic },
+    { kind: 'service', service },
+  ];
+}
