@@ -229,8 +229,9 @@ class GraphBuilder {
     }
   }
 
-  /** Returns the existing edge, if there is one. */
-  #addEdge({ id: service }: Owner, direction: Direction, topic: string, isSeen: boolean) {
+  /** Returns the existing edge, if there is one. A denied edge is not added. */
+  #addEdge(owner: Owner, direction: Direction, topic: string, isSeen: boolean) {
+    const service = owner.id;
     const id = toEdgeId(service, direction, topic);
     const edge = this.#edges.get(id) ?? {
       id,
@@ -240,7 +241,8 @@ class GraphBuilder {
       isSeen,
       readings: [],
     };
-    this.#edges.set(id, edge);
+    const isDenied = owner.service !== undefined && this.#code.isDenied(owner.service, direction, topic);
+    if (!isDenied) this.#edges.set(id, edge);
     return edge;
   }
 

@@ -6,9 +6,11 @@ import { isHiddenTopic } from '../naming/derivedTopics.ts';
 import { type Assignment, type AssignmentTarget, findAssignment } from '../workspace/model/assignment.ts';
 import { splitIdWords } from '../workspace/model/idWords.ts';
 import { serviceTopics } from '../workspace/model/topicMap.ts';
+import { DenialIndex } from './denialIndex.ts';
 import type { FlowEdge } from './flowGraph.ts';
 import type { FlowInput, ServiceIds } from './flowInput.ts';
 import { matchProcesses, type ProcessMatches } from './matchProcesses.ts';
+import { directionByKind, type LiveObservation } from './memory/observation.ts';
 import { type RecalledObservation, recallObservations } from './memory/recallObservations.ts';
 
 export type Direction = FlowEdge['direction'];
@@ -34,6 +36,7 @@ export class CodeIndex {
   /** The keys are the words of the name, joined by spaces. */
   readonly byWords = new Map<string, CodeService[]>();
   readonly processes: ProcessMatches;
+  readonly #denials: DenialIndex;
   readonly #assignments: readonly Assignment[];
   /** Unresolved topics have the name ''. */
   readonly #users: Record<Direction, Map<string, CodeService[]>> = {
@@ -46,7 +49,11 @@ export class CodeIndex {
 
   constructor(input: FlowInput) {
     const { serviceIds, assignments } = input;
-    this.processes = matchProcesses(input, recallObservations(input));
+    this.#denials = new DenialIndex(input.denials);
+    const remembered = recallObservations(input).filter(
+      ({ service, kind, topic }) => !this.#denials.has(service, directionByKind[kind], topic),
+    );
+    this.processes = matchProcesses(input, remembered);
     const { locations } = this.processes;
     this.#ids = new Map(serviceIds.map((ids) => [ids.service, ids]));
     const uses = locations.filter(({ act, name }) => act !== 'named' && !isHiddenTopic(name));
@@ -63,6 +70,11 @@ export class CodeIndex {
       if (observation.match === 'process') addTo(this.#rememberedById, observation.id, observation);
     }
     for (const service of names) if (!this.services.has(service)) this.#addService(service);
+  }
+
+  /** A denial applies to all programs of a service. */
+  isDenied({ name }: CodeService, direction: Direction, topic: string): boolean {
+    return this.#denials.has(this.processes.parents.get(name) ?? name, direction, topic);
   }
 
   findAssigned(target: AssignmentTarget): CodeService | undefined {

@@ -5,6 +5,7 @@ import type { MemberProcess, ObservedProcess } from '../diagnosis/connections/cl
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Subject } from '../diagnosis/rule.ts';
 import type { Assignment } from '../workspace/model/assignment.ts';
+import type { WorkspaceDenial } from '../workspace/model/denial.ts';
 import type { ServiceLocation } from '../workspace/model/topicMap.ts';
 import type { WorkspaceService } from '../workspace/model/workspaceModel.ts';
 import type { FlowDeadLetter, FlowReading, TopicNode } from './flowGraph.ts';
@@ -24,6 +25,7 @@ export interface FlowInput {
   readonly services?: readonly Pick<WorkspaceService, 'name' | 'root' | 'folder'>[];
   readonly linkedRoots?: readonly LinkedRoot[];
   readonly assignments: readonly Assignment[];
+  readonly denials?: readonly WorkspaceDenial[];
   /** Each pair of mismatched topics in both orders, except for the pairs that the team accepts. */
   readonly mismatches: readonly (readonly [string, string])[];
   readonly latestDeadLetters?: readonly Pick<FlowDeadLetter, 'topic' | 'owners'>[];

@@ -49,6 +49,7 @@ export function createFlowCode(
         linkedRoots: listLinkedRoots(services.map(({ root }) => root)),
         assignments,
         assignmentProblems,
+        denials: model.denials,
       };
       if (code === undefined || !isDeepStrictEqual(current, code)) code = current;
       return code;

@@ -8,7 +8,7 @@ import type { SourceLine } from '../../workspace/model/fact.ts';
 import type { WorkspaceIndex } from '../../workspace/workspaceIndex.ts';
 
 export interface FlowCode
-  extends Pick<FlowInput, 'locations' | 'serviceIds' | 'mismatches' | 'linkedRoots'>,
+  extends Pick<FlowInput, 'locations' | 'serviceIds' | 'mismatches' | 'linkedRoots' | 'denials'>,
     AssignmentModel {
   /** `reading` during the first scan. `unavailable` without a folder, or if it cannot be scanned. */
   readonly status: 'read' | 'reading' | 'unavailable';
