@@ -10,7 +10,7 @@ import { DenialIndex } from './denialIndex.ts';
 import type { FlowEdge } from './flowGraph.ts';
 import type { FlowInput, ServiceIds } from './flowInput.ts';
 import { matchProcesses, type ProcessMatches } from './matchProcesses.ts';
-import { directionByKind, type LiveObservation } from './memory/observation.ts';
+import { directionByKind } from './memory/observation.ts';
 import { type RecalledObservation, recallObservations } from './memory/recallObservations.ts';
 
 export type Direction = FlowEdge['direction'];
