@@ -199,7 +199,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     }),
     ...registerFindings(context, services, sources),
     ...registerNaming(context, sources),
-    ...registerTopicsInCode(context, live, clusters, sources, explorer),
+    ...registerTopicsInCode(context, services, sources),
     'eddy.manual.open': (location: unknown) => openManual(context.extensionUri, location),
   };
 }

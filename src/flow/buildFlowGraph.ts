@@ -14,6 +14,7 @@ import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicN
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInput.ts';
 import { markInferredEdges } from './markInferredEdges.ts';
+import { markUnsubscribedEdges } from './markUnsubscribedEdges.ts';
 import { matchGroups } from './matchGroups.ts';
 import { PublisherMatcher } from './matchPublishers.ts';
 import { listObservations, type MatchedTraffic } from './memory/listObservations.ts';
@@ -80,7 +81,8 @@ class GraphBuilder {
     this.#addConnectors();
     const publishers = (this.#cluster?.publishers ?? []).toSorted(comparePublishers);
     const matcher = new PublisherMatcher(this.#code, this.#derived, groups);
-    for (const [publisher, owner] of matcher.match(publishers)) this.#addPublisher(publisher, owner);
+    const clients = matcher.match(publishers);
+    for (const [publisher, owner] of clients) this.#addPublisher(publisher, owner);
     this.#addRememberedEdges();
     this.#addCodeEdges();
     this.#addReplyEdges();
@@ -103,9 +105,10 @@ class GraphBuilder {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
     });
+    const traffic = { code: this.#code, cluster: this.#cluster, groups, publishers: clients };
     return {
       nodes: [...marked.services, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
-      edges: marked.edges.sort((a, b) => compareIds(a.id, b.id)),
+      edges: markUnsubscribedEdges(marked.edges, traffic).sort((a, b) => compareIds(a.id, b.id)),
       readings,
       otherProblems: problems.others,
       workerTopics: [...this.#workerTopics].sort().map((name) => this.#toFoldedTopic(name, 'connect')),

@@ -173,6 +173,8 @@ export interface FlowEdge {
   readonly lastSeenAt?: number;
   /** True if only library code shows this edge, and it is unknown whether the service runs that code. */
   readonly isInferred?: boolean;
+  /** True if the service runs, but has not subscribed to the topic of this listener. */
+  readonly isUnsubscribed?: boolean;
   /** The groups of a `reads` edge, worst first. */
   readonly readings: readonly FlowReading[];
 }

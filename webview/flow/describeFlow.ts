@@ -183,7 +183,12 @@ function listNotes(graph: FlowGraph, numbers: NumberFormatter): readonly string[
   const count = listServices(graph).filter(
     ({ origin, state }) => origin === 'code' && state === 'notRunning',
   ).length;
-  return count === 0 ? [] : [l10n.t('Services not running: {0}.', numbers.count(count))];
+  const notes = count === 0 ? [] : [l10n.t('Services not running: {0}.', numbers.count(count))];
+  const topicIds = new Set(graph.edges.filter((edge) => edge.isUnsubscribed).map(({ topic }) => topic));
+  const topics = new Set(graph.nodes.filter(({ id }) => topicIds.has(id)).map(({ name }) => name));
+  if (topics.size > 0)
+    notes.unshift(l10n.t('Topics whose listener has not subscribed: {0}.', listNames(topics)));
+  return notes;
 }
 
 function toGroupIds(readings: readonly FlowReading[]): ReadonlySet<string> {

@@ -30,6 +30,7 @@ export interface Neighbour {
   readonly isSeen: boolean;
   readonly lastSeenAt?: number;
   readonly isInferred?: boolean;
+  readonly isUnsubscribed?: boolean;
 }
 
 export interface NodeRow<Node> extends FlowRow {
@@ -151,9 +152,10 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
   const inside = new Set(focused.nodes);
   const names = new Map(graph.nodes.map(({ id, name }) => [id, name]));
   const neighboursById = new Map(nodes.map(({ id }): [string, Neighbour[]] => [id, []]));
-  for (const { service, topic, direction, isSeen, isInferred, lastSeenAt } of graph.edges) {
+  for (const { service, topic, direction, isSeen, isInferred, isUnsubscribed, lastSeenAt } of graph.edges) {
     let edge: Omit<Neighbour, 'name'> = { direction, isSeen };
     if (isInferred) edge = { ...edge, isInferred };
+    if (isUnsubscribed) edge = { ...edge, isUnsubscribed };
     if (lastSeenAt !== undefined) edge = { ...edge, lastSeenAt };
     neighboursById.get(service)?.push({ name: names.get(topic) ?? topic, ...edge });
     neighboursById.get(topic)?.push({ name: names.get(service) ?? service, ...edge });

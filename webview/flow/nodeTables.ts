@@ -5,6 +5,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/dashboard/dashboardProtocol.ts';
+import { explainUnsubscribed } from '../../src/flow/explainUnsubscribed.ts';
 import * as frame from '../state.ts';
 import { describeService } from './describeService.ts';
 import { describeOutage } from './describeState.ts';
@@ -174,7 +175,11 @@ function renderNeighbours(
   ): TemplateResult => {
     const listed = [
       ...renderUnresolvedUses(node, direction),
-      ...named.map((neighbour) => renderNeighbour(neighbour, marksUnseen)),
+      ...named.map((neighbour) =>
+        neighbour.isUnsubscribed
+          ? renderUnsubscribed(node, neighbour)
+          : renderNeighbour(neighbour, marksUnseen),
+      ),
     ];
     const hiddenCount = listed.length - maxListedNames;
     return html`<span role="cell" class="neighbours">${renderCellLabel(label)}${listed.length === 0 ? '–' : listed.slice(0, maxListedNames)}${
@@ -184,6 +189,12 @@ function renderNeighbours(
   const publishing = neighbours.filter(({ direction }) => direction === 'publishes');
   const others = neighbours.filter(({ direction }) => direction !== 'publishes');
   return html`${renderCell(publishesLabel, publishing, 'publishes')}${renderCell(readsLabel, others, 'reads')}`;
+}
+
+function renderUnsubscribed(node: ServiceNode | TopicNode, { name }: Neighbour): TemplateResult {
+  const [service, topic] = node.type === 'service' ? [node.name, name] : [name, node.name];
+  const reason = explainUnsubscribed(service, topic, l10n);
+  return html`<span>${renderBreakable(name)} <span class="tag" title=${reason}>${l10n.t('not subscribed')}<span class="vh">: ${reason}</span></span> </span>`;
 }
 
 function renderNeighbour(

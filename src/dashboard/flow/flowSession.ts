@@ -37,7 +37,7 @@ export interface FlowDependencies extends TopicCreationDependencies {
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly flowCode: FlowCodeSource;
   assignToService(targets: readonly AssignmentTarget[]): Promise<void>;
-  readonly liveFlow?: Pick<LiveFlow, 'observations' | 'recall' | 'onDidChange'>;
+  readonly liveFlow?: Pick<LiveFlow, 'observations' | 'recall' | 'applyGrace' | 'onDidChange'>;
   forgetObservations?(): Promise<void>;
   denyClaims(claims: readonly Claim[]): Promise<void>;
   restoreDenials(): Promise<void>;
@@ -177,7 +177,7 @@ export class FlowSession implements ViewSession {
     this.#inputs = inputs;
     const focus = snapshot && live.focus.select(snapshot.cluster.topics, snapshot.groups);
     if (connection && snapshot && !isFailing) void this.#readDeadLetters(connection, snapshot, focus);
-    const graph = buildFlowGraph({
+    const joined = buildFlowGraph({
       ...code,
       observations: this.#deps.liveFlow?.recall(),
       latestDeadLetters,
@@ -186,6 +186,7 @@ export class FlowSession implements ViewSession {
         connect,
       },
     });
+    const graph = this.#deps.liveFlow?.applyGrace(joined) ?? joined;
     this.#graph = graph;
     const canCreateTopics =
       snapshot !== undefined && !isFailing && connection?.service.profile.readOnly !== true;

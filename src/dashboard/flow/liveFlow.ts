@@ -6,12 +6,15 @@ import { DisposableStore } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { Poller } from '../../base/poller.ts';
+import { isStale } from '../../clusters/live/clusterSnapshot.ts';
 import type { LiveCluster, WatchedCluster } from '../../clusters/live/liveCluster.ts';
 import { buildFlowGraph, observeTraffic } from '../../flow/buildFlowGraph.ts';
 import type { FlowGraph } from '../../flow/flowGraph.ts';
 import type { FlowCluster, FlowInput } from '../../flow/flowInput.ts';
+import { FlowOwners } from '../../flow/flowOwners.ts';
 import { mergeObservations, observationIntervalMs } from '../../flow/memory/mergeObservations.ts';
 import { type Observation, toArrowKey, toServicePath } from '../../flow/memory/observation.ts';
+import { SubscriptionGrace } from '../../flow/subscriptionGrace.ts';
 import type { FlowCodeSource } from './flowCode.ts';
 import { ObservationStore } from './observationStore.ts';
 import { readTraffic } from './readTraffic.ts';
@@ -23,6 +26,12 @@ interface LiveFlowDependencies {
   readonly flowCode: Pick<FlowCodeSource, 'read' | 'onDidChange'>;
   readonly stateFolder: string;
   warn(message: string): void;
+}
+
+interface JoinedFlow {
+  readonly inputs: readonly unknown[];
+  readonly graph: FlowGraph;
+  readonly owners: FlowOwners;
 }
 
 const pollIntervalMs = 3_000;
@@ -42,7 +51,8 @@ export class LiveFlow {
   #traffic: FlowCluster | undefined;
   /** The inputs of the last recording. They are cleared when the code changes. */
   #recorded: readonly unknown[] = [];
-  #joined: { readonly inputs: readonly unknown[]; readonly graph: FlowGraph } | undefined;
+  #joined: JoinedFlow | undefined;
+  #grace = new SubscriptionGrace();
   #isStarted = false;
   #hasWarned = false;
 
@@ -56,6 +66,7 @@ export class LiveFlow {
     this.#disposables.addAll(
       clusters.onDidChange(() => {
         this.#traffic = undefined;
+        this.#grace = new SubscriptionGrace();
         this.#changed.fire();
         if (clusters.current !== undefined) this.#start();
       }),
@@ -72,13 +83,18 @@ export class LiveFlow {
     return this.#store.observations;
   }
 
-  /** The owners and arrows. On a local cluster, the graph has no lag, rates or findings. */
+  /** The owners and arrows. The graph has no rates or findings. */
   get graph(): FlowGraph {
-    const { clusters, live, flowCode } = this.#deps;
-    const inputs = [flowCode.read(), this.observations, this.#traffic, clusters.remote && live.snapshot];
-    if (this.#joined === undefined || !areSame(inputs, this.#joined.inputs))
-      this.#joined = { inputs, graph: buildFlowGraph(this.#createInput()) };
-    return this.#joined.graph;
+    return this.#join().graph;
+  }
+
+  get owners(): FlowOwners {
+    return this.#join().owners;
+  }
+
+  /** Hides the missing subscriptions that are still new. Flow and the lenses share this clock. */
+  applyGrace(graph: FlowGraph): FlowGraph {
+    return this.#grace.apply(graph, this.#deps.live.snapshot?.at ?? 0);
   }
 
   /** Returns the observations for the selected cluster. A remote one may use other topic names. */
@@ -119,11 +135,31 @@ export class LiveFlow {
     this.#poller.setActive(true);
   }
 
-  #createInput(): FlowInput {
+  #join(): JoinedFlow {
     const { clusters, live, flowCode } = this.#deps;
-    const snapshot = clusters.remote && live.snapshot;
-    const cluster = snapshot ? toFlowCluster(snapshot, undefined, [], live.deniedTopics) : this.#traffic;
-    return { ...flowCode.read(), cluster, observations: this.recall() };
+    // A snapshot is polled only while a view needs it, but the local traffic is always current.
+    const isOutdated = this.#traffic !== undefined && isStale({ at: Date.now() }, live.snapshot?.at);
+    const snapshot = isOutdated ? undefined : live.snapshot;
+    const inputs = [flowCode.read(), this.observations, this.#traffic, snapshot];
+    if (this.#joined !== undefined && areSame(inputs, this.#joined.inputs)) return this.#joined;
+    const publishers = clusters.remote === undefined ? (this.#traffic?.publishers ?? []) : undefined;
+    const members = this.#traffic?.groups.flatMap(({ processes = [] }) => processes);
+    const cluster = snapshot && toFlowCluster(snapshot, publishers, [], this.#getKnownDenials(), members);
+    const graph = this.applyGrace(buildFlowGraph(this.#createInput(cluster)));
+    this.#joined = { inputs, graph, owners: new FlowOwners(graph) };
+    return this.#joined;
+  }
+
+  /** Uses only the checks that views have started, because a check sends a request to a remote cluster. */
+  #getKnownDenials(): Pick<LiveCluster['deniedTopics'], 'has'> {
+    const { clusters, live } = this.#deps;
+    if (clusters.remote === undefined) return live.deniedTopics;
+    const missing = new Set(live.deniedTopics.listMissing());
+    return { has: (name) => (missing.has(name) ? false : undefined) };
+  }
+
+  #createInput(cluster: FlowCluster | undefined = this.#traffic): FlowInput {
+    return { ...this.#deps.flowCode.read(), cluster, observations: this.recall() };
   }
 
   async #poll(): Promise<boolean> {

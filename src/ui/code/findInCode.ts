@@ -1,5 +1,6 @@
 /** The Find in Code command, which finds the files that refer to a topic, or the listener of a group. */
 import * as vscode from 'vscode';
+import type { LiveFlow } from '../../dashboard/flow/liveFlow.ts';
 import type { Subject } from '../../diagnosis/rule.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
@@ -21,10 +22,10 @@ export async function findInCode(sources: NameSources, topic: string): Promise<v
 }
 
 /** Without a matching listener or producer, shows all references to the topic. */
-export async function goToCode(subject: Subject, sources: NameSources): Promise<void> {
+export async function goToCode(subject: Subject, sources: NameSources, flow: LiveFlow): Promise<void> {
   if (!(await scanWorkspace(sources))) return;
   const { topic, groupId = '' } = subject;
-  const locations = await createFindingLocator(sources.names)(subject);
+  const locations = await createFindingLocator(sources.names, flow.owners)(subject);
   if (locations.length > 0) await showLocations(topic ?? groupId, locations);
   else if (topic !== undefined) await findInCode(sources, topic);
   else {

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { readSmallFile } from '../../base/readSmallFile.ts';
 import type { Subject } from '../../diagnosis/rule.ts';
-import { locateFinding } from '../../workspace/model/locateFinding.ts';
+import type { FlowOwners } from '../../flow/flowOwners.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
 const maxLocations = 200;
@@ -15,11 +15,12 @@ export interface ServiceCodeLocation extends vscode.Location {
 /** Returns a function that locates findings among the topic references that are known now. */
 export function createFindingLocator(
   names: WorkspaceNames,
+  owners: FlowOwners,
 ): (subject: Subject) => Promise<readonly ServiceCodeLocation[]> {
   const code = { ...names.index.model, references: names.topicReferences };
   return async (subject) => {
     const locations: ServiceCodeLocation[] = [];
-    for (const { uri, line, service, name } of locateFinding(subject, code).slice(0, maxLocations)) {
+    for (const { uri, line, service, name } of owners.locate(subject, code).slice(0, maxLocations)) {
       const literal = names.namesIn(uri).find((other) => other.line === line && other.name === name);
       const { start, end } = literal ?? (await findTextColumns(uri.fsPath, line));
       locations.push({ uri, service, range: new vscode.Range(line, start, line, end) });

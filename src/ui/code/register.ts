@@ -5,36 +5,44 @@
 
 import * as vscode from 'vscode';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveFlow } from '../../dashboard/flow/liveFlow.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { NameSources } from '../naming/topicOccurrences.ts';
 import { findInCode, goToCode } from './findInCode.ts';
+import { ListenerStates } from './listenerStates.ts';
 import { TopicHover } from './topicHover.ts';
 import { TopicLenses } from './topicLenses.ts';
 import { TopicWatch } from './topicWatch.ts';
 import { type KafkaView, WorkspaceTopics } from './workspaceTopics.ts';
 
+interface CodeDependencies {
+  readonly live: LiveCluster;
+  readonly liveFlow: LiveFlow;
+  readonly clusters: ClusterAccess;
+  readonly explorer: KafkaView;
+}
+
 export function registerTopicsInCode(
   context: vscode.ExtensionContext,
-  live: LiveCluster,
-  clusters: ClusterAccess,
+  { live, liveFlow, clusters, explorer }: CodeDependencies,
   sources: NameSources,
-  explorer: KafkaView,
 ) {
   const watch = new TopicWatch(live, clusters);
-  const lenses = new TopicLenses(sources.names, watch);
+  const listeners = new ListenerStates(sources.names, liveFlow);
+  const lenses = new TopicLenses(sources.names, watch, listeners);
   const view = new WorkspaceTopics(sources, explorer);
   context.subscriptions.push(
     watch,
     lenses,
     view,
     vscode.languages.registerCodeLensProvider({ pattern: '**' }, lenses),
-    vscode.languages.registerHoverProvider({ pattern: '**' }, new TopicHover(sources, watch)),
+    vscode.languages.registerHoverProvider({ pattern: '**' }, new TopicHover(sources, watch, listeners)),
   );
   return {
     ...view.commands,
     async 'eddy.topic.findInCode'({ topic, group }) {
-      if (group !== undefined) await goToCode({ role: 'consumer', groupId: group, topic }, sources);
+      if (group !== undefined) await goToCode({ role: 'consumer', groupId: group, topic }, sources, liveFlow);
       else if (topic !== undefined) await findInCode(sources, topic);
     },
   } satisfies Handlers;

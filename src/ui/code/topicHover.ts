@@ -6,23 +6,27 @@
 
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { explainUnsubscribed } from '../../flow/explainUnsubscribed.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import { progressTooltipLines } from '../../sidebar/lagLabels.ts';
 import { topicGroupText } from '../../sidebar/topicItems.ts';
-import { type TopicSummary, topicSizeText } from '../../sidebar/topicSummary.ts';
+import { orderGroups, type TopicSummary, topicSizeText } from '../../sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import { type NameSources, occurrencesInDocument, type TopicOccurrence } from '../naming/topicOccurrences.ts';
+import { findNearestUse, type ListenerStates } from './listenerStates.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 export class TopicHover implements vscode.HoverProvider {
   readonly #sources: NameSources;
   readonly #watch: TopicWatch;
+  readonly #listeners: ListenerStates;
   readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
 
-  constructor(sources: NameSources, watch: TopicWatch) {
+  constructor(sources: NameSources, watch: TopicWatch, listeners: ListenerStates) {
     this.#sources = sources;
     this.#watch = watch;
+    this.#listeners = listeners;
   }
 
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
@@ -32,15 +36,25 @@ export class TopicHover implements vscode.HoverProvider {
       range.contains(position),
     );
     if (reference === undefined) return undefined;
-    const { cluster } = this.#watch;
-    const summary = this.#watch.getSummary(reference.name);
-    const texts = [
-      ...(cluster === undefined || summary === undefined
-        ? []
-        : [this.#summaryText(reference.name, cluster, summary), topicLinks(reference.name)]),
-      ...(reference.through === undefined ? [] : [this.#originText(reference.name, reference.through)]),
-    ];
+    const texts = this.#clusterTexts(document.uri, reference);
+    if (reference.through !== undefined) texts.push(this.#originText(reference.name, reference.through));
     return texts.length === 0 ? undefined : new vscode.Hover(texts, reference.range);
+  }
+
+  #clusterTexts(uri: vscode.Uri, { name, range }: TopicOccurrence): vscode.MarkdownString[] {
+    const { cluster } = this.#watch;
+    if (cluster === undefined) return [];
+    const summary = this.#watch.getSummary(name);
+    const use = findNearestUse(this.#sources.names.usesIn(uri), name, range.start.line);
+    const { ownGroupId, unsubscribedService } = this.#listeners.get(uri, use, summary);
+    const texts: vscode.MarkdownString[] = [];
+    if (unsubscribedService !== undefined)
+      texts.push(
+        new vscode.MarkdownString().appendText(explainUnsubscribed(unsubscribedService, name, this.#l10n)),
+      );
+    if (summary !== undefined)
+      texts.push(this.#summaryText(name, cluster, orderGroups(summary, ownGroupId)), topicLinks(name));
+    return texts;
   }
 
   #originText(topic: string, { name, path }: NonNullable<TopicOccurrence['through']>): vscode.MarkdownString {

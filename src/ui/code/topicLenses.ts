@@ -8,6 +8,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';
 import { findNotableMessage, needsAttention } from '../../diagnosis/progress/needsAttention.ts';
+import { explainUnsubscribed } from '../../flow/explainUnsubscribed.ts';
 import { messagePositionText } from '../../sidebar/groupLinks.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import { noteText } from '../../sidebar/lagLabels.ts';
@@ -19,11 +20,11 @@ import {
   type TopicSummary,
 } from '../../sidebar/topicSummary.ts';
 import type { LocatedUse } from '../../workspace/control.ts';
-import { findListenerGroup } from '../../workspace/model/findListenerGroup.ts';
 import { type LensTarget, listLensTargets } from '../../workspace/model/listLensTargets.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
+import { findNearestUse, type ListenerStates } from './listenerStates.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 const section = 'eddy.code';
@@ -44,6 +45,7 @@ interface TopicGroups {
 export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #names: WorkspaceNames;
   readonly #watch: TopicWatch;
+  readonly #listeners: ListenerStates;
   readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
@@ -52,9 +54,10 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
 
   readonly onDidChangeCodeLenses = this.#changed.event;
 
-  constructor(names: WorkspaceNames, watch: TopicWatch) {
+  constructor(names: WorkspaceNames, watch: TopicWatch, listeners: ListenerStates) {
     this.#names = names;
     this.#watch = watch;
+    this.#listeners = listeners;
     const update = () => this.#update();
     this.#disposables.addAll(
       vscode.window.onDidChangeVisibleTextEditors(update),
@@ -63,6 +66,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
       }),
       names.onDidChange(update),
       watch.onDidChange(update),
+      listeners.onDidChange(update),
       this.#changed,
     );
     update();
@@ -108,24 +112,39 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const uses = references.length === 0 ? [] : this.#names.usesIn(document.uri);
     return references.flatMap((reference) => {
       const { name, line, start } = reference;
-      const groups = this.#getGroups(name, findNearestUse(uses, reference), document.uri);
-      const topicCommand = this.#createCommand(name, groups, cluster, countByLine.get(line) === 1);
-      return [topicCommand, ...this.#createMessageCommands(groups)].map((command) => ({
-        line,
-        start,
-        command,
-      }));
+      const use = findNearestUse(uses, name, line);
+      const summary = this.#watch.getSummary(name);
+      const { ownGroupId, unsubscribedService } = this.#listeners.get(document.uri, use, summary);
+      const groups = this.#getGroups(summary, use, ownGroupId);
+      const isOnlyOneOnLine = countByLine.get(line) === 1;
+      const commands = [
+        this.#createCommand(name, groups, cluster, isOnlyOneOnLine),
+        ...this.#createMessageCommands(groups),
+      ];
+      if (unsubscribedService !== undefined)
+        commands.unshift(this.#createUnsubscribedCommand(unsubscribedService, name));
+      return commands.map((command) => ({ line, start, command }));
     });
   }
 
-  #getGroups(name: string, use: LocatedUse | undefined, uri: vscode.Uri): TopicGroups | undefined {
-    const summary = this.#watch.getSummary(name);
+  #createUnsubscribedCommand(service: string, topic: string): vscode.Command {
+    return {
+      title: `$(debug-disconnect) ${this.#l10n.t('{0}: running, but not subscribed', service)}`,
+      tooltip: explainUnsubscribed(service, topic, this.#l10n),
+      command: 'eddy.manual.open',
+      arguments: ['flow.md#listeners-that-are-not-subscribed'],
+    };
+  }
+
+  #getGroups(
+    summary: TopicSummary | undefined,
+    use: LocatedUse | undefined,
+    ownGroupId: string | undefined,
+  ): TopicGroups | undefined {
     if (summary === undefined) return undefined;
     if (use?.role === 'writes')
       return { summary: orderGroups(summary, undefined), isPublisher: true, absentGroupId: undefined };
     const groupIds = summary.groups.map(({ group }) => group.groupId);
-    const ownGroupId =
-      use && findListenerGroup({ ...use, file: uri.fsPath }, groupIds, this.#names.index.model);
     const declaredId = use?.groupId?.kind === 'known' ? use.groupId.value : undefined;
     const isAbsent =
       ownGroupId === undefined && !summary.mayHaveMoreGroups && !groupIds.includes(declaredId ?? '');
@@ -183,11 +202,4 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
       arguments: [topic],
     };
   }
-}
-
-/** A topic name can be in a constant, away from the calls that use it. */
-function findNearestUse(uses: readonly LocatedUse[], { name, line }: LensTarget): LocatedUse | undefined {
-  return uses
-    .filter((use) => use.name === name && use.role !== undefined)
-    .sort((a, b) => Math.abs(a.line - line) - Math.abs(b.line - line))[0];
 }

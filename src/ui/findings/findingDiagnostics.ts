@@ -4,6 +4,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import { type DisplayedFinding, findingActionLabels } from '../../clusters/live/displayedFinding.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import type { CommandId } from '../../commands/table.ts';
+import type { LiveFlow } from '../../dashboard/flow/liveFlow.ts';
 import { createFindingLocator, type ServiceCodeLocation } from '../code/findingLocations.ts';
 import { manualLink } from '../common/manual.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
@@ -17,21 +18,24 @@ interface Marker {
 export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Disposable {
   readonly #findings: LiveFindings;
   readonly #names: WorkspaceNames;
+  readonly #flow: LiveFlow;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.findings');
   readonly #disposables = new DisposableStore();
   #markers: readonly Marker[] = [];
   /** Identifies the latest update, so that an earlier one cannot overwrite its result. */
   #version = 0;
 
-  constructor(findings: LiveFindings, names: WorkspaceNames) {
+  constructor(findings: LiveFindings, names: WorkspaceNames, flow: LiveFlow) {
     this.#findings = findings;
     this.#names = names;
+    this.#flow = flow;
     this.#disposables.addAll(
       this.#collection,
       findings.onDidChange(() => {
         if (findings.state.findings.length > 0) names.startScan();
         void this.#update();
       }),
+      flow.onDidChange(() => void this.#update()),
       names.onDidChange(() => void this.#update()),
     );
   }
@@ -54,7 +58,7 @@ export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Dis
     const { findings } = this.#findings.state;
     const markers: Marker[] = [];
     if (findings.length > 0) {
-      const locate = createFindingLocator(this.#names);
+      const locate = createFindingLocator(this.#names, this.#flow.owners);
       for (const finding of findings) {
         markers.push(...toMarkers(finding, await locate(finding.subject)));
         if (version !== this.#version) return;

@@ -4,6 +4,7 @@ import type { DisplayedFinding } from '../../clusters/live/displayedFinding.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import type { CommandId } from '../../commands/table.ts';
+import type { LiveFlow } from '../../dashboard/flow/liveFlow.ts';
 import { skipFindingMessage } from '../../dashboard/groups/skipFindingMessage.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { goToCode } from '../code/findInCode.ts';
@@ -20,16 +21,17 @@ interface FindingsDependencies {
   readonly findings: LiveFindings;
   readonly clusters: WindowClusters;
   readonly live: LiveCluster;
+  readonly liveFlow: LiveFlow;
   readonly log: vscode.LogOutputChannel;
 }
 
 export function registerFindings(
   context: vscode.ExtensionContext,
-  { findings, clusters, live, log }: FindingsDependencies,
+  { findings, clusters, live, liveFlow, log }: FindingsDependencies,
   sources: NameSources,
 ) {
   const disabledRules = new DisabledRules(log, () => void findings.refresh());
-  const diagnostics = new FindingDiagnostics(findings, sources.names);
+  const diagnostics = new FindingDiagnostics(findings, sources.names, liveFlow);
   const connect = () => findings.connect(createFindingSource(clusters, live, disabledRules, sources.names));
   connect();
   context.subscriptions.push(
@@ -57,7 +59,7 @@ export function registerFindings(
       return runCommand('eddy.group.resetOffsets', { group: groupId, topic });
     },
     'eddy.finding.createTopics': (row) => createTopics(find(row).subject.missingTopics ?? []),
-    'eddy.finding.goToCode': (row) => goToCode(find(row).subject, sources),
+    'eddy.finding.goToCode': (row) => goToCode(find(row).subject, sources, liveFlow),
     'eddy.finding.disableRule': (row) => disabledRules.add(find(row).rule),
     'eddy.finding.openRule': (row) => runCommand('eddy.manual.open', `diagnosis.md#${find(row).rule}`),
   } satisfies Handlers;

@@ -30,32 +30,55 @@ const groupSuffix = /-(?:server|client|dlt|retry(?:-\d+)?)$/;
 const clientSuffix = /-(?:server|client|(?:producer-)?\d+)$/;
 
 /**
- * Returns the best matches. There are several if the code does not show which one is meant, and none if
- * every candidate belongs to another group or client.
+ * Returns the best matches without the evidence of traffic. There are several if the code does not show which
+ * one is meant, and none if every candidate belongs to another group or client.
  */
 export function locateFinding<Reference extends ServiceLocation>(
-  { role, topic, groupId, clientId }: ClientSelection,
+  selection: ClientSelection,
   { references, assignments }: CodeModel<Reference>,
 ): readonly Reference[] {
-  const [act, field, id, suffix] =
-    role === 'consumer'
-      ? (['reads', 'groupId', groupId, groupSuffix] as const)
-      : (['writes', 'clientId', clientId, clientSuffix] as const);
-  let candidates = references.filter((use) => use.act === act && use.name === (topic ?? use.name));
+  const { topic } = selection;
+  const { kind, id, candidates, declaring, possible } = listCandidates(selection, references);
   if (id === undefined) return topic === undefined ? [] : candidates;
-  const kind = role === 'consumer' ? 'group' : 'client';
   const assigned = findAssignment(assignments, { kind, id, topic });
-  if (assigned !== undefined) candidates = candidates.filter(({ service }) => service === assigned.service);
+  if (assigned !== undefined) return locateInService(selection, assigned.service, references);
+  const similar = possible.filter(({ service }) =>
+    containsServiceWords(splitIdWords(id), splitIdWords(service)),
+  );
+  return selectBest([declaring, similar, topic === undefined ? [] : possible]);
+}
+
+/** Returns the best matches in the service that owns the group or client. */
+export function locateInService<Reference extends ServiceLocation>(
+  selection: ClientSelection,
+  service: string,
+  references: readonly Reference[],
+): readonly Reference[] {
+  const own = references.filter((reference) => reference.service === service);
+  const { candidates, declaring, possible } = listCandidates(selection, own);
+  return selectBest([declaring, possible, candidates]);
+}
+
+function listCandidates<Reference extends ServiceLocation>(
+  { role, topic, groupId, clientId }: ClientSelection,
+  references: readonly Reference[],
+) {
+  const [kind, act, field, id, suffix] =
+    role === 'consumer'
+      ? (['group', 'reads', 'groupId', groupId, groupSuffix] as const)
+      : (['client', 'writes', 'clientId', clientId, clientSuffix] as const);
+  const candidates = references.filter((use) => use.act === act && use.name === (topic ?? use.name));
+  const declaring = selectBest([
+    candidates.filter((use) => getValue(use[field]) === id),
+    candidates.filter((use) => getValue(use[field]) === id?.replace(suffix, '')),
+  ]);
   // A value from another file is often a setting, which the command line may override.
   const possible = candidates.filter(
     ({ [field]: fact, path }) => fact?.kind !== 'known' || fact.source.path !== path,
   );
-  const matchesByRank = [
-    candidates.filter((use) => getValue(use[field]) === id),
-    candidates.filter((use) => getValue(use[field]) === id.replace(suffix, '')),
-    possible.filter(({ service }) => containsServiceWords(splitIdWords(id), splitIdWords(service))),
-    topic === undefined ? [] : possible,
-  ];
-  if (assigned !== undefined) matchesByRank.push(possible, candidates);
+  return { kind, id, candidates, declaring, possible };
+}
+
+function selectBest<Reference>(matchesByRank: readonly (readonly Reference[])[]): readonly Reference[] {
   return matchesByRank.find((matches) => matches.length > 0) ?? [];
 }

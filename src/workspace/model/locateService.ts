@@ -1,5 +1,5 @@
 /** Finds the listeners and publishers of a service in the code. */
-import { type CodeModel, type CodeReference, locateFinding } from './locateFinding.ts';
+import { type CodeModel, type CodeReference, locateInService } from './locateFinding.ts';
 
 export interface ServiceSelection {
   readonly topic?: string | undefined;
@@ -13,7 +13,7 @@ export interface ServiceSelection {
 export function locateService<Reference extends CodeReference>(
   service: string,
   { topic, group }: ServiceSelection,
-  { references, assignments }: CodeModel<Reference>,
+  { references }: CodeModel<Reference>,
 ): readonly Reference[] {
   let matches = references.filter((reference) => reference.service === service);
   const narrow = (isMatch: (reference: Reference) => boolean): void => {
@@ -23,10 +23,7 @@ export function locateService<Reference extends CodeReference>(
   narrow(({ name }) => name === topic);
   if (group !== undefined) {
     narrow(({ act }) => act === 'reads');
-    const listeners = locateFinding(
-      { role: 'consumer', groupId: group },
-      { references: matches, assignments },
-    );
+    const listeners = locateInService({ role: 'consumer', groupId: group }, service, matches);
     narrow((reference) => listeners.includes(reference));
   }
   return [

@@ -11,6 +11,7 @@ import type {
   TopicNode,
 } from '../../../src/dashboard/dashboardProtocol.ts';
 import { describeNotableStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
+import { explainUnsubscribed } from '../../../src/flow/explainUnsubscribed.ts';
 import { describeProcessState } from '../../describeProcessState.ts';
 import { numbers } from '../../state.ts';
 import { describeMissingService } from '../describeScan.ts';
@@ -61,10 +62,11 @@ export function summarizeReading(
 
 /** Returns the lines of an arrow's tooltip and accessible name. */
 export function describeEdge(
-  { direction, isSeen, isInferred, lastSeenAt, readings }: FlowEdge,
+  { direction, isSeen, isInferred, isUnsubscribed, lastSeenAt, readings }: FlowEdge,
   service: string,
   topic: string,
 ): string[] {
+  if (isUnsubscribed) return [explainUnsubscribed(service, topic, l10n)];
   const lines = [describeDirection(direction, isSeen, service, topic)];
   if (lastSeenAt !== undefined) lines.push(l10n.t('Remembered, {0}', describeLastSeen(lastSeenAt)));
   else if (!isSeen) lines.push(l10n.t('Only in the code'));

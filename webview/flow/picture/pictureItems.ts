@@ -192,7 +192,8 @@ export function renderArrow(edge: FlowEdge, route: EdgeRoute, context: PictureCo
   const classes = {
     'flow-arrow': true,
     'flow-unseen': !edge.isSeen,
-    'flow-remembered': edge.lastSeenAt !== undefined,
+    'flow-remembered': edge.lastSeenAt !== undefined && !edge.isUnsubscribed,
+    'flow-unsubscribed': edge.isUnsubscribed === true,
     'flow-problem': edge.readings.some((reading) => reading.needsAttention),
     'flow-marked': context.marked.has(key),
     'flow-near': context.highlighted.has(key),
@@ -210,7 +211,7 @@ export function renderLabel(
   context: PictureContext,
 ): TemplateResult | typeof nothing {
   const [worst, ...others] = edge.readings;
-  if (worst === undefined) return nothing;
+  if (worst === undefined) return edge.isUnsubscribed ? renderUnsubscribedLabel(edge, box, context) : nothing;
   const key = edgeKey(edge.id);
   const { lag, status } = summarizeReading(worst, others);
   const groupCount = edge.readings.length;
@@ -233,6 +234,23 @@ export function renderLabel(
       @keydown=${denyOnRequest(edge)}
       @contextmenu=${denyOnRequest(edge)}
     >${worst.needsAttention ? icon('warning') : nothing}${lag}${detail === undefined ? nothing : html` <small>${detail}</small>`}</button>
+  </div>`;
+}
+
+function renderUnsubscribedLabel(edge: FlowEdge, box: NodeBox, context: PictureContext): TemplateResult {
+  const key = edgeKey(edge.id);
+  const text = l10n.t('not subscribed');
+  const description = describe(edge, context);
+  return html`<div class="flow-label flow-unsubscribed" ${place(box)}>
+    <button
+      type="button"
+      data-item=${key}
+      data-stop=${key}
+      tabindex=${context.tabStop === key ? 0 : -1}
+      aria-label="${text}. ${description}"
+      title=${description}
+      @click=${() => openEdge(edge, context)}
+    >${text}</button>
   </div>`;
 }
 

@@ -28,6 +28,24 @@ describe('the headline of the Flow view', () => {
       graphOf([groupReading('ledger', 'a', stuck), groupReading('ledger', 'b', stuck), audit]),
       '! Groups that need attention: 1 of 2. ledger: not committing.',
     ],
+    'names a listener without a subscription, but does not warn': [
+      {
+        ...graphOf([]),
+        nodes: [topicNode('refunds')],
+        edges: [
+          {
+            id: 'a',
+            service: 'service:billing',
+            topic: 'topic:refunds',
+            direction: 'reads',
+            isSeen: false,
+            isUnsubscribed: true,
+            readings: [],
+          },
+        ],
+      },
+      'No consumer group is reading. Topics whose listener has not subscribed: refunds.',
+    ],
     'does not deny the groups outside the focus': [
       graphOf([]),
       'No known group reads the topics in the focus.',

@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { parseAssignmentFile } from '../../../../src/workspace/model/assignmentFile.ts';
-import { findListenerGroup } from '../../../../src/workspace/model/findListenerGroup.ts';
 import { locateFinding } from '../../../../src/workspace/model/locateFinding.ts';
 import { buildWorkspaceModel } from '../../../../src/workspace/model/workspaceModel.ts';
 
@@ -36,15 +35,6 @@ describe('assignments in the model', () => {
     assert.deepEqual(locate({ groups: { billing: 'apps/web' } }), []);
     assert.deepEqual(locate({ groups: { billing: { orders: 'apps/mail' } } }), ['mail']);
     assert.deepEqual(locate({ clients: { billing: { orders: 'apps/mail' } } }, 'producer'), ['mail']);
-  });
-
-  it('gives the lens of a listener the assigned group', () => {
-    const model = build({ groups: { billing: 'apps/mail' } });
-    const listeners = model.references.filter(({ act }) => act === 'reads');
-    assert.deepEqual(
-      listeners.map((use) => findListenerGroup({ ...use, role: 'reads' }, ['mail', 'billing'], model)),
-      [undefined, 'billing'],
-    );
   });
 
   it('reports and ignores an entry whose service does not exist', () => {
