@@ -257,16 +257,8 @@ export class FolderScan {
     connectorRules: NameOrigins['connectorRules'],
     corrections: Corrections,
   ): Promise<LinkedFolder> {
-    return linkFolder({
-      root: this.#folder,
-      files,
-      build,
-      analysis,
-      connectorRules,
-      corrections,
-      grammars: this.#grammars,
-      parsedSettings: this.#parsedSettings,
-    });
+    const shared = { root: this.#folder, grammars: this.#grammars, parsedSettings: this.#parsedSettings };
+    return linkFolder({ ...shared, files, build, analysis, connectorRules, corrections });
   }
 
   /** Before the first scan has ended, a text is analysed as the only file of the folder. */

@@ -221,6 +221,9 @@ export class WorkspaceNames implements vscode.Disposable {
       if (problem) this.#log.warn(`The check of @KafkaHandler methods is incomplete: ${problem}`);
       this.#conventions.setOrigins(this.index.origins);
       await this.#checkFolder(folder);
+      // A scan leaves the names of unsaved documents unchanged, but a new correction applies to them too.
+      for (const document of vscode.workspace.textDocuments)
+        if (document.isDirty) void this.#checkDocument(document);
     }
     this.#changed.fire([
       ...previousPaths.map((path) => toFileUri({ root, path })),

@@ -5,7 +5,7 @@
 import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { Corrections } from '../files/readCorrections.ts';
 import type { DeclaredTopic } from '../model/declaredTopic.ts';
-import type { Fact } from '../model/fact.ts';
+import { type Fact, getValue } from '../model/fact.ts';
 import type { Service } from '../model/service.ts';
 import { containsFolder, findEnclosingFolder, type ModuleGraph } from '../modules/moduleGraph.ts';
 import type { IdLinker } from './idLinker.ts';
@@ -68,7 +68,7 @@ export class Corrector {
         folder,
         libraries: this.#modules.listLibraries(folder),
         groupIds: groupIds.filter(isOwn),
-        clientIds: clientIds.filter(isOwn),
+        clientIds: [...clientIds.filter(isOwn), ...this.#listMovedClientIds(folder)],
         transactionalIds: transactionalIds.filter(isOwn),
       };
     });
@@ -96,6 +96,14 @@ export class Corrector {
   findOwner(path: string): string {
     const serviceFolder = this.#modules.findOwner(path);
     return this.#findNewService({ path, serviceFolder }) ?? serviceFolder;
+  }
+
+  /** `IdLinker` lists the client IDs only of modules. */
+  #listMovedClientIds(folder: string): readonly Fact<string>[] {
+    if (!this.#newServices.has(folder) || this.#modules.folders.includes(folder)) return [];
+    const uses = this.#movedUses.filter(({ serviceFolder }) => serviceFolder === folder);
+    const ids = uses.flatMap(({ clientId }) => clientId ?? []);
+    return [...new Map(ids.map((id) => [getValue(id), id])).values()];
   }
 
   #moveUses(uses: readonly LocatedUse[]): readonly LocatedUse[] {

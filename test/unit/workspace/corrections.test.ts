@@ -15,7 +15,7 @@ const placeholder = (key: string): string => `\${${key}}`;
 const listener = (topic: string, annotation = ''): string =>
   `${imports}${annotation} class Desk { @KafkaListener(topics = "${topic}") void on(String text) {} }`;
 const script = (read: string, published: string): string => `const { Kafka } = require('kafkajs');
-const kafka = new Kafka({});
+const kafka = new Kafka({ clientId: '${read}-client' });
 const consumer = kafka.consumer({ groupId: '${read}-group' });
 consumer.subscribe({ topic: '${read}' });
 kafka.producer().send({ topic: '${published}', messages: [] });`;
@@ -102,7 +102,9 @@ describe('corrections', () => {
         arrows.filter((arrow) => arrow.includes('reads')),
         ['shop reads orders', 'worker reads jobs'],
       );
+      const clients = services.filter(({ clientIds }) => JSON.stringify(clientIds).includes('jobs-client'));
       const owners = services.filter(({ groupIds }) => JSON.stringify(groupIds).includes('jobs-group'));
+      assert.deepEqual(clients, owners);
       assert.deepEqual(
         owners.map(({ name }) => name),
         ['worker'],
@@ -157,6 +159,23 @@ describe('selected profiles', () => {
       declaredTopics.map(({ name }) => name),
       ['eu-orders'],
     );
+  });
+
+  it('retains a shared file until all of its services have selected other profiles', async () => {
+    const build = "dependencies { implementation project(':common') }";
+    const main = '@SpringBootApplication class App {}';
+    folder.write({
+      'settings.gradle': "include 'shop', 'mail', 'common'",
+      'shop/build.gradle': build,
+      'shop/src/main/java/App.java': main,
+      'mail/build.gradle': build,
+      'mail/src/main/java/App.java': main,
+      'common/build.gradle': '',
+      'common/src/main/resources/application-us.yml': 'app.topic: us-orders',
+    });
+    assert.deepEqual((await select('eu')).names, ['eu-orders', 'us-orders']);
+    const services = { shop: { profiles: ['eu'] }, mail: { profiles: [] } };
+    assert.deepEqual((await scan({ services })).names, ['eu-orders']);
   });
 
   it('uses the lines of an unsaved text', async () => {
