@@ -105,6 +105,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   comparison: ['comparison', 'object'],
   flow: ['graph', 'object'],
   flowPath: ['path', 'object'],
+  flowScanProgress: ['finished', 'number'],
   records: ['records', 'object'],
   recordRows: ['rows', 'object'],
   deliveries: ['deliveries', 'object'],

@@ -91,11 +91,10 @@ describe('WorkspaceIndex', () => {
   });
 
   it('adds up the progress of the folders, until their first scans have ended', async () => {
-    const { promise, resolve } = Promise.withResolvers<FolderScanResult>();
     const reporters: ScanOptions['progress'][] = [];
     const scan = (_root: string, options?: ScanOptions) => {
       reporters.push(options?.progress);
-      return promise;
+      return Promise.resolve(result);
     };
     const index = new WorkspaceIndex([root, '/projects/mail'], () => ({ ...open(0).scanner, scan }));
     const refresh = index.refresh();
@@ -103,7 +102,6 @@ describe('WorkspaceIndex', () => {
     assert.deepEqual(index.progress, { finished: 3 });
     reporters[1]?.({ finished: 1, total: 5 });
     assert.deepEqual(index.progress, { finished: 4, total: 15 });
-    resolve(result);
     await refresh;
     assert.equal(index.progress, undefined);
   });
