@@ -73,7 +73,7 @@ async function listParents(root: string): Promise<readonly string[]> {
   return parents;
 }
 
-/** Returns the folders up to the first with a build file. In a scan of `shop/src`, the service `.` is `shop`. */
+/** Returns the folders up to the first with a build file. A scan of `shop/src` belongs to `shop`. */
 async function listProjectFolders(folders: readonly string[]): Promise<readonly string[]> {
   for (const [index, folder] of folders.entries()) {
     const names = await readdir(folder).catch(() => []);
