@@ -6,21 +6,24 @@ import * as frame from '../state.ts';
 import { describeMissingService } from './describeScan.ts';
 import { describeConnector } from './describeState.ts';
 
-export function describeService(service: ServiceNode): string {
+export function describeService(service: ServiceNode, isRemembered = false): string {
   const { origin, isEddy, consumerCount, publishRate = 0 } = service;
   if (isEddy && origin === 'client') return l10n.t('your messages');
   const numbers = frame.numbers.value;
-  const parts = [origin === 'connector' ? describeConnector(service) : describeState(service)];
+  const parts = [origin === 'connector' ? describeConnector(service) : describeState(service, isRemembered)];
   if (origin === 'group' || origin === 'client') parts.push(describeMissingService());
   if (consumerCount > 0) parts.push(l10n.t('consumers: {0}', numbers.count(consumerCount)));
   if (publishRate > 0) parts.push(l10n.t('publishes {0}/s', numbers.rate(publishRate)));
   return parts.join(' · ');
 }
 
-function describeState({ state, processState, origin, groups, clients }: ServiceNode): string {
+function describeState(
+  { state, processState, origin, groups, clients }: ServiceNode,
+  isRemembered: boolean,
+): string {
   if (processState !== undefined) return describeProcessState(processState);
   if (state === 'running') return l10n.t('running');
   if (state === 'notRunning') return l10n.t('not running');
   const isOnlyInCode = origin === 'code' && groups.length === 0 && clients.length === 0;
-  return isOnlyInCode ? l10n.t('only in the code') : l10n.t('state unknown');
+  return isOnlyInCode && !isRemembered ? l10n.t('only in the code') : l10n.t('state unknown');
 }

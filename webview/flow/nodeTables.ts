@@ -84,14 +84,15 @@ function renderService(row: NodeRow<ServiceNode>): TemplateResult {
     ? renderLink(goToCode, () => openCode(id), `${goToCode}: ${name}`)
     : nothing;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}<span class="flow-name">${renderBreakable(name)}</span></span>
-    <span role="cell" class="sentence">${renderServiceStatus(node)}${inferred}${renderFoldedTopics(node)}</span>
+    <span role="cell" class="sentence">${renderServiceStatus(row)}${inferred}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Publishes to'), l10n.t('Reads from'))}
     <span role="cell" class="actions">${codeLink}${renderAssignButton(node)}${renderDenyButton(node)}</span>`;
 }
 
 /** Omits the label of a connector's finding, which would repeat the name and the state. */
-function renderServiceStatus(node: ServiceNode): TemplateResult | string {
-  const status = describeService(node);
+function renderServiceStatus({ node, neighbours }: NodeRow<ServiceNode>): TemplateResult | string {
+  const isRemembered = neighbours.some(({ lastSeenAt }) => lastSeenAt !== undefined);
+  const status = describeService(node, isRemembered);
   if (node.problem === undefined) return status;
   return html`<span class="warn" title=${node.problem.message}>${status}</span>`;
 }
