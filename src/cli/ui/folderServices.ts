@@ -46,20 +46,7 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
   // The log of `broker --ui` would be appended to a progress line.
   const showsProgress = options.inProcess === undefined;
   const project = new FolderProject(folder, scanner, { warn, showsProgress });
-  const live = new LiveCluster(cluster, {
-    store: openFocusStore(join(getUserStateFolder(), 'ui'), warn),
-    index: project.index,
-    startScan: () => void project.readCode(),
-    getProfileId: () => cluster.choices.selected,
-  });
-  const flowCode = project.createFlowCode();
-  const liveFlow = new LiveFlow({
-    clusters: cluster,
-    live,
-    flowCode,
-    stateFolder: getUserStateFolder(),
-    warn,
-  });
+  const { live, liveFlow } = watchCluster(cluster, project, warn);
   const activities = new Activities();
   const publishedFiles = new PublishedFiles();
   const practice = new PracticePool(activities, live);
@@ -121,6 +108,28 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
       await Promise.all([cluster.close(), project.close()]);
     },
   };
+}
+
+function watchCluster(
+  cluster: ConnectedCluster,
+  project: FolderProject,
+  warn: (message: string) => void,
+): { live: LiveCluster; liveFlow: LiveFlow } {
+  const live = new LiveCluster(cluster, {
+    store: openFocusStore(join(getUserStateFolder(), 'ui'), warn),
+    index: project.index,
+    startScan: () => void project.readCode(),
+    getProfileId: () => cluster.choices.selected,
+  });
+  const flowCode = project.createFlowCode();
+  const liveFlow = new LiveFlow({
+    clusters: cluster,
+    live,
+    flowCode,
+    stateFolder: getUserStateFolder(),
+    warn,
+  });
+  return { live, liveFlow };
 }
 
 function toAccess(

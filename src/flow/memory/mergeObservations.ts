@@ -3,7 +3,7 @@ import { compareIds } from '../flowIds.ts';
 import { isSharedId } from '../matchPublishers.ts';
 import { type LiveObservation, type Observation, toArrowKey, toObservationKey } from './observation.ts';
 
-/** Times are rounded down, so that unchanged traffic rarely causes a write. No time zone has a finer offset. */
+/** Times are rounded down, so that unchanged traffic rarely causes a write. */
 export const observationIntervalMs = 15 * 60_000;
 const maxAgeMs = 90 * 24 * 60 * 60_000;
 const maxIdsPerArrow = 10;
