@@ -250,6 +250,8 @@ function renderUnsubscribedLabel(edge: FlowEdge, box: NodeBox, context: PictureC
       aria-label="${text}. ${description}"
       title=${description}
       @click=${() => openEdge(edge, context)}
+      @keydown=${denyOnRequest(edge)}
+      @contextmenu=${denyOnRequest(edge)}
     >${text}</button>
   </div>`;
 }
