@@ -37,14 +37,14 @@ export function findCodeTopics(
   const used = code.references.filter(({ act, path }) => act !== 'named' && !isTestPath(path));
   const names: string[] = [];
   for (const { name } of [...serviceTopics(used), ...code.declaredTopics]) {
-    if (names.length === maxTopics) break;
+    if (names.length > maxTopics) break;
     if (name === '' || isHiddenTopic(name) || isStreamsTopic(name) || existing.includes(name)) continue;
     if (names.includes(name)) continue;
     if (findCollidingName(name, [...existing, ...names]) === undefined) names.push(name);
   }
   const topics = new Map<string, ClusterFileTopic>();
   const namesByReason = new Map<string, string[]>();
-  for (const name of names) {
+  for (const name of names.slice(0, maxTopics)) {
     const plan = planTopicCreation(name, code.declaredTopics, content.brokers ?? 1, l10n);
     const reason = 'reason' in plan ? plan.reason : validateTopic(plan, checkConfig, l10n);
     if (reason !== undefined) addTo(namesByReason, reason, name);
@@ -53,6 +53,10 @@ export function findCodeTopics(
   const notes = [...namesByReason].map(([reason, left]) =>
     l10n.t('Left for the application to create: {0}. {1}', left.join(', '), reason),
   );
+  if (names.length > maxTopics)
+    notes.push(
+      l10n.t('Eddy adds at most {0} topics from your code. Add the others to the cluster file.', maxTopics),
+    );
   return { topics, notes };
 }
 

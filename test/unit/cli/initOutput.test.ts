@@ -145,6 +145,15 @@ describe('the prompts and output of eddy init', () => {
       assert.deepEqual(readTopics(root), expected);
     });
 
+    it('reports that it adds only 200 topics, if the code has more', async () => {
+      const { root, code, declaredTopics } = createProjectWithCode();
+      const init = () => initFolder(root, ['--add-topics', '--force'], { code });
+      for (let id = 0; id < 198; id++) declaredTopics.push(declareTopic(`topic${id}`, 1));
+      assert.doesNotMatch(await init(), /at most/);
+      declaredTopics.push(declareTopic('surplus', 1));
+      assert.match(await init(), /and 192 more\.\nEddy adds at most 200 topics/);
+    });
+
     it('explains each topic that it leaves to the application', async () => {
       const { root, code, declaredTopics } = createProjectWithCode();
       const withRetention = (name: string, ms: string) =>
