@@ -109,7 +109,7 @@ function listExpectedListeners(
   });
 }
 
-/** Returns true if a main class has its own Kafka code, as in a module with a producer and a consumer program. */
+/** Returns true if a main class has its own Kafka code, so that the module may have others. */
 function runsSingleClass({ locations, subscriptions, publishers }: ServiceActivity): boolean {
   const processes = [
     ...subscriptions.flatMap(listProcesses),
@@ -122,7 +122,7 @@ function runsSingleClass({ locations, subscriptions, publishers }: ServiceActivi
   return [...programPaths].some((program) => classPaths.some((path) => path.endsWith(program)));
 }
 
-/** A consumer without a group ID may assign its partitions itself. Failure topics are often read on demand. */
+/** A consumer without a group may assign its own partitions. Dead letters may be read on demand. */
 function isGroupListener({ act, name, groupId, isServiceInferred }: ServiceLocation): boolean {
   if (act !== 'reads' || name === '' || isServiceInferred) return false;
   if (isDeadLetterName(name) || removeFailureSuffix(name) !== name) return false;
@@ -134,7 +134,7 @@ function isCurrent({ progress, staleAt }: FlowGroup): boolean {
   return progress !== undefined && staleAt === undefined;
 }
 
-/** Returns true if the members report all topics that they read. Streams reads global tables without a group. */
+/** Returns true if the members report all topics that they read. Streams omits its global tables. */
 function isSettled(subscription: Subscription): boolean {
   const { group } = subscription;
   if (!isCurrent(group) || !isActive(subscription) || group.progress?.status === 'rebalancing') return false;

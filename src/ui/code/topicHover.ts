@@ -6,7 +6,7 @@
 
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { explainUnsubscribed } from '../../flow/explainUnsubscribed.ts';
+import { explainUnsubscribed } from '../../diagnosis/progress/describeProgress.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import { progressTooltipLines } from '../../sidebar/lagLabels.ts';
 import { topicGroupText } from '../../sidebar/topicItems.ts';

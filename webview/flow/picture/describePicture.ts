@@ -10,8 +10,10 @@ import type {
   ServiceNode,
   TopicNode,
 } from '../../../src/dashboard/dashboardProtocol.ts';
-import { describeNotableStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
-import { explainUnsubscribed } from '../../../src/flow/explainUnsubscribed.ts';
+import {
+  describeNotableStatus,
+  explainUnsubscribed,
+} from '../../../src/diagnosis/progress/describeProgress.ts';
 import { describeProcessState } from '../../describeProcessState.ts';
 import { numbers } from '../../state.ts';
 import { describeMissingService } from '../describeScan.ts';
