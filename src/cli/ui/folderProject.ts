@@ -87,10 +87,13 @@ export class FolderProject {
     return this.#index.model;
   }
 
-  createFlowCode(): DashboardProject['flowCode'] {
+  /** With `once`, reading the code starts only the first scan. The views start later ones. */
+  createFlowCode(scans: 'once' | 'repeatedly'): DashboardProject['flowCode'] {
     return createFlowCode(
       this.#index,
-      () => void this.#refresh(),
+      () => {
+        if (scans === 'repeatedly' || this.#index.status !== 'read') void this.#refresh();
+      },
       ({ file }) => this.settings.getConvention(file),
     );
   }
@@ -99,7 +102,7 @@ export class FolderProject {
   toDashboardProject(l10n: Localizer): DashboardProject {
     return {
       folders: () => [this.#folder],
-      flowCode: this.createFlowCode(),
+      flowCode: this.createFlowCode('repeatedly'),
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,
       findPayloads: (topic, listener) => this.#findPayloads(topic, listener),

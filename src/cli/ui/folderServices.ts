@@ -121,7 +121,8 @@ function watchCluster(
     startScan: () => void project.readCode(),
     getProfileId: () => cluster.choices.selected,
   });
-  const flowCode = project.createFlowCode();
+  // LiveFlow reads the code after every scan, which must not start the next one.
+  const flowCode = project.createFlowCode('once');
   const liveFlow = new LiveFlow({
     clusters: cluster,
     live,
