@@ -48,10 +48,16 @@ export function readServiceSettings(
   const listVariants = (): readonly ServiceSettings[] => {
     const profiles = otherProfiles.filter((name) => name !== 'test').slice(0, maxProfiles);
     const environments = [...readComposeEnvironments(files, folder), ...readNearest(files, folder, envNames)];
-    if (environments.length === 0) environments.push(...readNearest(files, folder, exampleNames));
+    const examples = environments.length === 0 ? readNearest(files, folder, exampleNames) : [];
     return [
       ...profiles.map((profile) => read(application, [], profile)),
       ...environments.map((environment) => read(application, [environment], selection)),
+      // An example may select a profile, but its variables override nothing.
+      ...examples.map((example) => ({
+        ...read(application, [example], selection),
+        environment: [],
+        examples: [example],
+      })),
     ].map((variant) => new ServiceSettings(variant));
   };
   return new ServiceSettings({ ...sources, listVariants });
@@ -70,15 +76,19 @@ function readPlainSettings(files: SettingsFiles, folder: string): ServiceSetting
   const sources = { documents, environment, hasShellDefaults: true };
   const containers = readComposeEnvironments(files, folder);
   const examples = readNearest(files, folder, exampleNames);
-  const listVariants = () =>
-    (containers.length > 0 ? containers : examples).map(
+  const listVariants = (): readonly ServiceSettings[] => {
+    if (containers.length === 0)
+      return examples.map((example) => new ServiceSettings({ ...sources, examples: [example] }));
+    return containers.map(
       (variables) =>
         new ServiceSettings({
           ...sources,
+          examples,
           profiles: ['local'],
-          environment: [...examples, ...environment, variables],
+          environment: [...environment, variables],
         }),
     );
+  };
   return new ServiceSettings({ ...sources, listVariants });
 }
 

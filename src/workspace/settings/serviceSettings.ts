@@ -26,6 +26,8 @@ export interface SettingsSources {
   readonly documents: readonly SettingsDocument[];
   /** Variables, which override the documents. `APP_GROUP_ID` sets `app.group-id`. */
   readonly environment?: readonly SettingsDocument[];
+  /** The variables of files such as `.env.example`. They apply only to a key without a value or default. */
+  readonly examples?: readonly SettingsDocument[];
   /** The reference to a source that Eddy cannot read, such as a remote config server. */
   readonly unreadable?: SourceLine | undefined;
   /** The selected profiles. They are unknown if the build or the environment must select them. */
@@ -119,9 +121,9 @@ export class ServiceSettings {
 
   /** Lists the unexpanded settings whose relaxed keys begin with `start`, including overridden ones. */
   list(start = ''): readonly Setting[] {
-    const { documents, environment = [] } = this.#sources;
+    const { documents, environment = [], examples = [] } = this.#sources;
     const found: Setting[] = [];
-    for (const document of [...documents, ...environment])
+    for (const document of [...examples, ...documents, ...environment])
       for (const [key, setting] of document) if (key.startsWith(start)) found.push(setting);
     return found;
   }
@@ -138,14 +140,12 @@ export class ServiceSettings {
   /** Returns the unexpanded setting with the highest precedence. It ignores the variants. */
   find(key: string): Setting | undefined {
     const { documents, environment = [] } = this.#sources;
-    const relaxed = relaxKey(key.replaceAll(':', '.'));
-    const variable = relaxed.replaceAll('.', '');
-    const candidates = [
-      ...documents.map((document) => findInDocument(document, relaxed)),
-      ...environment.map((document) => document.get(variable) ?? document.get(relaxed)),
-    ];
-    // `port: ${PORT}` does not refer to itself.
-    return candidates.findLast((setting) => setting && (setting.key === key || !variableName.test(key)));
+    return findSetting(key, documents, environment);
+  }
+
+  #findExample(key: string): Setting | undefined {
+    const { examples } = this.#sources;
+    return examples && findSetting(key, [], examples);
   }
 
   /** Lists are not merged: the document with the highest precedence supplies all items. */
@@ -177,7 +177,7 @@ export class ServiceSettings {
   }
 
   #getOwn(key: string): Fact<string> | undefined {
-    const setting = this.find(key);
+    const setting = this.find(key) ?? this.#findExample(key);
     if (setting !== undefined) return this.#expandOwn(setting.text, setting.source);
     return this.isComplete ? undefined : { kind: 'unknown', source: this.#sources.unreadable };
   }
@@ -208,12 +208,29 @@ export class ServiceSettings {
     if (key === undefined || /^random\.|^HOSTNAME$|^user\.name$/.test(key)) return undefined;
     const setting = this.find(key);
     if (setting !== undefined) return setting.text;
-    if (colon === content.length || !(this.isComplete || variableName.test(key))) return undefined;
+    if (colon === content.length) return this.#findExample(key)?.text;
+    if (!(this.isComplete || variableName.test(key))) return undefined;
     const fallback = content.slice(colon + 1);
     if (!this.#sources.hasShellDefaults) return fallback;
     // `:?` is followed by an error message, and `:+` by the text for a variable that is set.
-    return /^[?+]/.test(fallback) ? undefined : fallback.replace(/^-/, '');
+    if (fallback.startsWith('?')) return this.#findExample(key)?.text;
+    return fallback.startsWith('+') ? undefined : fallback.replace(/^-/, '');
   }
+}
+
+function findSetting(
+  key: string,
+  documents: readonly SettingsDocument[],
+  environment: readonly SettingsDocument[],
+): Setting | undefined {
+  const relaxed = relaxKey(key.replaceAll(':', '.'));
+  const variable = relaxed.replaceAll('.', '');
+  const candidates = [
+    ...documents.map((document) => findInDocument(document, relaxed)),
+    ...environment.map((document) => document.get(variable) ?? document.get(relaxed)),
+  ];
+  // `port: ${PORT}` does not refer to itself.
+  return candidates.findLast((setting) => setting && (setting.key === key || !variableName.test(key)));
 }
 
 function findInDocument(document: SettingsDocument, key: string): Setting | undefined {

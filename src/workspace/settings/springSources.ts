@@ -1,8 +1,9 @@
 /**
  * Orders the documents of a Spring Boot application. From the lowest precedence: `@PropertySource`,
  * `bootstrap` files, the classpath, the working directory. A profile's file overrides the plain files of its
- * group, and an import overrides the importing document. The first resource on the classpath hides the others
- * of that name.
+ * group, and an import overrides the importing document. Spring reads the plain files and their imports before
+ * it activates profiles. The imports that profiles then add override the whole group. The first resource on the
+ * classpath hides the others of that name.
  */
 import { isTestPath, nearestFiles } from '../../base/projectPaths.ts';
 import { getValue, type SourceLine } from '../model/fact.ts';
@@ -29,6 +30,17 @@ export interface ProfiledSources extends SettingsSources {
   readonly declaredProfiles: ReadonlySet<string>;
 }
 
+/** The path of a file, or the line that imports a config server. */
+type Resource = string | SourceLine;
+
+/** The files of one location, from the lowest precedence. */
+interface FileGroup {
+  readonly plain: readonly Resource[];
+  readonly profiled: readonly string[];
+}
+
+const noFiles: FileGroup = { plain: [], profiled: [] };
+
 /** The last extension has the highest precedence. */
 export const extensions = ['.yaml', '.yml', '.properties'];
 /** Limits the recursion of the parser. */
@@ -44,13 +56,12 @@ export function readSpringSources(
   const { documents, declaredProfiles, getBuildProperty } = new SpringLoader(application, environment);
   const initial = new ServiceSettings({ documents, environment, getBuildProperty });
   const getList = (key: string) => splitList(getValue(initial.get(`spring.profiles.${key}`)));
-  const [selected = []] = [splitList(profile), getList('active'), getList('default')].filter(
-    (list) => list[0],
-  );
   const included = documents.flatMap((document) => {
     const setting = document.get('spring.profiles.include');
     return splitList(setting && getValue(initial.expand(setting.text ?? '', setting.source)));
   });
+  const defaults = included.length === 0 ? getList('default') : [];
+  const selected = [splitList(profile), getList('active')].find((list) => list.length > 0) ?? defaults;
   const active = expandProfileGroups([...included, ...selected], (name) => getList(`group.${name}`));
   const loader = new SpringLoader(application, environment, [...active]);
   const isUnknown = profile === undefined && initial.get('spring.profiles.active')?.kind === 'unknown';
@@ -117,64 +128,90 @@ class SpringLoader {
     return roots.map((root) => joinPath(root, name)).find((path) => this.#application.files.has(path));
   }
 
-  /** Adds the plain files and then those of the profiles. Returns false if there are none. */
-  #addGroup(roots: readonly string[], names: readonly string[], endings = extensions): boolean {
+  #addGroup(roots: readonly string[], names: readonly string[]): void {
+    for (const path of this.#addPlainFiles([this.#findGroup(roots, names)])) this.#addFile(path);
+  }
+
+  #findGroup(roots: readonly string[], names: readonly string[], endings = extensions): FileGroup {
     const { files } = this.#application;
     const siblings = roots.flatMap((root) => names.flatMap((name) => files.listEndings(`${root}/${name}`)));
     for (const rest of siblings)
       if (rest.startsWith('-')) this.declaredProfiles.add(rest.slice(1).replace(/\.\w+$/, ''));
-    const paths = ['', ...(this.#profiles ?? []).map((profile) => `-${profile}`)].flatMap((suffix) => {
+    const findPaths = (suffix: string): readonly string[] => {
       const rests = endings.map((ending) => suffix + ending).filter((rest) => siblings.includes(rest));
       return names.flatMap((name) => rests.flatMap((rest) => this.#locate(roots, name + rest) ?? []));
-    });
-    for (const path of paths) this.#addFile(path);
-    return paths.length > 0;
+    };
+    const profiled = (this.#profiles ?? []).flatMap((profile) => findPaths(`-${profile}`));
+    return { plain: findPaths(''), profiled };
   }
 
-  #addFile(path: string): void {
-    if (this.#loadedPaths.has(path)) return;
-    this.#loadedPaths.add(path);
+  /** Adds the plain files and their plain imports. Returns the files that depend on a profile, in order. */
+  #addPlainFiles(groups: readonly FileGroup[]): readonly Resource[] {
+    const deferred: Resource[] = groups.flatMap(({ profiled }) => profiled);
+    for (const resource of groups.flatMap(({ plain }) => plain))
+      for (const document of this.#readOnce(resource)) {
+        const imports = this.#addDocument(document);
+        if (getProfileCondition(document)) deferred.push(...imports.flatMap(listResources));
+        else deferred.push(...this.#addPlainFiles(imports));
+      }
+    return deferred;
+  }
+
+  /** Adds a file that Spring reads when the profiles are known. Each import directly follows its document. */
+  #addFile(resource: Resource): void {
+    for (const document of this.#readOnce(resource))
+      for (const imported of this.#addDocument(document).flatMap(listResources)) this.#addFile(imported);
+  }
+
+  /** Returns the active documents of a file, or none if it was read before. */
+  #readOnce(resource: Resource): readonly SettingsDocument[] {
+    if (typeof resource !== 'string') {
+      // `#addConfigServer` inserts the documents here when the application's name is known.
+      this.#serverImport = { position: this.documents.length, source: resource };
+      return [];
+    }
+    if (this.#loadedPaths.has(resource)) return [];
+    this.#loadedPaths.add(resource);
     if (this.#loadedPaths.size > maxFiles) {
-      this.unreadable ??= { path, line: 0 };
-      return;
+      this.unreadable ??= { path: resource, line: 0 };
+      return [];
     }
-    for (const document of this.#application.files.read(path)) {
-      if (!this.#isActive(document)) continue;
-      this.documents.push(document);
-      const imports = document.get('spring.config.import');
-      if (imports === undefined) continue;
-      // The text is hidden if it contains the login of a config server.
-      for (const location of splitList(imports.text ?? 'configserver:'))
-        this.#addImport(location, imports.source);
-    }
+    return this.#application.files.read(resource).filter((document) => this.#isActive(document));
+  }
+
+  /** Returns the files that the document imports. */
+  #addDocument(document: SettingsDocument): readonly FileGroup[] {
+    this.documents.push(document);
+    const imports = document.get('spring.config.import');
+    if (imports === undefined) return [];
+    // The text is hidden if it contains the login of a config server.
+    const locations = splitList(imports.text ?? 'configserver:');
+    return locations.map((location) => this.#findImport(location, imports.source));
   }
 
   #isActive(document: SettingsDocument): boolean {
     if (!/^(?:none)?$/i.test(document.get('spring.config.activate.oncloudplatform')?.text ?? ''))
       return false;
-    const condition = (document.get('spring.config.activate.onprofile') ?? document.get('spring.profiles'))
-      ?.text;
+    const condition = getProfileCondition(document);
     if (!condition) return true;
     if (condition.length > maxConditionLength) return false;
     for (const profile of listProfiles(condition)) this.declaredProfiles.add(profile);
     return this.#profiles !== undefined && matchesProfiles(condition, new Set(this.#profiles));
   }
 
-  #addImport(text: string, source: SourceLine): void {
+  #findImport(text: string, source: SourceLine): FileGroup {
     const location = getValue(this.#current.expand(text, source)) ?? text;
-    if (location === '') return;
-    if (location.includes('configserver:')) {
-      this.#serverImport = { position: this.documents.length, source };
-      return;
-    }
+    if (location === '') return noFiles;
+    if (location.includes('configserver:')) return { plain: [source], profiled: [] };
     const { classpath, folder } = this.#application;
     const [roots, name] = this.#parseLocation(location, [joinPath(source.path, '..'), ...classpath, folder]);
     const [, stem = name, extension = ''] = /^(.*[^/])(\.\w+)$/.exec(name) ?? [];
-    const isFound = name.endsWith('/')
-      ? this.#addGroup(roots, [`${name}application`])
-      : this.#addGroup(roots, [stem], [extension]);
+    const group = name.endsWith('/')
+      ? this.#findGroup(roots, [`${name}application`])
+      : this.#findGroup(roots, [stem], [extension]);
     const isOptionalFile = location.startsWith('optional:') && !name.includes(':');
-    if (!isFound && !isOptionalFile) this.unreadable ??= source;
+    if (group.plain.length + group.profiled.length === 0 && !isOptionalFile) this.unreadable ??= source;
+    return group;
   }
 
   #parseLocation(
@@ -228,4 +265,12 @@ class SpringLoader {
       if (files.paths.some((path) => `/${path}`.includes(`/${names[0]}-${profile}/`)))
         this.declaredProfiles.delete(profile);
   }
+}
+
+function listResources({ plain, profiled }: FileGroup): readonly Resource[] {
+  return [...plain, ...profiled];
+}
+
+function getProfileCondition(document: SettingsDocument): string | undefined {
+  return (document.get('spring.config.activate.onprofile') ?? document.get('spring.profiles'))?.text;
 }

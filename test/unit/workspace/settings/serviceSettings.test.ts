@@ -34,6 +34,25 @@ const cases: readonly (readonly [title: string, files: Files, expected: string |
     (line) =>
       [`profiles.${line}`, { [yml]: `a.b: y\nspring.profiles.${line}`, [dev]: 'a.b: x' }, 'known x'] as const,
   ),
+  [
+    'an included profile, which turns off the default profile',
+    { [yml]: 'a.b: x\nspring.profiles: { default: dev, include: other }', [dev]: 'a.b: y' },
+    'known x',
+  ],
+  ...[dev, `${own}/second.yml`].map((path) => {
+    const files = {
+      [yml]: 'spring.profiles.active: dev\nspring.config.import: first.yml,optional:second.yml',
+      [`${own}/first.yml`]: 'a.b: z',
+      [`${own}/first-dev.yml`]: 'a.b: x',
+      [path]: 'a.b: y',
+    };
+    return [`the profile of an import over ${path}`, files, 'known x'] as const;
+  }),
+  ['an example', { '.env.example': 'A_B=x' }, 'inferred x'],
+  ...[yml, 'app/config.yml'].map((path) => {
+    const files = { [path]: 'a.b: #{B}-#{C:x}', '.env.example': 'B=b\nC=y' };
+    return [`a default in ${path} over an example`, files, 'inferred b-x'] as const;
+  }),
   ['an inactive profile', { [dev]: 'a.b: x' }, 'inferred x'],
   ['inactive profiles that disagree', { [dev]: 'a.b: x', [prod]: 'a.b: y' }, 'unknown'],
   [
@@ -140,6 +159,12 @@ describe('the settings of a service', () => {
       const fact = read(files).get('a.b');
       assert.equal(fact && 'value' in fact ? `${fact.kind} ${fact.value}` : fact?.kind, expected);
     });
+
+  it('prefers a default in the code to an example', () => {
+    const source = { path: 'app/main.py', line: 0 };
+    const fact = read({ '.env.example': 'GROUP=y' }).expand(`\${GROUP:x}`, source);
+    assert.deepEqual(fact, { kind: 'known', value: 'x', source });
+  });
 
   it('lists the keys below a prefix as they are written', () => {
     const facts = read({ [yml]: 'myApp:\n  "[in-0.ms]": 5' }).getBelow('my-app');
