@@ -26,6 +26,12 @@ export function isComposePath(path: string): boolean {
   return /compose[^/]*\.ya?ml$/.test(path);
 }
 
+/** Returns true for a file that a developer copies and fills in, such as `.env.example` or `sample.env`. */
+export function isExampleEnvPath(path: string): boolean {
+  const words = path.slice(path.lastIndexOf('/') + 1).split(/[._-]/);
+  return words.includes('env') && words.some((word) => /^(?:example|sample|template|dist)$/.test(word));
+}
+
 export function isConfigPath(path: string): boolean {
   return /\.(?:ya?ml|properties|json|toml|ini|conf|cfg|xml|env)$/.test(path);
 }

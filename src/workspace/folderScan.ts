@@ -27,7 +27,6 @@ import type { FolderSettings } from './analysis/folderSettings.ts';
 import type { Grammars, Parser } from './analysis/grammars.ts';
 import { withoutInvalidTestInputs } from './analysis/invalidTestInputs.ts';
 import type { LocatedName, LocatedUse } from './analysis/locatedName.ts';
-import { ModuleBinders } from './analysis/moduleBinders.ts';
 import { type NameOrigins, readNameOrigins } from './analysis/nameOrigins.ts';
 import { readPayloads, type ScannedFiles } from './analysis/payloadWorkspace.ts';
 import type { ScanCache } from './analysis/scanCache.ts';
@@ -343,12 +342,11 @@ export class FolderScan {
     beforeFile: (path: string) => Promise<void>,
   ): FolderAnalysis {
     const { backgroundParser, limits = defaultLimits } = this.#options;
-    const binders = new ModuleBinders(build);
     return new FolderAnalysis(files, {
       grammars: this.#grammars,
       backgroundParser,
       limits,
-      binders,
+      build,
       beforeFile,
     });
   }

@@ -34,9 +34,12 @@ import {
   unknownValue,
 } from './program.ts';
 import type { ResolvedValues } from './resolvedValues.ts';
-import { resolveDefault, resolveSettingLookup } from './settingLookups.ts';
+import { markVariableDefaults, resolveDefault, resolveSettingLookup } from './settingLookups.ts';
 import { fillTemplate, splitLiteral } from './stringLiterals.ts';
 import type { ValueResolver } from './valueResolver.ts';
+
+const regexSyntax = /[\\[*+]/;
+const otherSeparator = /[\s|;]/;
 
 /**
  * Returns the possible results of a call, or the call itself if it is not recognised. `receivers` are the
@@ -77,7 +80,7 @@ export function resolveBuiltinCall(
   const collectionView = collectionViews.get(name);
   if (collectionView !== undefined) return resolveCollection(call, values).map(collectionView);
   if (formatCall.test(name)) return resolveFormat(call, values);
-  if (joinCall.test(name)) return values.join(getJoinedParts(call, receivers, resolve));
+  if (joinCall.test(name)) return values.join(getJoinedParts(call, resolve));
   if (pairFactory.test(name) && args.length === 2) return [createPairFromArguments(call)];
   if (mapFactory.test(name)) return createMapFromPairs(call, resolve);
   if (name === 'of' && call.callee.kind === 'member' && /Map$/.test(simpleName(call.callee.object) ?? ''))
@@ -92,9 +95,11 @@ export function resolveBuiltinCall(
   // `topic.trim()`, `getenv("TOPIC").getOrElse("orders")`
   const settings = passThroughCall.test(name) ? receivers.filter(isSetting) : [];
   return [
-    ...resolveDefault(call, resolve),
-    ...resolveSettingLookup(call, resolve),
-    ...settings,
+    ...markVariableDefaults([
+      ...resolveDefault(call, resolve),
+      ...resolveSettingLookup(call, resolve),
+      ...settings,
+    ]),
     ...resolveStoredValue(call, values),
     call,
   ];
@@ -173,5 +178,10 @@ function resolveSplit(
 ): ResolvedValues {
   if (value.kind !== 'text' || !/^split/i.test(simpleName(call.callee) ?? '')) return [value];
   const separator = values.resolveArgument(call, separatorIndex).find((argument) => argument.kind === 'text');
-  return splitLiteral(value, separator?.value ?? ',');
+  if (separator !== undefined && !regexSyntax.test(separator.value))
+    return splitLiteral(value, separator.value);
+  // Without the separator, only a list with commas can be read, because no topic name contains a comma.
+  const pieces = splitLiteral(value, ',');
+  if (pieces.some((piece) => otherSeparator.test(piece.value))) return [];
+  return pieces.map((piece) => ({ ...piece, pieceIndex: 'unknown' }));
 }

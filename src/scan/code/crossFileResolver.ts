@@ -179,8 +179,13 @@ function exportValue(file: OpenFile, value: Expression, source: Expression): rea
     case 'text':
       return [exportText(file, value, source)];
     case 'sequence': {
-      const texts = file.values.resolveStrings(value).map((text) => exportText(file, text, source));
-      return [{ kind: 'sequence', items: texts.length > 0 ? texts : [exportMember(anyElement)] }];
+      const items = value.items.flatMap((item): readonly Expression[] => {
+        const texts = file.values.resolveStrings(item).map((text) => exportText(file, text, source));
+        // An unknown item keeps its position, so that its index does not select the next item.
+        return texts.length > 0 ? texts : [unknownValue];
+      });
+      const hasText = items.some(({ kind }) => kind === 'text');
+      return [{ kind: 'sequence', items: hasText ? items : [exportMember(anyElement)] }];
     }
     case 'mapping': {
       const entries = value.entries.map(({ key }) => ({ key, value: exportMember(key) }));

@@ -21,7 +21,7 @@ export interface OutlineIndex {
   findDeclaring(name: string, family: LanguageFamily): readonly Outline[];
   /** Returns the files of the language family that re-export symbols of other files. */
   findReExporting(family: LanguageFamily): readonly Outline[];
-  /** Returns the paths that a JavaScript module specifier may stand for, according to `tsconfig.json`. */
+  /** Returns the paths that an import may stand for, according to `tsconfig.json` or `go.mod`. */
   expandAlias(specifier: string, importer: string): readonly string[];
 }
 
@@ -152,6 +152,12 @@ function findInModule(
   if (moduleParts.length === 0) return [];
   const declaring = outlines.findDeclaring(name, importer.family);
   if (declaring.length === 0) return [];
+  const goFolders =
+    importer.family === 'go' ? outlines.expandAlias(moduleParts.join('/'), importer.path) : [];
+  if (goFolders.length > 0)
+    return declaring
+      .filter(({ path }) => goFolders.includes(getFolder(path) || '.'))
+      .map(({ path }) => ({ path, names }));
   const mayBeAlias = importer.family === 'javascript' && moduleParts[0] !== '';
   const targets = mayBeAlias ? outlines.expandAlias(moduleParts.join('/'), importer.path) : [];
   const barrels = outlines.findReExporting(importer.family);
@@ -189,7 +195,7 @@ function filterExported(
 function getReExportedModules(barrel: Outline): readonly (readonly string[])[] {
   return barrel.reExports.flatMap((module) => {
     const parts = splitModule(module, barrel);
-    return [parts, parts.slice(0, -1)];
+    return parts.at(-1) === 'index' ? [parts] : [parts, parts.slice(0, -1)];
   });
 }
 
@@ -235,10 +241,11 @@ function resolveRelative(folder: string, parts: readonly string[]): readonly str
  * Returns true if the module name in `parts` refers to the file or to its package. For a main file such as
  * `index.ts`, the name of the folder also matches.
  */
-function matchesModule(
-  parts: readonly string[],
-  { module: file, family, package: packageName }: Outline,
-): boolean {
+function matchesModule(parts: readonly string[], outline: Outline): boolean {
+  const { module: file, family, package: packageName, path } = outline;
+  const namesIndexFile =
+    parts.length > 1 && parts.at(-1) === 'index' && /(?:^|\/)index\.[cm]?[jt]sx?$/.test(path);
+  if (namesIndexFile && matchesModule(parts.slice(0, -1), outline)) return true;
   if (parts[0] === '') return parts.length === file.length + 1 && isSuffixOf(file, parts);
   if (family === 'go')
     return isSuffixOf(file.slice(0, -1), parts) && (file.length > 1 || packageName === parts.at(-1));

@@ -53,18 +53,22 @@ export const joinCall = /^(?:join|Join|joinToString|implode|mkString)$/;
  */
 export function getJoinedParts(
   { callee, arguments: args }: Call,
-  receivers: readonly Expression[],
   resolve: (expression: Expression) => readonly Expression[],
 ): readonly Expression[] {
   const owner = callee.kind === 'member' ? simpleName(callee.object) : 'implode';
   const isStaticJoin = /^(?:[sS]trings?|StringUtils|implode)$/.test(owner ?? '');
-  const operands = [...receivers, ...args.flatMap(({ value }) => resolve(value))];
+  const expressions = args.map(({ value }) => value);
+  if (!isStaticJoin && callee.kind === 'member') expressions.unshift(callee.object);
+  const operands = expressions.map((expression) => {
+    const values = resolve(expression);
+    const [text, ...otherTexts] = values.filter(({ kind }) => kind === 'text');
+    if (text !== undefined && otherTexts.length === 0) return text;
+    return values.find(({ kind }) => kind === 'sequence') ?? expression;
+  });
   const list = operands.find((operand) => operand.kind === 'sequence');
-  const [separator, ...rest] = operands.filter((operand) => operand.kind === 'text');
+  const [separator = unknownValue, ...rest] = operands.filter((operand) => operand !== list);
   const items = list?.items ?? (isStaticJoin ? rest : []);
-  return items.flatMap((item, index) =>
-    index === 0 || separator === undefined ? [item] : [separator, item],
-  );
+  return items.flatMap((item, index) => (index === 0 ? [item] : [separator, item]));
 }
 
 /**

@@ -31,6 +31,8 @@ export interface StringLiteral {
   readonly setting?: string | undefined;
   /** The key of the setting that overrides this value. */
   readonly defaultOf?: string | undefined;
+  /** The position of this piece in the result of a `split`. */
+  readonly pieceIndex?: number | 'unknown';
   /** The origin of a literal from another file. Undefined for a literal of this file. */
   readonly origin?: LiteralOrigin | undefined;
 }

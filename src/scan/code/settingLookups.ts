@@ -76,3 +76,15 @@ export function createSettingValue(key: string): StringLiteral {
   const setting = key.replaceAll(':', '.');
   return { kind: 'text', value: `\${${setting}}`, start: 0, end: 0, setting };
 }
+
+/** If one of the alternatives is an environment variable, marks the literals among them as its defaults. */
+export function markVariableDefaults(alternatives: readonly Expression[]): readonly Expression[] {
+  if (alternatives.length < 2) return alternatives;
+  const texts = alternatives.filter((value) => value.kind === 'text');
+  const [key = '', ...otherKeys] = new Set(texts.flatMap(({ setting }) => setting ?? []));
+  if (otherKeys.length > 0 || !/^[A-Z][A-Z\d_]*$/.test(key)) return alternatives;
+  return alternatives.map((value) => {
+    if (value.kind !== 'text' || value.setting !== undefined) return value;
+    return { ...value, defaultOf: value.defaultOf ?? key };
+  });
+}

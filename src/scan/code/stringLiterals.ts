@@ -50,12 +50,12 @@ export function concatenateAll(
 
 /** Splits a literal at a separator, and trims each piece. */
 export function splitLiteral(
-  { value, start, origin, setting }: StringLiteral,
+  { value, start, origin, setting, defaultOf }: StringLiteral,
   separator: string,
 ): readonly StringLiteral[] {
   if (separator === '') return [];
   let offset = start;
-  return value.split(separator).map((piece) => {
+  return value.split(separator).map((piece, pieceIndex) => {
     const pieceStart = offset + (piece.length - piece.trimStart().length);
     const text = piece.trim();
     offset += piece.length + separator.length;
@@ -66,6 +66,8 @@ export function splitLiteral(
       end: pieceStart + text.length,
       origin,
       setting,
+      defaultOf,
+      pieceIndex,
     };
   });
 }

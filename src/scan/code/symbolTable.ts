@@ -6,6 +6,7 @@
 import { addTo } from '../../base/multimap.ts';
 import { toPropertyKey } from './accessPath.ts';
 import { addCall, moduleReference, putCall, selfReference } from './callPatterns.ts';
+import { findOwnMembers } from './findOwnMembers.ts';
 import { type ClassHeader, findClassHeaders, findExportedNames } from './outline.ts';
 import {
   type Argument,
@@ -98,7 +99,7 @@ export class SymbolTable {
     if (symbol === undefined || symbol.members.length === 0 || owner === undefined) return noDeclarations;
     if (selfReference.test(owner)) {
       const enclosingMembers = symbol.getMembersAt(offset);
-      return enclosingMembers.length > 0 ? enclosingMembers : symbol.members;
+      return enclosingMembers.length > 0 ? enclosingMembers : findOwnMembers(symbol, offset, this);
     }
     const directMembers = symbol.getMembers(owner);
     if (directMembers.length > 0) return directMembers;

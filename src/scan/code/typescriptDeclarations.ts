@@ -281,10 +281,15 @@ function declarePattern(
         declarePattern(field(child, 'value') ?? child, memberDeclaration(key.text), collector, read);
       }
       break;
-    case 'array_pattern':
-      for (const [index, child] of namedChildren(pattern).entries())
-        declarePattern(child, memberDeclaration(String(index)), collector, read);
+    case 'array_pattern': {
+      // The commas give the index, because a hole as in `[, second]` has no node.
+      let index = 0;
+      for (const child of pattern.children) {
+        if (child.type === ',') index += 1;
+        else declarePattern(child, memberDeclaration(String(index)), collector, read);
+      }
       break;
+    }
     case 'assignment_pattern':
     case 'object_assignment_pattern': {
       const valueOrDefault = createChoice([value ?? unknownValue, read(field(pattern, 'right'))]);

@@ -18,7 +18,6 @@ import {
 } from './mappings.ts';
 import { type MemberRead, MemberResolver, toMemberRead } from './memberResolver.ts';
 import {
-  anyElement,
   type Call,
   type Declaration,
   type Expression,
@@ -31,10 +30,11 @@ import {
   toPropertyName,
   unknownValue,
 } from './program.ts';
+import { readLiteralMember } from './readLiteralMember.ts';
 import { deduplicateAndLimit, isConcrete, isSupplied, type ResolvedValues } from './resolvedValues.ts';
 import { resolveExtendedName } from './resolveExtendedName.ts';
 import { bindToSettings, sectionFromName, sectionToSetting, toKnownText } from './sections.ts';
-import { createSettingValue, getSettingKey } from './settingLookups.ts';
+import { createSettingValue, getSettingKey, markVariableDefaults } from './settingLookups.ts';
 import { concatenateAll } from './stringLiterals.ts';
 import { substituteArguments } from './substituteArguments.ts';
 import { findArgument, type SymbolTable } from './symbolTable.ts';
@@ -164,8 +164,10 @@ export class ValueResolver {
         return this.#resolveReference(expression);
       case 'member':
         return this.#resolveMember(expression);
-      case 'choice':
-        return expression.options.flatMap(this.resolve);
+      case 'choice': {
+        const values = expression.options.flatMap(this.resolve);
+        return expression.isConditional ? values : markVariableDefaults(values);
+      }
       case 'concatenation':
         return this.join(expression.parts);
       case 'call':
@@ -226,9 +228,12 @@ export class ValueResolver {
 
   #resolveDeclarations(declarations: readonly Declaration[]): ResolvedValues {
     if (declarations.length === 0) return [];
-    return this.#memoise(this.#byDeclarations, declarations, () =>
-      isUpdatedScalar(declarations, this.#resolveOnce) ? [] : declarations.flatMap(this.#resolveOnce),
-    );
+    return this.#memoise(this.#byDeclarations, declarations, () => {
+      if (isUpdatedScalar(declarations, this.#resolveOnce)) return [];
+      const values = declarations.flatMap(this.#resolveOnce);
+      const isReassigned = declarations.length > 1 && !values.some(isSupplied);
+      return isReassigned ? markVariableDefaults(values) : values;
+    });
   }
 
   readonly #resolveOnce = (declaration: Declaration): ResolvedValues =>
@@ -273,25 +278,9 @@ export class ValueResolver {
       ...local,
       ...(local.length > 0
         ? []
-        : receivers.flatMap((receiver) => this.#resolveLiteralMember(receiver, member.name))),
+        : receivers.flatMap((receiver) => readLiteralMember(receiver, member.name)).flatMap(this.resolve)),
       ...(key === undefined ? this.#resolveObjectMember(receivers, { member }) : [createSettingValue(key)]),
     ];
-  }
-
-  #resolveLiteralMember(literal: Expression, name: string): ResolvedValues {
-    switch (literal.kind) {
-      case 'mapping':
-        return getMappingValues(literal, name).flatMap(this.resolve);
-      case 'sequence':
-        return name === anyElement
-          ? literal.items.flatMap(this.resolve)
-          : this.resolve(literal.items[Number.parseInt(name, 10) || 0] ?? unknownValue);
-      case 'text':
-        // `Topics.ORDERS.value`, where the enum entry has already resolved to its string.
-        return [literal];
-      default:
-        return [];
-    }
   }
 
   #resolveObjectMember(receivers: ResolvedValues, read: MemberRead): ResolvedValues {

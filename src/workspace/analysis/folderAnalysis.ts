@@ -9,6 +9,7 @@ import { addTo } from '../../base/multimap.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
 import { maxStepsPerFile } from '../../scan/code/workBudget.ts';
 import { describeError, type SkippedFile } from '../files/walk.ts';
+import type { BuildFiles } from '../modules/buildFiles.ts';
 import { AnalysisCache } from './analysisCache.ts';
 import { CrossFileIndex, type KeyedContext } from './crossFileIndex.ts';
 import { analyseProgram, type FileAnalysis, toFileAnalysis } from './fileAnalysis.ts';
@@ -16,7 +17,7 @@ import { findNamesInFile, getSkipReason } from './findNamesInFile.ts';
 import { FolderPrograms, isFullyParsed, toParsedFile } from './folderPrograms.ts';
 import type { Grammars, Parser } from './grammars.ts';
 import { withoutInvalidTestInputs } from './invalidTestInputs.ts';
-import type { ModuleBinders } from './moduleBinders.ts';
+import { ModuleBinders } from './moduleBinders.ts';
 import { ParseAheadQueue } from './parseAheadQueue.ts';
 import { hashContent, type ProgramFile, type SourceFile } from './sourceFile.ts';
 
@@ -46,7 +47,7 @@ export interface AnalysisOptions {
   /** A parser that runs in another thread. */
   readonly backgroundParser: Parser | undefined;
   readonly limits: ScanLimits;
-  readonly binders: ModuleBinders;
+  readonly build: BuildFiles;
   /** Called before each file that is not cached. It may throw to cancel the scan. */
   readonly beforeFile: (path: string) => Promise<void>;
 }
@@ -73,8 +74,8 @@ export class FolderAnalysis {
   constructor(files: readonly SourceFile[], options: AnalysisOptions) {
     this.#files = files;
     this.#options = options;
-    this.binders = options.binders;
-    this.programs = new FolderPrograms(files, options.grammars);
+    this.binders = new ModuleBinders(options.build);
+    this.programs = new FolderPrograms(files, options.grammars, options.build);
     this.index = new CrossFileIndex(files);
     this.#cache = new AnalysisCache(this.programs);
     this.#uncachedFiles = new Set(files.filter(({ record }) => record.analyses.length === 0));

@@ -15,6 +15,8 @@ import { SymbolTable } from '../../scan/code/symbolTable.ts';
 import { isGenerated } from '../../scan/generated.ts';
 import { TypescriptModules } from '../../scan/payload/typescript/typescriptModules.ts';
 import type { SyntaxTree } from '../../scan/syntaxTree.ts';
+import type { BuildFiles } from '../modules/buildFiles.ts';
+import { GoImportPaths } from '../modules/goImportPaths.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import { hashContent, type SourceFile } from './sourceFile.ts';
 
@@ -28,13 +30,14 @@ export class FolderPrograms implements Project {
   readonly resolutions = new Map<string, Resolution>();
   readonly outlines: OutlineIndex = {
     findDeclaring: (name, family) => this.#findDeclaringFiles(family, name),
-    expandAlias: (specifier, importer) => this.#modules.expandAlias(specifier, importer),
+    expandAlias: (specifier, importer) => this.#expandAlias(specifier, importer),
     findReExporting: (family) => this.#findDeclaringFiles(family, ''),
   };
   /** The total length of the sources that `read` has parsed. */
   parsedLength = 0;
   readonly #files: ReadonlyMap<string, SourceFile>;
   readonly #modules: TypescriptModules;
+  readonly #goImports: GoImportPaths;
   readonly #grammars: Grammars;
   /**
    * The outlines (the declared names of each file), by `outlineKey`. It covers only the language families in
@@ -48,7 +51,8 @@ export class FolderPrograms implements Project {
   readonly #unparsablePaths = new Set<string>();
   readonly #fingerprints = new Map<string, string>();
 
-  constructor(files: readonly SourceFile[], grammars: Grammars) {
+  constructor(files: readonly SourceFile[], grammars: Grammars, build: BuildFiles) {
+    this.#goImports = new GoImportPaths(build);
     this.#files = new Map(
       files.flatMap((file) =>
         file.family !== undefined || file.path.endsWith('.json') ? [[file.path, file]] : [],
@@ -98,15 +102,15 @@ export class FolderPrograms implements Project {
   }
 
   #computeFingerprint(key: string): string {
-    if (key === wholeProjectKey)
-      return hashContent(
-        Array.from(this.#files, ([path, { record }]) => `${path} ${record.hash}`).join('\n'),
-      );
+    if (key === wholeProjectKey) {
+      const files = Array.from(this.#files, ([path, { record }]) => `${path} ${record.hash}`);
+      return hashContent([...files, this.#goImports.cacheKey].join('\n'));
+    }
     if (key.startsWith(fileKeyPrefix))
       return this.#files.get(key.slice(fileKeyPrefix.length))?.record.hash ?? '';
     if (key.startsWith(aliasKeyPrefix)) {
       const [specifier = '', importer = ''] = key.slice(aliasKeyPrefix.length).split('\n');
-      return this.#modules.expandAlias(specifier, importer).join();
+      return this.#expandAlias(specifier, importer).join();
     }
     const [family, name = ''] = key.split(' ') as [LanguageFamily, string?];
     const outlines = this.#findDeclaringFiles(family, name);
@@ -114,6 +118,11 @@ export class FolderPrograms implements Project {
     return hashContent(
       outlines.map((outline) => `${outline.path} ${outline.package} ${outline.reExports.join()}`).join('\n'),
     );
+  }
+
+  #expandAlias(specifier: string, importer: string): readonly string[] {
+    if (getLanguageFamily(importer) === 'go') return this.#goImports.findFolders(specifier, importer);
+    return this.#modules.expandAlias(specifier, importer);
   }
 
   #parse(path: string): ParsedFile | undefined {

@@ -4,8 +4,8 @@
  */
 
 import { addTo } from '../../base/multimap.ts';
-import { isTestPath } from '../../base/projectPaths.ts';
-import { type ConnectorRule, routedValue } from '../../naming/derivedNames.ts';
+import { isExampleEnvPath, isTestPath } from '../../base/projectPaths.ts';
+import type { ConnectorRule } from '../../naming/derivedNames.ts';
 import { declaredTopic, unknownPrefix } from '../../scan/code/sections.ts';
 import type { TopicRole } from '../../scan/recogniser.ts';
 import { isCompound } from '../../scan/text/names.ts';
@@ -16,6 +16,7 @@ import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import type { ConfiguredTopics } from './configuredTopics.ts';
 import { findSuppliedSinks } from './findSuppliedSinks.ts';
+import { OutboxRoutes } from './outboxRoutes.ts';
 import { RecordTopics } from './recordTopics.ts';
 import type { AssignServices, ServiceAssignment } from './serviceAssigner.ts';
 import { SinkDirections } from './sinkDirections.ts';
@@ -46,11 +47,11 @@ export class FolderLinker {
   readonly #topics = new Set<string>();
   /** The services with code or configuration that certainly uses Kafka. */
   readonly #kafkaServices = new Set<string>();
-  /**
-   * The topic names that Debezium's outbox router can produce. `routedValue` is the placeholder for the value
-   * from the outbox row.
-   */
-  readonly #outboxRoutes: readonly string[];
+  readonly #outboxRoutes: OutboxRoutes;
+  /** The line and key of each setting that has a default in the code. */
+  readonly #defaultedSettings = new Set<string>();
+  /** The settings in files such as `.env.example` for which the code has a better value. */
+  readonly #overriddenExamples = new Set<string>();
   /** The uses that create or manage a topic. */
   readonly #declarations: readonly ServiceUse[];
   /** The IDs of the sinks that receive a topic from non-test code. */
@@ -81,11 +82,7 @@ export class FolderLinker {
     this.#unused = unused;
     this.#configured = configured;
     this.#modules = modules;
-    const routes = connectorRules.filter(({ setting }) => setting === 'route.topic.replacement');
-    this.#outboxRoutes = [
-      `outbox.event.${routedValue}`,
-      ...routes.map(({ pattern }) => pattern.replaceAll('\\.', '.')),
-    ];
+    this.#outboxRoutes = new OutboxRoutes(connectorRules);
     this.#settings = new TopicSettings(
       analyses.flatMap(({ settings }) => settings),
       projects,
@@ -97,6 +94,8 @@ export class FolderLinker {
     const allUses = analyses.flatMap((analysis) => analysis.uses).map(this.#directions.verify);
     for (const { path, tentative } of allUses)
       if (tentative === undefined) this.#kafkaServices.add(this.#settings.getService(path));
+    for (const { path, line, defaultOf } of allUses)
+      if (defaultOf !== undefined) this.#defaultedSettings.add(`${path}:${line} ${defaultOf}`);
     const uses = allUses
       .filter(({ path }) => !isTestPath(path))
       .flatMap((use) => this.#expand(use, assignServices));
@@ -104,6 +103,8 @@ export class FolderLinker {
     this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
     for (const use of uses) {
       for (const setting of this.#findSettings(use)) this.#usedSettings.add(locationKey(setting));
+      for (const setting of this.#findOverriddenExamples(use))
+        this.#overriddenExamples.add(locationKey(setting));
       if (use.certainty === undefined)
         for (const name of this.#resolveTopics(use)) this.#nonFallbackUses.add(`${use.role} ${name}`);
     }
@@ -192,17 +193,28 @@ export class FolderLinker {
   }
 
   #resolveTopics(use: ServiceUse): readonly string[] {
+    const examples = this.#findOverriddenExamples(use).map(({ name }) => name);
+    return this.#listCandidates(use).filter((name) => !examples.includes(name));
+  }
+
+  /** An example applies only if neither the code nor another file has a value for the setting. */
+  #findOverriddenExamples(use: ServiceUse): readonly TopicSetting[] {
+    const settings = this.#findSettings(use);
+    const realNames = new Set(settings.filter(({ path }) => !isExampleEnvPath(path)).map(({ name }) => name));
+    if (realNames.size === 0 && !this.#defaultedSettings.has(`${use.path}:${use.line} ${use.setting}`))
+      return [];
+    return settings.filter(({ name }) => !realNames.has(name));
+  }
+
+  #listCandidates(use: ServiceUse): readonly string[] {
     if (isDeclaredTopic(use)) return this.#resolveDeclaredTopic(use.serviceFolder);
     const exactNames = this.#configured.resolve(use, use.serviceFolder);
     if (exactNames !== undefined) return exactNames;
     const configuredNames = this.#findSettings(use).map(({ name }) => name);
     if (configuredNames.length > 0 || use.name === '' || use.isChannel) return [...new Set(configuredNames)];
     if (use.tentative === undefined) return [use.name];
-    const routedNames =
-      use.tentative === 'outbox'
-        ? this.#outboxRoutes.map((route) => route.replace(routedValue, use.name))
-        : [];
-    return [use.name, ...routedNames].filter((name) => this.#topics.has(name));
+    if (use.tentative === 'outbox') return this.#outboxRoutes.resolve(use.name, this.#topics);
+    return this.#topics.has(use.name) ? [use.name] : [];
   }
 
   /** Resolves an injected `NewTopic`. This is possible only if its service declares exactly one topic. */
@@ -245,6 +257,7 @@ export class FolderLinker {
   }
 
   #isRedundant(use: UnresolvedUse, name: string): boolean {
+    if (this.#overriddenExamples.has(locationKey(use))) return true;
     if (use.certainty === 'fallback') return this.#nonFallbackUses.has(`${use.role} ${name}`);
     return use.isConfiguration === true && use.role === undefined && this.#usedSettings.has(locationKey(use));
   }

@@ -6,6 +6,7 @@ import { posix } from 'node:path';
 import { addTo } from '../../base/multimap.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { findReference } from './findReference.ts';
+import { readModulePath } from './goImportPaths.ts';
 import { readGoOutline } from './goOutline.ts';
 import { containsFolder, findEnclosingFolder, listReachable, type Module } from './moduleGraph.ts';
 import { groupSources, type ModuleSource } from './moduleSources.ts';
@@ -27,7 +28,7 @@ export function readGoModules(
     const text = build.read(posix.join(folder, 'go.mod'));
     return {
       folder,
-      importPath: /^module\s+(\S+)/m.exec(text)?.[1] ?? '',
+      importPath: readModulePath(text),
       words: new Set(text.match(/\S+/g)),
     };
   });
