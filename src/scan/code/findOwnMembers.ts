@@ -1,4 +1,4 @@
-/** Resolves `this.name` where no declaration is in scope, as for a constructor's or an inherited property. */
+/** Resolves `this.name` for a constructor's or an inherited property, whose declaration is not in scope. */
 import type { Declaration } from './program.ts';
 import type { SymbolDeclarations } from './symbolDeclarations.ts';
 

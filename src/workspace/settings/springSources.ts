@@ -1,9 +1,9 @@
 /**
  * Orders the documents of a Spring Boot application. From the lowest precedence: `@PropertySource`,
  * `bootstrap` files, the classpath, the working directory. A profile's file overrides the plain files of its
- * group, and an import overrides the importing document. Spring reads the plain files and their imports before
- * it activates profiles. The imports that profiles then add override the whole group. The first resource on the
- * classpath hides the others of that name.
+ * group, and an import overrides the importing document. Spring reads the plain files and their imports
+ * before it activates profiles. The imports that profiles then add override the whole group. The first
+ * resource on the classpath hides the others of that name.
  */
 import { isTestPath, nearestFiles } from '../../base/projectPaths.ts';
 import { getValue, type SourceLine } from '../model/fact.ts';
