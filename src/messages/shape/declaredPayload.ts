@@ -107,6 +107,8 @@ export interface DeclaredPayload {
   readonly key: DeclaredPart | undefined;
   readonly headers: readonly DeclaredHeader[];
   readonly typeId: DeclaredTypeId | undefined;
+  /** The first condition that can skip this type, and that a sample may not pass. */
+  readonly unknownGuard?: CodeLocation;
   readonly discriminator?: Discriminator | undefined;
   /** True if the listener certainly throws for a type that has no handler. */
   readonly failsOnOtherTypes?: boolean | undefined;
@@ -133,6 +135,8 @@ export interface SavedMessage {
   readonly label: string;
   readonly site: CodeLocation;
   readonly text: ProducerText;
+  /** `kept` is the topic's test message. A block in a `test` file ranks below the production code. */
+  readonly kind?: 'kept' | 'test' | undefined;
 }
 
 /** The formats and headers that follow from the serializers in the services' settings. */

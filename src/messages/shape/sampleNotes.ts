@@ -25,6 +25,7 @@ export function describeSample(
   const rejecters = listRejecters(found.payloads, own);
   const notes = [
     rejecters.map((handler) => describeMissingHandler(handler, type?.name ?? '')),
+    receivers.flatMap(describeUnknownGuard),
     receivers.flatMap(describeUnknownKeyAndHeaders),
     receivers.flatMap((receiver) => describeOtherType(receiver, source)),
     receivers.flatMap((receiver) => describeOtherTypeId(receiver, typeId)),
@@ -75,6 +76,14 @@ function describeUnknownParts({ value = {}, gaps, typeName }: DeclaredPayload): 
   if (others.length > 0)
     notes.push({ template: 'These fields are also incomplete: {0}.', values: [others.join(', ')] });
   return notes;
+}
+
+function describeUnknownGuard({ unknownGuard: site }: DeclaredPayload): readonly ShapeText[] {
+  if (site === undefined) return [];
+  const template =
+    'The listener may skip this message, because Eddy cannot evaluate the condition at {0}:{1}.';
+  const line = String(site.line + 1);
+  return [{ template, values: [getFileName({ site }), line], fullValues: [site.path, line] }];
 }
 
 function describeUnknownKeyAndHeaders({ key, headers, site }: DeclaredPayload): readonly ShapeText[] {

@@ -101,6 +101,8 @@ export interface PayloadSite {
   readonly typeId?: DeclaredTypeId | undefined;
   /** The unknown parts that the type itself does not show. */
   readonly gaps?: DeclaredPayload['gaps'];
+  /** See `DeclaredPayload.unknownGuard`. */
+  readonly unknownGuard?: CodeLocation;
   readonly discriminator?: Discriminator | undefined;
   /** True if the listener certainly throws for a type that has no handler. */
   readonly failsOnOtherTypes?: boolean | undefined;

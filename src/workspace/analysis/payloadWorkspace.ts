@@ -1,5 +1,6 @@
 /** Gives the readers of payload types bounded access to the files of a scan. It serves one request. */
 import { LineIndex } from '../../base/lineIndex.ts';
+import { isTestPath } from '../../base/projectPaths.ts';
 import type { DeclaredPayload } from '../../messages/shape/declaredPayload.ts';
 import { SyntaxNode } from '../../scan/code/syntaxNode.ts';
 import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
@@ -118,13 +119,14 @@ class PayloadWorkspace implements SourceWorkspace {
   }
 }
 
-/** Puts the paths that share the most leading folders with `near` first. */
+/** Puts the paths that share the most leading folders with `near` first. For production code, tests are last. */
 function sortByDistance(near: string, paths: readonly string[]): readonly string[] {
   const folders = near.split('/');
   const countShared = (path: string): number =>
     path === near ? folders.length : path.split('/').findIndex((part, index) => part !== folders[index]);
+  const isProduction = !isTestPath(near);
   return paths
-    .map((path) => ({ path, shared: countShared(path) }))
-    .sort((a, b) => b.shared - a.shared)
+    .map((path) => ({ path, shared: countShared(path), isLast: isProduction && isTestPath(path) }))
+    .sort((a, b) => Number(a.isLast) - Number(b.isLast) || b.shared - a.shared)
     .map(({ path }) => path);
 }

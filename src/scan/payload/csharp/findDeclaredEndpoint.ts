@@ -7,6 +7,7 @@ import type { Language } from '../interpreter/language.ts';
 import { findSiteNodes } from '../interpreter/traceTopic.ts';
 import { unbound } from '../interpreter/value.ts';
 import type { PayloadSite, TopicSite } from '../payloadType.ts';
+import { UnknownGuards } from '../unknownGuards.ts';
 
 /** MassTransit's options for System.Text.Json. */
 const massTransitSerializer = 'JsonSerializer Web';
@@ -30,6 +31,7 @@ export function findDeclaredEndpoint(
       isAtSite: true,
       conversions: [conversion],
       branches: [],
+      unknownGuards: new UnknownGuards(),
       parsedTexts: [],
       requiredHeaders: new Set<string>(),
     };

@@ -20,6 +20,10 @@ const typeFieldName =
 const reportingFunction =
   /(?:\b|_)log(?:ger|ging|rus)?\b|\b(?:[sz]log|zap|fmt|print|println|console|errors)\b|(?:error|exception)$/i;
 
+export function isTypeField(name: string | undefined): boolean {
+  return typeFieldName.test(simplifyName(name));
+}
+
 /** Returns false for statements that only log or fail. */
 export function handlesMessage(body: readonly (SyntaxNode | undefined)[]): boolean {
   const callTypes = ['call', 'call_expression', 'invocation_expression'];
@@ -37,7 +41,7 @@ export function splitSharedType(
   branches: readonly TypeBranch[],
   sources: Sources,
 ): readonly PayloadSite[] {
-  const first = branches.find(({ path }) => typeFieldName.test(simplifyName(path.at(-1))));
+  const first = branches.find(({ path }) => isTypeField(path.at(-1)));
   const related = branches.filter(
     ({ kind, path }) => kind === first?.kind && path.join() === first.path.join(),
   );

@@ -1,6 +1,7 @@
 /** Collects what a handler does with a message, and derives the payloads that it accepts. */
 import type { CodeLocation } from '../../../messages/shape/declaredPayload.ts';
 import type { Field, PartType, PayloadSite, PayloadType, StringFormat } from '../payloadType.ts';
+import { UnknownGuards } from '../unknownGuards.ts';
 import { listBranchTypes, preferValues, splitSharedType, type TypeBranch } from './branchTypes.ts';
 import type { Constant } from './expressions.ts';
 import { isMetadata, type MessagePart, toSlot } from './messageParts.ts';
@@ -44,6 +45,7 @@ interface TypedUse extends BranchContext {
 const recordField = /^(?:value|key|headers|topic|partition|offset|timestamp|size|attributes|magicByte)$/;
 
 export class HandlerFindings {
+  readonly unknownGuards = new UnknownGuards();
   readonly #sources: Sources;
   readonly #uses: TypedUse[] = [];
   readonly #branches: TypeBranch[] = [];
@@ -112,7 +114,7 @@ export class HandlerFindings {
         ({ discriminators: [outermost] }) =>
           !outermost || value === undefined || outermost.values.includes(value),
       );
-      return applyParsedTexts(payload, texts, this.#sources);
+      return this.unknownGuards.annotate(applyParsedTexts(payload, texts, this.#sources));
     });
   }
 

@@ -5,7 +5,7 @@
 import { findAncestor, textAt } from '../../code/nodes.ts';
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
 import { type Branch, classifyBranch, endsWithExit, readAbsenceTest, readBranches } from './branches.ts';
-import { handlesMessage } from './branchTypes.ts';
+import { handlesMessage, isTypeField } from './branchTypes.ts';
 import { type Dialect, getInitializer } from './dialect.ts';
 import {
   type CallParts,
@@ -114,7 +114,10 @@ export class MessageFlow {
       }
       if (condition === undefined) return this.#visitAll(body, scope);
       this.#visitCondition(condition, endsWithExit(body), scope);
-      this.#visitAll(body, this.#enterBranch(branch, branches, scope));
+      const inner = this.#enterBranch(branch, branches, scope);
+      const site = this.#dialect.sources.locate(condition);
+      this.findings.unknownGuards.check(condition, site, scope.discriminators[0]?.values);
+      this.#visitAll(body, inner);
       scope = { ...scope, isUncertain: true };
     }
     return true;
@@ -135,6 +138,9 @@ export class MessageFlow {
     if (handlesMessage(fallback?.body ?? []))
       this.findings.addBranch(part, { values: [], site, style: 'default' });
     const values = spellings.flat();
+    const isApplied = style === 'guard' || (style === 'if' && isTypeField(part.path.at(-1)));
+    if (isApplied && values.length > 0)
+      for (const value of comparison.values) this.findings.unknownGuards.addApplied(value);
     const canSelectType = isMetadata(part) || part.path.length === 1;
     if (comparison.isNegated || !canSelectType || values.length === 0) return uncertain;
     return { ...scope, discriminators: [...scope.discriminators, { part, values, site }] };
@@ -168,6 +174,7 @@ export class MessageFlow {
     if (node === undefined) return undefined;
     const part = this.#dialect.sources.step(() => this.#evaluateNode(node, scope));
     if (part?.kind === 'record') this.#hasSeenRecord = true;
+    if (part && (part.kind === 'value' || isMetadata(part))) this.findings.unknownGuards.addContent(node);
     return part;
   }
 

@@ -3,7 +3,7 @@
  * headers that select a branch.
  */
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
-import { handlesMessage, type TypeBranch } from '../dynamic/branchTypes.ts';
+import { handlesMessage, isTypeField, type TypeBranch } from '../dynamic/branchTypes.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Construct } from './language.ts';
 import { chooseValue, createScope, type Guard, type Scope, type Value } from './value.ts';
@@ -20,11 +20,15 @@ export function runIf(
   interpreter.evaluate(setup, scope);
   const test = readTest(condition, scope, interpreter);
   if (test === undefined) {
+    checkGuard(condition, interpreter);
     for (const branch of [body, otherwise]) runBranch([branch], undefined, scope, interpreter);
     return false;
   }
   const [whenEqual, whenDifferent] = test.isNegated ? [otherwise, body] : [body, otherwise];
   const isEqual = decide(test);
+  const isExpected = test.subject.decoded !== undefined && endsWithExit(whenDifferent, interpreter);
+  const isApplied = test.values[0]?.constants !== undefined && (isExpected || isTypeField(test.subject.name));
+  if (!isApplied) checkGuard(condition, interpreter);
   const skipsMessage = (node: SyntaxNode | undefined) =>
     endsWithExit(node, interpreter) && !handlesMessage([node]);
   if (test.isNegated && skipsMessage(body)) addBranch(test, condition, 'guard', interpreter);
@@ -62,6 +66,13 @@ export function runSwitch(
   expect({ subject, values: branches.flatMap(({ guard }) => guard.values) }, interpreter);
   const possible = selected ? [selected] : branches.filter(({ guard }) => decide(guard) !== false);
   return chooseValue(possible.map(({ body, guard }) => runBranch(body, guard, scope, interpreter)));
+}
+
+function checkGuard(condition: SyntaxNode | undefined, { log, sources }: Interpreter): void {
+  if (condition === undefined) return;
+  const branch = log.guards.find(({ subject }) => isTypeField(subject.name));
+  const types = branch?.values.flatMap(({ constants = [] }) => constants);
+  for (const { unknownGuards } of log.uses) unknownGuards.check(condition, sources.locate(condition), types);
 }
 
 function addBranch(

@@ -42,7 +42,7 @@ export function describeUse(
       .filter(({ subject }) => belongsTo(subject, conversion))
       .flatMap(({ subject, format }) => toSlots(subject).map((slot) => ({ ...slot, format })));
     return splitByBranch(preferTopic(payload, topic, sources), use, conversion, sources).map((type) =>
-      applyParsedTexts(type, texts, sources),
+      use.unknownGuards.annotate(applyParsedTexts(type, texts, sources)),
     );
   });
 }

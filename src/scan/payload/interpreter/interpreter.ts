@@ -33,7 +33,7 @@ export interface Route {
 export class Interpreter {
   readonly language: Language;
   readonly log: MessageLog;
-  readonly #sources: Sources;
+  readonly sources: Sources;
   readonly #route: Route;
   readonly #running = new Set<SyntaxNode>();
   readonly #visited = new Set<SyntaxNode>();
@@ -48,7 +48,7 @@ export class Interpreter {
   constructor(language: Language, sources: Sources, log: MessageLog, route: Route) {
     this.language = language;
     this.log = log;
-    this.#sources = sources;
+    this.sources = sources;
     this.#route = route;
   }
 
@@ -73,7 +73,8 @@ export class Interpreter {
   }
 
   evaluate(node: SyntaxNode | undefined, scope: Scope): Value {
-    const value = node && this.#sources.step(() => this.#execute(this.language.read(node), node, scope));
+    const value = node && this.sources.step(() => this.#execute(this.language.read(node), node, scope));
+    if (node && value) this.log.addRead(node, value);
     return value ?? createValue();
   }
 
@@ -191,7 +192,7 @@ export class Interpreter {
     for (const statement of statements) {
       const construct = statement && this.language.read(statement);
       if (construct?.kind !== 'if') result = this.evaluate(statement, scope);
-      else if (this.#sources.step(() => runIf(construct, scope, this))) break;
+      else if (this.sources.step(() => runIf(construct, scope, this))) break;
     }
     this.log.guards.length = depth;
     return result;

@@ -2,6 +2,7 @@
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
 import { findParsedFormat } from '../dynamic/parsedTexts.ts';
 import type { TopicSite } from '../payloadType.ts';
+import { UnknownGuards } from '../unknownGuards.ts';
 import {
   type Conversion,
   createValue,
@@ -61,6 +62,12 @@ export class MessageLog {
     return this.uses.find(({ conversions }) => conversions.includes(decoded.conversion));
   }
 
+  /** Records the expression if its value is the content of a message. */
+  addRead(node: SyntaxNode, value: Value): void {
+    if (value.decoded !== undefined || /^(?:key|value|header)$/.test(value.part?.kind ?? ''))
+      this.findUse(value)?.unknownGuards.addContent(node);
+  }
+
   /** Records the format of a text if the callee is a known parser. */
   addParsedText(callee: string, nodes: readonly SyntaxNode[], args: readonly Value[]): void {
     const hasLayout = callee === 'time.Parse';
@@ -98,6 +105,7 @@ export class MessageLog {
       conversions: [],
       branches: [],
       parsedTexts: [],
+      unknownGuards: new UnknownGuards(),
       requiredHeaders: new Set<string>(),
     };
     if (role === this.#site.role) this.uses.push(use);

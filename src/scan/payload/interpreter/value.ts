@@ -3,6 +3,7 @@ import type { SyntaxNode } from '../../code/syntaxNode.ts';
 import type { TypeBranch } from '../dynamic/branchTypes.ts';
 import type { Constant } from '../dynamic/expressions.ts';
 import type { PartType, StringFormat } from '../payloadType.ts';
+import type { UnknownGuards } from '../unknownGuards.ts';
 
 /** A type as the code writes it, with the arguments of the type parameters that are in scope. */
 export interface TypeUse {
@@ -26,6 +27,7 @@ export interface TopicUse {
   /** True if it belongs to the place at which the linter has found the topic. */
   readonly isAtSite: boolean;
   readonly conversions: Conversion[];
+  readonly unknownGuards: UnknownGuards;
   readonly requiredHeaders: Set<string>;
   readonly branches: (Guard & { readonly node: SyntaxNode; readonly style: TypeBranch['style'] })[];
   readonly parsedTexts: { readonly subject: Value; readonly format: StringFormat }[];

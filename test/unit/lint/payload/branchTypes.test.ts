@@ -1,5 +1,6 @@
-/** Tests the message types and the values that follow from branches and parsers, outside the JVM. */
+/** Tests the message types and the values that follow from branches and parsers. */
 import assert from 'node:assert/strict';
+import { createPayloadSample } from '../../../../src/messages/shape/payloadSample.ts';
 import { describePayloads } from './describePayloads.ts';
 import { scanPayloads } from './scanPayloads.ts';
 
@@ -30,6 +31,16 @@ const csharp = (body: string): Files => ({
     public Worker(string source) { _source = source; }
     void Run() { _consumer.Subscribe(_source);
     var m = _consumer.Consume().Message; var o = JsonSerializer.Deserialize<Order>(m.Value); ${body} } }`,
+});
+
+const java = (body: string, fields = 'String type, String id'): Files => ({
+  'App.java': `import org.springframework.kafka.annotation.KafkaListener; record Order(${fields}) {}
+    class App { @KafkaListener(topics = "orders") void on(Order o) { ${body} } }`,
+});
+const kotlin = (body: string): Files => ({
+  'App.kt': `import org.springframework.kafka.annotation.KafkaListener
+data class Order(val type: String, val id: String)
+class App {\n@KafkaListener(topics = ["orders"])\nfun on(o: Order) {\n${body}\nsave(o)\n}\n}\n`,
 });
 
 async function listTypes(files: Files): Promise<string> {
@@ -109,4 +120,66 @@ describe('parsed texts', () => {
   ];
   for (const [title, files, expected] of cases)
     it(`finds the format for ${title}`, async () => assert.match(await describeTypes(files), expected));
+});
+
+describe('guards that a sample may not pass', () => {
+  const decodedGo = (body: string): Files => go(decode + body);
+  const cases: readonly (readonly [(body: string) => Files, string, boolean])[] = [
+    [typescript, "if ('a' !== o.type) return;", true],
+    [typescript, "if (!o || o.type !== 'a') return;", true],
+    [typescript, "if (o.id.startsWith('a')) save(o);", true],
+    [typescript, "save(o); if (o.id.startsWith('a')) alert(o);", false],
+    [typescript, "if (o.type !== 'a') return;", false],
+    [typescript, "if (o.type === 'ping' || seen.has(o.id)) return;", false],
+    [typescript, 'if (!message.value || !o.id || o.type === undefined || isStopping) return;', false],
+    [python, 'if o.type != "a" and o.type != "b": continue', true],
+    [python, 'if not accepts(o): consumer.commit(); continue', true],
+    [python, 'if m.error() or o.id is None or not o.type: continue', false],
+    [decodedGo, 'if o.Type != "a" && o.Type != "b" { return }', true],
+    [decodedGo, 'if !strings.HasPrefix(o.Id, "a") { return }', true],
+    [decodedGo, 'if o.Type != "a" { return }', false],
+    [decodedGo, 'if err != nil || o.Id == "" || len(m.Value) == 0 { return }', false],
+    [csharp, 'if (!o.Id.StartsWith("a")) return;', true],
+    [csharp, 'if (o.Type is not "a") return;', true],
+    [csharp, 'if (o is null || string.IsNullOrEmpty(o.Id)) return;', false],
+    [java, 'if (o.id().length() < 40) return; save(o);', true],
+    [java, 'if (o == null || o.id().isBlank() || !"a".equals(o.type())) return; save(o);', false],
+    [kotlin, 'if (!o.id.startsWith("a")) return', true],
+    [kotlin, 'if (o.id.isNullOrBlank() || o.type != "a") return', false],
+  ];
+  for (const [createFiles, guard, hasNote] of cases)
+    it(`adds ${hasNote ? 'a' : 'no'} note for ${guard}`, async () => {
+      const payloads = await scanPayloads(createFiles(guard));
+      const sample = createPayloadSample('orders', { payloads, useCount: 1, unreadCount: 0 }, { now: 0 });
+      assert.equal(sample.source?.typeName, 'Order');
+      assert.equal(
+        sample.notes.some(({ template }) => template.includes('may skip')),
+        hasNote,
+      );
+    });
+
+  it('locates a guard only for the type that reaches it', async () => {
+    const body = "switch (o.type) { case 'a': f(); break;\ncase 'b': if (o.id < 'x') return; g(); }";
+    const guards = (await scanPayloads(typescript(body))).map(({ unknownGuard }) => unknownGuard);
+    assert.deepEqual(guards, [undefined, { path: 'app.ts', line: 4 }]);
+  });
+});
+
+describe('declared types', () => {
+  it('come from production code, even if a test has a nearer class with the same name', async () => {
+    const files = {
+      'app/src/main/java/shop/App.java': `package shop; import org.springframework.kafka.annotation.KafkaListener;
+        class App { @KafkaListener(topics = "orders") void on(Order o) {} }`,
+      'app/src/test/java/shop/Order.java': 'package shop; record Order(String stub) {}',
+      'model/src/main/java/shop/Order.java': 'package shop; record Order(String id) {}',
+    };
+    assert.equal((await scanPayloads(files))[0]?.declaration?.path, 'model/src/main/java/shop/Order.java');
+  });
+
+  it('do not become lists because the listener iterates over derived values', async () => {
+    const fields = 'List<String> tags, Map<String, String> labels';
+    const body = `o.tags().stream().map(tag -> tag.trim()).toList().forEach(tag -> use(tag.toString()));
+      o.labels().forEach((name, text) -> use(name.toString()));`;
+    assert.equal(await describeTypes(java(body, fields)), await describeTypes(java('', fields)));
+  });
 });

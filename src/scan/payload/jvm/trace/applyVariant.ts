@@ -41,6 +41,7 @@ export function applyVariant(
   let site: PayloadSite | undefined = { ...base, value };
   for (const fixed of variant.fixed) site &&= fixValue(site, fixed);
   if (site === undefined) return [];
+  site = variant.unknownGuards.annotate(site);
   const isBranch = site.discriminator !== base.discriminator;
   return [{ ...site, gaps: listGaps(site, variant), site: (isBranch && variant.site) || base.site }];
 }
@@ -154,6 +155,7 @@ function changeField(
   const descend = (field: Field): Field => {
     const fieldPath = [...wirePath, field.name];
     if (rest.length === 0) return change(field, fieldPath);
+    if (field.member !== undefined && !canContain(field.type, rest)) return field;
     return { ...field, type: changeField(field.type, rest, change, fieldPath) };
   };
   const create = (fieldType: PayloadType): Field => descend({ name, type: fieldType, isRequired: false });
@@ -187,6 +189,14 @@ function changeField(
     default:
       return type;
   }
+}
+
+/** Returns false if a traced path contradicts a declared type, which is the stronger evidence. */
+function canContain(declared: PayloadType, [name, ...rest]: readonly string[]): boolean {
+  if (name === undefined) return true;
+  if (declared.kind === 'list') return canContain(declared.item, rest);
+  if (declared.kind === 'map') return name !== '[]';
+  return declared.kind !== 'string';
 }
 
 /** A naming strategy changes only the case and the separators of a property's name. */

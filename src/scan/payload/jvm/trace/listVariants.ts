@@ -1,5 +1,6 @@
 /** Divides the messages of a listener into variants: one for each value on which its code branches. */
 import type { CodeLocation } from '../../../../messages/shape/declaredPayload.ts';
+import type { UnknownGuards } from '../../unknownGuards.ts';
 import { findAnnotation, hasAnnotation, listValues } from '../annotations.ts';
 import { listPattern } from '../builtinTypes.ts';
 import type { Listener } from '../describeListener.ts';
@@ -28,6 +29,7 @@ export interface Variant {
   readonly excluded: readonly ValueTest[];
   readonly site?: CodeLocation;
   readonly uses: readonly PartUse[];
+  readonly unknownGuards: UnknownGuards;
   /** True if a limit was reached, so that uses or other variants may be missing. */
   readonly isTruncated?: boolean;
 }
@@ -38,6 +40,7 @@ const maxBranches = 4 * maxVariants;
 export function listVariants(listener: Listener, config: ServiceConfig): readonly Variant[] {
   const tracer = new MessageTracer(config);
   tracer.trace(listener.method, bindParameters(listener, config));
+  const { unknownGuards } = tracer.recorder;
   const candidates = tracer.recorder.branches
     .slice(0, maxBranches)
     .flatMap((branch) => expandTests(branch.tests).map((fixed) => ({ ...branch, fixed })));
@@ -61,12 +64,14 @@ export function listVariants(listener: Listener, config: ServiceConfig): readonl
       site,
       excluded: tests.filter(({ isNegated }) => isNegated),
       uses: listUses(fixed),
+      unknownGuards,
     });
     if (variants.size === maxVariants) break;
   }
   const isTruncated =
     tracer.isTruncated || variants.size === maxVariants || tracer.recorder.branches.length > maxBranches;
-  if (variants.size === 0) return [{ fixed: [], excluded: [], uses: listUses([]), isTruncated }];
+  if (variants.size === 0)
+    return [{ fixed: [], excluded: [], uses: listUses([]), unknownGuards, isTruncated }];
   return [...variants.values()]
     .map((variant) => ({ ...variant, isTruncated }))
     .sort((a, b) => rankVariant(a, config.topic) - rankVariant(b, config.topic));

@@ -84,6 +84,7 @@ export class MessageTracer {
     this.#nesting++;
     const result = this.#visitStatement(node, frame);
     this.#nesting--;
+    this.recorder.addResult(node, result);
     return isNegation(node) ? negate(toOutcomes(result)) : result;
   }
 
@@ -230,6 +231,7 @@ export class MessageTracer {
           subject ? this.#matchLabel(label, value, rest) : toOutcomes(this.#visit(label, rest)),
         )
         .reduce(combineWithOr, toConstantOutcomes(labels.length === 0));
+      for (const label of labels) this.recorder.checkGuard(label, rest);
       const inner = { ...frame, tests: outcomes.whenTrue && [...rest.tests, ...outcomes.whenTrue] };
       const isDefault = (outcomes.whenTrue ?? []).every(({ isNegated }) => isNegated);
       const exits = endsWithExit(body);

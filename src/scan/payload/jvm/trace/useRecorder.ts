@@ -1,5 +1,6 @@
 /** Applies reads, casts and conversions to the parts of a message, and records them for a trace. */
 import type { SyntaxNode } from '../../../code/syntaxNode.ts';
+import { UnknownGuards } from '../../unknownGuards.ts';
 import { findScalarType, listPattern } from '../builtinTypes.ts';
 import { evaluateText } from '../evaluateText.ts';
 import type { JvmCall } from '../expressions.ts';
@@ -56,6 +57,7 @@ const dispatchPattern =
 export class UseRecorder {
   readonly uses: PartUse[] = [];
   readonly branches: TracedBranch[] = [];
+  readonly unknownGuards = new UnknownGuards();
   readonly #config: ServiceConfig;
 
   constructor(config: ServiceConfig) {
@@ -66,6 +68,17 @@ export class UseRecorder {
     if (tests === undefined || tests.length === before.length) return;
     const isDefault = tests.slice(before.length).every(({ isNegated }) => isNegated);
     this.branches.push({ tests, isDefault, site: this.#config.index.locate(method.owner, node) });
+  }
+
+  addResult(node: SyntaxNode, result: TraceResult): void {
+    if (/^(?:field|header|key)$/.test(result?.kind ?? '')) this.unknownGuards.addContent(node);
+    if (result?.kind === 'outcomes' && (result.whenTrue?.length !== 0 || result.whenFalse?.length !== 0))
+      this.unknownGuards.addApplied(node);
+  }
+
+  checkGuard(condition: SyntaxNode, { tests, method }: TraceFrame): void {
+    const types = tests?.find(({ isNegated }) => !isNegated)?.values;
+    this.unknownGuards.check(condition, this.#config.index.locate(method.owner, condition), types);
   }
 
   readMember(
