@@ -27,6 +27,7 @@ interface SampleArguments {
   readonly workspace: string;
   readonly list?: boolean | undefined;
   readonly type?: string | undefined;
+  readonly 'from-cluster'?: boolean | undefined;
 }
 
 export async function sampleCommand(args: readonly string[]): Promise<number> {
@@ -56,6 +57,10 @@ export async function sampleCommand(args: readonly string[]): Promise<number> {
   });
 }
 
+function suggestCluster(values: SampleArguments): void {
+  if (!values['from-cluster']) printError("note: To use the topic's recent messages, add --from-cluster.");
+}
+
 async function printSample(
   topic: string,
   values: SampleArguments,
@@ -65,7 +70,10 @@ async function printSample(
   const found = await (await import('../lint/runLint.ts')).findPayloads(resolve(values.workspace), topic);
   if (values.list) {
     const types = listMessageTypes(found, shape);
-    if (types.length === 0) printError(`no message types were found for ${topic}`);
+    if (types.length === 0) {
+      printError(`no message types were found for ${topic}`);
+      suggestCluster(values);
+    }
     for (const note of found.savedNotes ?? [])
       printError(`note: ${englishLocalizer.t(note.template, ...note.values)}`);
     await writeStdout(types.map(({ name }) => `${name}\n`).join(''));
@@ -83,6 +91,7 @@ async function printSample(
       : `${source} (${join(values.workspace, location.path)}:${location.line + 1})`,
   );
   for (const note of notes) printError(`note: ${note}`);
+  if (text.value === '{}') suggestCluster(values);
   const others = typeNames.filter((name) => name !== typeName);
   if (values.type === undefined && others.length > 0)
     printError(`To select another message type, add --type with one of: ${others.join(', ')}`);

@@ -22,6 +22,7 @@ import { pickFilter } from './messages/dialogs/pickFilter.ts';
 import { createSendBackDialogs } from './messages/dialogs/sendBackDialogs.ts';
 import { createTopicSchemas } from './messages/dialogs/topicSchemas.ts';
 import { createTraceDialogs } from './messages/dialogs/traceDialogs.ts';
+import { keepTestMessage } from './publish/keepTestMessage.ts';
 
 /**
  * The key in the host's state for the page's selected view and form input. Only the page interprets the
@@ -44,6 +45,7 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     shown: inputs.shown ?? new DashboardViewState(),
     rules: project.nameRules,
     explainNaming: () => project.openNamingSettings?.(),
+    keepTestMessage: (message) => keepTestMessage(host, project.folders()[0], message),
     loadTemplates: () => project.templates.load(),
     findPayloads: (topic, listener) => project.findPayloads(topic, listener),
     // Publish has its own instance, so that its decoders do not affect when Messages reloads.

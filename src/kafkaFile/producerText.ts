@@ -161,9 +161,9 @@ export function createHeaderText(key: string, value: string, format: string): He
 }
 
 /** Formats a PRODUCER block. It ends with a separator and a newline, so blocks can be concatenated. */
-export function writeProducerText(text: ProducerText): string {
+export function writeProducerText(text: ProducerText, label = ''): string {
   const lines = [
-    'PRODUCER',
+    `PRODUCER ${label}`.trimEnd(),
     `topic: ${text.topic}`,
     ...keyLines(text),
     ...headerLines(text.headers),

@@ -1,6 +1,6 @@
 /**
  * Creates a message for a topic as a line of `publish`, for the command line and for agents. The order of
- * sources is: recent messages, the topic's schema, the types in the code.
+ * sources is: the kept message, recent messages, the topic's schema, the types in the code.
  */
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
@@ -68,8 +68,8 @@ export async function createTopicSample(
     throw new UsageError(`${topic} has no message type ${typeName}. ${advice}`);
   }
   const notes = found?.savedNotes?.map(toEnglish) ?? [];
-  // A block can be a bad message for a test, so a script gets it only on request.
-  if (typeName === undefined && selected.origin === 'user') {
+  // Any block except the kept one can be a bad message for a test, so a script gets it only on request.
+  if (typeName === undefined && selected.origin === 'user' && selected.saved.kind !== 'kept') {
     const names = selected.types.filter(({ saved }) => saved).map(({ name }) => name);
     notes.push(`To use a PRODUCER block, set ${typeOption} to one of: ${names.join(', ')}`);
     selected = createTypeSample(topic, found && { ...found, saved: [] }, shape, { now: Date.now() });

@@ -5,8 +5,10 @@
 
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { readSmallFile } from '../base/readSmallFile.ts';
 import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../messages/shape/declaredPayload.ts';
 import { findSavedMessages } from '../messages/shape/findSavedMessages.ts';
+import { keptMessagesPath, maxKeptFileBytes } from '../messages/shape/keptMessage.ts';
 import type { LanguageFamily } from '../scan/code/outline.ts';
 import { createWordSet } from '../scan/code/wordSet.ts';
 import type { TopicSite } from '../scan/payload/payloadType.ts';
@@ -205,7 +207,11 @@ export class FolderScan {
       return await readPayloads(site, scanned, this.#grammars);
     });
     const serializers = findTopicSerializers(topic, scanned.uses, found.payloads, scanned.settings);
-    return { ...found, serializers, ...findSavedMessages(topic, scanned.files) };
+    // A kept message applies before the next scan, and also if Git ignores its file.
+    const keptText = await readSmallFile(join(this.#folder, keptMessagesPath), maxKeptFileBytes);
+    const others = scanned.files.filter(({ path }) => path !== keptMessagesPath);
+    const files = [{ path: keptMessagesPath, readText: () => keptText }, ...others];
+    return { ...found, serializers, ...findSavedMessages(topic, files) };
   }
 
   async checkTypeId(query: TypeIdQuery, options: ScanOptions = {}): Promise<TypeIdRejection | undefined> {

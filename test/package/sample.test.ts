@@ -63,6 +63,7 @@ describe('the sample of a topic', () => {
     const { code, stdout, stderr } = await eddy(['sample', 'refunds']);
     assert.deepEqual([code, stdout], [0, '{"value":{}}\n']);
     assert.match(stderr, /no listener or publisher was found/);
+    assert.match(stderr, /add --from-cluster/);
     assert.equal((await eddy(['sample'])).code, 2);
   });
 

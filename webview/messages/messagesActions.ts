@@ -256,6 +256,11 @@ export function editAndResend(): void {
   }
 }
 
+export function keepSelected(): void {
+  const position = getSelectedPosition();
+  if (position !== undefined) post({ type: 'keepRecord', position });
+}
+
 /** Filters the list by a field of the selected record. If `names` is null, the host prompts for the field. */
 export function filterByField(names: readonly (string | number)[] | null): void {
   const position = getSelectedPosition();

@@ -194,6 +194,10 @@ export function publishFile(): void {
   post({ type: 'publishFile', topic: state.draft.value.topic });
 }
 
+export function keepDraft(): void {
+  post({ type: 'keepDraft', draft: withoutEmptyHeaders(state.draft.value) });
+}
+
 export function saveKafka(): void {
   post({ type: 'saveKafka', draft: withoutEmptyHeaders(state.draft.value) });
 }

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { menuItem, moreMenu } from '../moreMenu.ts';
 import { hostCan } from '../state.ts';
-import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
+import { clearForm, keepDraft, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import { showsPractice } from './publishState.ts';
 
@@ -21,6 +21,7 @@ export function renderPublishMenu({ cluster, isReadOnly, isPracticeTopic }: Form
       onPress: publishFile,
     })}
       ${hostCan('readClipboard') ? menuItem({ label: l10n.t('Fill form from copied .kafka block'), icon: 'copy', onPress: pasteKafka }) : nothing}
+      ${menuItem({ label: l10n.t('Keep as test message'), icon: 'check', onPress: keepDraft })}
       ${hostCan('openDocument') ? menuItem({ label: l10n.t('Save as .kafka'), icon: 'export', onPress: saveKafka }) : nothing}
       ${isPracticeTopic ? nothing : menuItem({ label: practiceLabel, icon: 'beaker', onPress: togglePractice })}
       <hr />

@@ -4,8 +4,8 @@ import { type CommandHelp, connectionOptions } from './commandHelp.ts';
 export const sampleHelp: CommandHelp = {
   summary: "print a test message that fits a topic's listeners",
   usage: '[options] TOPIC',
-  text: `Prints one message as a line of JSON for "eddy publish". It comes from the topic's schema file in
-.eddy/schemas.json, or else from the type of a listener or a publisher.
+  text: `Prints one message as a line of JSON for "eddy publish". It comes from the topic's kept message in
+test-messages.kafka, its schema file in .eddy/schemas.json, or the type of a listener or a publisher.
 The message has the key and the headers that the listeners require. Its source goes to standard error.
 
   --list                    print the names of the topic's message types, one per line

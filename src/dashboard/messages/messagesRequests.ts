@@ -111,6 +111,7 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('recordsRange', { range: z.nullable(timeRange) }),
   request('copyRecord', { position, part }),
   request('resendRecord', { position }),
+  request('keepRecord', { position }),
   request(['exportRecords', 'cancelExport'], {}),
   // Sends dead letters to their original topics. If `position` is null, sends all records that are shown.
   request('sendBack', {

@@ -205,6 +205,8 @@ export class MessagesSession implements ViewSession {
         return await this.#actions.copy(this.#find(request.position), request.part);
       case 'resendRecord':
         return this.#actions.resend(this.#find(request.position), this.#deadLetters);
+      case 'keepRecord':
+        return await this.#actions.keep(this.#find(request.position));
       case 'filterByField':
         return await this.#actions.filterByField(this.#find(request.position), request.names);
       case 'exportRecords':

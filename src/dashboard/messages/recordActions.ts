@@ -1,7 +1,7 @@
-/** Actions on the records in the list: copy, edit and resend, filter by a field, and export. */
+/** Actions on the records in the list: copy, edit and resend, keep, filter by a field, and export. */
 
 import { toEditableText } from '../../client/formats/editableText.ts';
-import { writeProducerText } from '../../kafkaFile/producerText.ts';
+import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../messages/bytes.ts';
 import { isErrorHeader } from '../../messages/deadLetter.ts';
 import { decodedText } from '../../messages/decoded.ts';
@@ -22,6 +22,7 @@ import { findFields, type TraceField } from './trace/traceFields.ts';
 
 export interface RecordActionsDependencies extends Pick<TraceDependencies, 'traceDialogs' | 'topicSchemas'> {
   copyText(text: string): Promise<void>;
+  keepTestMessage(message: ProducerText): Promise<void>;
   /** Prompts for the scope and the target file. Returns undefined if the user cancels. */
   chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
 }
@@ -60,6 +61,11 @@ export class RecordActions {
       text = { ...text, topic, headers: text.headers.filter((_, index) => !isError[index]) };
     }
     this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
+  }
+
+  async keep(record: StoredRecord | undefined): Promise<void> {
+    if (record === undefined) return this.reportEvicted();
+    await this.#deps.keepTestMessage(toEditableText(record, await this.#decoder.inspect(record)));
   }
 
   /** If `names` is null, prompts for the field. */

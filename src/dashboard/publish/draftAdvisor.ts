@@ -48,6 +48,7 @@ export interface AdvisorDependencies {
   /** Returns undefined if the code cannot be read in time. Never rejects. */
   findPayloads(topic: string, listener?: CodeLocation): Promise<TopicPayloads | undefined>;
   openCode(location: CodeLocation): Promise<void>;
+  keepTestMessage(message: ProducerText): Promise<void>;
   isExampleTopic(topic: string): boolean;
 }
 
@@ -155,6 +156,11 @@ export class DraftAdvisor {
   watchSaved(isEnabled: boolean): void {
     this.#codeSubscription?.dispose();
     if (isEnabled) this.#codeSubscription = this.#deps.flowCode.onDidChange(() => void this.#refreshSaved());
+  }
+
+  async keep(draft: Draft): Promise<void> {
+    await this.#deps.keepTestMessage(draft);
+    await this.#refreshSaved();
   }
 
   async #refreshSaved(): Promise<void> {

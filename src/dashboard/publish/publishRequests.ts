@@ -118,6 +118,8 @@ export const publishRequest = z.discriminatedUnion('type', [
   request('pasteKafka', {}),
   // Opens the form as a .kafka document.
   request('saveKafka', { draft }),
+  // Saves the form as the topic's test message.
+  request('keepDraft', { draft }),
   // Prompts for a file of messages and sends them. If the topic is empty, prompts for it too.
   request('publishFile', { topic: resourceName }),
   request('clearSends', {}),

@@ -156,6 +156,8 @@ export class PublishSession implements ViewSession {
         return this.#stopSchedule();
       case 'pasteKafka':
         return await this.#paste();
+      case 'keepDraft':
+        return await this.#advisor.keep(request.draft);
       case 'saveKafka':
         return await this.#deps.openKafkaText(writeProducerText(request.draft));
       case 'publishFile':
@@ -171,9 +173,8 @@ export class PublishSession implements ViewSession {
   }
 
   #inspect({ topic, key, keyFormat }: Extract<PublishRequest, { readonly type: 'inspect' }>): void {
-    if (topic !== this.#inspectedFields.topic) {
-      this.#frame.clearActionError(); // The error concerned the previous topic.
-    }
+    // The error concerned the previous topic.
+    if (topic !== this.#inspectedFields.topic) this.#frame.clearActionError();
     this.#inspectedFields = { topic, key, keyFormat };
     this.#inspector.expirePartitioner();
     this.#postDraftInfo();

@@ -84,6 +84,9 @@ function findHandledType(
   payloads: readonly DeclaredPayload[],
   preferred: CodeLocation | undefined,
 ): MessageType | undefined {
+  const [first] = types;
+  // The user has selected this message, although the code shows no handler for it.
+  if (first?.saved?.kind === 'kept' && first.payloads.length === 0) return first;
   const distances = payloads.map((payload) => measureDistance(payload, preferred));
   const minDistance = Math.min(...distances);
   if (minDistance === Number.MAX_SAFE_INTEGER) return undefined;

@@ -1,12 +1,14 @@
 /** Finds the PRODUCER blocks of a folder that can serve as test messages for a topic. */
 import { LineIndex } from '../../base/lineIndex.ts';
 import { addTo } from '../../base/multimap.ts';
+import { isTestPath } from '../../base/projectPaths.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, planProducerText, toProducerText } from '../../kafkaFile/producerText.ts';
 import { findPragma, findProperty } from '../../kafkaFile/syntax.ts';
 import { parseTemplate } from '../../kafkaFile/template.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { SavedMessage, TopicPayloads } from './declaredPayload.ts';
+import { getKeptLabel, keptMessagesPath } from './keptMessage.ts';
 
 interface ReadableFile {
   readonly path: string;
@@ -42,10 +44,12 @@ export function findSavedMessages(
       // A tombstone, a list or a message that is wrong on purpose is no example, so it needs no note.
       if (text.value === '' || findPragma(block, 'allow-mismatch') || findPragma(block, 'messages')) continue;
       const site = { path: file.path, line: lines.positionAt(start + block.keyword.start).line };
+      const label = block.label.text;
+      const kind = findKind(file.path, label, topic);
       const problem =
         saved.length === maxMessages || end - start > maxBlockLength ? 'limit' : findProblem(text);
       if (problem !== undefined) addTo(skipped, problem, `${site.path}:${site.line + 1}`);
-      else saved.push({ label: block.label.text, site, text: resolveSchemaPaths(text, file.path) });
+      else saved.push({ label, kind, site, text: resolveSchemaPaths(text, file.path) });
     }
   }
   for (const { path } of kafkaFiles.slice(maxFiles)) addTo(skipped, 'limit', path);
@@ -54,6 +58,11 @@ export function findSavedMessages(
     values: [places.slice(0, maxNamedPlaces).join(', ') + (places.length > maxNamedPlaces ? ', …' : '')],
   }));
   return { saved, savedNotes };
+}
+
+function findKind(path: string, label: string, topic: string): SavedMessage['kind'] {
+  if (path === keptMessagesPath && label === getKeptLabel(topic)) return 'kept';
+  return isTestPath(path) ? 'test' : undefined;
 }
 
 function findProblem(text: ProducerText): 'variables' | 'errors' | undefined {

@@ -23,6 +23,7 @@ export interface MessageType {
 /**
  * Lists the saved messages, then the types in the traffic, then those in the code. A type replaces the later
  * ones with its name. Types that no listener handles are last, so that the first type is a good default.
+ * The kept message is always first. The blocks of tests follow all other types, and replace none.
  */
 export function listMessageTypes(
   found: Pick<TopicPayloads, 'payloads' | 'saved'> | undefined,
@@ -37,7 +38,7 @@ export function listMessageTypes(
     return findMessageType(message, codeTypes);
   };
   const types = new Map<string, MessageType>();
-  for (const message of saved) {
+  const addSaved = (message: SavedMessage): void => {
     const content = toContent(message.text);
     const code = recognise(content);
     const base =
@@ -45,13 +46,18 @@ export function listMessageTypes(
     let name = base;
     for (let count = 2; types.has(name); count++) name = `${base} ${count}`;
     types.set(name, { name, origin: 'user', payloads: code?.payloads ?? [], saved: message });
-  }
+  };
+  for (const message of saved) if (message.kind === 'kept') addSaved(message);
+  for (const message of saved) if (message.kind === undefined) addSaved(message);
   const traffic = listTrafficTypes(shape, recognise);
   const unseen = codeTypes.filter((code) => !traffic.some((type) => type.payloads === code.payloads));
   for (const type of [...traffic, ...unseen.map((code) => ({ ...code, origin: 'code' as const }))])
     if (!types.has(type.name)) types.set(type.name, type);
-  const isWanted = (type: MessageType): boolean =>
-    type.origin === 'user' || general.length > 0 || type.payloads.some(({ role }) => role === 'reads');
+  for (const message of saved) if (message.kind === 'test') addSaved(message);
+  const isWanted = (type: MessageType): boolean => {
+    if (type.saved !== undefined) return type.saved.kind !== 'test';
+    return general.length > 0 || type.payloads.some(({ role }) => role === 'reads');
+  };
   return [...types.values()].sort((a, b) => Number(isWanted(b)) - Number(isWanted(a)));
 }
 

@@ -174,6 +174,7 @@ describe('DashboardSession', () => {
       openJson: async () => undefined,
       formatFault: ({ api }) => api,
       topicSchemas: noSchemas,
+      keepTestMessage: async () => {},
       chooseExport: async () => undefined,
       sendBackDialogs: noDialogs,
       workspaceState: { get: () => undefined, update: async () => undefined },

@@ -62,6 +62,8 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'recordsRange', range: { from: 1, until: 2 } },
   { type: 'copyRecord', position, part: 'kafka' },
   { type: 'resendRecord', position },
+  { type: 'keepRecord', position },
+  { type: 'keepDraft', draft },
   { type: 'startTrace', position, names: ['value', 'items', 0, 'sku'] },
   { type: 'startTrace', position, names: null },
   { type: 'closeTrace' },

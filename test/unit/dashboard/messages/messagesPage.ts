@@ -57,6 +57,7 @@ export class MessagesPage {
       shown: new DashboardViewState(),
       copyText: async (text) => void this.copied.push(text),
       topicSchemas: { ...noSchemas, ...schemas },
+      keepTestMessage: async () => {},
       chooseExport: async () => ({
         scope: 'shown',
         format: 'jsonl',

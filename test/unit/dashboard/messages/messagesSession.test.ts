@@ -65,6 +65,7 @@ describe('MessagesSession', () => {
           problems: [],
         }),
       },
+      keepTestMessage: async ({ valueSchema }) => void copied.push(`kept with ${valueSchema}`),
       chooseExport: async (offer) => {
         offered.push(offer);
         return undefined;
@@ -151,6 +152,8 @@ describe('MessagesSession', () => {
     assert.equal(last('recordDetail').detail?.value?.decoding?.schema?.name, 'shop.Order');
     const { valueFormat, valueSchema } = last('draft').draft;
     assert.deepEqual([valueFormat, valueSchema], ['avro', 'orders-value 1']);
+    await send({ type: 'keepRecord', position: position(0) });
+    assert.equal(copied.at(-1), 'kept with orders-value 1');
   });
 
   it('shows existing and arriving messages, newest first', async () => {

@@ -89,6 +89,7 @@ describe('sending dead letters back', () => {
         shown: new DashboardViewState(),
         copyText: async () => undefined,
         topicSchemas: noSchemas,
+        keepTestMessage: async () => {},
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
         workspaceState: { get: () => undefined, update: async () => undefined },

@@ -36,6 +36,7 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
     formSchemas: formSchemas(),
     createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options) }),
     loadTemplates: async () => countingFunctions(),
+    keepTestMessage: async () => {},
     findPayloads: async () => ({ ...found, serializers: configured }),
     openCode: async (location) => void opened.push(location),
     flowCode: { onDidChange: () => ({ dispose: () => undefined }) },
