@@ -119,7 +119,9 @@ class PayloadWorkspace implements SourceWorkspace {
   }
 }
 
-/** Puts the paths that share the most leading folders with `near` first. For production code, tests are last. */
+/**
+ * Puts the paths that share the most leading folders with `near` first. For production code, tests are last.
+ */
 function sortByDistance(near: string, paths: readonly string[]): readonly string[] {
   const folders = near.split('/');
   const countShared = (path: string): number =>
