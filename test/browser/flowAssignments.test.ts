@@ -22,7 +22,7 @@ describe('unknowns and assignments in Flow', function () {
   const row = (name: RegExp): Locator => page.getByRole('row', { name });
   const showTable = (name: string): Promise<void> => page.getByRole('radio', { name }).click();
   const assign = (name: RegExp): Promise<void> =>
-    row(name).getByRole('button', { name: 'Assign to Service…' }).click();
+    row(name).getByRole('button', { name: 'Assign to Service…' }).press('Enter');
   const file = (): string => join(bed.folder, '.eddy/services.json');
 
   before('start the cluster', async () => {
