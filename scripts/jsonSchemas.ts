@@ -6,14 +6,14 @@ import { teamConfigRule } from '../src/naming/teamConfigRule.ts';
 import { clusterFileRule } from '../src/project/clusterFileRule.ts';
 import { environmentsRule } from '../src/run/environmentsRule.ts';
 import type { JsonRule } from '../src/schema/jsonRules.ts';
-import { assignmentFileRule } from '../src/workspace/model/assignmentFile.ts';
+import { servicesFileRule } from '../src/workspace/model/parseServicesFile.ts';
 
 const fileRules: Readonly<Record<string, JsonRule>> = {
   cluster: clusterFileRule,
   environments: environmentsRule,
   naming: teamConfigRule,
   schemas: topicChoicesRule,
-  services: assignmentFileRule,
+  services: servicesFileRule,
 };
 
 /** Returns each schema by the path of its file. */

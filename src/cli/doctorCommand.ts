@@ -12,7 +12,7 @@ import { describeOfflineTopics } from '../client/diagnosis/describeOfflineTopics
 import type { FindingsReader, FindingsReport } from '../client/diagnosis/findingsReader.ts';
 import { probeConnection } from '../client/probeConnection.ts';
 import { formatFinding } from '../connection/formatFinding.ts';
-import { checkAssignments, getFolderIndex } from '../lint/folderIndexes.ts';
+import { checkServicesFile, getFolderIndex } from '../lint/folderIndexes.ts';
 import type { ClusterFile } from '../project/clusterFile.ts';
 import { findProjectFolder } from '../project/findProjectFolder.ts';
 import { ClusterFileError, findClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
@@ -60,7 +60,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     for (const fact of describeGroupFacts(groups, englishFormatter)) printError(fact);
     for (const fact of await describeLateStarts(service, report.connect)) printError(fact);
     for (const fact of await describeDeadLetters(service, groups, () => code.read())) printError(fact);
-    for (const problem of await checkAssignments(findProjectFolder(path))) printError(problem);
+    for (const problem of await checkServicesFile(findProjectFolder(path))) printError(problem);
     const findings = await locateFindings(report.findings, path);
     if (isJson) await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
     else await writeStdout(`${findings.map(formatFindingText).join('')}${formatSummary(report)}\n`);

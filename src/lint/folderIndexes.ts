@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
-import { assignmentsPath, describeAssignmentProblems } from '../workspace/model/assignment.ts';
+import { describeAssignmentProblems } from '../workspace/model/assignment.ts';
+import { servicesFilePath } from '../workspace/model/servicesFile.ts';
 import { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
 import { openScanner } from './openScanner.ts';
 
@@ -16,9 +17,9 @@ export function getFolderIndex(root: string): WorkspaceIndex {
 }
 
 /** Returns the problems of `.eddy/services.json`. A folder without that file is not scanned. */
-export async function checkAssignments(root: string): Promise<readonly string[]> {
-  if (!existsSync(join(root, assignmentsPath))) return [];
+export async function checkServicesFile(root: string): Promise<readonly string[]> {
+  if (!existsSync(join(root, servicesFilePath))) return [];
   const model = await getFolderIndex(root).read();
-  if (model.problem !== undefined) return [`${assignmentsPath} was not checked. ${model.problem}`];
+  if (model.problem !== undefined) return [`${servicesFilePath} was not checked. ${model.problem}`];
   return describeAssignmentProblems(model, englishLocalizer);
 }

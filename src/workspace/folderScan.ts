@@ -44,7 +44,7 @@ import { findEnclosingProject } from './files/findEnclosingProject.ts';
 import { type Corrections, readCorrections } from './files/readCorrections.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { type FileLinker, type LinkedFacts, type LinkedFolder, linkFolder } from './linker/linkFolder.ts';
-import type { AssignmentFile } from './model/assignment.ts';
+import type { ServicesFile } from './model/servicesFile.ts';
 import type { TypeIdQuery, TypeIdRejection } from './model/typeIdCheck.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
@@ -78,7 +78,7 @@ export interface FolderScanResult extends LinkedFacts {
   readonly enclosingProject?: string | undefined;
   readonly origins: NameOrigins;
   readonly unhandled?: UnhandledTypes;
-  readonly assignmentFile?: AssignmentFile;
+  readonly servicesFile?: ServicesFile;
   readonly correctionProblems?: Corrections['problems'];
   /** The number of files of a supported type. */
   readonly fileCount: number;
@@ -231,7 +231,7 @@ export class FolderScan {
     const projects = [...build.projects];
     const analysis = await this.#analyse(listing, options);
     const origins = readNameOrigins(this.#folder, build, paths);
-    const { corrections, assignmentFile } = await readCorrections(this.#folder);
+    const { corrections, servicesFile } = await readCorrections(this.#folder);
     const { facts, modules, settings, fileLinker } = await this.#link(
       listing,
       analysis,
@@ -249,7 +249,7 @@ export class FolderScan {
       enclosingProject: await findEnclosingProject(this.#folder),
       origins,
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
-      assignmentFile,
+      servicesFile,
       correctionProblems: corrections.problems,
       fileCount: paths.length,
       steps: analysis.steps,

@@ -1,14 +1,14 @@
 /** The dialog of Assign to Service. */
 
 import { errorMessage } from '../../base/errors.ts';
-import { withAssignment } from '../../project/withAssignment.ts';
+import { withAssignment } from '../../project/servicesFileEdits.ts';
 import {
   type AssignableService,
   type AssignmentModel,
   type AssignmentTarget,
-  assignmentsPath,
   findAssignment,
 } from '../../workspace/model/assignment.ts';
+import { servicesFilePath } from '../../workspace/model/servicesFile.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
 import { editServicesFile } from './editServicesFile.ts';
 import { pickServiceFolder, type ServiceFolder } from './pickServiceFolder.ts';
@@ -38,7 +38,7 @@ export async function assignToService(
     if (service !== null) saveAssignment(service.root, current ?? target, service.folder);
     if (current !== undefined && current.root !== service?.root)
       saveAssignment(current.root, current, undefined);
-    void host.notify('info', l10n.t('Updated {0}. Commit it to share it with your team.', assignmentsPath));
+    void host.notify('info', l10n.t('Updated {0}. Commit it to share it with your team.', servicesFilePath));
   } catch (error) {
     void host.notify(
       'error',

@@ -1,9 +1,9 @@
 /** The dialogs that mark results of the analysis as false, and restore them. */
 import { errorMessage } from '../../base/errors.ts';
-import { withDenial } from '../../project/withAssignment.ts';
-import { assignmentsPath } from '../../workspace/model/assignment.ts';
+import { withDenial } from '../../project/servicesFileEdits.ts';
 import { type Claim, toClaim, toDenials } from '../../workspace/model/claim.ts';
 import type { WorkspaceDenial } from '../../workspace/model/denial.ts';
+import { servicesFilePath } from '../../workspace/model/servicesFile.ts';
 import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { editServicesFile } from './editServicesFile.ts';
@@ -71,7 +71,7 @@ function describeClaim({ l10n }: HostDialogs, claim: Claim): string {
 }
 
 function notifySaved(host: HostDialogs, ...actions: readonly string[]): Promise<string | undefined> {
-  const message = host.l10n.t('Updated {0}. Commit it to share it with your team.', assignmentsPath);
+  const message = host.l10n.t('Updated {0}. Commit it to share it with your team.', servicesFilePath);
   return host.notify('info', message, ...actions);
 }
 

@@ -10,7 +10,7 @@ import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toPlainFinding } from '../../diagnosis/plainFinding.ts';
-import { checkAssignments, getFolderIndex } from '../../lint/folderIndexes.ts';
+import { checkServicesFile, getFolderIndex } from '../../lint/folderIndexes.ts';
 import { locateFinding } from '../../workspace/model/locateFinding.ts';
 import { emptyModel } from '../../workspace/model/workspaceModel.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
@@ -30,7 +30,7 @@ Keep the application running and publish messages first. A finding needs up to 3
   async run({ cluster: name, waitSeconds }, { clusters, root, signal }) {
     const cluster = await clusters.get(name);
     const endMs = performance.now() + waitSeconds * 1_000;
-    const problems = await checkAssignments(root);
+    const problems = await checkServicesFile(root);
     while (performance.now() < endMs && (await cluster.findings.read()).findings.length === 0)
       await sleep(pollIntervalMs, undefined, { signal });
     const result = await readFindings(cluster, root);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { isTestPath } from '../../base/projectPaths.ts';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { findPropertySources } from '../../scan/payload/jvm/serviceConfig.ts';
-import type { StatedService } from '../model/assignment.ts';
+import type { StatedService } from '../model/servicesFile.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import { readServiceSettings } from '../settings/readServiceSettings.ts';
 import { ServiceSettings } from '../settings/serviceSettings.ts';

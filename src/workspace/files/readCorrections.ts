@@ -4,11 +4,11 @@
  */
 import { readdir, stat } from 'node:fs/promises';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
-import { type AssignmentFile, assignmentsPath, type StatedService } from '../model/assignment.ts';
 import type { Denial } from '../model/denial.ts';
 import { isManifest } from '../model/services.ts';
+import { type ServicesFile, type StatedService, servicesFilePath } from '../model/servicesFile.ts';
 import { findWorkTree } from './ignoreRules.ts';
-import { readAssignmentFile } from './readAssignmentFile.ts';
+import { readServicesFile } from './readServicesFile.ts';
 
 /** All paths are relative to the scanned folder. The folders of services and assignments exist. */
 export interface Corrections {
@@ -20,15 +20,15 @@ export interface Corrections {
   readonly problems: readonly { readonly path: string; readonly message: string }[];
 }
 
-/** Never rejects. `assignmentFile` is the file of the scanned folder itself. */
+/** Never rejects. `servicesFile` is the file of the scanned folder itself. */
 export async function readCorrections(
   scannedFolder: string,
-): Promise<{ readonly corrections: Corrections; readonly assignmentFile: AssignmentFile }> {
+): Promise<{ readonly corrections: Corrections; readonly servicesFile: ServicesFile }> {
   const root = resolve(scannedFolder);
   const parents = await listParents(root);
   const projectFolders = await listProjectFolders([root, ...parents]);
   const read = async (base: string) => {
-    const file = await readAssignmentFile(base);
+    const file = await readServicesFile(base);
     const existing = await listExistingFolders(base, file);
     const missing = file.services
       .filter(({ folder }) => !existing.has(folder))
@@ -37,7 +37,7 @@ export async function readCorrections(
           `${line + 1}: The project has no folder "${folder}". Change or remove the entry.`,
       );
     const problems = [...file.problems, ...missing];
-    const path = toRelativePath(root, join(base, assignmentsPath));
+    const path = toRelativePath(root, join(base, servicesFilePath));
     const rebase = <Item extends { readonly folder: string }>(item: Item): readonly Item[] => {
       if (!existing.has(item.folder)) return [];
       const target = join(base, item.folder);
@@ -54,7 +54,7 @@ export async function readCorrections(
   };
   const parts = await Promise.all([read(root), ...parents.map(read)]);
   return {
-    assignmentFile: parts[0].file,
+    servicesFile: parts[0].file,
     corrections: {
       services: parts.flatMap(({ services }) => services),
       assignedFolders: parts.flatMap(({ assignedFolders }) => assignedFolders),
@@ -84,7 +84,7 @@ async function listProjectFolders(folders: readonly string[]): Promise<readonly 
 
 async function listExistingFolders(
   base: string,
-  { entries, services, denials }: AssignmentFile,
+  { entries, services, denials }: ServicesFile,
 ): Promise<ReadonlySet<string>> {
   const folders = [...entries, ...services, ...denials].flatMap((item) =>
     'folder' in item ? item.folder : [],

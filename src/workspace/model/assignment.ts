@@ -1,10 +1,8 @@
 /** The user's choice of the service to which a group or client belongs. It overrides the analysis. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import type { TopicRole } from '../../scan/recogniser.ts';
-import type { Denial } from './denial.ts';
+import { type ServicesFile, servicesFilePath } from './servicesFile.ts';
 
-export const assignmentsPath = '.eddy/services.json';
 const maxListedProblems = 3;
 
 export interface AssignmentTarget {
@@ -17,32 +15,6 @@ export interface AssignmentTarget {
 export interface Assignment extends AssignmentTarget {
   /** The name of the service. */
   readonly service: string;
-}
-
-/** A folder that the user declares as a service. */
-export interface StatedService {
-  readonly folder: string;
-  /** The zero-based line in the file. */
-  readonly line: number;
-  /** The active profiles. An empty list selects none. Undefined leaves the choice to the service's files. */
-  readonly profiles: readonly string[] | undefined;
-  readonly arrows: readonly StatedArrow[];
-}
-
-export interface StatedArrow {
-  readonly role: TopicRole;
-  readonly topic: string;
-  /** The zero-based line in the file. */
-  readonly line: number;
-}
-
-export interface AssignmentFile {
-  readonly services: readonly StatedService[];
-  readonly denials: readonly Denial[];
-  /** `folder` is the folder of the service, relative to the scanned folder. */
-  readonly entries: readonly (AssignmentTarget & { readonly folder: string })[];
-  /** English messages, which start with the line number. */
-  readonly problems: readonly string[];
 }
 
 export interface AssignableService {
@@ -67,7 +39,7 @@ export interface AssignmentModel {
 }
 
 export function linkAssignments(
-  files: readonly (AssignmentFile & { readonly root: string })[],
+  files: readonly (ServicesFile & { readonly root: string })[],
   services: readonly AssignableService[],
 ): Omit<AssignmentModel, 'services'> {
   const assignments: AssignmentModel['assignments'][number][] = [];
@@ -96,7 +68,7 @@ export function describeAssignmentProblems(
   l10n: Localizer,
 ): readonly string[] {
   return assignmentProblems.slice(0, maxListedProblems).map((problem) => {
-    const file = `${problem.root.split(/[\\/]/).at(-1)}/${assignmentsPath}`;
+    const file = `${problem.root.split(/[\\/]/).at(-1)}/${servicesFilePath}`;
     if ('message' in problem) return `${file}:${problem.message}`;
     return l10n.t(
       '{0} assigns {1} to the folder "{2}", which does not exist. Change or remove the entry.',

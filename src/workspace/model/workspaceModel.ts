@@ -4,11 +4,12 @@
  */
 
 import { addTo } from '../../base/multimap.ts';
-import { type AssignmentFile, type AssignmentModel, linkAssignments } from './assignment.ts';
+import { type AssignmentModel, linkAssignments } from './assignment.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 import type { WorkspaceDenial } from './denial.ts';
 import type { Service } from './service.ts';
 import { uniquePathSuffixes } from './services.ts';
+import type { ServicesFile } from './servicesFile.ts';
 import { type NameOccurrence, type ServiceLocation, topicLocations, type UsedTopic } from './topicMap.ts';
 import { unresolvedLocations } from './unresolvedLocations.ts';
 
@@ -48,7 +49,7 @@ export interface FolderFacts {
     readonly names: readonly Omit<NameOccurrence, 'path'>[];
   }[];
   readonly uses: readonly UsedTopic[];
-  readonly assignmentFile?: AssignmentFile;
+  readonly servicesFile?: ServicesFile;
   readonly enclosingProject?: string | undefined;
   readonly projects?: readonly string[];
   readonly folderServices?: readonly (readonly [folder: string, service: string])[];
@@ -68,12 +69,12 @@ export const emptyModel: WorkspaceModel = {
 export function buildWorkspaceModel(scans: readonly FolderFacts[]): WorkspaceModel {
   const names = uniquePathSuffixes([...new Set(scans.flatMap(listServicePaths))]);
   const models = scans.map((scan) => buildFolderModel(scan, names));
-  const assignmentFiles = scans.flatMap(({ root, assignmentFile }) =>
-    assignmentFile === undefined ? [] : { ...assignmentFile, root },
+  const servicesFiles = scans.flatMap(({ root, servicesFile }) =>
+    servicesFile === undefined ? [] : { ...servicesFile, root },
   );
   return {
     ...linkAssignments(
-      assignmentFiles,
+      servicesFiles,
       models.flatMap(({ services }) => services),
     ),
     denials: models.flatMap(({ denials }) => denials),
@@ -120,7 +121,7 @@ function buildFolderModel(
     references: [...topicLocations(occurrences, uses), ...unresolvedLocations(uses)].map(locate),
     services: services.map((service) => ({ ...service, root, name: getName(service.folder) })),
     declaredTopics: declaredTopics.map(locate),
-    denials: (scan.assignmentFile?.denials ?? []).map((denial) =>
+    denials: (scan.servicesFile?.denials ?? []).map((denial) =>
       denial.kind === 'topic' ? { ...denial, root } : { ...denial, root, service: getName(denial.folder) },
     ),
   };
@@ -131,9 +132,7 @@ function listServicePaths(scan: FolderFacts): readonly string[] {
   const folders = new Set([
     '.',
     ...projects,
-    ...(scan.assignmentFile?.denials ?? []).flatMap((denial) =>
-      denial.kind === 'topic' ? [] : denial.folder,
-    ),
+    ...(scan.servicesFile?.denials ?? []).flatMap((denial) => (denial.kind === 'topic' ? [] : denial.folder)),
     ...folderServices.map(([, service]) => service),
     ...services.map(({ folder }) => folder),
     ...[...uses, ...declaredTopics].flatMap(({ serviceFolder }) => serviceFolder ?? []),

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { runLintCommand, type Scanner } from '../../../src/lint/command.ts';
 import { FolderScan } from '../../../src/workspace/folderScan.ts';
-import { assignmentsPath } from '../../../src/workspace/model/assignment.ts';
+import { servicesFilePath } from '../../../src/workspace/model/servicesFile.ts';
 import { buildWorkspaceModel } from '../../../src/workspace/model/workspaceModel.ts';
 import { installedGrammars } from '../lint/installedGrammars.ts';
 import { TestFolder } from '../lint/testFolder.ts';
@@ -30,7 +30,7 @@ function createProject(files: Readonly<Record<string, string>>): void {
 }
 
 async function scan(corrections: object) {
-  folder.write({ [assignmentsPath]: JSON.stringify(corrections) });
+  folder.write({ [servicesFilePath]: JSON.stringify(corrections) });
   const model = buildWorkspaceModel([{ ...(await folderScan.scan()), root: folder.root }]);
   const uses = model.references.filter(({ act }) => act !== 'named');
   return {
@@ -127,7 +127,7 @@ describe('corrections', () => {
   it('adds the stated arrows, which remain while the file is open', async () => {
     const { arrows } = await scan({ services: { legacy: { publishes: ['jobs'], reads: ['audit'] } } });
     assert.deepEqual(arrows.slice(0, 2), ['legacy reads audit', 'legacy writes jobs']);
-    assert.equal((await folderScan.scanText(assignmentsPath, '{}')).uses.length, 2);
+    assert.equal((await folderScan.scanText(servicesFilePath, '{}')).uses.length, 2);
     assert.deepEqual((await folderScan.findTopicPayloads('audit')).payloads, []);
   });
 });

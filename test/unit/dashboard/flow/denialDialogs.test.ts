@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { assignToService } from '../../../../src/dashboard/flow/assignToService.ts';
 import { denyClaims, restoreDenials } from '../../../../src/dashboard/flow/denialDialogs.ts';
-import { parseAssignmentFile } from '../../../../src/workspace/model/assignmentFile.ts';
+import { parseServicesFile } from '../../../../src/workspace/model/parseServicesFile.ts';
 import {
   buildWorkspaceModel,
   emptyModel,
@@ -28,7 +28,7 @@ describe('the dialogs for corrections', () => {
       serviceFolder: 'apps/shop',
     } as const;
     return buildWorkspaceModel([
-      { root, files: [], uses: [use], assignmentFile: parseAssignmentFile(readText()) },
+      { root, files: [], uses: [use], servicesFile: parseServicesFile(readText()) },
     ]);
   };
 

@@ -1,8 +1,8 @@
 /** Tests that assignments reach the model, and decide the location of findings. */
 
 import assert from 'node:assert/strict';
-import { parseAssignmentFile } from '../../../../src/workspace/model/assignmentFile.ts';
 import { locateFinding } from '../../../../src/workspace/model/locateFinding.ts';
+import { parseServicesFile } from '../../../../src/workspace/model/parseServicesFile.ts';
 import { buildWorkspaceModel } from '../../../../src/workspace/model/workspaceModel.ts';
 
 const folders = ['apps/billing', 'apps/mail'];
@@ -21,7 +21,7 @@ const build = (file: object) =>
           line: 0,
         })),
       ),
-      assignmentFile: parseAssignmentFile(JSON.stringify(file)),
+      servicesFile: parseServicesFile(JSON.stringify(file)),
     },
   ]);
 const locate = (file: object, role = 'consumer') =>

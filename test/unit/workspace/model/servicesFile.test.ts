@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { withAssignment, withDenial } from '../../../../src/project/withAssignment.ts';
-import { parseAssignmentFile } from '../../../../src/workspace/model/assignmentFile.ts';
+import { withAssignment, withDenial } from '../../../../src/project/servicesFileEdits.ts';
+import { parseServicesFile } from '../../../../src/workspace/model/parseServicesFile.ts';
 
 describe('.eddy/services.json', () => {
   const text =
     '{\n  "groups": {\n    // one, 1\n    "a": "x", // two\n    /* three */\n    "b": "./y/" // four\n  }\n}\n';
-  const list = (json: string) => parseAssignmentFile(json).entries.map(({ id, folder }) => `${id}=${folder}`);
+  const list = (json: string) => parseServicesFile(json).entries.map(({ id, folder }) => `${id}=${folder}`);
 
   for (const [id, folder, expected] of [
     ['c', 'z', ['c=z', 'a=x', 'b=y']],
@@ -23,7 +23,7 @@ describe('.eddy/services.json', () => {
 
   it('stores a client for one topic', () => {
     const target = { kind: 'client', id: 'rdkafka', topic: 'orders' } as const;
-    assert.deepEqual(parseAssignmentFile(withAssignment('', target, '.')), {
+    assert.deepEqual(parseServicesFile(withAssignment('', target, '.')), {
       entries: [{ ...target, folder: '.' }],
       services: [],
       denials: [],
@@ -38,14 +38,14 @@ describe('.eddy/services.json', () => {
     { kind: 'arrow', folder: '.', role: 'writes', topic: 'a' },
   ] as const) {
     it(`adds and removes ${JSON.stringify(denial)}, and keeps the comments`, () => {
-      assert.deepEqual(parseAssignmentFile(withDenial('', denial, true)).denials, [denial]);
+      assert.deepEqual(parseServicesFile(withDenial('', denial, true)).denials, [denial]);
       const original =
         '{ "ignore": { "topics": [ /* one */ ], "reads": { "./shop/": [ // two\n"a", // three\n] } } }';
       const added = withDenial(original, denial, true);
-      assert.equal(parseAssignmentFile(added).denials.length, 2);
+      assert.equal(parseServicesFile(added).denials.length, 2);
       assert.equal(withDenial(added, denial, true), added);
       const removed = withDenial(added, denial, false);
-      assert.deepEqual(parseAssignmentFile(removed), parseAssignmentFile(original));
+      assert.deepEqual(parseServicesFile(removed), parseServicesFile(original));
       assert.match(removed, /one.*two.*three/s);
     });
   }
@@ -59,8 +59,6 @@ describe('.eddy/services.json', () => {
   it('reports an invalid entry, and returns the others', () => {
     const invalid = '{ "groups": { "a": "x",\n"b": 1 } }';
     assert.deepEqual(list(invalid), ['a=x']);
-    assert.deepEqual(parseAssignmentFile(invalid).problems, [
-      '2: "groups.b" must be the folder of a service.',
-    ]);
+    assert.deepEqual(parseServicesFile(invalid).problems, ['2: "groups.b" must be the folder of a service.']);
   });
 });

@@ -16,8 +16,9 @@ import {
   problemAt,
   string,
 } from '../../schema/jsonRules.ts';
-import type { AssignmentFile, AssignmentTarget, StatedService } from './assignment.ts';
+import type { AssignmentTarget } from './assignment.ts';
 import type { Denial } from './denial.ts';
+import type { ServicesFile, StatedService } from './servicesFile.ts';
 
 const maxProblems = 10;
 const maxProfiles = 32;
@@ -74,7 +75,7 @@ const denialsRule = objectOf(
   '{ "topics": ["orders"] }',
 );
 
-export const assignmentFileRule = annotated(
+export const servicesFileRule = annotated(
   objectOf(
     {
       $schema: string(() => 'the path or URL of a schema'),
@@ -101,10 +102,10 @@ export const assignmentFileRule = annotated(
 );
 
 /** Reports invalid entries, and returns the others. */
-export function parseAssignmentFile(text: string): AssignmentFile {
+export function parseServicesFile(text: string): ServicesFile {
   const { node, problem } = parseJsonWithComments(text.trim() === '' ? '{}' : text);
   const found =
-    problem === undefined ? assignmentFileRule.check(node, '') : problemAt(problem, () => problem.message);
+    problem === undefined ? servicesFileRule.check(node, '') : problemAt(problem, () => problem.message);
   const problems = found
     .slice(0, maxProblems)
     .map(({ start, message }) => `${lineNumberAt(text, start)}: ${message(englishLocalizer)}`);

@@ -9,8 +9,8 @@ import {
   parseTree,
 } from 'jsonc-parser';
 import type { AssignmentTarget } from '../workspace/model/assignment.ts';
-import { normalizeFolder, roleKeys } from '../workspace/model/assignmentFile.ts';
 import type { Denial } from '../workspace/model/denial.ts';
+import { normalizeFolder, roleKeys } from '../workspace/model/parseServicesFile.ts';
 
 /** An entry at the end would separate the previous entry from the comment in its line. */
 const insertFirst = { formattingOptions: { insertSpaces: true, tabSize: 2 }, getInsertionIndex: () => 0 };
