@@ -23,6 +23,7 @@ import { TopicOrigins } from '../workspace/model/topicOrigins.ts';
 import { buildWorkspaceModel } from '../workspace/model/workspaceModel.ts';
 import { describeUnusedEntries, type LintTarget, withDefaultConfig, writeBaselines } from './baselines.ts';
 import { formatProposal, withProposal } from './conventionProposal.ts';
+import { createCorrectedReport } from './createCorrectedReport.ts';
 import { formatFileProgress } from './formatFileProgress.ts';
 import {
   findNearestConfig,
@@ -94,7 +95,7 @@ export async function runLintCommand(
       return scanner.close();
     });
     const targets = writesBaseline ? await adoptConvention(scanned, suggestsConvention, writeNote) : scanned;
-    const report = createReport(targets, isStrict);
+    const report = createCorrectedReport(targets, (checked) => createReport(checked, isStrict));
     const printsProposal = suggestsConvention && !writesBaseline;
     if (printsProposal) writeOutput(formatProposal(targets, format === 'json'));
     else if (format === 'json') writeOutput(formatJsonReport(report, all));
@@ -257,7 +258,9 @@ async function scanPaths(
 
 function createReport(targets: readonly LintTarget[], isStrict: boolean): LintReport {
   const configs = [...new Set(targets.map(({ config }) => config))];
-  const model = buildWorkspaceModel(targets.map(({ folder, result }) => ({ ...result, root: folder })));
+  // A service without uses is not in the report, so it must not lengthen the name of another one.
+  const scans = targets.map(({ folder, result }) => ({ ...result, services: [], root: folder }));
+  const model = buildWorkspaceModel(scans);
   const targetsByFolder = new Map(targets.map((target) => [target.folder, target]));
   const withDisplayPath = <Item extends { readonly root: string; readonly path: string }>(item: Item) => ({
     ...item,

@@ -172,7 +172,7 @@ export class NameLinter {
   }
 }
 
-function capSeverity(finding: NamingFinding, maxSeverity: FindingSeverity): NamingFinding {
+export function capSeverity(finding: NamingFinding, maxSeverity: FindingSeverity): NamingFinding {
   if (finding.level !== 'convention') return finding;
   const severity =
     severities[Math.min(severities.indexOf(finding.severity), severities.indexOf(maxSeverity))];

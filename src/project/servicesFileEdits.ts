@@ -35,6 +35,13 @@ export function withAssignment(
   return applyEdits(original, modify(original, path, folder, insertFirst));
 }
 
+/** Returns the text with a folder declared as a service. `text` must be valid and not empty. */
+export function withService(text: string, folder: string): string {
+  const path = ['services', folder];
+  if (findNodes(text, path).length > 0) return text;
+  return applyEdits(text, modify(text, path, {}, insertFirst));
+}
+
 /** Returns the text with a denial added or removed. `text` must be valid. Comments stay. */
 export function withDenial(text: string, denial: Denial, isDenied: boolean): string {
   const original = text.trim() === '' ? '{}\n' : text;

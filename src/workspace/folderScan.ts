@@ -44,7 +44,7 @@ import { findEnclosingProject } from './files/findEnclosingProject.ts';
 import { type Corrections, readCorrections } from './files/readCorrections.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { type FileLinker, type LinkedFacts, type LinkedFolder, linkFolder } from './linker/linkFolder.ts';
-import type { ServicesFile } from './model/servicesFile.ts';
+import { type ServicesFile, servicesFilePath } from './model/servicesFile.ts';
 import type { TypeIdQuery, TypeIdRejection } from './model/typeIdCheck.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
@@ -232,12 +232,11 @@ export class FolderScan {
     const analysis = await this.#analyse(listing, options);
     const origins = readNameOrigins(this.#folder, build, paths);
     const { corrections, servicesFile } = await readCorrections(this.#folder);
-    const { facts, modules, settings, fileLinker } = await this.#link(
-      listing,
-      analysis,
-      origins.connectorRules,
-      corrections,
-    );
+    const linked = await this.#link(listing, analysis, origins.connectorRules, corrections);
+    const { facts, modules, settings, fileLinker, profiles } = linked;
+    // A scan of single files does not read the settings.
+    const checkedServices = options.paths === undefined ? servicesFile.services : [];
+    const problems = checkedServices.flatMap((service) => profiles.describeUnknownProfiles(service));
     // Linking adds to the records, so they are saved afterwards.
     if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
@@ -249,8 +248,11 @@ export class FolderScan {
       enclosingProject: await findEnclosingProject(this.#folder),
       origins,
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
-      servicesFile,
-      correctionProblems: corrections.problems,
+      servicesFile: { ...servicesFile, problems: [...servicesFile.problems, ...problems] },
+      correctionProblems: [
+        ...corrections.problems,
+        ...problems.map((message) => ({ path: servicesFilePath, message })),
+      ],
       fileCount: paths.length,
       steps: analysis.steps,
     };

@@ -199,7 +199,8 @@ export class WorkspaceIndex {
       return this.model;
     } catch (error) {
       const problem = signal.aborted
-        ? `The code scan did not finish within ${timeoutMs / 1000} s. Repeat the call to continue it.`
+        ? `The code scan did not finish within ${timeoutMs / 1000} s. Repeat the call to continue it. ` +
+          'A command continues only if it can write to its cache folder (EDDY_CACHE_DIR).'
         : `The code could not be scanned: ${errorMessage(error)}`;
       return { ...emptyModel, problem };
     }

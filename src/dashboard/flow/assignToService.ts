@@ -1,7 +1,7 @@
 /** The dialog of Assign to Service. */
 
 import { errorMessage } from '../../base/errors.ts';
-import { withAssignment } from '../../project/servicesFileEdits.ts';
+import { withAssignment, withService } from '../../project/servicesFileEdits.ts';
 import {
   type AssignableService,
   type AssignmentModel,
@@ -36,6 +36,8 @@ export async function assignToService(
   if (service === undefined) return;
   try {
     if (service !== null) saveAssignment(service.root, current ?? target, service.folder);
+    if (service !== null && choice === 'browse')
+      editServicesFile(service.root, (text) => withService(text, service.folder));
     if (current !== undefined && current.root !== service?.root)
       saveAssignment(current.root, current, undefined);
     void host.notify('info', l10n.t('Updated {0}. Commit it to share it with your team.', servicesFilePath));

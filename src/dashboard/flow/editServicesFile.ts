@@ -1,7 +1,18 @@
 /** Writes `.eddy/services.json`, which the next scan reads. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { decodeText } from '../../base/decodeText.ts';
+import { renameSync } from '../../base/retryingFs.ts';
 import { parseServicesFile } from '../../workspace/model/parseServicesFile.ts';
 import { type ServicesFile, servicesFilePath } from '../../workspace/model/servicesFile.ts';
 
@@ -16,6 +27,19 @@ export function editServicesFile(root: string, edit: (text: string, parsed: Serv
   const edited = edit(text, parsed);
   if (edited === text) return;
   mkdirSync(dirname(file), { recursive: true });
+  if (exists) replaceFile(realpathSync(file), edited);
   // `wx` does not follow a broken link out of the project.
-  writeFileSync(file, edited, { flag: exists ? 'w' : 'wx' });
+  else writeFileSync(file, edited, { flag: 'wx' });
+}
+
+/** During a write in place, a scan or another window could read an empty file, and lose all corrections. */
+function replaceFile(file: string, text: string): void {
+  accessSync(file, constants.W_OK);
+  const temporaryFile = `${file}.${process.pid}`;
+  try {
+    writeFileSync(temporaryFile, text, { flag: 'wx', mode: statSync(file).mode });
+    renameSync(temporaryFile, file);
+  } finally {
+    rmSync(temporaryFile, { force: true });
+  }
 }

@@ -33,6 +33,7 @@ import {
   simpleName,
   unknownValue,
 } from './program.ts';
+import { readLiteralMember } from './readLiteralMember.ts';
 import type { ResolvedValues } from './resolvedValues.ts';
 import { markVariableDefaults, resolveDefault, resolveSettingLookup } from './settingLookups.ts';
 import { fillTemplate, splitLiteral } from './stringLiterals.ts';
@@ -73,6 +74,9 @@ export function resolveBuiltinCall(
       .flatMap((list) => (list.kind === 'sequence' ? list.items.flatMap(resolve) : []));
   if (listPreservingCall.test(name)) return receivers.filter(({ kind }) => kind === 'sequence');
   const literals = receivers.filter(isLiteral);
+  const index = getListIndex(call);
+  if (literals.length > 0 && index !== undefined)
+    return literals.flatMap((list) => readLiteralMember(list, index)).flatMap(resolve);
   if (literals.length > 0 && passThroughCall.test(name))
     return literals.flatMap((value) => resolveSplit(value, call, values));
   if (/^split$/i.test(name) && args.length === 2)
@@ -98,7 +102,7 @@ export function resolveBuiltinCall(
     ...markVariableDefaults([
       ...resolveDefault(call, resolve),
       ...resolveSettingLookup(call, resolve),
-      ...settings,
+      ...settings.flatMap((setting) => resolveSplit(setting, call, values)),
     ]),
     ...resolveStoredValue(call, values),
     call,
@@ -119,6 +123,12 @@ function resolveStoredValue(call: Call, values: ValueResolver): ResolvedValues {
     .flatMap((key) =>
       key.kind === 'text' && /topic/i.test(key.value) ? values.resolveStored(key.value) : [],
     );
+}
+
+/** Returns the index in `list.get(1)`. */
+function getListIndex({ callee, arguments: [first] }: Call): string | undefined {
+  if (simpleName(callee) !== 'get' || first?.value.kind !== 'unknown') return undefined;
+  return first.value.integer;
 }
 
 function isSetting(value: Expression): boolean {
@@ -177,6 +187,8 @@ function resolveSplit(
   separatorIndex = 0,
 ): ResolvedValues {
   if (value.kind !== 'text' || !/^split/i.test(simpleName(call.callee) ?? '')) return [value];
+  // The linker supplies all items of a setting, so an index cannot select one.
+  if (isSetting(value)) return [{ ...value, pieceIndex: 'unknown' }];
   const separator = values.resolveArgument(call, separatorIndex).find((argument) => argument.kind === 'text');
   if (separator !== undefined && !regexSyntax.test(separator.value))
     return splitLiteral(value, separator.value);

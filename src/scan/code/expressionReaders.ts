@@ -95,7 +95,7 @@ export function element(list: ChildSelector, index: ChildSelector): ExpressionRe
 export function readIndexKey(index: SyntaxNode | undefined, read: ReadExpression): string {
   const key = read(index);
   if (key.kind === 'text') return key.value;
-  return index !== undefined && /^\d+$/.test(index.text) ? index.text : anyElement;
+  return index !== undefined && /^-?\d+$/.test(index.text) ? index.text : anyElement;
 }
 
 // Literals

@@ -3,7 +3,7 @@ import { getMappingValues } from './mappings.ts';
 import { anyElement, type Expression } from './program.ts';
 
 /** Members of a string or list whose value is neither the string nor the first item. */
-const computedMember = /^(?:length|size|count|last|lastIndex|tail|to(?:Upper|Lower)Case)$/i;
+const computedMember = /^(?:-\d+|length|size|count|last|lastIndex|tail|to(?:Upper|Lower)Case)$/i;
 
 /** Returns the possible unresolved values, or none if the member is unknown. */
 export function readLiteralMember(literal: Expression, name: string): readonly Expression[] {

@@ -19,7 +19,7 @@ export class Corrector {
   readonly #modules: ModuleGraph;
   readonly #statedUses: readonly LocatedUse[];
   readonly #usedTopics: ReadonlySet<string>;
-  /** The folders that own their files only because of a correction. */
+  /** The folders that own their files only because of a correction. An assignment moves no file. */
   readonly #newServices: ReadonlySet<string>;
   readonly #deniedTopics = new Set<string>();
   readonly #deniedServices = new Set<string>();
@@ -44,7 +44,6 @@ export class Corrector {
     const moduleFolders = new Set(['.', ...modules.folders]);
     this.#newServices = new Set([
       ...statedFolders.filter((folder) => !foundFolders.has(folder) || !modules.isApplication(folder)),
-      ...assignedFolders.filter((folder) => !foundFolders.has(folder)),
       // The code of a denied library still runs in its applications.
       ...[...this.#deniedServices].filter((folder) => !moduleFolders.has(folder)),
     ]);
@@ -121,6 +120,7 @@ export class Corrector {
   }
 
   #findNewService({ path, serviceFolder }: Pick<LocatedUse, 'path' | 'serviceFolder'>): string | undefined {
+    if (this.#newServices.size === 0) return undefined;
     const folder = findEnclosingFolder(path, this.#newServices);
     if (!this.#newServices.has(folder)) return undefined;
     const isNested = folder !== serviceFolder && containsFolder(folder, serviceFolder);

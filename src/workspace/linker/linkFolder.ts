@@ -46,6 +46,8 @@ export interface LinkedFacts {
   /** The services that use or name a topic, and those that the user has declared. */
   readonly services: readonly Service[];
   readonly declaredTopics: readonly DeclaredTopic[];
+  /** The names and uses before `Corrector`. Undefined if the user has stated and denied nothing. */
+  readonly uncorrected?: Pick<LinkedFacts, 'files' | 'uses'> | undefined;
 }
 
 export interface LinkedFolder {
@@ -53,6 +55,7 @@ export interface LinkedFolder {
   readonly facts: LinkedFacts;
   readonly settings: FolderSettings;
   readonly fileLinker: FileLinker;
+  readonly profiles: ProfileFilter;
 }
 
 /** Links one analysis, which can be that of an unsaved text, with the rest of the folder. */
@@ -101,12 +104,14 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     return result === undefined ? [] : linker.linkUses(file.path, result);
   });
   const corrector = new Corrector(corrections, modules, foundUses);
+  const linkActiveNames: FileLinker['linkNames'] = (path, names, labelledNames, text) => {
+    const linked = linker.linkNames(path, names, labelledNames);
+    const isActive = profiles.getFilter(path, text);
+    return isActive === undefined ? linked : linked.filter(isActive);
+  };
   const fileLinker: FileLinker = {
-    linkNames: (path, names, labelledNames, text) => {
-      const linked = corrector.correctNames(path, linker.linkNames(path, names, labelledNames));
-      const isActive = profiles.getFilter(path, text);
-      return isActive === undefined ? linked : linked.filter(isActive);
-    },
+    linkNames: (path, names, labelledNames, text) =>
+      corrector.correctNames(path, linkActiveNames(path, names, labelledNames, text)),
     linkUses: (path, result, text) =>
       corrector.correctFileUses(
         path,
@@ -119,14 +124,18 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     assigner.assign,
     settings.getSettings,
   );
+  const linkFiles = (linkNames: FileLinker['linkNames']): readonly FileNames[] =>
+    candidates.flatMap((file) => linkFileNames(file, results.get(file), linkNames) ?? []);
+  const isCorrected = corrections.services.length + corrections.denials.length > 0;
   const facts: LinkedFacts = {
-    files: candidates.flatMap((file) => linkFileNames(file, results.get(file), fileLinker) ?? []),
+    files: linkFiles(fileLinker.linkNames),
     uses: corrector.uses,
     folderServices: candidates.map(({ path }) => [posix.dirname(path), corrector.findOwner(path)]),
     services: corrector.listServices(ids),
     declaredTopics: corrector.correctDeclarations(declaredTopics),
+    uncorrected: isCorrected ? { files: linkFiles(linkActiveNames), uses: foundUses } : undefined,
   };
-  return { facts, modules, settings, fileLinker };
+  return { facts, modules, settings, fileLinker, profiles };
 }
 
 /** Creates the linkers whose results `Corrector` receives. */
@@ -172,9 +181,9 @@ async function createLinkers(
 function linkFileNames(
   { path, record: { labelledNames, encoding } }: SourceFile,
   analysis: FileAnalysis | undefined,
-  linker: FileLinker,
+  linkNames: FileLinker['linkNames'],
 ): FileNames | undefined {
-  const names = linker.linkNames(path, analysis?.names ?? [], labelledNames);
+  const names = linkNames(path, analysis?.names ?? [], labelledNames);
   if (names.length === 0) return undefined;
   return encoding === undefined ? { path, names } : { path, names, encoding };
 }

@@ -7,8 +7,10 @@ import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
 import type { FolderSettings } from '../analysis/folderSettings.ts';
 import type { Grammars } from '../analysis/grammars.ts';
 import type { SourceFile } from '../analysis/sourceFile.ts';
+import type { StatedService } from '../model/servicesFile.ts';
 import { evaluateCondition } from '../modules/evaluateCondition.ts';
-import { type JvmMember, readJvmMembers } from '../modules/jvmMembers.ts';
+import { type JvmMember, listValues, readJvmMembers } from '../modules/jvmMembers.ts';
+import { listProfiles } from '../settings/profiles.ts';
 import type { ServiceSettings } from '../settings/serviceSettings.ts';
 
 type LineFilter = (item: { readonly line: number }) => boolean;
@@ -21,6 +23,8 @@ export class ProfileFilter {
   readonly #savedFilters = new Map<string, LineFilter | undefined>();
   /** The files that each service loads with any of its profiles. */
   readonly #loadedPaths = new Map<string, ReadonlySet<string>>();
+  /** The service and name of each profile in a `@Profile`. */
+  readonly #beanProfiles = new Set<string>();
 
   constructor(settings: FolderSettings, grammars: Grammars) {
     this.#settings = settings;
@@ -54,6 +58,25 @@ export class ProfileFilter {
     };
   }
 
+  /** Reports the selected profiles without a known effect. Each message starts with the line number. */
+  describeUnknownProfiles({ folder, line, profiles = [] }: StatedService): readonly string[] {
+    if (!this.#settings.profiles.has(folder)) return [];
+    const settings = this.#settings.getSettings(folder);
+    if (!settings.isComplete) return [];
+    const paths = [...new Set(settings.list().map(({ source }) => source.path))];
+    const isKnown = (name: string): boolean =>
+      name === 'default' ||
+      settings.declaresProfile(name) ||
+      this.#beanProfiles.has(`${folder} ${name}`) ||
+      paths.some((path) => path.includes(`-${name}.`));
+    return profiles
+      .filter((name) => !isKnown(name))
+      .map(
+        (name) =>
+          `${line + 1}: No settings or Kafka beans of "${folder}" have the profile "${name}". Correct the name or remove it.`,
+      );
+  }
+
   #createFilter(path: string, text: string | undefined): LineFilter | undefined {
     if (this.#settings.profiles.size === 0 || isComposePath(path)) return undefined;
     if (/\.(?:ya?ml|properties)$/.test(path)) return this.#filterSettings(path, text);
@@ -64,12 +87,15 @@ export class ProfileFilter {
     const { modules, profiles, getSettings } = this.#settings;
     const grammar = findJvmGrammar(path);
     const services = modules.findServices(path);
-    if (grammar === undefined || !services.every((service) => profiles.has(service))) return undefined;
+    if (grammar === undefined || !services.some((service) => profiles.has(service))) return undefined;
     const isInactive = ({ annotations }: JvmMember): boolean => {
       const profile = annotations.find(({ name }) => name === 'Profile');
       if (profile === undefined) return false;
+      for (const name of listProfiles(listValues(profile, 'value').join()))
+        for (const service of services) this.#beanProfiles.add(`${service} ${name}`);
       return services.every(
-        (service) => evaluateCondition(profile, () => getSettings(service)) === 'inactive',
+        (service) =>
+          profiles.has(service) && evaluateCondition(profile, () => getSettings(service)) === 'inactive',
       );
     };
     try {

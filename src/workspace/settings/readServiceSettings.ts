@@ -44,6 +44,7 @@ export function readServiceSettings(
   const read = isQuarkus ? readQuarkusSources : readSpringSources;
   const selection = selectedProfiles && (selectedProfiles.join() || 'default');
   const sources = read(application, [], selection);
+  const ownSelection = sources.profiles === 'unknown' ? undefined : sources.profiles?.join() || undefined;
   const otherProfiles = selection === undefined ? [...sources.declaredProfiles] : [];
   const listVariants = (): readonly ServiceSettings[] => {
     const profiles = otherProfiles.filter((name) => name !== 'test').slice(0, maxProfiles);
@@ -52,9 +53,9 @@ export function readServiceSettings(
     return [
       ...profiles.map((profile) => read(application, [], profile)),
       ...environments.map((environment) => read(application, [environment], selection)),
-      // An example may select a profile, but its variables override nothing.
+      // An example overrides nothing, so it selects a profile only if no other file does.
       ...examples.map((example) => ({
-        ...read(application, [example], selection),
+        ...read(application, [example], selection ?? ownSelection),
         environment: [],
         examples: [example],
       })),

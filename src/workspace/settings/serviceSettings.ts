@@ -34,6 +34,8 @@ export interface SettingsSources {
   readonly profiles?: readonly string[] | 'unknown';
   /** The selected Spring profiles, with the included ones and the members of their groups. */
   readonly activeProfiles?: ReadonlySet<string>;
+  /** All profiles for which the application has settings. */
+  readonly declaredProfiles?: ReadonlySet<string>;
   readonly listVariants?: () => readonly ServiceSettings[];
   /** Returns the value of Maven's `@name@`. */
   readonly getBuildProperty?: (name: string) => string | undefined;
@@ -74,6 +76,10 @@ export class ServiceSettings {
       unreadable: undefined,
       listVariants: () => this.variants,
     });
+  }
+
+  declaresProfile(name: string): boolean {
+    return this.#sources.declaredProfiles?.has(name) ?? false;
   }
 
   /** Evaluates a Spring profile expression. Returns undefined if the active profiles are unknown. */

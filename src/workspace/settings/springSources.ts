@@ -26,7 +26,6 @@ export interface PropertySource extends SourceLine {
 }
 
 export interface ProfiledSources extends SettingsSources {
-  /** All profiles for which the application has settings. */
   readonly declaredProfiles: ReadonlySet<string>;
 }
 

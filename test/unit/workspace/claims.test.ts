@@ -39,6 +39,8 @@ describe('the evidence for an arrow', () => {
 
   for (const [topic, expected] of Object.entries({
     '"ant|bee".split("|")[1]': 'bee',
+    '["ant", "bee"][-1]': '?',
+    '"ant|bee".split("|")[-1]': '?',
     '"ant".split("|")[1]': '?',
     '"ant|bee".split(findSeparator())': '?',
     '"ant.bee".split(findSeparator())[0]': '?',
@@ -54,6 +56,21 @@ describe('the evidence for an arrow', () => {
   it('does not omit an unknown part of a joined name', async () => {
     const text = publishInJava('String.join(".", findRegion(), "ant")');
     assert.deepEqual(await listArrows({ 'Sender.java': text }), ['writes ?']);
+  });
+
+  it('reads one item of a Java list', async () => {
+    const text = publishInJava('List.of("ant", "bee").get(1)');
+    assert.deepEqual(await listArrows({ 'Sender.java': text }), ['writes bee']);
+  });
+
+  it('does not use a whole setting as its first piece', async () => {
+    const files = {
+      '.env': 'KAFKA_TOPICS=ant,bee',
+      'a.ts': publish('process.env.KAFKA_TOPICS.split(",")[0]'),
+      'a.go': readInGo('os', 'strings.Split(os.Getenv("KAFKA_TOPICS"), ",")[0]'),
+      'b.ts': `${kafkaJs}consumer.subscribe({ topics: process.env.KAFKA_TOPICS.split(",") });`,
+    };
+    assert.deepEqual(await listArrows(files), ['reads ?', 'reads ant', 'reads bee', 'writes ?']);
   });
 
   it('counts the holes of an array pattern', async () => {

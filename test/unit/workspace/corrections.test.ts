@@ -95,22 +95,55 @@ describe('corrections', () => {
     assert.deepEqual((await scan({ ignore: { services: ['shop/worker'] } })).names, ['orders']);
   });
 
-  for (const file of [{ services: { 'shop/worker': {} } }, { groups: { mail: 'shop/worker' } }]) {
-    it(`gives a folder its uses and IDs with ${JSON.stringify(file)}`, async () => {
-      const { arrows, services } = await scan(file);
-      assert.deepEqual(
-        arrows.filter((arrow) => arrow.includes('reads')),
-        ['shop reads orders', 'worker reads jobs'],
-      );
-      const clients = services.filter(({ clientIds }) => JSON.stringify(clientIds).includes('jobs-client'));
-      const owners = services.filter(({ groupIds }) => JSON.stringify(groupIds).includes('jobs-group'));
-      assert.deepEqual(clients, owners);
-      assert.deepEqual(
-        owners.map(({ name }) => name),
-        ['worker'],
-      );
-    });
-  }
+  it('gives a folder its uses and IDs', async () => {
+    const { arrows, services } = await scan({ services: { 'shop/worker': {} } });
+    assert.deepEqual(
+      arrows.filter((arrow) => arrow.includes('reads')),
+      ['shop reads orders', 'worker reads jobs'],
+    );
+    const clients = services.filter(({ clientIds }) => JSON.stringify(clientIds).includes('jobs-client'));
+    const owners = services.filter(({ groupIds }) => JSON.stringify(groupIds).includes('jobs-group'));
+    assert.deepEqual(clients, owners);
+    assert.deepEqual(
+      owners.map(({ name }) => name),
+      ['worker'],
+    );
+  });
+
+  it('has the same lint result with and without assignments', async () => {
+    folder.write({ 'legacy/shop/run.txt': '' });
+    await scan({});
+    const before = await lint('.', '--format=mermaid');
+    await scan({ groups: { a: 'shop/worker', b: 'legacy/shop', c: '.', d: 'missing' } });
+    assert.deepEqual(await lint('.', '--format=mermaid'), before);
+  });
+
+  it('does not enforce the convention because a denial leaves fewer violations', async () => {
+    const names = [...'abcdefghijklmnopqrst'].map((letter) => letter.repeat(5));
+    folder.write({ 'shop/worker/main.js': script('orders', 'shop.order.event.created.v1') });
+    for (const name of names) folder.write({ [`shop/${name}.js`]: script(name, name) });
+    assert.equal((await lint('.')).code, 0);
+    await scan({ ignore: { topics: ['aaaaa'] } });
+    assert.equal((await lint('.')).code, 0);
+  });
+
+  it('removes findings about a missing side, but adds none', async () => {
+    const listCodes = async () => (await lint('.')).output.match(/never-\w+/g);
+    folder.write({ 'shop/worker/main.js': script('jobs', 'jobs'), 'shop/a.js': script('mail', 'mail') });
+    await scan({ ignore: { reads: { shop: ['orders'] } } });
+    assert.equal(await listCodes(), null);
+    folder.write({ 'shop/b.js': script('audit', 'mail') });
+    await scan({});
+    assert.deepEqual(await listCodes(), ['never-written']);
+    await scan({ services: { legacy: { publishes: ['audit'] } } });
+    assert.equal(await listCodes(), null);
+  });
+
+  it('does not report a mismatch with a stated arrow', async () => {
+    folder.write({ 'shop/worker/main.js': script('invoice-sent', 'orders') });
+    await scan({ services: { legacy: { publishes: ['invoices-sent'] } } });
+    assert.doesNotMatch((await lint('.')).output, /mismatched-topics/);
+  });
 
   it('accepts a folder without code, and reports a missing or outside one', async () => {
     const model = await scan({ groups: { a: 'legacy', b: 'old', c: '..' }, services: { moved: {} } });
@@ -176,6 +209,19 @@ describe('selected profiles', () => {
     assert.deepEqual((await select('eu')).names, ['eu-orders', 'us-orders']);
     const services = { shop: { profiles: ['eu'] }, mail: { profiles: [] } };
     assert.deepEqual((await scan({ services })).names, ['eu-orders']);
+  });
+
+  it('reports a profile that neither the settings nor a bean mention', async () => {
+    folder.write({ 'shop/src/main/java/demo/Desk.java': listener('demo-audit', '@Profile("!demo")') });
+    assert.deepEqual((await select('eu', 'prod', 'test', 'demo', 'default')).assignmentProblems, []);
+    assert.equal((await select('pord')).assignmentProblems.length, 1);
+    const { code, output } = await lint('.');
+    assert.equal(code, 0);
+    assert.match(output, /services\.json:1: .* the profile "pord"/);
+    await select('prod');
+    folder.write({ 'tool.js': '' });
+    for (const path of ['tool.js', 'shop/src/main/java/demo'])
+      assert.doesNotMatch((await lint(path)).output, /the profile/);
   });
 
   it('uses the lines of an unsaved text', async () => {

@@ -1,11 +1,12 @@
 /** Tests the dialogs that write `.eddy/services.json`. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { assignToService } from '../../../../src/dashboard/flow/assignToService.ts';
 import { denyClaims, restoreDenials } from '../../../../src/dashboard/flow/denialDialogs.ts';
+import { editServicesFile } from '../../../../src/dashboard/flow/editServicesFile.ts';
 import { parseServicesFile } from '../../../../src/workspace/model/parseServicesFile.ts';
 import {
   buildWorkspaceModel,
@@ -79,6 +80,14 @@ describe('the dialogs for corrections', () => {
     assert.equal(readText(), '{ "client": {} }');
   });
 
+  it('replaces the file, so that a concurrent reader never gets a part of it', () => {
+    editServicesFile(root, () => '{}');
+    const original = join(root, 'original.json');
+    linkSync(join(root, '.eddy/services.json'), original);
+    editServicesFile(root, () => '{ "groups": {} }');
+    assert.deepEqual([readFileSync(original, 'utf8'), readText()], ['{}', '{ "groups": {} }']);
+  });
+
   it('assigns a group to any folder, even if no service was found', async () => {
     for (const folder of ['docs', 'jobs/night']) mkdirSync(join(root, folder), { recursive: true });
     const host = new ScriptedHost(
@@ -90,6 +99,9 @@ describe('the dialogs for corrections', () => {
       'Use the folder jobs/night',
     );
     await assignToService(host, emptyModel, [{ kind: 'group', id: 'batch' }], [root]);
-    assert.deepEqual(JSON.parse(readText()), { groups: { batch: 'jobs/night' } });
+    assert.deepEqual(JSON.parse(readText()), {
+      groups: { batch: 'jobs/night' },
+      services: { 'jobs/night': {} },
+    });
   });
 });

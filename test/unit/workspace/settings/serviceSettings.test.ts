@@ -48,6 +48,16 @@ const cases: readonly (readonly [title: string, files: Files, expected: string |
     };
     return [`the profile of an import over ${path}`, files, 'known x'] as const;
   }),
+  [
+    'the selected profile over that of an example',
+    {
+      [yml]: 'spring.profiles.active: prod',
+      [prod]: 'a.b: #{B}',
+      [`${own}/application-test.yml`]: 'a.b: y',
+      '.env.example': 'SPRING_PROFILES_ACTIVE=test\nB=x',
+    },
+    'inferred x',
+  ],
   ['an example', { '.env.example': 'A_B=x' }, 'inferred x'],
   ...[yml, 'app/config.yml'].map((path) => {
     const files = { [path]: 'a.b: #{B}-#{C:x}', '.env.example': 'B=b\nC=y' };
