@@ -13,7 +13,6 @@ import { findDeadLetterMismatches, findMismatches } from './findMismatches.ts';
 import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInput.ts';
-import { markInferredEdges } from './markInferredEdges.ts';
 import { markUnsubscribedEdges } from './markUnsubscribedEdges.ts';
 import { matchGroups } from './matchGroups.ts';
 import { PublisherMatcher } from './matchPublishers.ts';
@@ -22,6 +21,7 @@ import { directionByKind, type LiveObservation } from './memory/observation.ts';
 import { omitWorkers } from './omitWorkers.ts';
 import { findOnly, type Owner, toOwner } from './owner.ts';
 import { placeFindings } from './placeFindings.ts';
+import { resolveEdges } from './resolveEdges.ts';
 import { ServiceNodes } from './serviceNodes.ts';
 import { listGroupTopics, listSubscriptions, type Subscription } from './subscriptions.ts';
 import { compareEdgeReadings, compareReadings, toReading, withProblem } from './toReading.ts';
@@ -49,6 +49,7 @@ class GraphBuilder {
   readonly #workerTopics: Set<string>;
   readonly #services: ServiceNodes;
   readonly #edges = new Map<string, FlowEdge & { readonly readings: FlowReading[] }>();
+  readonly #deniedEdgeIds = new Set<string>();
   readonly #readings: FlowReading[] = [];
   readonly #traffic: MatchedTraffic[] = [];
 
@@ -99,7 +100,7 @@ class GraphBuilder {
     const services = this.#services
       .list(new Set(troubled.map(({ service }) => service)))
       .map((node) => this.#connectors.withStatus(node));
-    const marked = markInferredEdges(this.#code.processes.locations, edges, services);
+    const marked = resolveEdges(this.#code, edges, this.#deniedEdgeIds, services);
     const mismatches = findMismatches(pairs, marked.edges, services, this.#cluster);
     const markedTopics = topics.map((topic) => {
       const mismatchedWith = mismatches.get(topic.name);
@@ -199,12 +200,10 @@ class GraphBuilder {
   }
 
   #addRememberedEdges(): void {
-    for (const { service: name, kind, topic, seenAt } of this.#code.processes.remembered) {
+    for (const { service: name, kind, topic } of this.#code.processes.remembered) {
       const service = this.#code.services.get(name);
       if (service === undefined || !this.#hasNode(topic)) continue;
-      const edge = this.#addEdge(toOwner(service), directionByKind[kind], topic, false);
-      if (edge.isSeen) continue;
-      this.#edges.set(edge.id, { ...edge, lastSeenAt: Math.max(seenAt, edge.lastSeenAt ?? 0) });
+      this.#addEdge(toOwner(service), directionByKind[kind], topic, false);
     }
   }
 
@@ -232,7 +231,7 @@ class GraphBuilder {
     }
   }
 
-  /** Returns the existing edge, if there is one. A denied edge is not added. */
+  /** Adds a candidate for `resolveEdges`. Returns the existing one, if there is one. */
   #addEdge(owner: Owner, direction: Direction, topic: string, isSeen: boolean) {
     const service = owner.id;
     const id = toEdgeId(service, direction, topic);
@@ -245,7 +244,8 @@ class GraphBuilder {
       readings: [],
     };
     const isDenied = owner.service !== undefined && this.#code.isDenied(owner.service, direction, topic);
-    if (!isDenied) this.#edges.set(id, edge);
+    if (isDenied) this.#deniedEdgeIds.add(id);
+    this.#edges.set(id, edge);
     return edge;
   }
 

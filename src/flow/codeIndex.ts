@@ -101,6 +101,11 @@ export class CodeIndex {
     return name === undefined || other !== undefined ? undefined : this.services.get(name);
   }
 
+  findLastSeenAt(service: string, id: string): number | undefined {
+    const own = this.#rememberedById.get(id)?.filter((observation) => observation.service === service) ?? [];
+    return own.length === 0 ? undefined : Math.max(...own.map(({ seenAt }) => seenAt));
+  }
+
   /** Returns true for the reply topic of a request. The code does not name such a topic. */
   isImplicitReply(topic: string): boolean {
     return topic.endsWith(replySuffix) && !this.topics.has(topic);

@@ -23,6 +23,14 @@ export type ServiceMatch =
   /** The service is the only one in the code that uses these topics in this way. This is an inference too. */
   | 'sameTopics';
 
+/** A group or client of a service. */
+export interface MatchedId {
+  readonly id: string;
+  readonly match: ServiceMatch | undefined;
+  /** The time at which a process last showed the owner. Set only for a remembered match. */
+  readonly lastSeenAt?: number | undefined;
+}
+
 export interface ServiceNode {
   readonly type: 'service';
   readonly id: string;
@@ -50,8 +58,8 @@ export interface ServiceNode {
   readonly consumerCount: number;
   /** Messages per second. Undefined if the cluster does not report publishers. */
   readonly publishRate: number | undefined;
-  readonly groups: readonly { readonly id: string; readonly match: ServiceMatch | undefined }[];
-  readonly clients: readonly { readonly id: string; readonly match: ServiceMatch | undefined }[];
+  readonly groups: readonly MatchedId[];
+  readonly clients: readonly MatchedId[];
   /** The changelog and repartition topics of a Streams application. */
   readonly foldedTopics: readonly FoldedTopic[];
   readonly needsAttention: boolean;

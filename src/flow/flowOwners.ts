@@ -56,12 +56,22 @@ export class FlowOwners {
   }
 
   /** Returns true if the listener's service runs, but none of its programs has subscribed to the topic. */
-  isUnsubscribed({ service, name }: ServiceLocation): boolean {
-    const edges = this.#listEdges(name, 'reads').filter((edge) => {
-      const node = this.#byId.get(edge.service);
-      return node !== undefined && listServiceNames([node]).includes(service);
-    });
+  isUnsubscribed(listener: ServiceLocation): boolean {
+    const edges = this.#listOwnEdges(listener);
     return edges.length > 0 && edges.every(({ isUnsubscribed }) => isUnsubscribed);
+  }
+
+  /** Returns true if live or remembered traffic confirms the use. */
+  isObserved(use: ServiceLocation): boolean {
+    return this.#listOwnEdges(use).some(({ isSeen, lastSeenAt }) => isSeen || lastSeenAt !== undefined);
+  }
+
+  #listOwnEdges({ service, act, name }: ServiceLocation): readonly FlowEdge[] {
+    if (act === 'named') return [];
+    return this.#listEdges(name, act === 'writes' ? 'publishes' : act).filter((edge) => {
+      const node = this.#byId.get(edge.service);
+      return node?.origin === 'code' && (node.parent ?? node.name) === service;
+    });
   }
 
   /** Services that share an ID are distinguished by the topic. */

@@ -4,17 +4,10 @@ import { isEddyClientId, removeNestJsPostfix } from '../diagnosis/clientFamily.t
 import { removeFailureSuffix } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import type { ConnectorIndex } from './connectorIndex.ts';
+import { selectOwner } from './evidence.ts';
 import type { FlowGroup } from './flowInput.ts';
 import { findDeclaringClient } from './matchPublishers.ts';
-import {
-  findOnly,
-  findSimilarName,
-  isToolId,
-  type Owner,
-  selectDeclaring,
-  selectOwner,
-  toOwner,
-} from './owner.ts';
+import { findOnly, findSimilarName, isToolId, type Owner, selectDeclaring, toOwner } from './owner.ts';
 import { listProcesses, type Subscription } from './subscriptions.ts';
 
 /** Keeps the order of the subscriptions. */

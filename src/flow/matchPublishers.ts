@@ -5,17 +5,10 @@ import { isDefaultClientId, isEddyClientId, removeNestJsPostfix } from '../diagn
 import type { DerivedTopic } from '../naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import { findClientConnector } from './connectorIndex.ts';
+import { selectOwner } from './evidence.ts';
 import { eddyNodeId } from './flowIds.ts';
 import type { FlowPublisher } from './flowInput.ts';
-import {
-  findOnly,
-  findSimilarName,
-  isToolId,
-  type Owner,
-  selectDeclaring,
-  selectOwner,
-  toOwner,
-} from './owner.ts';
+import { findOnly, findSimilarName, isToolId, type Owner, selectDeclaring, toOwner } from './owner.ts';
 import { isKafkaTool, isToolProcess, parseProgram } from './program.ts';
 import { isActive, listProcesses, type Subscription } from './subscriptions.ts';
 

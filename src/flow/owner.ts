@@ -23,36 +23,6 @@ export function toOwner(service: CodeService, match?: ServiceMatch): Owner {
   return { id: `service:${service.name}`, name: service.name, origin: 'code', service, match };
 }
 
-/** The owners that the kinds of evidence suggest for one group or client. */
-interface OwnerEvidence {
-  readonly assigned: CodeService | undefined;
-  readonly connector: Owner | undefined;
-  readonly process: CodeService | undefined;
-  readonly remembered: CodeService | undefined;
-  readonly declared: Owner | undefined;
-  /** The owner of the consumers that share the publisher's process or client ID. */
-  readonly sibling?: Owner | undefined;
-  readonly similar: Owner | undefined;
-}
-
-/** Defines the order of evidence. Only a group or client without any is inferred from its topics. */
-export function selectOwner({
-  assigned,
-  connector,
-  process,
-  remembered,
-  declared,
-  sibling,
-  similar,
-}: OwnerEvidence): Owner | undefined {
-  if (assigned !== undefined) return toOwner(assigned, 'assigned');
-  if (connector !== undefined) return connector;
-  if (process !== undefined) return toOwner(process, 'process');
-  const isDeclared = declared?.match === 'declaredId' && declared.service === remembered;
-  if (remembered !== undefined && !isDeclared) return toOwner(remembered, 'remembered');
-  return declared ?? sibling ?? similar;
-}
-
 export function findOnly<Item>(items: readonly Item[]): Item | undefined {
   return items.length === 1 ? items[0] : undefined;
 }

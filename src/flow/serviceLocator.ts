@@ -1,7 +1,7 @@
 /** Finds the service of the workspace that a program runs. */
 import { addTo } from '../base/multimap.ts';
-import { toAbsolutePath } from '../workspace/model/workspaceModel.ts';
 import type { FlowInput } from './flowInput.ts';
+import { toServicePath } from './memory/observation.ts';
 import { findOnly } from './owner.ts';
 import { isInFolder, type Program, toForwardSlashes } from './program.ts';
 
@@ -18,8 +18,10 @@ const dependencyFolder = /\/(?:node_modules|site-packages|\.?venv)\//;
 export class ServiceLocator {
   /** A nested folder precedes its parent. */
   readonly #services: readonly ServiceFolder[];
+  readonly #deniedPaths: readonly string[];
 
-  constructor({ services = [], locations }: FlowInput) {
+  constructor({ services = [], locations, denials = [] }: FlowInput) {
+    this.#deniedPaths = denials.filter((denial) => denial.kind === 'service').map(toServicePath);
     const byService = new Map<string, FlowInput['locations'][number][]>();
     for (const location of locations)
       if (location.act !== 'named') addTo(byService, location.service, location);
@@ -27,14 +29,24 @@ export class ServiceLocator {
       .map(({ name, root, folder }) => ({
         name,
         root: toForwardSlashes(root),
-        path: toForwardSlashes(toAbsolutePath(root, folder)),
+        path: toServicePath({ root, folder }),
         locations: byService.get(name) ?? [],
       }))
       .sort((a, b) => b.path.length - a.path.length);
   }
 
-  /** Any program can be started in a service's folder, so the folder counts only with one of its topics. */
+  /** The program of a denied service does not belong to the service around it. */
   find(program: Program, topics: ReadonlySet<string>): ServiceFolder | undefined {
+    const service = this.#findCandidate(program, topics);
+    if (service === undefined) return undefined;
+    const isDenied = this.#deniedPaths.some(
+      (path) => isInFolder(program.path, path) && isInFolder(path, service.path),
+    );
+    return isDenied ? undefined : service;
+  }
+
+  /** Any program can be started in a service's folder, so the folder counts only with one of its topics. */
+  #findCandidate(program: Program, topics: ReadonlySet<string>): ServiceFolder | undefined {
     const containing = program.kind === 'class' ? this.#findByPackage(program) : this.#findByFile(program);
     if (containing !== undefined) return containing;
     const nearby = this.#listNearby(program);

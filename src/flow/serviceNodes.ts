@@ -4,7 +4,7 @@ import { addTo } from '../base/multimap.ts';
 import type { ObservedProcess } from '../diagnosis/connections/clientProcess.ts';
 import { findIdleReason } from '../diagnosis/progress/groupProgress.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
-import type { FoldedTopic, ServiceMatch, ServiceNode, UnresolvedUse } from './flowGraph.ts';
+import type { FoldedTopic, MatchedId, ServiceMatch, ServiceNode, UnresolvedUse } from './flowGraph.ts';
 import { compareIds } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher } from './flowInput.ts';
 import { isToolId, type Owner, toOwner } from './owner.ts';
@@ -121,14 +121,22 @@ export class ServiceNodes {
         parent: service && this.#code.processes.parents.get(name),
         consumerCount: draft.members.size,
         publishRate: this.#cluster?.publishers === undefined ? undefined : draft.publishRate,
-        groups: listMatches(draft.groups),
-        clients: listMatches(draft.clients),
+        groups: this.#listMatches(name, draft.groups),
+        clients: this.#listMatches(name, draft.clients),
         foldedTopics: draft.foldedTopics,
         needsAttention: troubledIds.has(id),
         unresolvedUses: (this.#unresolvedUses.get(service?.name) ?? []).sort(compareUses),
         isEddy,
       };
     });
+  }
+
+  #listMatches(service: string, matches: Draft['groups']): readonly MatchedId[] {
+    const ids = [...matches].map(([id, match]): MatchedId => {
+      if (match !== 'remembered') return { id, match };
+      return { id, match, lastSeenAt: this.#code.findLastSeenAt(service, id) };
+    });
+    return ids.sort((a, b) => compareIds(a.id, b.id));
   }
 
   #getState({ owner: { service }, groups, clients, isRunning, isUncertain }: Draft): ServiceNode['state'] {
@@ -168,10 +176,6 @@ function getProcessState({ isRunning, isUncertain, processes }: Draft): ServiceN
   if (isRunning || isUncertain || processes.length === 0) return undefined;
   if (processes.some((process) => process.isRunning)) return 'silent';
   return processes.every((process) => process.isRunning === false) ? 'exited' : undefined;
-}
-
-function listMatches(matches: Draft['groups']): ServiceNode['groups'] {
-  return [...matches].map(([id, match]) => ({ id, match })).sort((a, b) => compareIds(a.id, b.id));
 }
 
 function compareUses(a: UnresolvedUse, b: UnresolvedUse): number {

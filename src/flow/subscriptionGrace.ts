@@ -6,21 +6,24 @@ const graceMs = 30_000;
 const maxGapMs = 60_000;
 
 export class SubscriptionGrace {
-  #sinceByEdge: ReadonlyMap<string, number> = new Map();
+  /** Flow and the lenses each have a graph of a snapshot. A mark in either one continues the period. */
+  #sinceByEdge = new Map<string, number>();
+  #previousSinceByEdge: ReadonlyMap<string, number> = new Map();
   #lastAt = 0;
 
   /** @param at the time of the graph's snapshot, in milliseconds since the epoch */
   apply(graph: FlowGraph, at: number): FlowGraph {
-    if (at - this.#lastAt > maxGapMs) this.#sinceByEdge = new Map();
-    this.#lastAt = at;
-    const sinceByEdge = new Map<string, number>();
+    if (at !== this.#lastAt) {
+      this.#previousSinceByEdge = at - this.#lastAt > maxGapMs ? new Map() : this.#sinceByEdge;
+      this.#sinceByEdge = new Map();
+      this.#lastAt = at;
+    }
     const edges = graph.edges.map((edge): FlowEdge => {
       if (!edge.isUnsubscribed) return edge;
-      const since = this.#sinceByEdge.get(edge.id) ?? at;
-      sinceByEdge.set(edge.id, since);
+      const since = this.#previousSinceByEdge.get(edge.id) ?? at;
+      this.#sinceByEdge.set(edge.id, since);
       return at - since >= graceMs ? edge : { ...edge, isUnsubscribed: false };
     });
-    this.#sinceByEdge = sinceByEdge;
     return { ...graph, edges };
   }
 }

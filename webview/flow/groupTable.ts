@@ -60,7 +60,7 @@ function renderService({ service, reading }: GroupRow): TemplateResult {
     const title = isCodeRead ? l10n.t('No service in the workspace matches this group.') : nothing;
     return html`<span class="muted cut" title=${title}>${describeMissingService()}</span>`;
   }
-  const match = service.groups.find(({ id }) => id === reading.groupId)?.match;
+  const match = service.groups.find(({ id }) => id === reading.groupId);
   return html`<span class="flow-name">${renderBreakable(service.name)}</span>${renderMatch(match)}`;
 }
 

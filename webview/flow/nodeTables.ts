@@ -78,7 +78,7 @@ function renderService(row: NodeRow<ServiceNode>): TemplateResult {
   const inferred = [...groups, ...clients]
     .filter(({ match }) => match !== undefined && match !== 'declaredId')
     .slice(0, maxListedNames)
-    .map((member) => html` · ${member.id || 'client.id=""'} ${renderMatch(member.match)}`);
+    .map((member) => html` · ${member.id || 'client.id=""'} ${renderMatch(member)}`);
   const goToCode = l10n.t('Go to code');
   const codeLink = canOpenCode(node)
     ? renderLink(goToCode, () => openCode(id), `${goToCode}: ${name}`)

@@ -6,7 +6,7 @@ import type {
   FlowNode,
   FlowProblem,
   FoldedTopic,
-  ServiceMatch,
+  MatchedId,
   ServiceNode,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { formatClock } from '../format.ts';
@@ -14,7 +14,7 @@ import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import { describeLatestReason } from './describeLatestReason.ts';
 import { describeCount } from './describeTopicFacts.ts';
-import { explainInference } from './describeUncertainty.ts';
+import { describeLastSeen, explainInference } from './describeUncertainty.ts';
 import { assignToService, canAssign, canMarkAsFalse, markAsFalse, openMessages } from './flowActions.ts';
 import { renderLink } from './flowTable.ts';
 
@@ -38,10 +38,13 @@ export function renderStaleTime(at: number | undefined): TemplateResult | typeof
 }
 
 /** Labels a group or client whose service does not declare its ID. */
-export function renderMatch(match: ServiceMatch | undefined): TemplateResult | typeof nothing {
+export function renderMatch({ match, lastSeenAt }: Partial<MatchedId> = {}): TemplateResult | typeof nothing {
   if (match === 'assigned')
     return html`<span class="tag" title=".eddy/services.json">${l10n.t('assigned')}</span>`;
-  if (match === 'remembered') return html`<span class="tag">${l10n.t('remembered')}</span>`;
+  if (match === 'remembered') {
+    const date = lastSeenAt === undefined ? nothing : describeLastSeen(lastSeenAt);
+    return html`<span class="tag" title=${date}>${l10n.t('remembered')}<span class="vh"> ${date}</span></span>`;
+  }
   const reason = explainInference(match);
   return reason === undefined ? nothing : renderInference(reason);
 }

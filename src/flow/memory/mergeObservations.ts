@@ -28,8 +28,9 @@ export function mergeObservations(
     const earlier = previous.get(key);
     const seenAt =
       earlier === undefined || isConnected ? now - (now % observationIntervalMs) : earlier.seenAt;
-    // After an edit, the application still runs the old code until it restarts.
-    const wasInCode = observation.wasInCode || earlier?.wasInCode === true;
+    // After an edit, the application still runs the old code until it restarts. A gap indicates a restart.
+    const isSameRun = earlier !== undefined && seenAt - earlier.seenAt <= observationIntervalMs;
+    const wasInCode = observation.wasInCode || (isSameRun && earlier.wasInCode);
     merged.set(key, { ...observation, wasInCode, seenAt });
     if (observation.program !== undefined)
       merged.delete(toObservationKey({ ...observation, program: undefined }));

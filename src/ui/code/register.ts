@@ -31,7 +31,7 @@ export function registerTopicsInCode(
   const watch = new TopicWatch(live, clusters);
   const listeners = new ListenerStates(sources.names, liveFlow);
   const lenses = new TopicLenses(sources.names, watch, listeners);
-  const view = new WorkspaceTopics(sources, explorer);
+  const view = new WorkspaceTopics(sources, explorer, liveFlow);
   context.subscriptions.push(
     watch,
     lenses,

@@ -6,9 +6,10 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { LiveFlow } from '../../dashboard/flow/liveFlow.ts';
 import { groupTopicRows } from '../../sidebar/topicFolders.ts';
 import { defaultViewOptions, type TopicLayout } from '../../sidebar/viewOptions.ts';
-import { workspaceTopicsTree } from '../../sidebar/workspaceTopicsTree.ts';
+import { type TopicReference, workspaceTopicsTree } from '../../sidebar/workspaceTopicsTree.ts';
 import { formatAsyncApi } from '../../workspace/model/asyncApiDocument.ts';
 import { formatMermaidDiagram } from '../../workspace/model/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../workspace/model/topicMap.ts';
@@ -31,6 +32,7 @@ export interface KafkaView {
 export class WorkspaceTopics implements vscode.Disposable {
   readonly #sources: NameSources;
   readonly #explorer: KafkaView;
+  readonly #flow: LiveFlow;
   readonly #pane = new TreePane(viewId);
   readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
   readonly #disposables = new DisposableStore();
@@ -48,9 +50,10 @@ export class WorkspaceTopics implements vscode.Disposable {
       ),
   } satisfies Handlers;
 
-  constructor(sources: NameSources, explorer: KafkaView) {
+  constructor(sources: NameSources, explorer: KafkaView, flow: LiveFlow) {
     this.#sources = sources;
     this.#explorer = explorer;
+    this.#flow = flow;
     const startScan = () => {
       if (explorer.isVisible) sources.names.startScan();
     };
@@ -62,6 +65,7 @@ export class WorkspaceTopics implements vscode.Disposable {
       explorer.onDidChangeLayout(render),
       sources.names.onDidChange(render),
       sources.topics.onDidChange(render),
+      flow.onDidChange(render),
     );
     startScan();
     render();
@@ -94,6 +98,17 @@ export class WorkspaceTopics implements vscode.Disposable {
     );
   }
 
+  /** A use that the traffic confirms is no longer inferred. Without inferred uses, no graph is built. */
+  #listReferences(): readonly TopicReference[] {
+    const references = this.#sources.names.topicReferences;
+    if (!references.some(({ isServiceInferred }) => isServiceInferred)) return references;
+    const { owners } = this.#flow;
+    return references.map((reference) => {
+      const { isServiceInferred, ...confirmed } = reference;
+      return isServiceInferred && owners.isObserved(reference) ? confirmed : reference;
+    });
+  }
+
   #render(): void {
     const { names, topics } = this.#sources;
     const { hasTopics } = names;
@@ -102,7 +117,7 @@ export class WorkspaceTopics implements vscode.Disposable {
     // The names change after every typing pause, so skip rendering while the view is hidden.
     if (!this.#pane.view.visible) return;
     const clusterTopics = new Set(topics.current);
-    const rows = workspaceTopicsTree(names.topicReferences, (topic) => clusterTopics.has(topic), this.#l10n);
+    const rows = workspaceTopicsTree(this.#listReferences(), (topic) => clusterTopics.has(topic), this.#l10n);
     const { layout } = this.#explorer;
     this.#pane.show(groupTopicRows(rows, { ...defaultViewOptions, layout }, this.#l10n));
     const count = rows.filter(({ target }) => target.topic !== undefined).length;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { ObservedProcess } from '../../../src/diagnosis/connections/clientProcess.ts';
 import { buildFlowGraph, observeTraffic } from '../../../src/flow/buildFlowGraph.ts';
 import type { FlowGroup, FlowInput, FlowPublisher } from '../../../src/flow/flowInput.ts';
-import { mergeObservations } from '../../../src/flow/memory/mergeObservations.ts';
+import { mergeObservations, observationIntervalMs } from '../../../src/flow/memory/mergeObservations.ts';
 import type { Observation } from '../../../src/flow/memory/observation.ts';
 import {
   createGroup,
@@ -76,8 +76,8 @@ describe('remembered traffic', () => {
     const groups = [createGroup('clerks', ['events'], { status: 'stopped' })];
     const input = createShop({ groups, publishers: [publish(undefined), publish(undefined, 'till')] });
     const service = findService(buildFlowGraph({ ...input, observations }), 'orders');
-    assert.deepEqual(service?.groups, [{ id: 'clerks', match: 'remembered' }]);
-    assert.deepEqual(service?.clients, [{ id: 'till', match: 'remembered' }]);
+    assert.deepEqual(service?.groups, [{ id: 'clerks', match: 'remembered', lastSeenAt: dayMs }]);
+    assert.deepEqual(service?.clients, [{ id: 'till', match: 'remembered', lastSeenAt: dayMs }]);
     assert.deepEqual(record(input, observations, 2 * dayMs), observations);
   });
 
@@ -150,6 +150,12 @@ describe('evidence against remembered traffic', () => {
       'billing reads events',
     ]);
     assert.deepEqual(listRemembered(record({ ...running, assignments })), []);
+  });
+
+  it('remembers an arrow again if a later run shows it, although the code no longer does', () => {
+    const before = record(createShop({ groups: [consume(orders)] }, { reads: ['events'] }));
+    assert.deepEqual(listRemembered(record(running, before, dayMs + observationIntervalMs)), []);
+    assert.deepEqual(listRemembered(record(running, before, 2 * dayMs)), ['orders reads events']);
   });
 
   it('hides an arrow whose code was removed while the application ran', () => {

@@ -96,6 +96,15 @@ describe('a listener without a subscription', () => {
   for (const [title, args] of Object.entries(unmarked))
     it(`is not marked if ${title}`, () => assert.deepEqual(listMarked(build(...args)), []));
 
+  it('is shown although another graph of each snapshot has less evidence', () => {
+    const grace = new SubscriptionGrace();
+    const count = (at: number): number => {
+      grace.apply(build({ publishers: undefined }, otherGroup), at);
+      return listMarked(grace.apply(build({}, otherGroup), at)).length;
+    };
+    assert.deepEqual([0, 15_000, 30_000].map(count), [0, 0, 1]);
+  });
+
   it('is shown after 30 seconds of uninterrupted observation', () => {
     const grace = new SubscriptionGrace();
     const count = (at: number): number => listMarked(grace.apply(build(), at)).length;
