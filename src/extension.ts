@@ -98,9 +98,11 @@ function createServices(context: vscode.ExtensionContext) {
     startScan: () => names.startScan(),
     getProfileId: () => clusters.selected,
   });
+  const findings = new LiveFindings();
   const liveFlow = new LiveFlow({
     clusters,
     live,
+    findings,
     flowCode: createFlowCode(
       names.index,
       () => names.startScan(),
@@ -109,7 +111,6 @@ function createServices(context: vscode.ExtensionContext) {
     stateFolder: getUserStateFolder(),
     warn: (message) => log.warn(message),
   });
-  const findings = new LiveFindings();
   const topics = new KnownTopics(live);
   const payloads = new WorkspacePayloads(names.index, log);
   const naming = new TopicNaming(conventions, names);

@@ -24,6 +24,8 @@ interface LiveFlowDependencies {
   readonly clusters: Pick<WatchedCluster, 'current' | 'remote' | 'onDidChange'>;
   readonly live: Pick<LiveCluster, 'snapshot' | 'cluster' | 'deniedTopics'>;
   readonly flowCode: Pick<FlowCodeSource, 'read' | 'onDidChange'>;
+  /** The source of Connect's status. Without it, a stopped connector's group looks like an application's. */
+  readonly findings?: { readonly state: Pick<FlowCluster, 'connect'> };
   readonly stateFolder: string;
   warn(message: string): void;
 }
@@ -136,11 +138,11 @@ export class LiveFlow {
   }
 
   #join(): JoinedFlow {
-    const { clusters, live, flowCode } = this.#deps;
+    const { clusters, live, flowCode, findings } = this.#deps;
     // A snapshot is polled only while a view needs it, but the local traffic is always current.
     const isOutdated = this.#traffic !== undefined && isStale({ at: Date.now() }, live.snapshot?.at);
     const snapshot = isOutdated ? undefined : live.snapshot;
-    const inputs = [flowCode.read(), this.observations, this.#traffic, snapshot];
+    const inputs = [flowCode.read(), this.observations, this.#traffic, snapshot, findings?.state.connect];
     if (this.#joined !== undefined && areSame(inputs, this.#joined.inputs)) return this.#joined;
     const publishers = clusters.remote === undefined ? (this.#traffic?.publishers ?? []) : undefined;
     const members = this.#traffic?.groups.flatMap(({ processes = [] }) => processes);
@@ -159,7 +161,9 @@ export class LiveFlow {
   }
 
   #createInput(cluster: FlowCluster | undefined = this.#traffic): FlowInput {
-    return { ...this.#deps.flowCode.read(), cluster, observations: this.recall() };
+    const { flowCode, findings } = this.#deps;
+    const connect = findings?.state.connect;
+    return { ...flowCode.read(), cluster: cluster && { ...cluster, connect }, observations: this.recall() };
   }
 
   async #poll(): Promise<boolean> {
