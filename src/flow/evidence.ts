@@ -44,7 +44,7 @@ interface EdgeEvidence {
   readonly uses: readonly ServiceLocation[];
 }
 
-/** Returns undefined for a denied edge. `markUnsubscribedEdges` can still contradict an edge that is not seen. */
+/** Returns undefined for a denied edge. `markUnsubscribedEdges` can still contradict an unseen edge. */
 export function selectEdge(
   edge: FlowEdge,
   { isDenied, lastSeenAt, uses }: EdgeEvidence,
