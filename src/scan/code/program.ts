@@ -186,7 +186,7 @@ export interface ConfigSection {
 /** A value that cannot contain a topic name. */
 export interface UnknownValue {
   readonly kind: 'unknown';
-  /** The value of an integer literal. Only `ExactEvaluator` reads numbers, so they never become names. */
+  /** The value of an integer literal. A number can be a count or an index, but never becomes a name. */
   readonly integer?: string;
   /** True for `nil` and `None`, which omit an optional argument. */
   readonly isNull?: true;
