@@ -143,6 +143,7 @@ export async function runLintCommand(
 
 /** These are notes instead of findings, so that they cannot fail a build. */
 function listScanNotes(target: LintTarget): readonly string[] {
+  if (listSkippedPaths(target).some(isUnreadTarget)) return [];
   const { types = [], problem } = target.result.unhandled ?? {};
   const notes = types.map(
     ({ topic, typeName, listener, publisher }) =>

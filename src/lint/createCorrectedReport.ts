@@ -1,5 +1,5 @@
 /**
- * A correction may remove a finding, but must not fail a build. Without this limit, a denied name could enable
+ * A correction may remove a finding, but must not fail a build. Otherwise, a denied name could enable
  * the default convention for all other names, and a denied listener would leave its topic "never read".
  */
 import { capSeverity } from '../naming/nameLinter.ts';
