@@ -17,6 +17,9 @@ const presencePatterns: readonly RegExp[] = [
 ];
 /** Tests that skip only one text or a repeated ID, if they are true. */
 const exclusionPattern = /[^!=]===? ?["']|(?:exists|processed|duplicate|seen)[\w.]*(?:\(|$)/i;
+/** Calls that record an ID to detect duplicates. A sample has new IDs, so it passes them. */
+const deduplicationPattern =
+  /^[^(]*(?:idempoten(?!cy_?key)|dedup|if_?(?:new|absent)|setnx|mark\w*processed)[^(]*\(/i;
 
 export class UnknownGuards {
   readonly #contentNodes = new Set<SyntaxNode>();
@@ -54,6 +57,7 @@ export class UnknownGuards {
     // `!order.id` tests for presence, but `order.isDraft` tests the content.
     if (this.#contentNodes.has(node)) return skipsIf;
     if (presencePatterns.some((pattern) => pattern.test(node.text))) return false;
+    if (deduplicationPattern.test(node.text)) return false;
     if (skipsIf && exclusionPattern.test(node.text)) return false;
     return containsAny(node, this.#contentNodes) && !containsAny(node, this.#appliedNodes);
   }

@@ -144,6 +144,10 @@ describe('guards that a sample may not pass', () => {
     [csharp, 'if (o is null || string.IsNullOrEmpty(o.Id)) return;', false],
     [java, 'if (o.id().length() < 40) return; save(o);', true],
     [java, 'if (o == null || o.id().isBlank() || !"a".equals(o.type())) return; save(o);', false],
+    [java, 'if (!idempotency.begin(o.id())) return; save(o);', false],
+    [java, 'if (!store.markIfNew(o.id())) return; save(o);', false],
+    [java, 'if (!orders.existsById(o.id())) return; save(o);', true],
+    [java, 'if (!isValid(o.id(), idempotencyKey)) return; save(o);', true],
     [kotlin, 'if (!o.id.startsWith("a")) return', true],
     [kotlin, 'if (o.id.isNullOrBlank() || o.type != "a") return', false],
   ];
