@@ -1,5 +1,8 @@
 /** Classifies and compares the files of a user's project by their relative paths, with `/` as separator. */
 
+/** The file of Keep as Test Message. It is in the root folder, where the form's schema paths start too. */
+export const keptMessagesPath = 'test-messages.kafka';
+
 const testPathPatterns: readonly RegExp[] = [
   // Folders.
   /(?:^|\/)(?:tests?|__tests__|specs?|e2e|testing|testdata|fixtures|testFixtures)\//i,

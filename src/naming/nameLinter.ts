@@ -4,7 +4,7 @@
  * for names.
  */
 
-import { isTestPath } from '../base/projectPaths.ts';
+import { isTestPath, keptMessagesPath } from '../base/projectPaths.ts';
 import { evaluateName, type NameVerdict } from './check.ts';
 import type {
   FindingSeverity,
@@ -168,7 +168,10 @@ export class NameLinter {
    */
   #maxSeverity({ path, mention }: UsedName): FindingSeverity {
     if (mention) return 'hint';
-    return this.usesConvention || path.endsWith('.kafka') ? 'error' : 'information';
+    if (this.usesConvention) return 'error';
+    // A kept message repeats an existing name, so it must not fail a build that passed before.
+    if (path.split('/').at(-1) === keptMessagesPath) return 'information';
+    return path.endsWith('.kafka') ? 'error' : 'information';
   }
 }
 

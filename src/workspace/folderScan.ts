@@ -5,10 +5,11 @@
 
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { keptMessagesPath } from '../base/projectPaths.ts';
 import { readSmallFile } from '../base/readSmallFile.ts';
 import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../messages/shape/declaredPayload.ts';
 import { findSavedMessages } from '../messages/shape/findSavedMessages.ts';
-import { keptMessagesPath, maxKeptFileBytes } from '../messages/shape/keptMessage.ts';
+import { maxKeptFileBytes } from '../messages/shape/keptMessage.ts';
 import type { LanguageFamily } from '../scan/code/outline.ts';
 import { createWordSet } from '../scan/code/wordSet.ts';
 import type { TopicSite } from '../scan/payload/payloadType.ts';

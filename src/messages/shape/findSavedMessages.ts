@@ -1,14 +1,14 @@
 /** Finds the PRODUCER blocks of a folder that can serve as test messages for a topic. */
 import { LineIndex } from '../../base/lineIndex.ts';
 import { addTo } from '../../base/multimap.ts';
-import { isTestPath } from '../../base/projectPaths.ts';
+import { isTestPath, keptMessagesPath } from '../../base/projectPaths.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, planProducerText, toProducerText } from '../../kafkaFile/producerText.ts';
 import { findPragma, findProperty } from '../../kafkaFile/syntax.ts';
 import { parseTemplate } from '../../kafkaFile/template.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { SavedMessage, TopicPayloads } from './declaredPayload.ts';
-import { getKeptLabel, keptMessagesPath } from './keptMessage.ts';
+import { getKeptLabel } from './keptMessage.ts';
 
 interface ReadableFile {
   readonly path: string;

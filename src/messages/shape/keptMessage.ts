@@ -3,8 +3,6 @@ import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import { findProperty } from '../../kafkaFile/syntax.ts';
 
-/** The file is in the root folder, where the schema paths of the Publish form start too. */
-export const keptMessagesPath = 'test-messages.kafka';
 export const maxKeptFileBytes = 1_000_000;
 
 export function getKeptLabel(topic: string): string {

@@ -24,6 +24,7 @@ export interface MessageType {
  * Lists the saved messages, then the types in the traffic, then those in the code. A type replaces the later
  * ones with its name. Types that no listener handles are last, so that the first type is a good default.
  * The kept message is always first. The blocks of tests follow all other types, and replace none.
+ * A block retains its label, because scripts select it by that name.
  */
 export function listMessageTypes(
   found: Pick<TopicPayloads, 'payloads' | 'saved'> | undefined,
@@ -38,27 +39,37 @@ export function listMessageTypes(
     return findMessageType(message, codeTypes);
   };
   const types = new Map<string, MessageType>();
+  const add = (type: MessageType): void => {
+    let { name } = type;
+    for (let count = 2; types.has(name); count++) name = `${type.name} ${count}`;
+    types.set(name, { ...type, name });
+  };
   const addSaved = (message: SavedMessage): void => {
     const content = toContent(message.text);
     const code = recognise(content);
-    const base =
+    const name =
       message.label || (code?.name ?? groupByTrafficType([content])[0]?.name ?? getFileName(message));
-    let name = base;
-    for (let count = 2; types.has(name); count++) name = `${base} ${count}`;
-    types.set(name, { name, origin: 'user', payloads: code?.payloads ?? [], saved: message });
+    add({ name, origin: 'user', payloads: code?.payloads ?? [], saved: message });
   };
   for (const message of saved) if (message.kind === 'kept') addSaved(message);
-  for (const message of saved) if (message.kind === undefined) addSaved(message);
+  for (const message of saved) if (message.kind !== 'kept' && !isUnnamedTest(message)) addSaved(message);
   const traffic = listTrafficTypes(shape, recognise);
   const unseen = codeTypes.filter((code) => !traffic.some((type) => type.payloads === code.payloads));
-  for (const type of [...traffic, ...unseen.map((code) => ({ ...code, origin: 'code' as const }))])
-    if (!types.has(type.name)) types.set(type.name, type);
-  for (const message of saved) if (message.kind === 'test') addSaved(message);
-  const isWanted = (type: MessageType): boolean => {
-    if (type.saved !== undefined) return type.saved.kind !== 'test';
-    return general.length > 0 || type.payloads.some(({ role }) => role === 'reads');
+  for (const type of [...traffic, ...unseen.map((code) => ({ ...code, origin: 'code' as const }))]) {
+    const previous = types.get(type.name);
+    if (previous === undefined || previous.saved?.kind === 'test') add(type);
+  }
+  for (const message of saved) if (isUnnamedTest(message)) addSaved(message);
+  const rank = (type: MessageType): number => {
+    if (type.saved?.kind === 'test') return 2;
+    if (type.saved !== undefined || general.length > 0) return 0;
+    return type.payloads.some(({ role }) => role === 'reads') ? 0 : 1;
   };
-  return [...types.values()].sort((a, b) => Number(isWanted(b)) - Number(isWanted(a)));
+  return [...types.values()].sort((a, b) => rank(a) - rank(b));
+}
+
+function isUnnamedTest({ kind, label }: SavedMessage): boolean {
+  return kind === 'test' && label === '';
 }
 
 function listTrafficTypes(

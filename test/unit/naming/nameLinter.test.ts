@@ -48,7 +48,14 @@ describe('NameLinter', () => {
     ]);
   });
 
-  it('always warns in .kafka files', () => {
+  it('treats the file of kept messages like a source file', () => {
+    assert.deepEqual(summarize(evaluateFirst([usedName('orders', 'shop/test-messages.kafka')])), [
+      'convention',
+      'information missing-segment',
+    ]);
+  });
+
+  it('always warns in other .kafka files', () => {
     assert.deepEqual(summarize(evaluateFirst([usedName('orders', 'a.kafka')])), [
       'convention',
       'warning missing-segment',

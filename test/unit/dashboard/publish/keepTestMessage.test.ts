@@ -83,6 +83,13 @@ describe('keepTestMessage', () => {
     assert.equal(existsSync(getFile()), false);
   });
 
+  it('selects the block of a test by its label, even if a production type has that name', async () => {
+    folder.write({ 'App.java': listener, 'test/bad.kafka': ownBlock.replace('mine', 'Order') });
+    const found = await findPayloads();
+    assert.equal(createTypeSample('orders', found, undefined, { now: 0, typeName: 'Order' }).origin, 'user');
+    assert.equal(createTypeSample('orders', found, undefined, lens).origin, 'code');
+  });
+
   it('ranks the block of a test below the production code', async () => {
     folder.write({ 'App.java': listener, 'test/bad.kafka': ownBlock.replace(' mine', '') });
     const { origin, types } = createTypeSample('orders', await findPayloads(), undefined, lens);
