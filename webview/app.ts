@@ -55,9 +55,9 @@ function describeLoading({ name }: ClusterSummary): string {
  * no space if the view renders no element in it.
  */
 function renderStatus(view: View, cluster: ClusterSummary): TemplateResult {
-  return cluster.status === 'running'
-    ? view.status()
-    : html`<span>${cluster.status === 'loading' ? describeLoading(cluster) : l10n.t('No cluster is running')}</span>`;
+  if (cluster.status === 'running') return view.status();
+  if (cluster.status === 'loading') return html`<span>${describeLoading(cluster)}</span>`;
+  return view.stoppedStatus?.() ?? html`<span>${l10n.t('No cluster is running')}</span>`;
 }
 
 function renderTabStrip(activeView: View, cluster: ClusterSummary): TemplateResult {

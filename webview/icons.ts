@@ -39,6 +39,7 @@ export type IconName =
   | 'lock'
   | 'organization'
   | 'pass'
+  | 'pin'
   | 'play'
   | 'record'
   | 'remove'

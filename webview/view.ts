@@ -44,6 +44,8 @@ export interface View extends ViewModel {
   readonly rendersOffline?: boolean;
   /** Renders the status line. */
   status(): TemplateResult;
+  /** The status line for a stopped cluster. Returns undefined for the default text. */
+  stoppedStatus?(): TemplateResult | undefined;
   /** Handles a key that no control has used. Returns true if it was handled. */
   onKey?(event: KeyboardEvent): boolean;
 }

@@ -90,12 +90,16 @@ describe('unknowns and assignments in Flow', function () {
     assert.equal(readFileSync(file(), 'utf8'), text);
   });
 
-  it('opens Groups from the box of a group that is not matched', async () => {
+  it('opens the assignment and Groups from the box of a group that is not matched', async () => {
     const admin = kafka.admin();
     await admin.connect();
     const offsets = { groupId: 'night-job', topic: 'scans', partitions: [{ partition: 0, offset: '1' }] };
     await admin.setOffsets(offsets).finally(() => admin.disconnect());
-    await page.locator('.flow-node', { hasText: 'night-job' }).click();
+    const box = page.locator('.flow-node', { hasText: 'night-job' });
+    await box.click({ button: 'right' });
+    await page.getByText('Another folder…').waitFor();
+    await page.keyboard.press('Escape');
+    await box.click();
     await page.getByRole('tab', { name: 'Groups', selected: true }).waitFor();
   });
 });

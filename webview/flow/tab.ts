@@ -18,6 +18,7 @@ export const flowTab: View = {
   template: renderFlowView,
   rendersOffline: true,
   status: renderStatus,
+  stoppedStatus: renderStoppedStatus,
   onKey: onFlowKey,
 };
 
@@ -37,6 +38,12 @@ function renderStatus(): TemplateResult {
   const age = html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(at))}</span>`;
   if (text === '' && forget === nothing && !state.isStale.value) return html``;
   return html`<span class="grow"><span class="cut" title=${text}>${text}</span></span>${forget}${state.isStale.value ? age : nothing}`;
+}
+
+function renderStoppedStatus(): TemplateResult | undefined {
+  const snapshot = state.flow.value;
+  if (!snapshot?.graph.edges.some(({ lastSeenAt }) => lastSeenAt !== undefined)) return undefined;
+  return html`<span class="grow">${l10n.t('Dotted arrows are remembered.')}</span>${renderForgetLink(snapshot)}`;
 }
 
 function renderForgetLink({ graph }: state.FlowSnapshot): TemplateResult | typeof nothing {

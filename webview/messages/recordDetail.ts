@@ -94,7 +94,7 @@ function renderMenu(input: DetailInput): TemplateResult {
       ${menuItem({ label: l10n.t('Copy value'), icon: 'copy', onPress: () => copySelected('value'), disabled: value === null })}
       ${menuItem({ label: l10n.t('Copy key'), icon: 'copy', onPress: () => copySelected('key'), disabled: key === null })}
       ${menuItem({ label: l10n.t('Copy for a .kafka file'), icon: 'copy', onPress: () => copySelected('kafka'), tooltip: 'C' })}
-      ${menuItem({ label: l10n.t('Keep as test message'), icon: 'check', onPress: keepSelected, disabled: value === null })}
+      ${menuItem({ label: l10n.t('Keep as test message'), icon: 'pin', onPress: keepSelected, disabled: value === null })}
       ${menuItem({ label: l10n.t('Export…'), icon: 'export', onPress: exportRecords })}
       ${renderNavigation(input)}`,
   });

@@ -21,7 +21,7 @@ export function renderPublishMenu({ cluster, isReadOnly, isPracticeTopic }: Form
       onPress: publishFile,
     })}
       ${hostCan('readClipboard') ? menuItem({ label: l10n.t('Fill form from copied .kafka block'), icon: 'copy', onPress: pasteKafka }) : nothing}
-      ${menuItem({ label: l10n.t('Keep as test message'), icon: 'check', onPress: keepDraft })}
+      ${menuItem({ label: l10n.t('Keep as test message'), icon: 'pin', onPress: keepDraft })}
       ${hostCan('openDocument') ? menuItem({ label: l10n.t('Save as .kafka'), icon: 'export', onPress: saveKafka }) : nothing}
       ${isPracticeTopic ? nothing : menuItem({ label: practiceLabel, icon: 'beaker', onPress: togglePractice })}
       <hr />

@@ -10,6 +10,7 @@ import {
 } from '../../workspace/model/assignment.ts';
 import { servicesFilePath } from '../../workspace/model/servicesFile.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
+import { pickAndContinue } from '../host/pickAndContinue.ts';
 import { editServicesFile } from './editServicesFile.ts';
 import { pickServiceFolder, type ServiceFolder } from './pickServiceFolder.ts';
 
@@ -28,15 +29,30 @@ export async function assignToService(
     );
     return;
   }
-  const target = await pickTarget(host, targets);
-  if (target === undefined) return;
+  const [first] = targets;
+  if (first === undefined) return;
+  if (targets.length === 1) return await assignTarget(host, model, first, roots);
+  const items = targets.map((value) => ({ label: describeTarget(host, value), value }));
+  await host.pick(items, {
+    title: l10n.t('Select a group or client'),
+    followUp: (target) => assignTarget(host, model, target, roots),
+  });
+}
+
+async function assignTarget(
+  host: HostDialogs,
+  model: AssignmentModel,
+  target: AssignmentTarget,
+  roots: readonly string[],
+): Promise<void> {
+  const { l10n } = host;
   const current = findAssignment(model.assignments, target);
-  const choice = await pickService(host, model.services, current ?? target, current?.service);
-  const service = choice === 'browse' ? await pickServiceFolder(host, roots) : choice;
+  const service = await pickService(host, model.services, current ?? target, current?.service, roots);
   if (service === undefined) return;
   try {
     if (service !== null) saveAssignment(service.root, current ?? target, service.folder);
-    if (service !== null && choice === 'browse')
+    const isListed = model.services.some((listed) => listed === service);
+    if (service !== null && !isListed)
       editServicesFile(service.root, (text) => withService(text, service.folder));
     if (current !== undefined && current.root !== service?.root)
       saveAssignment(current.root, current, undefined);
@@ -49,22 +65,14 @@ export async function assignToService(
   }
 }
 
-async function pickTarget(
-  host: HostDialogs,
-  targets: readonly AssignmentTarget[],
-): Promise<AssignmentTarget | undefined> {
-  if (targets.length <= 1) return targets[0];
-  const items = targets.map((value) => ({ label: describeTarget(host, value), value }));
-  return await host.pick(items, { title: host.l10n.t('Select a group or client') });
-}
-
 /** Returns null if the user removes the assignment. */
 function pickService(
   host: HostDialogs,
   services: readonly AssignableService[],
   target: AssignmentTarget,
   current: string | undefined,
-): Promise<ServiceFolder | 'browse' | null | undefined> {
+  roots: readonly string[],
+): Promise<ServiceFolder | null | undefined> {
   const { l10n } = host;
   const items = services.map(
     (service): PickItem<ServiceFolder | 'browse' | null> => ({
@@ -78,11 +86,14 @@ function pickService(
   items.push({ label: l10n.t('Another folder…'), icon: 'folder', alwaysShow: true, value: 'browse' });
   if (current !== undefined)
     items.push({ label: l10n.t('Remove the assignment'), icon: 'close', value: null });
-  return host.pick(items, {
+  const options = {
     title: describeTarget(host, target),
     placeholder: l10n.t('Select the service that it belongs to'),
     matchOnDescription: true,
-  });
+  };
+  return pickAndContinue(host, items, options, async (choice) =>
+    choice === 'browse' ? await pickServiceFolder(host, roots) : choice,
+  );
 }
 
 function describeTarget({ l10n }: HostDialogs, { kind, id, topic }: AssignmentTarget): string {

@@ -3,6 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import type { AssignableService } from '../../workspace/model/assignment.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
+import { pickAndContinue } from '../host/pickAndContinue.ts';
 import { toDisplayPath } from '../host/projectPaths.ts';
 
 export type ServiceFolder = Pick<AssignableService, 'root' | 'folder'>;
@@ -14,21 +15,21 @@ export async function pickServiceFolder(
 ): Promise<ServiceFolder | undefined> {
   const { l10n } = host;
   const title = l10n.t('Select the folder of the service');
-  const rootItems = roots.map((value) => ({ label: basename(value), description: value, value }));
-  const root = roots.length === 1 ? roots[0] : await host.pick(rootItems, { title });
-  if (root === undefined) return undefined;
-  let folder = '.';
-  while (true) {
+  const browse = async (root: string, folder = '.'): Promise<ServiceFolder | undefined> => {
     const path = join(root, folder);
     const label = l10n.t('Use the folder {0}', toDisplayPath([root], path) || basename(root));
     const items: PickItem<string>[] = [{ label, icon: 'check', value: '.' }];
     if (folder !== '.') items.push({ label: '..', icon: 'arrow-up', value: '..' });
     for (const name of await listSubfolders(path)) items.push({ label: name, icon: 'folder', value: name });
-    const selected = await host.pick(items, { title });
-    if (selected === undefined) return undefined;
-    if (selected === '.') return { root, folder };
-    folder = posix.join(folder, selected);
-  }
+    return await pickAndContinue(host, items, { title }, async (selected) => {
+      if (selected === '.') return { root, folder };
+      return await browse(root, posix.join(folder, selected));
+    });
+  };
+  const [first] = roots;
+  if (first !== undefined && roots.length === 1) return await browse(first);
+  const rootItems = roots.map((value) => ({ label: basename(value), description: value, value }));
+  return await pickAndContinue(host, rootItems, { title }, browse);
 }
 
 async function listSubfolders(path: string): Promise<readonly string[]> {

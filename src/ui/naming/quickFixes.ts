@@ -89,7 +89,7 @@ function denialActions(
 ): readonly vscode.CodeAction[] {
   const folder = vscode.workspace.getWorkspaceFolder(document.uri);
   if (folder?.uri.scheme !== 'file' || isKafkaFile(document)) return [];
-  const title = vscode.l10n.t('Mark as false: {0} is not a topic', name);
+  const title = vscode.l10n.t('Mark {0} as false (not a topic)', name);
   return [commandAction(title, 'eddy.naming.markAsFalse', [name, document.uri])];
 }
 

@@ -82,7 +82,7 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
     event.preventDefault();
     openPublish(node.name);
   };
-  return html`<div class=${classMap(classes)} data-item=${key} title=${lines.join('\n')} ${place(box)} @keydown=${denyOnRequest(node)} @contextmenu=${denyOnRequest(node)}>
+  return html`<div class=${classMap(classes)} data-item=${key} title=${lines.join('\n')} ${place(box)} @keydown=${denyOnRequest(node)} @contextmenu=${(event: Event) => correctNode(node, event)}>
     <button
       type="button"
       class="flow-face"
@@ -135,6 +135,14 @@ function renderDenyBadge(node: FlowNode): TemplateResult | typeof nothing {
   if (!canMarkAsFalse(node)) return nothing;
   const label = l10n.t('Mark as False…');
   return html`<button type="button" class="flow-deny" tabindex="-1" aria-label=${label} title="${label} (Delete)" @click=${() => markAsFalse(node.id)}>${icon('circle-slash')}</button>`;
+}
+
+/** A box without code has no statement to deny, so its correction is an assignment. */
+function correctNode(node: FlowNode, event: Event): void {
+  if (node.type === 'service' && !canMarkAsFalse(node) && canAssign(node)) {
+    event.preventDefault();
+    assignToService(node.id);
+  } else denyOnRequest(node)(event);
 }
 
 /** Returns a listener for a right click and for the Delete key, which is Backspace on a Mac. */

@@ -14,6 +14,7 @@ import { parseReadFormat } from '../../../messages/formats/readFormats.ts';
 import { windowKinds } from '../../../messages/formats/windowedKey.ts';
 import type { DashboardProject } from '../../dashboardInputs.ts';
 import type { DashboardHost, PickEntry, PickItem } from '../../host/dashboardHost.ts';
+import { pickAndContinue } from '../../host/pickAndContinue.ts';
 import { pickMessageType } from '../../host/pickMessageType.ts';
 import { findRootFolder, toDisplayPath } from '../../host/projectPaths.ts';
 
@@ -49,18 +50,14 @@ export async function pickDecoding(options: DecodingOptions): Promise<DecodingSe
     ...(isHeader ? [] : await fileItems(options)),
     ...formatItems(options),
   ];
-  let selection: DecodingSelection | undefined;
-  await host.pick(entries, {
+  const pickOptions = {
     title: pickerTitle(options),
     placeholder: isHeader ? l10n.t('Select a format') : l10n.t('Select a format, a schema file or a subject'),
     matchOnDescription: true,
     // Subjects load in the background, so that files can be selected even if the registry does not respond.
     moreEntries: subjectItems(isHeader ? { ...options, registry: undefined } : options),
-    async followUp(select) {
-      selection = await select();
-    },
-  });
-  return selection;
+  };
+  return await pickAndContinue(host, entries, pickOptions, async (select) => await select());
 }
 
 function pickerTitle({ host: { l10n }, topic, side }: DecodingOptions): string {
