@@ -144,9 +144,9 @@ describe('the project commands', () => {
   });
 
   describe('Reset Cluster and Save Snapshot', () => {
-    function createHandlers(embedded: object | undefined) {
+    function createHandlers(embedded: object | undefined, keptTopics: readonly string[] = []) {
       const local = {
-        reset: mock.fn(),
+        reset: mock.fn(async () => keptTopics),
         saveSnapshot: mock.fn(async (path: string) => writeFileSync(path, '')),
       };
       const store = new SnapshotStore(root, englishLocalizer);
@@ -160,6 +160,15 @@ describe('the project commands', () => {
       user.selects = 'Reset';
       await handlers['eddy.cluster.reset']();
       assert.equal(local.reset.mock.callCount(), 1);
+    });
+
+    it('shows a notice only if the reset has left topics of Kafka Connect', async () => {
+      user.selects = 'Reset';
+      for (const topics of [[], ['configs', 'offsets']])
+        await createHandlers({}, topics).handlers['eddy.cluster.reset']();
+      const notices = user.messages.filter((message) => message.includes('was reset'));
+      assert.equal(notices.length, 1);
+      assert.match(notices.join(), /Kafka Connect was kept in these topics: configs, offsets\.$/);
     });
 
     it('does not reset while another cluster is selected', async () => {
