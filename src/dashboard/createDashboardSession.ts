@@ -63,7 +63,7 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     forgetObservations: () => forgetObservations(host, project.flowCode.read(), cluster.liveFlow),
     assignToService: (targets) => assignToService(host, project.flowCode.read(), targets, project.folders()),
     denyClaims: (claims) => denyClaims(host, project.flowCode.getModel(), claims),
-    restoreDenials: () => restoreDenials(host, project.flowCode.getModel()),
+    restoreDenials: () => restoreDenials(host, project.flowCode.getModel(), project.folders()),
     editFocus: () => editFocus(host, cluster.live),
     every,
     now: () => Date.now(),

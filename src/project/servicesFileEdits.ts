@@ -55,7 +55,8 @@ export function withDenial(text: string, denial: Denial, isDenied: boolean): str
     .flatMap(({ children = [] }) => children)
     .find((node) => (denial.kind === 'service' ? normalizeFolder(node.value) : node.value) === value);
   // The file may contain a denial more than once.
-  if (!isDenied) return item === undefined ? text : withDenial(removeEntry(original, item), denial, false);
+  if (!isDenied)
+    return item === undefined ? text : withDenial(removeWithEmptyParents(original, item), denial, false);
   if (item !== undefined) return text;
   const listPath = lists[0] === undefined ? path : getNodePath(lists[0]);
   return applyEdits(
@@ -75,6 +76,17 @@ function findNodes(text: string, path: readonly string[]): readonly Node[] {
     );
   }
   return nodes;
+}
+
+/** Also removes the lists and objects that become empty, unless they contain a comment. */
+function removeWithEmptyParents(text: string, entry: Node): string {
+  const property = entry.parent?.parent;
+  const key = property?.children?.[0];
+  if (property === undefined || key === undefined) return removeEntry(text, entry);
+  const before = text.slice(key.offset + key.length, entry.offset);
+  const after = text.slice(entry.offset + entry.length, property.offset + property.length);
+  const isOnlyContent = /^[\s:,[\]{}]*$/.test(before + after);
+  return isOnlyContent ? removeWithEmptyParents(text, property) : removeEntry(text, entry);
 }
 
 /** Removes a property or a list item. `modify` would also remove the comments around it. */

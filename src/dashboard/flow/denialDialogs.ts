@@ -1,6 +1,7 @@
 /** The dialogs that mark results of the analysis as false, and restore them. */
 import { errorMessage } from '../../base/errors.ts';
 import { withDenial } from '../../project/servicesFileEdits.ts';
+import { readServicesFile } from '../../workspace/files/readServicesFile.ts';
 import { type Claim, toClaim, toDenials } from '../../workspace/model/claim.ts';
 import type { WorkspaceDenial } from '../../workspace/model/denial.ts';
 import { servicesFilePath } from '../../workspace/model/servicesFile.ts';
@@ -40,8 +41,13 @@ export function addDenials(host: HostDialogs, denials: readonly WorkspaceDenial[
   });
 }
 
-export async function restoreDenials(host: HostDialogs, { denials }: WorkspaceModel): Promise<void> {
+export async function restoreDenials(
+  host: HostDialogs,
+  model: WorkspaceModel,
+  roots: readonly string[],
+): Promise<void> {
   const { l10n } = host;
+  const denials = (await Promise.all(roots.map((root) => readDenials(root, model)))).flat();
   if (denials.length === 0) {
     void host.notify('info', l10n.t('Nothing is marked as false in this workspace.'));
     return;
@@ -59,6 +65,20 @@ export async function restoreDenials(host: HostDialogs, { denials }: WorkspaceMo
   });
   if (selected === undefined || selected.length === 0) return;
   if (saveDenials(host, selected, false)) void notifySaved(host);
+}
+
+/** Reads the file, because the model contains a new denial only after the next scan. */
+async function readDenials(root: string, model: WorkspaceModel): Promise<readonly WorkspaceDenial[]> {
+  const names = new Map<string, string | undefined>();
+  for (const service of model.services) if (service.root === root) names.set(service.folder, service.name);
+  for (const use of model.references) if (use.root === root) names.set(use.serviceFolder, use.service);
+  for (const denial of model.denials)
+    if (denial.root === root && denial.kind !== 'topic') names.set(denial.folder, denial.service);
+  const { denials } = await readServicesFile(root);
+  return denials.map((denial) => {
+    if (denial.kind === 'topic') return { ...denial, root };
+    return { ...denial, root, service: names.get(denial.folder) ?? denial.folder };
+  });
 }
 
 function describeClaim({ l10n }: HostDialogs, claim: Claim): string {

@@ -9,15 +9,15 @@ import type { WorkspaceIndex } from '../../workspace/workspaceIndex.ts';
 import type { Handlers } from '../commands/register.ts';
 
 export function createCorrectionCommands(createHost: () => HostDialogs, index: WorkspaceIndex) {
+  const listRoots = (): readonly string[] => index.folders.map(({ root }) => root);
   return {
     async 'eddy.group.assignToService'({ group }) {
       if (group === undefined) return;
       await index.refresh();
-      const roots = index.folders.map(({ root }) => root);
-      await assignToService(createHost(), index.model, [{ kind: 'group', id: group }], roots);
+      await assignToService(createHost(), index.model, [{ kind: 'group', id: group }], listRoots());
     },
     'eddy.workspaceTopics.markAsFalse': (row) => denyClaims(createHost(), index.model, listRowClaims(row)),
-    'eddy.workspaceTopics.restore': () => restoreDenials(createHost(), index.model),
+    'eddy.workspaceTopics.restore': () => restoreDenials(createHost(), index.model, listRoots()),
     'eddy.naming.markAsFalse'(topic, resource) {
       if (typeof topic !== 'string' || !(resource instanceof vscode.Uri)) return;
       const root = vscode.workspace.getWorkspaceFolder(resource)?.uri.fsPath;

@@ -48,7 +48,16 @@ describe('the dialogs for corrections', () => {
       const host = new ScriptedHost('OK', 'OK');
       await denyClaims(host, readModel(), [claim]);
       assert.deepEqual(JSON.parse(readText()), { ignore });
-      await restoreDenials(host, readModel());
+      await restoreDenials(host, readModel(), [root]);
+      assert.deepEqual(JSON.parse(readText()), {});
+    });
+
+    it(`offers to restore a false ${claim.kind} before the next scan`, async () => {
+      const host = new ScriptedHost('OK', 'OK');
+      const model = readModel();
+      await denyClaims(host, model, [claim]);
+      await restoreDenials(host, model, [root]);
+      assert.match(host.pickers[1]?.join() ?? '', /^(shop|orders) /);
       assert.deepEqual(readModel().denials, []);
     });
   }

@@ -50,6 +50,12 @@ describe('.eddy/services.json', () => {
     });
   }
 
+  it('removes only the lists and objects that become empty', () => {
+    const original = '{ "ignore": { "topics": ["a"], "reads": { "shop": ["b"] } } }';
+    const edited = withDenial(original, { kind: 'arrow', folder: 'shop', role: 'reads', topic: 'b' }, false);
+    assert.deepEqual(JSON.parse(edited), { ignore: { topics: ['a'] } });
+  });
+
   it('removes each spelling of a denied folder', () => {
     const original = '{ "ignore": { "services": ["./a", "b", "a/"] } }';
     const edited = withDenial(original, { kind: 'service', folder: 'a' }, false);
