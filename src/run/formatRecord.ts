@@ -96,7 +96,7 @@ function formatHeaders({ headers, decoded }: DisplayRecord): string | undefined 
 }
 
 /** Formats a timestamp with milliseconds, so that records from the same second can be distinguished. */
-function formatTimestamp(timestamp: number, utc = false, l10n: Localizer): string {
+export function formatTimestamp(timestamp: number, utc = false, l10n: Localizer): string {
   if (timestamp < 0) return l10n.t('no timestamp');
   // Shift the timestamp so that formatting it in UTC shows the local time.
   const localTimestamp = timestamp - new Date(timestamp).getTimezoneOffset() * 60_000;

@@ -1,6 +1,7 @@
 /** The dialog that lists the remembered arrows of the workspace, and forgets one or all of them. */
 import { errorMessage } from '../../base/errors.ts';
 import { type Observation, toArrowKey, toServicePath } from '../../flow/memory/observation.ts';
+import { formatTimestamp } from '../../run/formatRecord.ts';
 import type { DashboardHost, PickItem } from '../host/dashboardHost.ts';
 import type { FlowCode } from './flowCode.ts';
 import type { LiveFlow } from './liveFlow.ts';
@@ -15,16 +16,13 @@ export async function forgetObservations(
   const own = flow.observations.filter(({ folder }) => names.has(folder));
   const oldestFirst = own.toSorted((a, b) => a.seenAt - b.seenAt);
   const latestByArrow = new Map(oldestFirst.map((observation) => [toArrowKey(observation), observation]));
-  const dates = new Intl.DateTimeFormat(host.language, {
-    dateStyle: 'medium',
-    timeZone: host.showsUtc() ? 'UTC' : undefined,
-  });
   const items = [...latestByArrow.values()].map((observation): PickItem<readonly Observation[]> => {
     const { folder, program, kind, topic, seenAt } = observation;
     const service = program?.name ?? names.get(folder);
+    const date = formatTimestamp(seenAt, host.showsUtc(), l10n).slice(0, 'yyyy-mm-dd'.length);
     return {
       label: kind === 'group' ? `${topic} → ${service}` : `${service} → ${topic}`,
-      description: l10n.t('last seen {0}', dates.format(seenAt)),
+      description: l10n.t('last seen {0}', date),
       value: [observation],
     };
   });
