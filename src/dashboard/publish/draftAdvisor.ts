@@ -155,7 +155,10 @@ export class DraftAdvisor {
   /** While it is enabled, a change of the topic's PRODUCER blocks causes a new suggestion. */
   watchSaved(isEnabled: boolean): void {
     this.#codeSubscription?.dispose();
-    if (isEnabled) this.#codeSubscription = this.#deps.flowCode.onDidChange(() => void this.#refreshSaved());
+    if (!isEnabled) return;
+    this.#codeSubscription = this.#deps.flowCode.onDidChange(() => {
+      if (!this.#isReadingSaved) void this.#refreshSaved();
+    });
   }
 
   async keep(draft: Draft): Promise<void> {
@@ -164,7 +167,7 @@ export class DraftAdvisor {
   }
 
   async #refreshSaved(): Promise<void> {
-    if (this.#suggested === undefined || this.#isReadingSaved) return;
+    if (this.#suggested === undefined) return;
     const { topic, listener, typeName, saved = [], count } = this.#suggested;
     this.#isReadingSaved = true;
     const found = await this.#deps.findPayloads(topic, listener);

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import { createTopicDecoder } from '../../../../src/client/formats/createTopicDecoder.ts';
 import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
@@ -32,7 +33,7 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
     post: (update: DashboardUpdate) => void posted.push(update),
   };
   const options = { registry: undefined, teamChoices: noChoices, detects: true, l10n };
-  const advisor = new DraftAdvisor(frame, {
+  const dependencies: ConstructorParameters<typeof DraftAdvisor>[1] = {
     formSchemas: formSchemas(),
     createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options) }),
     loadTemplates: async () => countingFunctions(),
@@ -42,7 +43,8 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
     flowCode: { onDidChange: () => ({ dispose: () => undefined }) },
     isExampleTopic: () => false,
     workspaceState: { get: () => undefined, update: async () => undefined },
-  });
+  };
+  const advisor = new DraftAdvisor(frame, dependencies);
   const suggest = async (topic: string) => {
     await advisor.suggest(topic);
     return posted.findLast((update) => update.type === 'suggestion')?.suggestion;
@@ -62,10 +64,24 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
         }),
       ),
     );
-  return { cluster, frame, posted, opened, advisor, suggest, check, addPayments };
+  return { cluster, frame, posted, opened, dependencies, advisor, suggest, check, addPayments };
 }
 
 describe('DraftAdvisor', () => {
+  it('suggests a message that was saved during an earlier read of the blocks', async () => {
+    const { advisor, dependencies, posted, suggest } = setup();
+    const subscribe = mock.method(dependencies.flowCode, 'onDidChange');
+    advisor.watchSaved(true);
+    await suggest('orders');
+    dependencies.findPayloads = () => new Promise(() => {});
+    subscribe.mock.calls[0]?.arguments[0]();
+    const text = { ...initialDraft, topic: 'orders', value: 'mine' };
+    const saved = [{ label: 'kept-orders', kind: 'kept', site: { path: 'a.kafka', line: 0 }, text }] as const;
+    dependencies.findPayloads = async () => ({ ...noPayloads, saved });
+    await advisor.keep(text);
+    assert.equal(posted.findLast((update) => update.type === 'suggestion')?.suggestion.fields.value, 'mine');
+  });
+
   it('suggests a message like the recent ones, which causes no warning', async () => {
     const { suggest, check, addPayments } = setup(serializers);
     await addPayments();
