@@ -31,7 +31,7 @@ describe('the Flow view', function () {
     await headline(/No consumer group is reading\. Services not running: 2/).waitFor();
     await showTable('Topics');
     await row(/^orderCreated missing/)
-      .getByRole('button', { name: 'Create' })
+      .getByRole('button', { name: 'Create: orderCreated' })
       .click();
     await row(/^orderCreated exists \d+ 0 0 B 7 days /).waitFor();
     const createAll = page.getByRole('button', { name: /^Create missing topics/ });
