@@ -43,6 +43,8 @@ class GraphBuilder {
   readonly #code: CodeIndex;
   readonly #clusterTopics: ReadonlyMap<string, FlowTopic>;
   readonly #topicNames: Set<string>;
+  /** The topics of the cluster, the code and the subscriptions, without those of earlier traffic. */
+  readonly #currentTopics: Set<string>;
   readonly #derived: Map<string, DerivedTopic>;
   readonly #connectors: ConnectorIndex;
   /** The internal topics of Connect that get no node. */
@@ -59,7 +61,8 @@ class GraphBuilder {
     this.#code = new CodeIndex(input);
     const topics = (input.cluster?.topics ?? []).filter(({ name }) => !isHiddenTopic(name));
     this.#clusterTopics = new Map(topics.map((topic) => [topic.name, topic]));
-    this.#topicNames = new Set([...this.#clusterTopics.keys(), ...this.#code.topics]);
+    this.#currentTopics = new Set([...this.#clusterTopics.keys(), ...this.#code.topics]);
+    this.#topicNames = new Set(this.#currentTopics);
     for (const { topic } of this.#code.processes.remembered) this.#topicNames.add(topic);
     const groupIds = (input.cluster?.groups ?? []).map(({ groupId }) => groupId);
     this.#derived = findDerivedTopics(
@@ -175,6 +178,7 @@ class GraphBuilder {
     if (!this.#hasNode(topic)) return;
     // A consumer can subscribe to a topic that does not exist.
     this.#topicNames.add(topic);
+    this.#currentTopics.add(topic);
     this.#traffic.push({ source: subscription, topic, owner });
     const { readings } = this.#addEdge(owner, 'reads', topic, true);
     if (reading !== undefined) readings.push(reading);
@@ -297,7 +301,7 @@ class GraphBuilder {
       (topic) => topic.kind === 'deadLetter' && (topic.messageCount ?? 0) > 0,
     );
     const hasDeadLetters = hasFoldedDeadLetters || (isDeadLetter && (messageCount ?? 0) > 0);
-    return {
+    const node: TopicNode = {
       type: 'topic',
       id: toTopicNodeId(name),
       name,
@@ -311,6 +315,7 @@ class GraphBuilder {
       isDeadLetter,
       problem,
     };
+    return this.#currentTopics.has(name) ? node : { ...node, isOnlyRemembered: true };
   }
 
   #getState(topic: string): TopicNode['state'] {

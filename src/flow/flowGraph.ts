@@ -86,10 +86,12 @@ export interface TopicNode {
   readonly id: string;
   readonly name: string;
   /**
-   * `missing`: the code uses the topic, and the cluster lacks it. `denied`: the user lacks the Describe
+   * `missing`: the cluster does not have the topic. `denied`: the user lacks the Describe
    * permission, so the topic may exist. `unknown`: no cluster is running, or the permission is not known yet.
    */
   readonly state: 'exists' | 'missing' | 'unknown' | 'denied';
+  /** True if only earlier traffic shows the topic. */
+  readonly isOnlyRemembered?: boolean;
   readonly messageCount: number | undefined;
   /** Messages per second. */
   readonly rate: number | undefined;

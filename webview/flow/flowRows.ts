@@ -120,6 +120,15 @@ export function listTopics({ nodes }: FlowGraph): readonly TopicNode[] {
   return nodes.filter((node) => node.type === 'topic');
 }
 
+/** Returns the missing topics, except those that may be misspelled or no longer used. */
+export function listTopicsToCreate(graph: FlowGraph): readonly string[] {
+  return listTopics(graph)
+    .filter(
+      (topic) => topic.state === 'missing' && topic.mismatchedWith === undefined && !topic.isOnlyRemembered,
+    )
+    .map(({ name }) => name);
+}
+
 /** Returns the topic's dead-letter topics that contain messages. */
 export function listDeadLetters(topic: TopicNode | undefined): readonly FoldedTopic[] {
   return (topic?.foldedTopics ?? []).filter(

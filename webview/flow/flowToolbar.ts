@@ -21,7 +21,7 @@ import {
   toggleInferred,
   toggleTables,
 } from './flowActions.ts';
-import { listTopics } from './flowRows.ts';
+import { listTopicsToCreate } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { renderLink } from './flowTable.ts';
 
@@ -94,9 +94,7 @@ function renderButton({ graph, canCreateTopics }: state.FlowSnapshot): TemplateR
     const start = getStartAction();
     return start === undefined ? nothing : button({ ...start, appearance: 'primary' });
   }
-  const missing = listTopics(graph)
-    .filter((topic) => topic.state === 'missing' && topic.mismatchedWith === undefined)
-    .map(({ name }) => name);
+  const missing = listTopicsToCreate(graph);
   if (missing.length === 0) return nothing;
   return button({
     label: l10n.t('Create missing topics ({0})', frame.numbers.value.count(missing.length)),

@@ -81,6 +81,31 @@ describe('remembered traffic', () => {
     assert.deepEqual(record(input, observations, 2 * dayMs), observations);
   });
 
+  it('keeps an owner for each topic of a shared client ID', () => {
+    const publishers = [publish(orders, 'till'), { ...publish(billing, 'till'), topic: 'audit' }];
+    const observations = record(createShop({ publishers }));
+    const input = createShop({
+      publishers: publishers.map((publisher) => ({ ...publisher, process: undefined })),
+    });
+    const graph = buildFlowGraph({ ...input, observations });
+    for (const name of ['orders', 'billing'])
+      assert.deepEqual(findService(graph, name)?.clients, [
+        { id: 'till', match: 'remembered', lastSeenAt: dayMs },
+      ]);
+  });
+
+  it('marks a topic that neither the code, the cluster nor a subscription has', () => {
+    const observations = record(createShop({ publishers: [publish(orders)] }));
+    const isMarked = (input: FlowInput): boolean =>
+      buildFlowGraph({ ...input, observations }).nodes.some(
+        (node) => node.type === 'topic' && node.isOnlyRemembered,
+      );
+    assert.ok(isMarked(createShop({ topics: {} })));
+    assert.ok(!isMarked(createShop({})));
+    assert.ok(!isMarked(createShop({ topics: {} }, { writes: ['events'] })));
+    assert.ok(!isMarked(createShop({ topics: {}, groups: [consume(billing)] })));
+  });
+
   it('keeps the programs of one folder apart', () => {
     const groups = [consume({ ...orders, program: 'orders/sorter.py' })];
     const publishers = [publish({ ...billing, program: 'orders/printer.py' })];

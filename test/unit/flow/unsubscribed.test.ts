@@ -86,6 +86,7 @@ describe('a listener without a subscription', () => {
     'the topic is denied': [{ isDenied: (topic) => topic === 'refunds' }],
     'its group may be hidden': [{ publishers: undefined }, otherGroup],
     'a group is unread': [{ groups: [running, { groupId: 'x', members: [] }] }, otherGroup],
+    'its topic is unresolved': [{}, { name: '' }],
     'it has no group': [{}, { groupId: { kind: 'unknown' } }],
     'its service is inferred': [{}, { isServiceInferred: true }],
     'it reads dead letters': [{}, { name: 'payments.DLT' }],

@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
-import { listGroupRows, listServiceRows, listTopicRows } from '../../../../webview/flow/flowRows.ts';
+import {
+  listGroupRows,
+  listServiceRows,
+  listTopicRows,
+  listTopicsToCreate,
+} from '../../../../webview/flow/flowRows.ts';
 import { holdRows } from '../../../../webview/flow/holdRows.ts';
 import { graphOf, groupReading, serviceNode, stuck, topicNode } from '../fixtures/flowGraphs.ts';
 
@@ -19,6 +24,15 @@ describe('the rows of the Flow view', () => {
 
   it('list the worst group first, and ignore a small lag', () => {
     assert.deepEqual(listGroups(''), ['z-poisoned', 'stuck', 'stopped', 'slow', 'a-idle', 'b-busy']);
+  });
+
+  it('offer to create a missing topic, unless it is only remembered or mismatched', () => {
+    const nodes = [
+      ...graph.nodes,
+      topicNode('old', { state: 'missing', isOnlyRemembered: true }),
+      topicNode('order', { state: 'missing', mismatchedWith: 'orders' }),
+    ];
+    assert.deepEqual(listTopicsToCreate({ ...graph, nodes }), ['refunds']);
   });
 
   it('list findings in the order of the report', () => {
