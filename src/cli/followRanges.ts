@@ -5,7 +5,6 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isPattern } from '../base/wildcard.ts';
-import { partitionKey } from '../client/connection/metadata.ts';
 import {
   maxMergedPartitions,
   type ReadPlan,
@@ -17,6 +16,7 @@ import { selectTopics } from '../client/consume/selectTopics.ts';
 import type { KafkaError } from '../client/errors.ts';
 import type { PartitionOffset, TopicPartition } from '../client/model.ts';
 import { printError } from './output.ts';
+import { partitionKey, toPartitionKey } from '../base/topicPartition.ts';
 
 interface FollowHandlers {
   readonly onRecords: RecordsCallback;
@@ -41,14 +41,14 @@ export async function followRanges(
 ): Promise<void> {
   const positions: Positions = new Map(
     plan.ranges.map(({ topic, partition, until }) => [
-      toKey({ topic, partition }),
+      toPartitionKey({ topic, partition }),
       { topic, partition, offset: until },
     ]),
   );
   // The start position of these partitions is unknown, and the command reports that they were not read.
-  const leaderless = new Set(plan.leaderless.map(toKey));
+  const leaderless = new Set(plan.leaderless.map(toPartitionKey));
   const isNew = (item: TopicPartition): boolean =>
-    !positions.has(toKey(item)) && !leaderless.has(toKey(item));
+    !positions.has(toPartitionKey(item)) && !leaderless.has(toPartitionKey(item));
   const stop = new AbortController();
   const onSignal = (): void => stop.abort();
   process.once('SIGINT', onSignal).once('SIGTERM', onSignal);
@@ -63,7 +63,7 @@ export async function followRanges(
       const discovery = waitForPartitions(service, scope, (item) => !isFull && isNew(item), signal);
       if (!(await readUntil(discovery, service, positions, handlers).finally(() => ended.abort()))) return;
       const added = (await discovery).slice(0, maxMergedPartitions - positions.size);
-      for (const position of added) positions.set(toKey(position), position);
+      for (const position of added) positions.set(toPartitionKey(position), position);
       for (const topic of new Set(added.map((position) => position.topic)))
         printError(`also following the new partitions of ${topic}`);
     }
@@ -145,6 +145,3 @@ function waitForPartitions(
   return Promise.race([poll().catch(() => []), once(signal, 'abort').then(() => [])]);
 }
 
-function toKey({ topic, partition }: TopicPartition): string {
-  return partitionKey(topic, partition);
-}

@@ -21,7 +21,6 @@ import type {
   ReadOptions,
 } from './clusterService.ts';
 import { ConnectionPool } from './connection/connectionPool.ts';
-import { partitionKey } from './connection/metadata.ts';
 import { browse } from './consume/browse.ts';
 import { GroupReader } from './consume/groupReader.ts';
 import { listOffsets } from './consume/offsets.ts';
@@ -53,6 +52,7 @@ import { OpenCluster } from './openCluster.ts';
 import { createPollingService, type PollingService } from './pollingService.ts';
 import { PackedMessages } from './produce/packedMessages.ts';
 import { SentRanges } from './produce/sentRanges.ts';
+import { partitionKey } from '../base/topicPartition.ts';
 
 interface ClusterClientOptions {
   readonly profile: ClusterProfile;

@@ -3,6 +3,7 @@
  * tests. It contains only types.
  */
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
+import type { TopicPartition } from '../base/topicPartition.ts';
 
 /**
  * A cluster's address, name and credentials. It contains secrets, so never store, show or log it as a whole.
@@ -156,10 +157,7 @@ export interface ClusterInfo {
   readonly topics: readonly TopicInfo[];
 }
 
-export interface TopicPartition {
-  readonly topic: string;
-  readonly partition: number;
-}
+export type { TopicPartition };
 
 export interface PartitionOffset extends TopicPartition {
   readonly offset: number;

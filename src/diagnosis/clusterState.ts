@@ -2,11 +2,8 @@
 import type { RecordHeader } from '../messages/message.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ConnectState } from './connect/connectState.ts';
+import type { TopicPartition } from '../base/topicPartition.ts';
 
-export interface TopicPartition {
-  readonly topic: string;
-  readonly partition: number;
-}
 
 export interface GroupState {
   readonly groupId: string;

@@ -2,8 +2,8 @@
 import type { ErrorName } from '../protocol/errors.ts';
 import type { Api } from '../protocol/schema.ts';
 import type { ClientFamily } from './clientFamily.ts';
-import type { TopicPartition } from './clusterState.ts';
 import type { ClientProcess } from './connections/clientProcess.ts';
+import type { TopicPartition } from '../base/topicPartition.ts';
 
 /** One connection of an application. Most clients have several. */
 export interface ObservedClient {

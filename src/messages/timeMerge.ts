@@ -5,6 +5,7 @@
  */
 import { addTo } from '../base/multimap.ts';
 import type { StoredRecord } from './message.ts';
+import { toPartitionKey } from '../base/topicPartition.ts';
 
 type MergedPartition = Pick<StoredRecord, 'topic' | 'partition'>;
 
@@ -107,7 +108,7 @@ export class TimeMerge<Item extends MergeItem = StoredRecord> {
 
 /** Sorts messages as a `TimeMerge` does. */
 export function mergeByTime(records: readonly StoredRecord[]): readonly StoredRecord[] {
-  const byPartition = new Map(records.map((record) => [`${record.topic}/${record.partition}`, record]));
+  const byPartition = new Map(records.map((record) => [toPartitionKey(record), record]));
   const merge = new TimeMerge([...byPartition.values()]);
   merge.add(records.toSorted((a, b) => a.offset - b.offset));
   for (const partition of byPartition.values()) merge.end(partition);

@@ -40,6 +40,7 @@ import { groupTopicRows } from './topicFolders.ts';
 import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
 import { arrangeTopics, type TreeViewOptions } from './viewOptions.ts';
+import { toPartitionKey, partitionKey } from '../base/topicPartition.ts';
 
 /** A localized warning about a topic name that violates the naming convention. */
 export interface NamingWarning {
@@ -73,12 +74,12 @@ export interface TopicsInput {
 }
 
 export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeNode {
-  const offsets = new Map(input.offsets.map((item) => [`${item.topic}/${item.partition}`, item]));
+  const offsets = new Map(input.offsets.map((item) => [toPartitionKey(item), item]));
   const messageCounts = messagesByTopic(input.offsets);
   const arranged = arrangeTopics(input.topics, input.viewOptions, (name) => messageCounts.get(name)?.count);
   const { visible } = arranged;
   const groups = groupsByTopic(input.groups.map(withLastWarning));
-  const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
+  const moves = new Map(input.moves.map((move) => [toPartitionKey(move), move]));
   const rows = visible.map((topic) =>
     markAge(
       markGroupWarning(topicNode(topic, { ...input, offsets, groups, moves }, l10n), groups, l10n),
@@ -136,10 +137,10 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
   const isPinned = input.viewOptions.pinned.has(name);
   const groups = input.groups.get(name) ?? [];
   const owner = topicConfigOwner(name);
-  const ranges = partitions.map(({ partition }) => offsets.get(`${name}/${partition}`));
+  const ranges = partitions.map(({ partition }) => offsets.get(partitionKey(name, partition)));
   const knownRanges = ranges.filter((range) => range !== undefined);
   const messageCount = sumMessages(knownRanges);
-  const moveTargets = partitions.map(({ partition }) => input.moves.get(`${name}/${partition}`)?.to ?? []);
+  const moveTargets = partitions.map(({ partition }) => input.moves.get(partitionKey(name, partition))?.to ?? []);
   const health = findHealthProblem(partitions, moveTargets, input.unreachableBrokers, l10n);
   const waitText = transactionWaitText(
     input.blockedPartitions.find((blocked) => blocked.topic === name),

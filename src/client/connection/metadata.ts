@@ -109,10 +109,6 @@ export function findTopicInfo(cluster: ClusterInfo, topic: string): TopicInfo | 
   return byName.get(topic);
 }
 
-/** Returns a map key for a partition. Topic names cannot contain a slash. */
-export function partitionKey(topic: string, partition: number): string {
-  return `${topic}/${partition}`;
-}
 
 /** Groups items by the broker that `leader` returns. Items without a broker are dropped. */
 export function groupByBroker<Item>(

@@ -5,11 +5,12 @@ import { fetchApi } from '../../protocol/messages/fetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { findTopicInfo, groupByTopic, partitionKey } from '../connection/metadata.ts';
+import { findTopicInfo, groupByTopic } from '../connection/metadata.ts';
 import type { BrokerInfo, ClusterInfo } from '../model.ts';
 import { FetchBuffer, type FetchPosition } from './fetchBuffer.ts';
 import { FetchSizer } from './fetchSizer.ts';
 import { isolationLevels } from './offsets.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 export interface CompletedFetch {
   readonly cluster: ClusterInfo;

@@ -8,13 +8,7 @@ import { monotonicNow } from '../../base/clock.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import {
-  describeCluster,
-  findPartitionLeader,
-  groupByBroker,
-  partitionKey,
-  topicError,
-} from '../connection/metadata.ts';
+import { describeCluster, findPartitionLeader, groupByBroker, topicError } from '../connection/metadata.ts';
 import { brokerError, KafkaError, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, TopicPartition } from '../model.ts';
 import { BrokerFetcher, type CompletedFetch } from './brokerFetcher.ts';
@@ -23,6 +17,7 @@ import { FetchBatcher } from './fetchBatcher.ts';
 import type { FetchBuffer, FetchedPart, FetchPosition } from './fetchBuffer.ts';
 import { listOffsets } from './offsets.ts';
 import { readFetchedRecords } from './recordReader.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 export interface FetchHandlers extends RecordHandlers {
   /**

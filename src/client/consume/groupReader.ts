@@ -6,13 +6,14 @@ import type { StoredRecord } from '../../messages/message.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { ConsumeFrom } from '../clusterService.ts';
 import { ConnectionPool } from '../connection/connectionPool.ts';
-import { describeCluster, partitionKey } from '../connection/metadata.ts';
+import { describeCluster } from '../connection/metadata.ts';
 import { requireWritable } from '../connection/writeGuard.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import { type GroupProtocol, Membership } from '../groups/membership.ts';
 import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.ts';
 import { type FetchHandlers, FetchLoop } from './fetchLoop.ts';
 import { listOffsets } from './offsets.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 interface GroupReaderOptions extends IsolationOption {
   readonly profile: ClusterProfile;

@@ -6,8 +6,9 @@ import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { findPartitionLeader, groupByBroker, groupByTopic, partitionKey } from '../connection/metadata.ts';
+import { findPartitionLeader, groupByBroker, groupByTopic } from '../connection/metadata.ts';
 import type { ClusterInfo, PartitionOffset, PartitionOffsets, TopicPartition } from '../model.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 /** The special timestamps of ListOffsets. */
 const earliestTimestamp = -2;

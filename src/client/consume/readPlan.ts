@@ -2,13 +2,13 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { partitionKey } from '../connection/metadata.ts';
 import { explainDeniedPatterns, explainDeniedTopics } from '../explainDeniedTopics.ts';
 import type { PartitionOffsets, TopicInfo, TopicPartition } from '../model.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
 import { type ReadPosition, rejectEpochSeconds } from './readPosition.ts';
 import type { BoundedRange } from './readRanges.ts';
 import { selectTopics } from './selectTopics.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 
 export interface ReadScope {
   /** Names or `*` patterns. */
@@ -53,7 +53,7 @@ export async function planRead(service: ReadService, query: ReadScope): Promise<
   const partitions = selectPartitions(selected, query);
   const names = selected.map(({ name }) => name);
   // The high watermarks are read first. Otherwise, new messages would look like an open transaction.
-  const watermarks = new Map((await service.offsets(names)).map((item) => [toKey(item), item.high]));
+  const watermarks = new Map((await service.offsets(names)).map((item) => [toPartitionKey(item), item.high]));
   for (const position of [from, to])
     if (position.kind === 'offset') rejectEpochSeconds(position.offset, [...watermarks.values()], Date.now());
   // A range ends at the first open transaction, because later messages are not committed yet.
@@ -65,11 +65,11 @@ export async function planRead(service: ReadService, query: ReadScope): Promise<
     const offset = Math.max(low, Math.min(starts[index] ?? high, high));
     return { topic, partition, offset, until: Math.max(offset, until) };
   });
-  const withOffsets = new Set(offsets.map(toKey));
-  const leaderless = partitions.filter((partition) => !withOffsets.has(toKey(partition)));
+  const withOffsets = new Set(offsets.map(toPartitionKey));
+  const leaderless = partitions.filter((partition) => !withOffsets.has(toPartitionKey(partition)));
   const requestedEnd = to.kind === 'offset' ? to.offset : Number.POSITIVE_INFINITY;
   const blocked = offsets.filter(
-    (item) => item.high < Math.min(requestedEnd, watermarks.get(toKey(item)) ?? 0),
+    (item) => item.high < Math.min(requestedEnd, watermarks.get(toPartitionKey(item)) ?? 0),
   );
   const partitionCounts = new Map(selected.map((topic) => [topic.name, topic.partitions.length]));
   return { ranges, partitionCounts, leaderless, skippedTopics: skipped, blocked };
@@ -93,7 +93,7 @@ export function withUncommitted(service: ReadService): ReadService {
     async read(options, handlers) {
       const topics = [...new Set(options.ranges.map(({ topic }) => topic))];
       const offsets = await service.offsets(topics, { isolation: 'read_committed' });
-      const stableOffsets = new Map(offsets.map((item) => [toKey(item), item.high]));
+      const stableOffsets = new Map(offsets.map((item) => [toPartitionKey(item), item.high]));
       return await service.read(
         { ...options, isolation: 'read_uncommitted', stableOffsets, transactions: new Map() },
         handlers,
@@ -120,9 +120,6 @@ function selectPartitions(topics: readonly TopicInfo[], query: ReadScope): reado
   return selected;
 }
 
-function toKey({ topic, partition }: TopicPartition): string {
-  return partitionKey(topic, partition);
-}
 
 /**
  * Returns the start offset for each item of `offsets`. It is undefined if the partition has no messages at or
@@ -142,8 +139,8 @@ async function resolveStartOffsets(
       return offsets.map(() => position.offset);
     case 'time': {
       const matches = await service.offsetsForTime(offsets, position.time);
-      const starts = new Map(matches.map((match) => [toKey(match), match.offset]));
-      return offsets.map((partition) => starts.get(toKey(partition)));
+      const starts = new Map(matches.map((match) => [toPartitionKey(match), match.offset]));
+      return offsets.map((partition) => starts.get(toPartitionKey(partition)));
     }
     case 'newest': {
       const starts = await findNewestOffsets(service, offsets, position.count);

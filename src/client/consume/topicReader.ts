@@ -5,10 +5,10 @@
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { partitionKey } from '../connection/metadata.ts';
 import { toKafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { FetchLoop } from './fetchLoop.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 export class TopicReader implements Reading {
   readonly done: Promise<void>;

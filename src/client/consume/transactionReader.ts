@@ -4,8 +4,8 @@ import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import { isControl, isTransactional, readLastOffset, readProducerId } from '../../protocol/recordBatch.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { OpenTransactions } from '../clusterService.ts';
-import { partitionKey } from '../connection/metadata.ts';
 import type { TopicPartition } from '../model.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 /** An aborted transaction. Its records start at or after `firstOffset`. */
 export interface AbortedTransaction {

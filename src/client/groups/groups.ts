@@ -5,7 +5,7 @@
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { groupByBroker, partitionKey } from '../connection/metadata.ts';
+import { groupByBroker } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type {
   BrokerInfo,
@@ -25,6 +25,7 @@ import {
   parseGroupKind,
 } from './groupKinds.ts';
 import { describeShareOffsets, type ShareProgress } from './shareOffsets.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 /** A described group, before the end offsets are added. */
 export type GroupState = Omit<GroupDetail, 'partitions'> & {

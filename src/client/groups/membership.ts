@@ -8,13 +8,14 @@ import { pause } from '../../base/retry.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { groupByTopic, partitionKey } from '../connection/metadata.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { ClassicMember } from './classicMember.ts';
 import { ConsumerMember } from './consumerMember.ts';
 import { Coordinator } from './coordinator.ts';
 import type { MemberContext, MemberProtocol, MembershipOptions } from './memberProtocol.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 /** Kafka's `group.protocol`. */
 export type GroupProtocol = 'classic' | 'consumer';

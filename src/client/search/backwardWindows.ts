@@ -6,11 +6,12 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { StoredRecord } from '../../messages/message.ts';
 import { mergeByTime } from '../../messages/timeMerge.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { groupByTopic, partitionKey } from '../connection/metadata.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import { MergedPass } from './mergedPass.ts';
 import { countOffsets, type ScanState } from './scanState.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 const initialWindowOffsets = 10_000;
 const minPartitionOffsets = 100;

@@ -4,14 +4,13 @@
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { partitionKey } from '../connection/metadata.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
-import type { TopicPartition } from '../model.ts';
 import { BackwardWindows } from './backwardWindows.ts';
 import { MergedPass } from './mergedPass.ts';
 import type { ScanRequest, ScanResult } from './scanRequest.ts';
 import { ScanState } from './scanState.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 
 /**
  * Reads only committed messages.
@@ -46,10 +45,10 @@ function selectNextRanges(remaining: readonly BoundedRange[], state: ScanState):
   const next = new Map<string, BoundedRange>();
   for (const range of remaining) {
     if (state.hasFailed(range)) continue;
-    if (order === 'newestFirst' || !next.has(toKey(range))) next.set(toKey(range), range);
+    if (order === 'newestFirst' || !next.has(toPartitionKey(range))) next.set(toPartitionKey(range), range);
   }
   for (const group of firstPartitions) {
-    const ranges = new Set(group.flatMap((partition) => next.get(toKey(partition)) ?? []));
+    const ranges = new Set(group.flatMap((partition) => next.get(toPartitionKey(partition)) ?? []));
     if (ranges.size > 0) return [...ranges];
   }
   return [...next.values()];
@@ -60,7 +59,7 @@ export function joinRanges(ranges: readonly BoundedRange[]): readonly BoundedRan
   const joined: BoundedRange[] = [];
   for (const range of ranges.filter(({ offset, until }) => offset < until).sort(compareRanges)) {
     const last = joined.at(-1);
-    const isAdjacent = last?.until === range.offset && toKey(last) === toKey(range);
+    const isAdjacent = last?.until === range.offset && toPartitionKey(last) === toPartitionKey(range);
     if (isAdjacent) joined[joined.length - 1] = { ...last, until: range.until };
     else joined.push(range);
   }
@@ -72,6 +71,3 @@ function compareRanges(a: BoundedRange, b: BoundedRange): number {
   return a.partition - b.partition || a.offset - b.offset;
 }
 
-function toKey({ topic, partition }: TopicPartition): string {
-  return partitionKey(topic, partition);
-}

@@ -5,6 +5,7 @@ import type { BoundedRange } from '../consume/readRanges.ts';
 import { selectTopics } from '../consume/selectTopics.ts';
 import { countOffsets } from '../search/scanState.ts';
 import type { TraceGap } from './traceValue.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 export interface TracePlan {
   readonly topics: readonly string[];
@@ -31,13 +32,13 @@ export async function planTrace(
   // The high watermarks are read first. Otherwise, new messages would look like an open transaction.
   const uncommitted = await service.offsets(topics);
   const committed = await service.offsets(topics, { isolation: 'read_committed' });
-  const ends = new Map(committed.map(({ topic, partition, high }) => [`${topic}/${partition}`, high]));
+  const ends = new Map(committed.map(({ topic, partition, high }) => [partitionKey(topic, partition), high]));
   for (const { name: topic, partitions } of selected) {
-    if (partitions.some(({ partition }) => !ends.has(`${topic}/${partition}`)))
+    if (partitions.some(({ partition }) => !ends.has(partitionKey(topic, partition))))
       gaps.push({ topic, reason: 'failed' });
   }
   for (const { topic, partition, high } of uncommitted) {
-    const messages = high - (ends.get(`${topic}/${partition}`) ?? high);
+    const messages = high - (ends.get(partitionKey(topic, partition)) ?? high);
     if (messages > 0) gaps.push({ topic, reason: 'uncommitted', messages });
   }
   const whole = committed.map(({ topic, partition, low, high }) => ({

@@ -2,7 +2,6 @@
 import { forEachInSlices } from '../../base/slices.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { partitionKey } from '../connection/metadata.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { KafkaError } from '../errors.ts';
 import { scanRanges } from '../search/scanRanges.ts';
@@ -19,6 +18,7 @@ import type {
   TraceResult,
   TraceStep,
 } from './traceValue.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 type GapCause = Pick<TraceGap, 'reason' | 'detail'>;
 

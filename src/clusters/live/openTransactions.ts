@@ -7,6 +7,7 @@ import type { AdminService, OpenTransaction } from '../../client/adminService.ts
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { PartitionOffsets, TopicPartition } from '../../client/model.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 
 export interface OpenTransactions {
   /** The time of the request, in milliseconds since the epoch. */
@@ -70,9 +71,9 @@ async function readBlockedPartitions(
   // two requests would appear to be blocked.
   const highWatermarks = await service.offsets(topics);
   const lastStableOffsets = await service.offsets(topics, { isolation: 'read_committed' });
-  const highWatermarkByPartition = new Map(highWatermarks.map((item) => [partitionKey(item), item.high]));
+  const highWatermarkByPartition = new Map(highWatermarks.map((item) => [toPartitionKey(item), item.high]));
   const blockedOffsets = lastStableOffsets.filter(
-    (item) => item.high < (highWatermarkByPartition.get(partitionKey(item)) ?? 0),
+    (item) => item.high < (highWatermarkByPartition.get(toPartitionKey(item)) ?? 0),
   );
   return longRunning
     .flatMap((transaction) => listPartitionsBlockedBy(transaction, blockedOffsets, at))
@@ -100,12 +101,9 @@ function isFirstForPartition(
   index: number,
   all: readonly BlockedPartition[],
 ): boolean {
-  return all.findIndex((other) => partitionKey(other) === partitionKey(blocked)) === index;
+  return all.findIndex((other) => toPartitionKey(other) === toPartitionKey(blocked)) === index;
 }
 
-function partitionKey({ topic, partition }: TopicPartition): string {
-  return `${topic}/${partition}`;
-}
 
 function toUnavailableReason(name: string): OpenTransactions['unavailableReason'] {
   if (name === 'UNSUPPORTED') return 'unsupported';

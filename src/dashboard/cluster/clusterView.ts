@@ -8,6 +8,7 @@ import { isIsolatedFromQuorum } from '../../clusters/embedded/majority.ts';
 import { listBrokerIds } from '../../clusters/live/listBrokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 
 /**
  * A broker card draws each replica as a small badge, called a chip. If a topic has more than this many
@@ -43,11 +44,11 @@ export function buildClusterView(
   const leader = quorum?.leader ?? cluster.controllerId;
   const partitions = cluster.topics.flatMap((topic) => topic.partitions);
   const targetReplicas = new Map(
-    reassignments.map(({ topic, partition, to }) => [`${topic}/${partition}`, to]),
+    reassignments.map(({ topic, partition, to }) => [partitionKey(topic, partition), to]),
   );
   const isUnderReplicated = (topic: string, { partition, replicas, isr }: PartitionInfo): boolean =>
     replicas.some(
-      (id) => !isr.includes(id) && targetReplicas.get(`${topic}/${partition}`)?.includes(id) !== true,
+      (id) => !isr.includes(id) && targetReplicas.get(partitionKey(topic, partition))?.includes(id) !== true,
     );
   const brokers = listBrokerIds(cluster, nodes ?? []).map((id) =>
     buildBrokerCard(id, cluster, quorum, embedded),

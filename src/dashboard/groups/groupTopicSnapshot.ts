@@ -9,7 +9,6 @@ import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
 import { listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
 import { isRemovable, shortClientId } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
-import type { TopicPartition } from '../../diagnosis/clusterState.ts';
 import { type Progress, summarizeProgress } from '../../diagnosis/progress/groupProgress.ts';
 import { findNotableMessage } from '../../diagnosis/progress/needsAttention.ts';
 import type {
@@ -30,6 +29,7 @@ import {
   sumRates,
 } from './rates.ts';
 import { toStatusText } from './statusText.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export interface SnapshotInput {
   readonly l10n: FormattingLocalizer;

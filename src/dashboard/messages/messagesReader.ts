@@ -14,16 +14,12 @@ import type { TopicPartition } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { MessagesPhase, MessagesProblem } from './messagesProtocol.ts';
 import type { MessagesQuery } from './messagesRequests.ts';
-import {
-  fetchPartitionBounds,
-  type MessageReadClient,
-  type PartitionBounds,
-  toPartitionKey,
-} from './partitionBounds.ts';
+import { fetchPartitionBounds, type MessageReadClient, type PartitionBounds } from './partitionBounds.ts';
 import { readNewest } from './readNewest.ts';
 import { ReadPositions, resolveStartOffset } from './readPositions.ts';
 import { type ReadStep, type ReadStepResult, type RecordsHandler, splitByIsolation } from './readSteps.ts';
 import type { RecordStore } from './recordStore.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 
 export interface MessagesReaderOptions {
   readonly service: MessageReadClient;

@@ -1,7 +1,7 @@
 /** Fetches the offsets at which reading starts and ends in each partition. */
 import type { ClusterService } from '../../client/clusterService.ts';
-import { partitionKey } from '../../client/connection/metadata.ts';
 import type { PartitionOffsets, TopicPartition } from '../../client/model.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 
 export type MessageReadClient = Pick<ClusterService, 'offsets' | 'read'> & {
   readonly admin: Pick<ClusterService['admin'], 'offsetsForTimes'>;
@@ -13,9 +13,6 @@ export interface PartitionBounds extends PartitionOffsets {
   readonly end: number;
 }
 
-export function toPartitionKey({ topic, partition }: TopicPartition): string {
-  return partitionKey(topic, partition);
-}
 
 /** Partitions without a leader are omitted. */
 export async function fetchPartitionBounds(

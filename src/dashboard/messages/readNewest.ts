@@ -6,10 +6,10 @@ import type { OpenTransactions } from '../../client/clusterService.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import { type RecordStamp, TailReadPlanner } from '../../client/consume/tailReadPlanner.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { toPartitionKey } from './partitionBounds.ts';
 import type { ReadPosition } from './readPositions.ts';
 import { type ReadStepResult, type RecordsHandler, type RunReadStep, splitByIsolation } from './readSteps.ts';
 import type { RecordStore } from './recordStore.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 
 interface ReadNewestOptions {
   readonly store: RecordStore;

@@ -3,8 +3,8 @@ import type { Isolation } from '../../client/adminService.ts';
 import type { OpenTransactions, ReadRange } from '../../client/clusterService.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { toPartitionKey } from './partitionBounds.ts';
 import type { ReadPosition } from './readPositions.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 
 /** Ranges that are read together with the same isolation level. */
 export interface ReadStep {

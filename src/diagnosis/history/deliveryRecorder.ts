@@ -5,7 +5,6 @@
  */
 
 import { isRetryName } from '../../naming/derivedTopics.ts';
-import type { TopicPartition } from '../clusterState.ts';
 import { classifyRelease, type Release } from './classifyRelease.ts';
 import type { DeliveryLog, Repeat, RepeatKind } from './deliveryLog.ts';
 import { type Claim, explainHandover } from './handovers.ts';
@@ -13,6 +12,7 @@ import type { RepeatReason } from './messageHistory.ts';
 import type { Reader } from './reader.ts';
 import { Seek } from './seek.ts';
 import { findSpan } from './spans.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /** Returns the first offset from `offset` that is not a marker, aborted or compacted. */
 export type MessageFinder = (partition: TopicPartition, offset: number) => number;

@@ -2,7 +2,7 @@
 
 import { roundedAgeText } from '../../base/duration.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { formatPartition, type TopicPartition } from '../clusterState.ts';
+import { formatPartition } from '../clusterState.ts';
 import { addFailureDoubt, describeSharedRepeat } from '../history/describeDelivery.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import {
@@ -17,6 +17,7 @@ import {
   type ProgressStatus,
   type Redelivery,
 } from './groupProgress.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 const maxListedNames = 3;
 

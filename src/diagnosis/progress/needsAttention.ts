@@ -1,5 +1,4 @@
 /** Decides which progress the views mark with a warning, and which message they link to. */
-import type { TopicPartition } from '../clusterState.ts';
 import {
   compareProgress,
   findIdleReason,
@@ -9,6 +8,7 @@ import {
   isUnsubscribed,
   type Progress,
 } from './groupProgress.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /**
  * Returns true if the views show a warning. A group that was stopped, is rebalancing or is about to commit is

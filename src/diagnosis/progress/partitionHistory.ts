@@ -1,7 +1,8 @@
 /** The owners and commits of one group in one partition, and how long its next message has waited. */
-import type { MemberState, TopicPartition } from '../clusterState.ts';
+import type { MemberState } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
 import type { LagTrend } from './lagTrend.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
 

@@ -8,7 +8,7 @@ import { type ClusterInspector, readCommittedRecords } from '../../broker/cluste
 import type { Log } from '../../broker/log/log.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import { codecs } from '../../compression/codecs.ts';
-import { formatPartition, type TopicPartition } from '../../diagnosis/clusterState.ts';
+import { formatPartition } from '../../diagnosis/clusterState.ts';
 import type { DeadLetterLink, DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
 import { hasRetryHeaders } from '../../messages/deadLetter.ts';
 import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
@@ -23,6 +23,7 @@ import { RecordError, readBaseOffset, readBaseTimestamp } from '../../protocol/r
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import type { MessagePosition } from '../control.ts';
 import { type Origin, OriginalFinder } from './originalFinder.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 interface Letter {
   readonly link: DeadLetterLink;

@@ -4,13 +4,7 @@
 
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
-import {
-  type GroupState,
-  isSamePartition,
-  type PartitionMessageCount,
-  type ProgressSource,
-  type TopicPartition,
-} from '../../diagnosis/clusterState.ts';
+import { type GroupState, isSamePartition, type PartitionMessageCount, type ProgressSource } from '../../diagnosis/clusterState.ts';
 import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { ConnectionIndex } from '../../diagnosis/connections/connectionIndex.ts';
 import type { ClientActivity } from '../../diagnosis/events.ts';
@@ -25,6 +19,7 @@ import { MessageCounter } from './messageCounter.ts';
 import { readProgressSource } from './readClusterState.ts';
 import type { HistorySource } from './readHistory.ts';
 import { WallClock } from './wallClock.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 interface GroupMonitorHost {
   readonly inspector: ClusterInspector;

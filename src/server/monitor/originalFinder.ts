@@ -3,13 +3,13 @@ import { createHash } from 'node:crypto';
 import { addTo } from '../../base/multimap.ts';
 import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
 import { codecs } from '../../compression/codecs.ts';
-import type { TopicPartition } from '../../diagnosis/clusterState.ts';
 import type { LinkEvidence } from '../../diagnosis/history/deadLetterLinks.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import { type FailureOrigin, readEnvelopePosition } from '../../messages/readFailure.ts';
 import { type DerivedTopic, findDerivedTopics } from '../../naming/derivedTopics.ts';
 import { findDeadLetterOwner } from '../../naming/findDeadLetterOwner.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export interface Origin extends FailureOrigin {
   readonly inferredFrom?: LinkEvidence;

@@ -1,7 +1,7 @@
 /** Serves the requests for the history of messages. */
 import { type ClusterInspector, isMessageBatch } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
-import type { GroupState, TopicPartition } from '../../diagnosis/clusterState.ts';
+import type { GroupState } from '../../diagnosis/clusterState.ts';
 import type { DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
 import {
   type GroupRecord,
@@ -21,6 +21,7 @@ import type { Subject } from '../../diagnosis/rule.ts';
 import type { MessagePosition } from '../control.ts';
 import type { DeadLetterView } from './deadLetterIndex.ts';
 import type { WallClock } from './wallClock.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export interface HistorySource extends RecordSource {
   readonly inspector: ClusterInspector;

@@ -5,9 +5,10 @@ import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader, type HistoryService } from '../../../client/history/historyReader.ts';
 import { listUncommittedRanges } from '../../../client/history/uncommittedRanges.ts';
 import type { GroupDetail } from '../../../client/model.ts';
-import { type PartitionBounds, toPartitionKey } from '../partitionBounds.ts';
+import type { PartitionBounds } from '../partitionBounds.ts';
 import type { SubsetGap } from './deliveriesProtocol.ts';
 import { RangeSet, toRanges } from './rangeSet.ts';
+import { toPartitionKey } from '../../../base/topicPartition.ts';
 
 export interface Subset {
   readonly offsets: RangeSet;

@@ -4,7 +4,7 @@ import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import type { PartitionOffset } from '../../../client/model.ts';
 import type { PartitionSpans } from '../../../diagnosis/history/messageHistory.ts';
-import { toPartitionKey } from '../partitionBounds.ts';
+import { toPartitionKey } from '../../../base/topicPartition.ts';
 
 /** Reading this many unwanted offsets is cheaper than starting another read. */
 const maxBridgedOffsets = 1_000;

@@ -8,10 +8,11 @@ import type { TopicPartition } from '../../../client/model.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
 import type { MessagesPhase, MessagesProblem } from '../messagesProtocol.ts';
 import { type MessagesReaderOptions, maxPartitionBytes, maxResponseBytes } from '../messagesReader.ts';
-import { fetchPartitionBounds, type PartitionBounds, toPartitionKey } from '../partitionBounds.ts';
+import { fetchPartitionBounds, type PartitionBounds } from '../partitionBounds.ts';
 import type { SubsetGap } from './deliveriesProtocol.ts';
 import type { Subset } from './findSubset.ts';
 import { RangeSet } from './rangeSet.ts';
+import { toPartitionKey } from '../../../base/topicPartition.ts';
 
 type SubsetFinder = (allBounds: readonly PartitionBounds[]) => Promise<Subset> | Subset;
 

@@ -7,8 +7,9 @@ import type { StoredRecord } from '../../../messages/message.ts';
 import { findExactKey } from '../../../messages/prefilter/findExactKey.ts';
 import type { SessionConnection } from '../../viewSession.ts';
 import type { MessagesFrom } from '../messagesRequests.ts';
-import { fetchPartitionBounds, type PartitionBounds, toPartitionKey } from '../partitionBounds.ts';
+import { fetchPartitionBounds, type PartitionBounds } from '../partitionBounds.ts';
 import { resolveStartOffset } from '../readPositions.ts';
+import { toPartitionKey } from '../../../base/topicPartition.ts';
 
 export type SearchClient = SessionConnection['service'];
 
