@@ -11,6 +11,8 @@ import { MergedPass } from './mergedPass.ts';
 import type { ScanRequest, ScanResult } from './scanRequest.ts';
 import { ScanState } from './scanState.ts';
 import { toPartitionKey } from '../../base/topicPartition.ts';
+import { mergeSpans } from '../../diagnosis/history/spans.ts';
+import { toRanges, toPartitionSpans } from '../consume/partitionSpans.ts';
 
 /**
  * Reads only committed messages.
@@ -56,18 +58,13 @@ function selectNextRanges(remaining: readonly BoundedRange[], state: ScanState):
 
 /** Sorts the ranges, removes the empty ones, and joins the adjacent ones. */
 export function joinRanges(ranges: readonly BoundedRange[]): readonly BoundedRange[] {
-  const joined: BoundedRange[] = [];
-  for (const range of ranges.filter(({ offset, until }) => offset < until).sort(compareRanges)) {
-    const last = joined.at(-1);
-    const isAdjacent = last?.until === range.offset && toPartitionKey(last) === toPartitionKey(range);
-    if (isAdjacent) joined[joined.length - 1] = { ...last, until: range.until };
-    else joined.push(range);
-  }
-  return joined;
+  const sorted = ranges.filter(({ offset, until }) => offset < until).sort(comparePartitions);
+const partitions = [...toPartitionSpans(sorted).values()];
+return toRanges(partitions.map((partition) => ({ ...partition, spans: mergeSpans(partition.spans) })));
 }
 
-function compareRanges(a: BoundedRange, b: BoundedRange): number {
+function comparePartitions(a: BoundedRange, b: BoundedRange): number {
   if (a.topic !== b.topic) return a.topic < b.topic ? -1 : 1;
-  return a.partition - b.partition || a.offset - b.offset;
+  return a.partition - b.partition;
 }
 

@@ -56,12 +56,12 @@ export function replaceSpan<Span extends OffsetSpan>(
   spans.splice(from, overlapping.length, ...parts);
 }
 
-/** Sorts the spans, and joins those that overlap or are adjacent. */
-export function mergeSpans(spans: readonly OffsetSpan[]): OffsetSpan[] {
+/** Sorts the spans, and joins those that overlap or have at most `maxGap` offsets between them. */
+export function mergeSpans(spans: readonly OffsetSpan[], maxGap = 0): OffsetSpan[] {
   const merged: { start: number; end: number }[] = [];
   for (const { start, end } of spans.toSorted((a, b) => a.start - b.start)) {
     const last = merged.at(-1);
-    if (last !== undefined && start <= last.end) last.end = Math.max(last.end, end);
+    if (last !== undefined && start <= last.end + maxGap) last.end = Math.max(last.end, end);
     else merged.push({ start, end });
   }
   return merged;

@@ -10,7 +10,8 @@ import type { ServiceNameReader } from '../../flow/serviceNameReader.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
 import type { DeliveriesState, GroupDelivery, MessageHistory, ShownHistory } from './deliveriesProtocol.ts';
-import { RangeSet, toRanges } from './rangeSet.ts';
+import { RangeSet } from './rangeSet.ts';
+import { toRanges } from '../../../client/consume/partitionSpans.ts';
 
 export interface DeliveryDependencies {
   readonly serviceNames?: Pick<ServiceNameReader, 'read'>;

@@ -7,8 +7,9 @@ import { listUncommittedRanges } from '../../../client/history/uncommittedRanges
 import type { GroupDetail } from '../../../client/model.ts';
 import type { PartitionBounds } from '../partitionBounds.ts';
 import type { SubsetGap } from './deliveriesProtocol.ts';
-import { RangeSet, toRanges } from './rangeSet.ts';
+import { RangeSet } from './rangeSet.ts';
 import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { toRanges } from '../../../client/consume/partitionSpans.ts';
 
 export interface Subset {
   readonly offsets: RangeSet;

@@ -1,10 +1,10 @@
 /** A set of offsets in several partitions. */
-import { addTo } from '../../../base/multimap.ts';
-import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import type { PartitionOffset } from '../../../client/model.ts';
-import type { PartitionSpans } from '../../../diagnosis/history/messageHistory.ts';
-import { toPartitionKey } from '../../../base/topicPartition.ts';
+import type { PartitionSpans, OffsetSpan } from '../../../diagnosis/history/messageHistory.ts';
+import { toPartitionKey, type TopicPartition } from '../../../base/topicPartition.ts';
+import { findSpan, listGaps, mergeSpans } from '../../../diagnosis/history/spans.ts';
+import { toRanges, toPartitionSpans } from '../../../client/consume/partitionSpans.ts';
 
 /** Reading this many unwanted offsets is cheaper than starting another read. */
 const maxBridgedOffsets = 1_000;
@@ -12,12 +12,12 @@ const maxBridgedOffsets = 1_000;
 export class RangeSet {
   /** Sorted by offset. None is empty. */
   readonly #ranges: readonly BoundedRange[];
-  readonly #byPartition = new Map<string, BoundedRange[]>();
+  readonly #byPartition: ReadonlyMap<string, PartitionSpans>;
 
   /** The ranges must not overlap. */
   constructor(ranges: readonly BoundedRange[] = []) {
     this.#ranges = ranges.filter((range) => getLength(range) > 0).sort((a, b) => a.offset - b.offset);
-    for (const range of this.#ranges) addTo(this.#byPartition, toPartitionKey(range), range);
+    this.#byPartition = toPartitionSpans(this.#ranges);
   }
 
   /** The number of offsets. */
@@ -26,21 +26,13 @@ export class RangeSet {
   }
 
   has(position: PartitionOffset): boolean {
-    const range = this.#findFrom(position);
-    return range !== undefined && range.offset <= position.offset;
+    return findSpan(this.#getSpans(position), position.offset) !== undefined;
   }
 
   subtract(other: RangeSet): RangeSet {
-    const remaining: BoundedRange[] = [];
-    for (const range of this.#ranges) {
-      let { offset } = range;
-      while (offset < range.until) {
-        const removed = other.#findFrom({ ...range, offset });
-        remaining.push({ ...range, offset, until: Math.min(range.until, removed?.offset ?? range.until) });
-        offset = removed?.until ?? range.until;
-      }
-    }
-    return new RangeSet(remaining);
+    const remaining = this.#ranges.map((range) => ({
+...range, spans: listGaps(other.#getSpans(range), { start: range.offset, end: range.until }) }));
+return new RangeSet(toRanges(remaining));
   }
 
   /** Keeps the start of each range. They share the limit equally, so a long range hides no short one. */
@@ -58,8 +50,9 @@ export class RangeSet {
   /** Returns reads that cover the set, and some offsets between. Each has at most one range per partition. */
   planReads(): readonly (readonly BoundedRange[])[] {
     const reads: BoundedRange[][] = [];
-    for (const ranges of this.#byPartition.values()) {
-      for (const [index, range] of joinNearby(ranges).entries()) {
+    for (const partition of this.#byPartition.values()) {
+const ranges = toRanges([{ ...partition, spans: mergeSpans(partition.spans, maxBridgedOffsets) }]);
+for (const [index, range] of ranges.entries()) {
         reads[index] ??= [];
         reads[index].push(range);
       }
@@ -67,28 +60,12 @@ export class RangeSet {
     return reads;
   }
 
-  /** Returns the range that contains the position, or else the next one in its partition. */
-  #findFrom(position: PartitionOffset): BoundedRange | undefined {
-    const ranges = this.#byPartition.get(toPartitionKey(position)) ?? [];
-    return ranges[partitionPoint(ranges, ({ until }) => until <= position.offset)];
-  }
+  #getSpans(partition: TopicPartition): readonly OffsetSpan[] {
+return this.#byPartition.get(toPartitionKey(partition))?.spans ?? [];
+}
 }
 
-export function toRanges(partitions: readonly PartitionSpans[]): readonly BoundedRange[] {
-  return partitions.flatMap(({ topic, partition, spans }) =>
-    spans.map(({ start, end }) => ({ topic, partition, offset: start, until: end })),
-  );
-}
 
-function joinNearby(ranges: readonly BoundedRange[]): readonly BoundedRange[] {
-  const joined: BoundedRange[] = [];
-  for (const range of ranges) {
-    const previous = joined.at(-1);
-    if (previous === undefined || range.offset - previous.until > maxBridgedOffsets) joined.push(range);
-    else joined[joined.length - 1] = { ...previous, until: range.until };
-  }
-  return joined;
-}
 
 function getLength({ offset, until }: BoundedRange): number {
   return until - offset;
