@@ -255,35 +255,3 @@ export function encodeMessage<S extends AnyStruct>(
   message.write(version, writer, value);
   return writer.finish();
 }
-
-export function decodeRequest<Req extends AnyStruct>(
-  api: Api<Req, AnyStruct>,
-  version: number,
-  input: Reader | Buffer,
-): Decoded<Req> {
-  return decodeMessage(api.request, version, input);
-}
-
-export function encodeRequest<Req extends AnyStruct>(
-  api: Api<Req, AnyStruct>,
-  version: number,
-  value: Encodable<Req>,
-): readonly Buffer[] {
-  return encodeMessage(api.request, version, value);
-}
-
-export function decodeResponse<Res extends AnyStruct>(
-  api: Api<AnyStruct, Res>,
-  version: number,
-  input: Reader | Buffer,
-): Decoded<Res> {
-  return decodeMessage(api.response, version, input);
-}
-
-export function encodeResponse<Res extends AnyStruct>(
-  api: Api<AnyStruct, Res>,
-  version: number,
-  value: Encodable<Res>,
-): readonly Buffer[] {
-  return encodeMessage(api.response, version, value);
-}

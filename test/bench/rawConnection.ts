@@ -5,7 +5,8 @@
 import { connect } from 'node:net';
 import { Reader } from '../../src/protocol/bytes.ts';
 import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/protocol/frames.ts';
-import { type Api, type Decoded, decodeResponse, type Encodable } from '../../src/protocol/schema.ts';
+import type { Api, Decoded, Encodable } from '../../src/protocol/schema.ts';
+import { decodeResponse } from '../apiCodecs.ts';
 
 const maxFrameBytes = 64 * 1024 * 1024;
 

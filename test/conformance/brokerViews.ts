@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import { Reader } from '../../src/protocol/bytes.ts';
 import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/protocol/frames.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { decodeResponse } from '../../src/protocol/schema.ts';
+import { decodeResponse } from '../apiCodecs.ts';
 
 const version = 1;
 const timeoutMs = 2000;

@@ -8,13 +8,8 @@ import { endQuorumEpochApi } from '../../src/protocol/messages/endQuorumEpoch.ts
 import { fetchApi } from '../../src/protocol/messages/fetch.ts';
 import { fetchSnapshotApi } from '../../src/protocol/messages/fetchSnapshot.ts';
 import { voteApi } from '../../src/protocol/messages/vote.ts';
-import {
-  type Api,
-  decodeRequest,
-  decodeResponse,
-  encodeRequest,
-  encodeResponse,
-} from '../../src/protocol/schema.ts';
+import type { Api } from '../../src/protocol/schema.ts';
+import { decodeRequest, encodeRequest, decodeResponse, encodeResponse } from '../apiCodecs.ts';
 
 const apis: Readonly<Record<QuorumApi, Api>> = {
   Vote: voteApi,

@@ -4,7 +4,7 @@
  */
 import type { Disk } from '../../src/broker/disk.ts';
 import { LogMemory } from '../../src/broker/log/logMemory.ts';
-import { recoverDisk, recoverDisks } from '../../src/broker/storage/diskRecovery.ts';
+import { recoverDisks } from '../../src/broker/storage/diskRecovery.ts';
 import type { NodeRecoveryOptions } from '../../src/broker/storage/storedNode.ts';
 import { SimulatedDisk, type SimulatedDiskOptions } from './simulatedDisk.ts';
 
@@ -85,3 +85,11 @@ export class SimulatedDisks {
     return node;
   }
 }
+
+/** Recovers the disk of a single broker that starts while the others are running. */
+function recoverDisk(recovery: NodeRecoveryOptions): Disk {
+  const disk = recoverDisks([recovery]).get(recovery.nodeId);
+  if (disk === undefined) throw new RangeError(`There is no node ${recovery.nodeId}`);
+  return disk;
+}
+

@@ -57,10 +57,6 @@ export class OffsetStore {
     return this.#pendingCount(groupId, topic, partition) > 0;
   }
 
-  hasPending(groupId: string): boolean {
-    return this.#pending.has(groupId);
-  }
-
   /** Yields every partition that has a committed or pending offset. */
   *partitions(groupId: string): Generator<{ readonly topic: string; readonly partition: number }> {
     for (const [topic, partitions] of this.#committed.get(groupId) ?? []) {

@@ -15,13 +15,6 @@ import { moveStaleTopicDirectories } from './staleTopics.ts';
 import { type NodeRecoveryOptions, StoredNode } from './storedNode.ts';
 import { syncReplicaLogs } from './syncReplicaLogs.ts';
 
-/** Recovers the disk of a single broker that starts while the others are running. */
-export function recoverDisk(recovery: NodeRecoveryOptions): Disk {
-  const disk = recoverDisks([recovery]).get(recovery.nodeId);
-  if (disk === undefined) throw new RangeError(`There is no node ${recovery.nodeId}`);
-  return disk;
-}
-
 /** Recovers the disks of all starting brokers, by node ID. Unused directories are formatted first. */
 export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): ReadonlyMap<number, Disk> {
   const nodes = recoveries.map((recovery) => new StoredNode(recovery));

@@ -12,7 +12,8 @@ import { allApis } from '../../../src/protocol/messages/all.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { heartbeatApi } from '../../../src/protocol/messages/heartbeat.ts';
-import { type Api, decodeRequest, decodeResponse } from '../../../src/protocol/schema.ts';
+import type { Api } from '../../../src/protocol/schema.ts';
+import { decodeRequest, decodeResponse } from '../../apiCodecs.ts';
 
 const findApi = (key: number): Api | undefined => allApis.find((api) => api.key === key);
 const unexpected = (): never => assert.fail('no frame is complete');

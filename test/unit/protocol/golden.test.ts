@@ -10,7 +10,8 @@ import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { offsetCommitKey, offsetCommitValue } from '../../../src/protocol/messages/offsetCommitRecord.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { decodeMessage, decodeRequest, decodeResponse, encodeMessage } from '../../../src/protocol/schema.ts';
+import { decodeMessage, encodeMessage } from '../../../src/protocol/schema.ts';
+import { decodeRequest, decodeResponse } from '../../apiCodecs.ts';
 
 const unhex = (text: string): Buffer => Buffer.from(text.replaceAll(/\s/g, ''), 'hex');
 const assertHex = (parts: readonly Buffer[], expected: string): void =>

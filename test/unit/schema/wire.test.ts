@@ -4,7 +4,6 @@
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { getSubjectName } from '../../../src/schema/subjects.ts';
 import {
   confluentFrame,
   type RecordHeader,
@@ -119,17 +118,5 @@ describe('schema frames', () => {
       { seed: 18 },
     );
     assert.throws(() => confluentFrame(0, hex('')), /Invalid schema ID 0/);
-  });
-});
-
-describe('getSubjectName', () => {
-  it('derives the subject from the topic, the record name or both', () => {
-    assert.equal(getSubjectName('TopicNameStrategy', 'orders', 'key'), 'orders-key');
-    assert.equal(getSubjectName('RecordNameStrategy', 'orders', 'value', 'shop.Order'), 'shop.Order');
-    assert.equal(
-      getSubjectName('TopicRecordNameStrategy', 'orders', 'value', 'shop.Order'),
-      'orders-shop.Order',
-    );
-    assert.equal(getSubjectName('RecordNameStrategy', 'orders', 'value'), undefined);
   });
 });

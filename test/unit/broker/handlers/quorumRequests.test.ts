@@ -14,8 +14,9 @@ import { endQuorumEpochApi } from '../../../../src/protocol/messages/endQuorumEp
 import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { fetchSnapshotApi } from '../../../../src/protocol/messages/fetchSnapshot.ts';
 import { voteApi } from '../../../../src/protocol/messages/vote.ts';
-import { type Api, decodeRequest, encodeRequest, encodeResponse } from '../../../../src/protocol/schema.ts';
+import type { Api } from '../../../../src/protocol/schema.ts';
 import { TestCluster } from '../testCluster.ts';
+import { decodeRequest, encodeRequest, encodeResponse } from '../../../apiCodecs.ts';
 
 const end = { offset: 1, epoch: 1 };
 
