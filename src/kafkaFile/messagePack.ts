@@ -37,15 +37,32 @@ export function isMessagePack(bytes: Uint8Array): boolean {
   for (let remaining = 1; remaining > 0; remaining--) {
     const type = bytes[position++];
     if (type === undefined || type === 0xc1) return false;
-    let length = type >= 0x80 && type < 0xc0 ? type & (type < 0xa0 ? 0x0f : 0x1f) : 0;
+    let length = getInlineLength(type);
     for (let count = lengthFieldBytes.get(type) ?? 0; count > 0; count--) {
       length = length * 256 + (bytes[position++] ?? 0);
     }
-    if (type >> 4 === 0x8 || type === 0xde || type === 0xdf) remaining += 2 * length;
-    else if (type >> 4 === 0x9 || type === 0xdc || type === 0xdd) remaining += length;
+    if (isMapType(type)) remaining += 2 * length;
+    else if (isArrayType(type)) remaining += length;
     else position += length + (fixedBytes[type - 0xc7] ?? 0);
   }
   return position === bytes.length;
+}
+
+/** Matches `fixmap`, `map 16` and `map 32`. */
+function isMapType(type: number): boolean {
+  return (type >= 0x80 && type <= 0x8f) || type === 0xde || type === 0xdf;
+}
+
+/** Matches `fixarray`, `array 16` and `array 32`. */
+function isArrayType(type: number): boolean {
+  return (type >= 0x90 && type <= 0x9f) || type === 0xdc || type === 0xdd;
+}
+
+/** Returns the length in the first byte: 4 bits for `fixmap` and `fixarray`, 5 for `fixstr`, or else 0. */
+function getInlineLength(type: number): number {
+  if (type >= 0x80 && type <= 0x9f) return type & 0x0f;
+  if (type >= 0xa0 && type <= 0xbf) return type & 0x1f;
+  return 0;
 }
 
 function toPackable(node: JsonNode): unknown {
