@@ -4,7 +4,7 @@ import { findSimilarName } from '../base/findSimilarName.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
 import { groupHelp, schemaHelp, topicHelp } from './help/adminHelp.ts';
 import { applyHelp } from './help/applyHelp.ts';
-import { apicurioIdHelp, type CommandHelp, connectionOptions, readOnlyHelp } from './help/commandHelp.ts';
+import { apicurioIdHelp, type CommandHelp, connectionOptions, readOnlyHelp, brokerOnlyOptions } from './help/commandHelp.ts';
 import { completionHelp } from './help/completionHelp.ts';
 import { faultHelp, resetHelp, statusHelp } from './help/controlHelp.ts';
 import { doctorHelp } from './help/doctorHelp.ts';
@@ -92,7 +92,7 @@ ${controlCommandHelp.trimEnd()}`,
 an upper bound, because compaction and transactions leave offsets without a message.
 
   --format text             text, or json with one line per topic
-${connectionOptions}
+${brokerOnlyOptions}
 
 ${exitCodes}`,
     examples: ['--bootstrap-servers 127.0.0.1:19092 --format json'],
@@ -210,7 +210,7 @@ ${exitCodes}`,
 messages that the group has yet to commit. In a pipe and in JSON, it is the end offset minus the committed offset.
 
   --format text             text, or json, which adds waiting, approximate, position, status and note
-${connectionOptions}
+${brokerOnlyOptions}
 
 ${exitCodes}`,
     examples: ['billing'],

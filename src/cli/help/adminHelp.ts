@@ -1,5 +1,5 @@
 /** The help of the administration commands: `topic`, `group` and `schema`. */
-import { type CommandHelp, connectionOptions, readOnlyHelp, yesOption } from './commandHelp.ts';
+import { type CommandHelp, brokerOnlyOptions, readOnlyHelp, yesOption } from './commandHelp.ts';
 
 const formatOption = '  --format text             text or json';
 
@@ -19,7 +19,7 @@ retention or compaction need confirmation after a preview.
   --all                     describe: also print the configs that are not set on the topic
 ${yesOption}
 ${formatOption}
-${connectionOptions}
+${brokerOnlyOptions}
 
 ${exitCodes}`,
   examples: [
@@ -42,7 +42,7 @@ active members, and confirmation after a preview.
   --shift N                 reset: move the committed offsets by N instead; a negative N moves back
 ${yesOption}
 ${formatOption}
-${connectionOptions}
+${brokerOnlyOptions}
 
 A time is 2026-11-22T14:05, 14:05 (today), epoch milliseconds, or an age such as 10m or 1.5h (ms, s, m, h, d).
 ${exitCodes}`,
@@ -68,7 +68,9 @@ ${formatOption}
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
                             EDDY_SCHEMA_REGISTRY_URL or the nearest .eddy/cluster.json
   --config FILE             client.properties of a Java client, with schema.registry.url and its login
+  --bootstrap-servers LIST  select another cluster, so that the project's registry is not the default
 ${readOnlyHelp}
+  This command also accepts --apicurio-id, but does not use it.
 
 Exit codes: 0 success, 1 the schema is incompatible, 2 invalid arguments or file, 3 a registry request failed.`,
   examples: [

@@ -1,5 +1,5 @@
 /** The help of the `apply` command. */
-import { type CommandHelp, connectionOptions, yesOption } from './commandHelp.ts';
+import { type CommandHelp, connectionOptions, yesOption, apicurioIdHelp } from './commandHelp.ts';
 
 export const applyHelp: CommandHelp = {
   summary: "create the project's topics, schemas and ACLs on a cluster",
@@ -15,6 +15,7 @@ ${yesOption}
 ${connectionOptions}
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config,
                             EDDY_SCHEMA_REGISTRY_URL or the cluster file
+${apicurioIdHelp}
 
 If the file sets a port, 127.0.0.1:9092 is not tried.
 Exit codes: 0 success, 1 not confirmed, 2 invalid arguments or an invalid file, 3 a cluster request failed.`,

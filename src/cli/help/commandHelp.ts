@@ -19,6 +19,10 @@ export const connectionOptions = `  --bootstrap-servers LIST  brokers to connect
   --config FILE             client.properties of a Java client, with the brokers, TLS settings and login
 ${readOnlyHelp}`;
 
+/** For commands that need no registry. The last line does not start with an option, so completion omits it. */
+export const brokerOnlyOptions = `${connectionOptions}
+  This command also accepts --schema-registry and --apicurio-id, but does not use them.`;
+
 export const yesOption =
   '  --yes                     do not prompt for confirmation; required without a terminal';
 

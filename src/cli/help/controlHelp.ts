@@ -1,6 +1,6 @@
 /** The help of `reset`, `fault` and `status`, which control a running Eddy cluster. */
 import { faultCommandHelp } from '../../server/controlCommands.ts';
-import { type CommandHelp, connectionOptions, yesOption } from './commandHelp.ts';
+import { type CommandHelp, brokerOnlyOptions, yesOption } from './commandHelp.ts';
 
 const failureCodes = '2 invalid arguments or not an Eddy cluster, 3 a cluster request failed.';
 
@@ -12,7 +12,7 @@ Topics, schemas, ACLs and the state of Kafka Connect stay. It prompts for confir
 data, as the editor's does, or if it finds the cluster of another project on its port.
 
 ${yesOption}
-${connectionOptions}
+${brokerOnlyOptions}
 
 Exit codes: 0 success, 1 not confirmed, ${failureCodes}`,
   examples: ['--yes'],
@@ -28,7 +28,7 @@ ${faultCommandHelp}
 start returns when the broker is ready. The last running broker cannot be killed or stopped, because the
 commands reach the cluster through its brokers. The standard input of eddy broker has no such limit.
 
-${connectionOptions}
+${brokerOnlyOptions}
 
 Exit codes: 0 success, 1 the broker is not ready, ${failureCodes}`,
   examples: ['kill 2', 'Produce NOT_ENOUGH_REPLICAS 3 topic=orders', 'heal'],
@@ -41,7 +41,7 @@ export const statusHelp: CommandHelp = {
 
   --clients                 list the connected applications instead, with their PID, program and folder
   --format text             text, or json with one object (with --clients, one per client)
-${connectionOptions}
+${brokerOnlyOptions}
 
 Exit codes: 0 success, ${failureCodes}`,
   examples: ['--format json', '--clients'],

@@ -1,5 +1,5 @@
 /** The help of the `doctor` command. */
-import { type CommandHelp, connectionOptions } from './commandHelp.ts';
+import { type CommandHelp, brokerOnlyOptions } from './commandHelp.ts';
 
 export const doctorHelp: CommandHelp = {
   summary: 'check the connection, and find mistakes in producers and consumers',
@@ -13,7 +13,7 @@ It joins no group and changes nothing.
   --duration TIME           how long to observe, such as 45s or 2m; default: 0s for Eddy, otherwise 30s
   --file FILE               cluster file with "disabledRules"; default: the nearest .eddy/cluster.json
   --format text|json        json prints one object per line for each finding
-${connectionOptions}
+${brokerOnlyOptions}
 
 If the file sets a port, 127.0.0.1:9092 is not tried.
 Exit codes: 0 no findings, 1 findings, 2 invalid arguments or an invalid file, 3 the connection failed.`,

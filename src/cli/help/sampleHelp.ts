@@ -1,5 +1,5 @@
 /** The help of the `sample` command. */
-import { type CommandHelp, connectionOptions } from './commandHelp.ts';
+import { type CommandHelp, connectionOptions, apicurioIdHelp } from './commandHelp.ts';
 
 export const sampleHelp: CommandHelp = {
   summary: "print a test message that fits a topic's listeners",
@@ -14,6 +14,7 @@ The message has the key and the headers that the listeners require. Its source g
   --workspace DIR           read the code and the schemas of this folder; default: the current folder
 ${connectionOptions}
   --schema-registry URL     the registry with the schemas of the topic
+${apicurioIdHelp}
 
 If the type is unknown, the value is {}.`,
   examples: ['orders', 'orders --list', 'orders | eddy publish orders'],

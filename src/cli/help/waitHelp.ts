@@ -1,5 +1,5 @@
 /** The help of the `wait` command. */
-import { type CommandHelp, connectionOptions } from './commandHelp.ts';
+import { type CommandHelp, brokerOnlyOptions } from './commandHelp.ts';
 
 export const waitHelp: CommandHelp = {
   summary: 'wait until a consumer group is ready, or has caught up',
@@ -9,7 +9,7 @@ them, so that the group receives every later message. At the timeout, it prints 
 
   --caught-up               also wait until the group has committed all messages
   --timeout 30s             how long to wait, from 0s to 1h
-${connectionOptions}
+${brokerOnlyOptions}
 
 Exit codes: 0 success, 1 timeout, 2 invalid arguments, 3 a cluster request failed.`,
   examples: ['billing', 'billing --caught-up --timeout 1m'],

@@ -1,6 +1,7 @@
 /** The help of the command line, and its suggestions for unknown commands. */
 import assert from 'node:assert/strict';
-import { commandNames, helpText, suggestCommand } from '../../../src/cli/help.ts';
+import { commandHelps, commandNames, helpText, suggestCommand } from '../../../src/cli/help.ts';
+import { listParsedOptions } from './listParsedOptions.ts';
 
 describe('command-line help', () => {
   it('lists every command on one screen', () => {
@@ -17,6 +18,16 @@ describe('command-line help', () => {
       );
     }
   });
+
+  for (const [name, { text }] of commandHelps) {
+    it(`describes every option of ${name}`, async () => {
+      // Only the indented list of options counts, not the description or an example.
+      const optionLines = text.split('\n').filter((line) => line.startsWith('  '));
+      const described = new Set(optionLines.join('\n').match(/(?<![\w-])--?\w[\w-]*/g));
+      const missing = (await listParsedOptions(name)).filter((option) => !described.has(option));
+      assert.equal(missing.length, 0, `The help of ${name} omits ${missing.join(', ')}`);
+    }).timeout(60_000);
+  }
 
   it('lists the commands for an unknown command', () => {
     assert.equal(helpText('constructor'), helpText());
