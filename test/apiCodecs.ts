@@ -1,6 +1,13 @@
 /** Encodes and decodes the body of an API's request or response, without its header. */
 import type { Reader } from '../src/protocol/bytes.ts';
-import { type AnyStruct, type Api, type Decoded, decodeMessage, type Encodable, encodeMessage } from '../src/protocol/schema.ts';
+import {
+  type AnyStruct,
+  type Api,
+  type Decoded,
+  decodeMessage,
+  type Encodable,
+  encodeMessage,
+} from '../src/protocol/schema.ts';
 
 export function decodeRequest<Req extends AnyStruct>(
   api: Api<Req, AnyStruct>,

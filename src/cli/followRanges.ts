@@ -4,6 +4,7 @@
  */
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { partitionKey, toPartitionKey } from '../base/topicPartition.ts';
 import { isPattern } from '../base/wildcard.ts';
 import {
   maxMergedPartitions,
@@ -16,7 +17,6 @@ import { selectTopics } from '../client/consume/selectTopics.ts';
 import type { KafkaError } from '../client/errors.ts';
 import type { PartitionOffset, TopicPartition } from '../client/model.ts';
 import { printError } from './output.ts';
-import { partitionKey, toPartitionKey } from '../base/topicPartition.ts';
 
 interface FollowHandlers {
   readonly onRecords: RecordsCallback;
@@ -144,4 +144,3 @@ function waitForPartitions(
   // Ctrl+C must not wait for a slow metadata request.
   return Promise.race([poll().catch(() => []), once(signal, 'abort').then(() => [])]);
 }
-

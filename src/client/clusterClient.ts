@@ -4,6 +4,7 @@
  */
 
 import { nanoid } from 'nanoid';
+import { partitionKey } from '../base/topicPartition.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import { listGroupsApi } from '../protocol/messages/listGroups.ts';
 import type { PublishedRange } from '../protocol/publishedRange.ts';
@@ -52,7 +53,6 @@ import { OpenCluster } from './openCluster.ts';
 import { createPollingService, type PollingService } from './pollingService.ts';
 import { PackedMessages } from './produce/packedMessages.ts';
 import { SentRanges } from './produce/sentRanges.ts';
-import { partitionKey } from '../base/topicPartition.ts';
 
 interface ClusterClientOptions {
   readonly profile: ClusterProfile;

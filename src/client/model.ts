@@ -2,8 +2,9 @@
  * The client's data model for embedded and remote clusters, shared by the explorer, the dashboard and the
  * tests. It contains only types.
  */
-import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
+
 import type { TopicPartition } from '../base/topicPartition.ts';
+import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 
 /**
  * A cluster's address, name and credentials. It contains secrets, so never store, show or log it as a whole.

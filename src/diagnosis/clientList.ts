@@ -1,8 +1,9 @@
 /** The clients that an Eddy cluster has observed. Times are in milliseconds since the epoch. */
+
+import type { TopicPartition } from '../base/topicPartition.ts';
 import type { ErrorName } from '../protocol/errors.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ClientProcess, MemberProcess, ObservedProcess } from './connections/clientProcess.ts';
-import type { TopicPartition } from '../base/topicPartition.ts';
 
 export interface ClientList {
   /** Applications come first and Eddy's own clients last. Within each, connected clients come first. */

@@ -1,9 +1,9 @@
 /** The state of a cluster as rules read it. An embedded and a remote cluster provide the same interface. */
+
+import type { TopicPartition } from '../base/topicPartition.ts';
 import type { RecordHeader } from '../messages/message.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ConnectState } from './connect/connectState.ts';
-import type { TopicPartition } from '../base/topicPartition.ts';
-
 
 export interface GroupState {
   readonly groupId: string;

@@ -1,9 +1,10 @@
 /** The client activity that rules observe. Only an embedded cluster reports it. */
+
+import type { TopicPartition } from '../base/topicPartition.ts';
 import type { ErrorName } from '../protocol/errors.ts';
 import type { Api } from '../protocol/schema.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ClientProcess } from './connections/clientProcess.ts';
-import type { TopicPartition } from '../base/topicPartition.ts';
 
 /** One connection of an application. Most clients have several. */
 export interface ObservedClient {

@@ -1,9 +1,10 @@
 /** The result of a diagnosis, as a cluster or a client returns it. */
+
+import type { TopicPartition } from '../base/topicPartition.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ConnectState } from './connect/connectState.ts';
 import type { Finding } from './rule.ts';
 import type { StuckEvidence } from './rules/stuckConsumer.ts';
-import type { TopicPartition } from '../base/topicPartition.ts';
 
 /** The next message of a running consumer that has stopped committing. A stall alone is not a mistake. */
 export interface StalledMessage extends TopicPartition {

@@ -1,11 +1,11 @@
 /** Finds the nodes and edges that published or traced messages have passed. */
 import { addTo } from '../base/multimap.ts';
+import type { TopicPartition } from '../base/topicPartition.ts';
 import type { PartitionProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { FlowEdge, FlowGraph, FlowNode } from './flowGraph.ts';
 import { eddyNodeId } from './flowIds.ts';
 import type { FlowGroup } from './flowInput.ts';
 import { findOnly } from './owner.ts';
-import type { TopicPartition } from '../base/topicPartition.ts';
 
 export interface PathMessage extends TopicPartition {
   readonly offset: number;

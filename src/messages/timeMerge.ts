@@ -4,8 +4,8 @@
  * if its timestamps are out of order.
  */
 import { addTo } from '../base/multimap.ts';
-import type { StoredRecord } from './message.ts';
 import { toPartitionKey } from '../base/topicPartition.ts';
+import type { StoredRecord } from './message.ts';
 
 type MergedPartition = Pick<StoredRecord, 'topic' | 'partition'>;
 

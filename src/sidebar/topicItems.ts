@@ -4,6 +4,7 @@
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
+import { partitionKey, toPartitionKey } from '../base/topicPartition.ts';
 import type { PartitionReassignmentInfo } from '../client/adminService.ts';
 import { findOutage } from '../client/findOutage.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
@@ -40,7 +41,6 @@ import { groupTopicRows } from './topicFolders.ts';
 import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
 import { arrangeTopics, type TreeViewOptions } from './viewOptions.ts';
-import { toPartitionKey, partitionKey } from '../base/topicPartition.ts';
 
 /** A localized warning about a topic name that violates the naming convention. */
 export interface NamingWarning {
@@ -140,7 +140,9 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
   const ranges = partitions.map(({ partition }) => offsets.get(partitionKey(name, partition)));
   const knownRanges = ranges.filter((range) => range !== undefined);
   const messageCount = sumMessages(knownRanges);
-  const moveTargets = partitions.map(({ partition }) => input.moves.get(partitionKey(name, partition))?.to ?? []);
+  const moveTargets = partitions.map(
+    ({ partition }) => input.moves.get(partitionKey(name, partition))?.to ?? [],
+  );
   const health = findHealthProblem(partitions, moveTargets, input.unreachableBrokers, l10n);
   const waitText = transactionWaitText(
     input.blockedPartitions.find((blocked) => blocked.topic === name),

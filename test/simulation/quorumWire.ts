@@ -9,7 +9,7 @@ import { fetchApi } from '../../src/protocol/messages/fetch.ts';
 import { fetchSnapshotApi } from '../../src/protocol/messages/fetchSnapshot.ts';
 import { voteApi } from '../../src/protocol/messages/vote.ts';
 import type { Api } from '../../src/protocol/schema.ts';
-import { decodeRequest, encodeRequest, decodeResponse, encodeResponse } from '../apiCodecs.ts';
+import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../apiCodecs.ts';
 
 const apis: Readonly<Record<QuorumApi, Api>> = {
   Vote: voteApi,

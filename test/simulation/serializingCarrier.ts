@@ -1,6 +1,6 @@
 /** Encodes and decodes every message between nodes, so that nodes never share objects or record buffers. */
 import type { MessageSerializer } from '../../src/broker/peers.ts';
-import { decodeRequest, encodeRequest, decodeResponse, encodeResponse } from '../apiCodecs.ts';
+import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../apiCodecs.ts';
 
 export const serializingCarrier: MessageSerializer = {
   request: (api, version, body) =>

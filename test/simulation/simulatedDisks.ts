@@ -92,4 +92,3 @@ function recoverDisk(recovery: NodeRecoveryOptions): Disk {
   if (disk === undefined) throw new RangeError(`There is no node ${recovery.nodeId}`);
   return disk;
 }
-

@@ -116,28 +116,41 @@ function renderFormatPicker({ detail, format }: DetailInput): TemplateResult | t
 }
 
 interface RowNavigation {
-/** The index of the selected row, or -1. */
-readonly index: number;
-readonly count: number;
-readonly goTo: (index: number) => void;
-readonly upLabel: string;
-readonly downLabel: string;
+  /** The index of the selected row, or -1. */
+  readonly index: number;
+  readonly count: number;
+  readonly goTo: (index: number) => void;
+  readonly upLabel: string;
+  readonly downLabel: string;
 }
 
 function getListNavigation({ selected, total }: DetailInput): RowNavigation {
-return {
-index: selected?.index ?? -1, count: total, goTo: (index) => { scrollToRow(index); selectRow(index); },
-upLabel: l10n.t('Newer message'), downLabel: l10n.t('Older message') };
+  return {
+    index: selected?.index ?? -1,
+    count: total,
+    goTo: (index) => {
+      scrollToRow(index);
+      selectRow(index);
+    },
+    upLabel: l10n.t('Newer message'),
+    downLabel: l10n.t('Older message'),
+  };
 }
 
 function getTraceNavigation(stepCount: number): RowNavigation {
-return {
-index: selectedStep.value, count: stepCount, goTo: selectStep, upLabel: l10n.t('Previous step'), downLabel: l10n.t('Next step') };
+  return {
+    index: selectedStep.value,
+    count: stepCount,
+    goTo: selectStep,
+    upLabel: l10n.t('Previous step'),
+    downLabel: l10n.t('Next step'),
+  };
 }
 
 /** Renders the buttons that select the row above and below, in the list or in the trace. */
 function renderNavigation(input: DetailInput): TemplateResult {
-const { index, count, goTo, upLabel, downLabel } = trace.value === null ? getListNavigation(input) : getTraceNavigation(trace.value.steps.length);
+  const { index, count, goTo, upLabel, downLabel } =
+    trace.value === null ? getListNavigation(input) : getTraceNavigation(trace.value.steps.length);
   return html`${menuItem({ icon: 'chevron-up', label: upLabel, onPress: () => goTo(index - 1), disabled: index < 1 })}
     ${menuItem({ icon: 'chevron-down', label: downLabel, onPress: () => goTo(index + 1), disabled: index < 0 || index + 1 >= count })}`;
 }

@@ -109,7 +109,6 @@ export function findTopicInfo(cluster: ClusterInfo, topic: string): TopicInfo | 
   return byName.get(topic);
 }
 
-
 /** Groups items by the broker that `leader` returns. Items without a broker are dropped. */
 export function groupByBroker<Item>(
   items: Iterable<Item>,

@@ -1,5 +1,6 @@
 /** Sends the Fetch requests of a reader to one broker. At most one is in flight. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { partitionKey } from '../../base/topicPartition.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { fetchApi } from '../../protocol/messages/fetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
@@ -10,7 +11,6 @@ import type { BrokerInfo, ClusterInfo } from '../model.ts';
 import { FetchBuffer, type FetchPosition } from './fetchBuffer.ts';
 import { FetchSizer } from './fetchSizer.ts';
 import { isolationLevels } from './offsets.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 export interface CompletedFetch {
   readonly cluster: ClusterInfo;

@@ -5,6 +5,7 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
@@ -17,7 +18,6 @@ import { FetchBatcher } from './fetchBatcher.ts';
 import type { FetchBuffer, FetchedPart, FetchPosition } from './fetchBuffer.ts';
 import { listOffsets } from './offsets.ts';
 import { readFetchedRecords } from './recordReader.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 export interface FetchHandlers extends RecordHandlers {
   /**

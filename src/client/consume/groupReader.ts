@@ -2,6 +2,8 @@
  * A consumer group member. It combines membership, a fetch loop for the assigned partitions, and periodic
  * commits. An offset is committed only after its record was processed.
  */
+
+import { partitionKey } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { ConsumeFrom } from '../clusterService.ts';
@@ -13,7 +15,6 @@ import { type GroupProtocol, Membership } from '../groups/membership.ts';
 import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.ts';
 import { type FetchHandlers, FetchLoop } from './fetchLoop.ts';
 import { listOffsets } from './offsets.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 interface GroupReaderOptions extends IsolationOption {
   readonly profile: ClusterProfile;

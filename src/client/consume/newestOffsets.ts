@@ -3,12 +3,12 @@
  * compaction and transactions do not matter.
  */
 
+import { partitionKey } from '../../base/topicPartition.ts';
 import { byAge } from '../../messages/recordList.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';
 import { type BoundedRange, readRanges } from './readRanges.ts';
 import { type RecordStamp, TailReadPlanner } from './tailReadPlanner.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 /**
  * Returns the start offset of each partition, by its index in `offsets`. A partition is omitted if it

@@ -2,13 +2,14 @@
  * Lists the start and end offsets of partitions from their leaders. A partition is omitted if its leader is
  * missing or does not respond. The next poll will include it.
  */
+
+import { partitionKey } from '../../base/topicPartition.ts';
 import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { findPartitionLeader, groupByBroker, groupByTopic } from '../connection/metadata.ts';
 import type { ClusterInfo, PartitionOffset, PartitionOffsets, TopicPartition } from '../model.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 /** The special timestamps of ListOffsets. */
 const earliestTimestamp = -2;

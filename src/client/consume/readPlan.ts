@@ -1,6 +1,7 @@
 /** Determines the partitions and offset ranges to read. */
 
 import { UsageError } from '../../base/errors.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { explainDeniedPatterns, explainDeniedTopics } from '../explainDeniedTopics.ts';
 import type { PartitionOffsets, TopicInfo, TopicPartition } from '../model.ts';
@@ -8,7 +9,6 @@ import { findNewestOffsets } from './newestOffsets.ts';
 import { type ReadPosition, rejectEpochSeconds } from './readPosition.ts';
 import type { BoundedRange } from './readRanges.ts';
 import { selectTopics } from './selectTopics.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
 
 export interface ReadScope {
   /** Names or `*` patterns. */
@@ -119,7 +119,6 @@ function selectPartitions(topics: readonly TopicInfo[], query: ReadScope): reado
     );
   return selected;
 }
-
 
 /**
  * Returns the start offset for each item of `offsets`. It is undefined if the partition has no messages at or

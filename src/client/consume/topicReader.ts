@@ -2,13 +2,14 @@
  * Reads partition ranges in batches, as fast as the caller accepts them. It closes itself when all ranges
  * have been read. It joins no group and commits no offsets.
  */
+
+import { partitionKey } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { FetchLoop } from './fetchLoop.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 export class TopicReader implements Reading {
   readonly done: Promise<void>;

@@ -3,10 +3,10 @@
  * compacted messages. It reads the start of each backlog, and counts the offsets that it has not read.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { formatPartition, type MessageCount, type ProgressSource } from '../../diagnosis/clusterState.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /** The messages from an offset up to, but not including, `until`. */
 interface Sample {

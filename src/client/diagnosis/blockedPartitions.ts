@@ -3,11 +3,11 @@
  * so all other partitions count as stable.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { formatPartition, type PartitionRange } from '../../diagnosis/clusterState.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';
 import { loadRanges } from './remoteState.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 const maxPartitions = 2_000;
 

@@ -5,7 +5,13 @@
  */
 
 import { BoundedMap } from '../../base/boundedMap.ts';
-import { formatPartition, type GroupState, type PartitionMessageCount, type ProgressSource } from '../../diagnosis/clusterState.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
+import {
+  formatPartition,
+  type GroupState,
+  type PartitionMessageCount,
+  type ProgressSource,
+} from '../../diagnosis/clusterState.ts';
 import { isElectionGroup } from '../../diagnosis/isElectionGroup.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
 import { isSuspectedStall } from '../../diagnosis/progress/judgePartition.ts';
@@ -29,7 +35,6 @@ import {
   toGroupState,
   toTransactionState,
 } from './remoteState.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export type ProgressService = Pick<ClusterService, 'eddy' | 'offsets' | 'read'> & {
   readonly admin: Pick<AdminService, 'describeOpenTransactions'>;

@@ -2,6 +2,8 @@
  * Lists and describes groups: members, assignments and committed offsets. Each group is described by its
  * coordinator, which is the broker that listed it. The caller provides the end offsets.
  */
+
+import { partitionKey } from '../../base/topicPartition.ts';
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
@@ -25,7 +27,6 @@ import {
   parseGroupKind,
 } from './groupKinds.ts';
 import { describeShareOffsets, type ShareProgress } from './shareOffsets.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 /** A described group, before the end offsets are added. */
 export type GroupState = Omit<GroupDetail, 'partitions'> & {

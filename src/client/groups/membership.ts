@@ -5,6 +5,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pause } from '../../base/retry.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
@@ -15,7 +16,6 @@ import { ClassicMember } from './classicMember.ts';
 import { ConsumerMember } from './consumerMember.ts';
 import { Coordinator } from './coordinator.ts';
 import type { MemberContext, MemberProtocol, MembershipOptions } from './memberProtocol.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 /** Kafka's `group.protocol`. */
 export type GroupProtocol = 'classic' | 'consumer';

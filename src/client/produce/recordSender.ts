@@ -7,6 +7,7 @@
  */
 
 import { monotonicNow } from '../../base/clock.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
@@ -14,7 +15,14 @@ import { produceApi } from '../../protocol/messages/produce.ts';
 import type { ProduceOptions } from '../clusterService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { type ClusterDescription, describeCluster, findPartitionLeader, groupByBroker, groupByTopic, topicError } from '../connection/metadata.ts';
+import {
+  type ClusterDescription,
+  describeCluster,
+  findPartitionLeader,
+  groupByBroker,
+  groupByTopic,
+  topicError,
+} from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { Acks, ClusterInfo } from '../model.ts';
 import { codecByChoice } from './batchCompression.ts';
@@ -23,7 +31,6 @@ import { type PartitionBatch, rejectedRecordIndex, shrinkBatch } from './sendBat
 import { runAfter, SendCancellation } from './sendCancellation.ts';
 import { SendError } from './sendError.ts';
 import { SendProgress } from './sendProgress.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 /** A record fails if it cannot be delivered within this time. */
 const deliveryTimeoutMs = 15_000;

@@ -3,6 +3,7 @@
  * has been read. The first window is small, and the following ones grow while they are fast.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { partitionKey } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { mergeByTime } from '../../messages/timeMerge.ts';
 import type { ClusterService } from '../clusterService.ts';
@@ -11,7 +12,6 @@ import { copyRecord } from '../consume/copyRecord.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import { MergedPass } from './mergedPass.ts';
 import { countOffsets, type ScanState } from './scanState.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 const initialWindowOffsets = 10_000;
 const minPartitionOffsets = 100;

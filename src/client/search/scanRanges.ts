@@ -2,17 +2,18 @@
  * The scanner behind every search for messages. It limits the matches and not the messages that it reads, and
  * its memory use does not depend on the size of the ranges.
  */
+
+import { toPartitionKey } from '../../base/topicPartition.ts';
+import { mergeSpans } from '../../diagnosis/history/spans.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
+import { toPartitionSpans, toRanges } from '../consume/partitionSpans.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import { BackwardWindows } from './backwardWindows.ts';
 import { MergedPass } from './mergedPass.ts';
 import type { ScanRequest, ScanResult } from './scanRequest.ts';
 import { ScanState } from './scanState.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
-import { mergeSpans } from '../../diagnosis/history/spans.ts';
-import { toRanges, toPartitionSpans } from '../consume/partitionSpans.ts';
 
 /**
  * Reads only committed messages.
@@ -59,12 +60,11 @@ function selectNextRanges(remaining: readonly BoundedRange[], state: ScanState):
 /** Sorts the ranges, removes the empty ones, and joins the adjacent ones. */
 export function joinRanges(ranges: readonly BoundedRange[]): readonly BoundedRange[] {
   const sorted = ranges.filter(({ offset, until }) => offset < until).sort(comparePartitions);
-const partitions = [...toPartitionSpans(sorted).values()];
-return toRanges(partitions.map((partition) => ({ ...partition, spans: mergeSpans(partition.spans) })));
+  const partitions = [...toPartitionSpans(sorted).values()];
+  return toRanges(partitions.map((partition) => ({ ...partition, spans: mergeSpans(partition.spans) })));
 }
 
 function comparePartitions(a: BoundedRange, b: BoundedRange): number {
   if (a.topic !== b.topic) return a.topic < b.topic ? -1 : 1;
   return a.partition - b.partition;
 }
-

@@ -1,10 +1,11 @@
 /** The limits, counters and failures of a scan, which all its passes share. */
+
+import { partitionKey } from '../../base/topicPartition.ts';
 import type { StoredBatch, StoredRecord } from '../../messages/message.ts';
 import type { RecordFilter } from '../../protocol/records.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { TopicPartition } from '../model.ts';
 import type { ScanFailure, ScanProgress, ScanRequest, ScanResult } from './scanRequest.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 const sampleSize = 50;
 const progressIntervalMs = 100;

@@ -1,11 +1,12 @@
 /** Selects the topics and the offset ranges of a trace. */
+
+import { partitionKey } from '../../base/topicPartition.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import { selectTopics } from '../consume/selectTopics.ts';
 import { countOffsets } from '../search/scanState.ts';
 import type { TraceGap } from './traceValue.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 export interface TracePlan {
   readonly topics: readonly string[];

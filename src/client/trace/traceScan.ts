@@ -1,5 +1,6 @@
 /** Runs the scanner for a trace, collects the steps, and accounts for every offset that it did not search. */
 import { forEachInSlices } from '../../base/slices.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
@@ -18,7 +19,6 @@ import type {
   TraceResult,
   TraceStep,
 } from './traceValue.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 type GapCause = Pick<TraceGap, 'reason' | 'detail'>;
 

@@ -1,10 +1,10 @@
 /** Reads the size and the retention of topics. */
 import { monotonicNow } from '../../base/clock.ts';
+import { partitionKey } from '../../base/topicPartition.ts';
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
 import type { KafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 /** A value is undefined if it is unknown. */
 export interface TopicDetails {

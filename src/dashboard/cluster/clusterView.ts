@@ -2,13 +2,14 @@
  * Builds the data of the Cluster view. Every broker card has the same rows, even if the broker is down, so
  * that cards are easy to compare.
  */
+
+import { partitionKey } from '../../base/topicPartition.ts';
 import type { PartitionReassignmentInfo, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../client/model.ts';
 import { isIsolatedFromQuorum } from '../../clusters/embedded/majority.ts';
 import { listBrokerIds } from '../../clusters/live/listBrokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
 
 /**
  * A broker card draws each replica as a small badge, called a chip. If a topic has more than this many

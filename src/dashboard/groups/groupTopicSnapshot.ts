@@ -5,6 +5,7 @@
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
 import { listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
 import { isRemovable, shortClientId } from '../../client/groups/members.ts';
@@ -29,7 +30,6 @@ import {
   sumRates,
 } from './rates.ts';
 import { toStatusText } from './statusText.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export interface SnapshotInput {
   readonly l10n: FormattingLocalizer;

@@ -8,6 +8,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isTopicList } from '../../base/topicList.ts';
+import { toPartitionKey } from '../../base/topicPartition.ts';
 import type { OpenTransactions, Reading } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicPartition } from '../../client/model.ts';
@@ -19,7 +20,6 @@ import { readNewest } from './readNewest.ts';
 import { ReadPositions, resolveStartOffset } from './readPositions.ts';
 import { type ReadStep, type ReadStepResult, type RecordsHandler, splitByIsolation } from './readSteps.ts';
 import type { RecordStore } from './recordStore.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
 
 export interface MessagesReaderOptions {
   readonly service: MessageReadClient;

@@ -1,7 +1,8 @@
 /** Fetches the offsets at which reading starts and ends in each partition. */
+
+import { toPartitionKey } from '../../base/topicPartition.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets, TopicPartition } from '../../client/model.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
 
 export type MessageReadClient = Pick<ClusterService, 'offsets' | 'read'> & {
   readonly admin: Pick<ClusterService['admin'], 'offsetsForTimes'>;
@@ -12,7 +13,6 @@ export interface PartitionBounds extends PartitionOffsets {
   /** The end offset for the query's isolation level. */
   readonly end: number;
 }
-
 
 /** Partitions without a leader are omitted. */
 export async function fetchPartitionBounds(

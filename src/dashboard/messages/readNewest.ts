@@ -2,6 +2,8 @@
  * Reads the newest records of a query. It steps backwards from the end of each partition, one range at a
  * time, until it has enough.
  */
+
+import { toPartitionKey } from '../../base/topicPartition.ts';
 import type { OpenTransactions } from '../../client/clusterService.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import { type RecordStamp, TailReadPlanner } from '../../client/consume/tailReadPlanner.ts';
@@ -9,7 +11,6 @@ import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadPosition } from './readPositions.ts';
 import { type ReadStepResult, type RecordsHandler, type RunReadStep, splitByIsolation } from './readSteps.ts';
 import type { RecordStore } from './recordStore.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
 
 interface ReadNewestOptions {
   readonly store: RecordStore;

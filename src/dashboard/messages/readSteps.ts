@@ -1,10 +1,11 @@
 /** Splits offset ranges into read steps, each with one isolation level. */
+
+import { toPartitionKey } from '../../base/topicPartition.ts';
 import type { Isolation } from '../../client/adminService.ts';
 import type { OpenTransactions, ReadRange } from '../../client/clusterService.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadPosition } from './readPositions.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
 
 /** Ranges that are read together with the same isolation level. */
 export interface ReadStep {

@@ -1,9 +1,10 @@
 /** Removes the messages that the brokers have deleted from the Messages view. */
+
+import { toPartitionKey } from '../../base/topicPartition.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { MessagesSource } from './messagesSource.ts';
 import type { SearchController } from './search/searchController.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
 
 /** Returns true if the list may have changed. */
 export async function removeDeleted(source: MessagesSource, search: SearchController): Promise<boolean> {

@@ -1,8 +1,9 @@
 /** Compares a message with the messages around it, to find one that a consumer probably cannot read. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClusterState, SampledMessage } from '../clusterState.ts';
 import { classifyPayload, fitsKind, type Payload, type PayloadKind } from '../payloadKind.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export type Difference = { readonly otherCount: number } & (
   | { readonly type: 'payload'; readonly payload: Payload; readonly usualKind: PayloadKind }

@@ -2,6 +2,8 @@
  * Selects the partitions in which a group makes no progress, and samples their messages for the rules. A
  * stall alone is not a mistake, because the consumer can be slow, paused or waiting for its next commit.
  */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type ClusterState, formatPartition, type GroupState } from '../clusterState.ts';
 import type { Reader } from '../history/reader.ts';
 import {
@@ -13,7 +15,6 @@ import {
 import type { Consumer, PartitionHistory, Wait } from '../progress/partitionHistory.ts';
 import type { ConsumerState, WaitingPartition } from '../progress/progressModel.ts';
 import { findOutliers, type Outlier, readNeighbourhood } from './outlier.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /** The uncommitted messages of a stall. */
 interface Backlog {

@@ -3,6 +3,7 @@
  * leaders, has one memory limit, and is not persisted.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type {
   ClientActivity,
   CommitSent,
@@ -16,7 +17,6 @@ import { DeliveryRecorder, type MessageFinder } from './deliveryRecorder.ts';
 import { Handovers } from './handovers.ts';
 import type { Reader } from './reader.ts';
 import type { Seek, SeekRound } from './seek.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 interface RecordedPartition extends TopicPartition {
   readonly recorders: Map<DeliveryRecorder['owner'], DeliveryRecorder>;

@@ -4,6 +4,7 @@
  * probably not processed the others. After an orderly handover, a repeat is no evidence of a duplicate.
  */
 
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { isRetryName } from '../../naming/derivedTopics.ts';
 import { classifyRelease, type Release } from './classifyRelease.ts';
 import type { DeliveryLog, Repeat, RepeatKind } from './deliveryLog.ts';
@@ -12,7 +13,6 @@ import type { RepeatReason } from './messageHistory.ts';
 import type { Reader } from './reader.ts';
 import { Seek } from './seek.ts';
 import { findSpan } from './spans.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /** Returns the first offset from `offset` that is not a marker, aborted or compacted. */
 export type MessageFinder = (partition: TopicPartition, offset: number) => number;

@@ -1,4 +1,6 @@
 /** Reads the history of one group in one partition. It reports a gap wherever the history proves nothing. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { DeliveryHistory } from './deliveryHistory.ts';
@@ -6,7 +8,6 @@ import { type DeliveryLog, isExceptionalRepeat, type TimedSpan } from './deliver
 import type { DeliveryRecorder } from './deliveryRecorder.ts';
 import type { GroupDelivery, HistoryGap, OffsetSpan } from './messageHistory.ts';
 import { clipSpans, findSpan, listGaps, mergeSpans } from './spans.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /** The part of the progress model that the records need. */
 export interface RecordSource {

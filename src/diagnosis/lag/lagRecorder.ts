@@ -1,8 +1,9 @@
 /** Retains the last 15 minutes of the progress model's lag for all groups, within one memory limit. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { GroupState, ProgressSource } from '../clusterState.ts';
 import type { GroupProgress } from '../progress/groupProgress.ts';
 import { historySpanMs, type LagPeriod, LagSeries, lagFieldCount, lagFields } from './lagSeries.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 const defaultMaxBytes = 7 * 1024 * 1024;
 /** Limits the size of a response. It is enough for one period per second with 20 partitions. */

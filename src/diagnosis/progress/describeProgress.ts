@@ -2,6 +2,7 @@
 
 import { roundedAgeText } from '../../base/duration.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { formatPartition } from '../clusterState.ts';
 import { addFailureDoubt, describeSharedRepeat } from '../history/describeDelivery.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
@@ -17,7 +18,6 @@ import {
   type ProgressStatus,
   type Redelivery,
 } from './groupProgress.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 const maxListedNames = 3;
 

@@ -1,6 +1,7 @@
 /** The progress of a consumer group, as JSON data. Every front end formats it, and none judges it again. */
-import type { RepeatReason } from '../history/messageHistory.ts';
+
 import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { RepeatReason } from '../history/messageHistory.ts';
 
 /** The statuses, from the one that needs the most attention to the one that needs none. */
 export const progressStatuses = [

@@ -1,4 +1,6 @@
 /** Decides which progress the views mark with a warning, and which message they link to. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import {
   compareProgress,
   findIdleReason,
@@ -8,7 +10,6 @@ import {
   isUnsubscribed,
   type Progress,
 } from './groupProgress.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /**
  * Returns true if the views show a warning. A group that was stopped, is rebalancing or is about to commit is

@@ -1,8 +1,9 @@
 /** The owners and commits of one group in one partition, and how long its next message has waited. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { MemberState } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
 import type { LagTrend } from './lagTrend.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
 

@@ -5,7 +5,14 @@
 
 import { BoundedMap } from '../../base/boundedMap.ts';
 import { addTo } from '../../base/multimap.ts';
-import { formatPartition, type GroupState, listSubscribedTopics, type MemberState, type ProgressSource } from '../clusterState.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
+import {
+  formatPartition,
+  type GroupState,
+  listSubscribedTopics,
+  type MemberState,
+  type ProgressSource,
+} from '../clusterState.ts';
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
@@ -28,7 +35,6 @@ import { findCurrentTopics, type Membership } from './membership.ts';
 import { OutputIndex } from './outputIndex.ts';
 import { PartitionHistory } from './partitionHistory.ts';
 import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /** A partition in which a message waits for a group, with the observations behind its progress. */
 export interface WaitingPartition extends PartitionView {

@@ -1,5 +1,6 @@
 /** Tracks where each connection reads a partition, and reports its deliveries to the history. */
 import { BoundedMap } from '../../base/boundedMap.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { formatPartition } from '../clusterState.ts';
 import type { Connection } from '../connections/connection.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';
@@ -7,7 +8,6 @@ import { listGroupCandidates } from '../connections/listGroupCandidates.ts';
 import type { ClientActivity, FetchCompleted, Fetched, ObservedClient, OffsetRead } from '../events.ts';
 import type { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { Reader } from '../history/reader.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /** The consumers of one partition that have the same client ID. */
 interface Consumers {

@@ -3,10 +3,11 @@
  * subscriptions alone are valid: the assignors of Java and librdkafka respect them, but that of KafkaJS does
  * not.
  */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type ClusterState, formatPartition, type GroupState } from '../clusterState.ts';
 import { getSettingName } from '../libraryTerms.ts';
 import type { Check, Problem, Rule } from '../rule.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 interface Evidence {
   /** The distinct subscriptions, each with one of its clients. */

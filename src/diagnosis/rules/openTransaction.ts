@@ -1,8 +1,15 @@
 /** Reports a transaction that has been open for long, if a group is waiting for its end. */
-import { type ClusterState, formatPartition, type GroupState, isSamePartition, type TransactionState } from '../clusterState.ts';
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
+import {
+  type ClusterState,
+  formatPartition,
+  type GroupState,
+  isSamePartition,
+  type TransactionState,
+} from '../clusterState.ts';
 import type { Consumers } from '../consumers/stalls.ts';
 import type { Problem, Rule } from '../rule.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 interface Evidence {
   readonly transactionalId: string;

@@ -4,6 +4,7 @@
  */
 
 import { addTo } from '../../base/multimap.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
 import type { Log } from '../../broker/log/log.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
@@ -23,7 +24,6 @@ import { RecordError, readBaseOffset, readBaseTimestamp } from '../../protocol/r
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import type { MessagePosition } from '../control.ts';
 import { type Origin, OriginalFinder } from './originalFinder.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 interface Letter {
   readonly link: DeadLetterLink;

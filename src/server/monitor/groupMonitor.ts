@@ -2,9 +2,15 @@
  * Runs the progress model on the embedded cluster, and serves the requests about groups and message counts.
  */
 
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
-import { type GroupState, isSamePartition, type PartitionMessageCount, type ProgressSource } from '../../diagnosis/clusterState.ts';
+import {
+  type GroupState,
+  isSamePartition,
+  type PartitionMessageCount,
+  type ProgressSource,
+} from '../../diagnosis/clusterState.ts';
 import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { ConnectionIndex } from '../../diagnosis/connections/connectionIndex.ts';
 import type { ClientActivity } from '../../diagnosis/events.ts';
@@ -19,7 +25,6 @@ import { MessageCounter } from './messageCounter.ts';
 import { readProgressSource } from './readClusterState.ts';
 import type { HistorySource } from './readHistory.ts';
 import { WallClock } from './wallClock.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 interface GroupMonitorHost {
   readonly inspector: ClusterInspector;

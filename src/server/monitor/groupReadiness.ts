@@ -1,14 +1,19 @@
 /** Decides whether a consumer group receives new messages, and whether it has committed all of them. */
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
-import { formatMember, formatPartition, type GroupState, isSamePartition } from '../../diagnosis/clusterState.ts';
+import {
+  formatMember,
+  formatPartition,
+  type GroupState,
+  isSamePartition,
+} from '../../diagnosis/clusterState.ts';
 import type { ConnectionIndex } from '../../diagnosis/connections/connectionIndex.ts';
 import { checkAssignment, checkCaughtUp, formatList } from '../../diagnosis/progress/findObstacle.ts';
 import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
 import type { MemberIndex } from '../../diagnosis/progress/memberIndex.ts';
 import type { GroupCondition } from '../control.ts';
 import type { FetchIndex } from './fetchIndex.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 interface GroupSources {
   readonly inspector: ClusterInspector;

@@ -1,6 +1,7 @@
 /** Infers the original of a dead letter that does not contain its complete position. */
 import { createHash } from 'node:crypto';
 import { addTo } from '../../base/multimap.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
 import { codecs } from '../../compression/codecs.ts';
 import type { LinkEvidence } from '../../diagnosis/history/deadLetterLinks.ts';
@@ -9,7 +10,6 @@ import { type FailureOrigin, readEnvelopePosition } from '../../messages/readFai
 import { type DerivedTopic, findDerivedTopics } from '../../naming/derivedTopics.ts';
 import { findDeadLetterOwner } from '../../naming/findDeadLetterOwner.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export interface Origin extends FailureOrigin {
   readonly inferredFrom?: LinkEvidence;

@@ -1,13 +1,21 @@
 /** Provides the state of the embedded cluster to the progress model and the diagnosis rules. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import { codecs } from '../../compression/codecs.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
-import { type ClusterState, formatPartition, type GroupState, isApplicationGroup, type ProgressSource, type SampledMessage } from '../../diagnosis/clusterState.ts';
+import {
+  type ClusterState,
+  formatPartition,
+  type GroupState,
+  isApplicationGroup,
+  type ProgressSource,
+  type SampledMessage,
+} from '../../diagnosis/clusterState.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
 import type { MessageCounter } from './messageCounter.ts';
 import type { PublisherIndex } from './publisherIndex.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 /** The rules run on the brokers' thread, so the data that one evaluation decodes is limited. */
 const maxBytesPerEvaluation = 2 * 1024 * 1024;

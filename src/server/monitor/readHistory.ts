@@ -1,4 +1,6 @@
 /** Serves the requests for the history of messages. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type ClusterInspector, isMessageBatch } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import type { GroupState } from '../../diagnosis/clusterState.ts';
@@ -21,7 +23,6 @@ import type { Subject } from '../../diagnosis/rule.ts';
 import type { MessagePosition } from '../control.ts';
 import type { DeadLetterView } from './deadLetterIndex.ts';
 import type { WallClock } from './wallClock.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 
 export interface HistorySource extends RecordSource {
   readonly inspector: ClusterInspector;

@@ -9,10 +9,10 @@ import { connect, type Socket } from 'node:net';
 import { Reader } from '../../../src/protocol/bytes.ts';
 import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../../src/protocol/frames.ts';
 import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import { decodeResponse } from '../../apiCodecs.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { DeadlineError, withDeadline } from '../deadline.ts';
 import type { CleanUp } from '../support.ts';
-import { decodeResponse } from '../../apiCodecs.ts';
 
 const maxFrameBytes = 100 * 1024 * 1024;
 const responseTimeoutMs = 15_000;

@@ -1,12 +1,23 @@
 /** A cluster state that tests of diagnosis rules edit directly, and a runner for one rule. */
 import { englishLocalizer } from '../../../src/base/localizer.ts';
+import type { TopicPartition } from '../../../src/base/topicPartition.ts';
 import { type ClientFamily, getClientFamily } from '../../../src/diagnosis/clientFamily.ts';
-import { type ClusterState, formatPartition, type GroupState, type MemberState, type MessageCount, type PartitionRange, type ProgressSource, type SampledMessage, type TopicState, type TransactionState } from '../../../src/diagnosis/clusterState.ts';
+import {
+  type ClusterState,
+  formatPartition,
+  type GroupState,
+  type MemberState,
+  type MessageCount,
+  type PartitionRange,
+  type ProgressSource,
+  type SampledMessage,
+  type TopicState,
+  type TransactionState,
+} from '../../../src/diagnosis/clusterState.ts';
 import { StallSampler } from '../../../src/diagnosis/consumers/stalls.ts';
 import type { ClientActivity, ObservedClient } from '../../../src/diagnosis/events.ts';
 import { ProgressModel } from '../../../src/diagnosis/progress/progressModel.ts';
 import type { Check, Explanation, Problem, Rule } from '../../../src/diagnosis/rule.ts';
-import type { TopicPartition } from '../../../src/base/topicPartition.ts';
 
 type WithoutTime<Activity> = Activity extends unknown ? Omit<Activity, 'at'> : never;
 

@@ -2,6 +2,7 @@
 
 import { errorMessage } from '../../../base/errors.ts';
 import { Poller } from '../../../base/poller.ts';
+import { toRanges } from '../../../client/consume/partitionSpans.ts';
 import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail, PartitionOffsets } from '../../../client/model.ts';
@@ -11,7 +12,6 @@ import type { DashboardFrame } from '../../viewSession.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
 import type { DeliveriesState, GroupDelivery, MessageHistory, ShownHistory } from './deliveriesProtocol.ts';
 import { RangeSet } from './rangeSet.ts';
-import { toRanges } from '../../../client/consume/partitionSpans.ts';
 
 export interface DeliveryDependencies {
   readonly serviceNames?: Pick<ServiceNameReader, 'read'>;

@@ -1,4 +1,7 @@
 /** Finds the offsets of the exceptional messages, or of those that a group has yet to commit. */
+
+import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { toRanges } from '../../../client/consume/partitionSpans.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import { KafkaError } from '../../../client/errors.ts';
 import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
@@ -8,8 +11,6 @@ import type { GroupDetail } from '../../../client/model.ts';
 import type { PartitionBounds } from '../partitionBounds.ts';
 import type { SubsetGap } from './deliveriesProtocol.ts';
 import { RangeSet } from './rangeSet.ts';
-import { toPartitionKey } from '../../../base/topicPartition.ts';
-import { toRanges } from '../../../client/consume/partitionSpans.ts';
 
 export interface Subset {
   readonly offsets: RangeSet;

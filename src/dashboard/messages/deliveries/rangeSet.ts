@@ -1,10 +1,11 @@
 /** A set of offsets in several partitions. */
+
+import { type TopicPartition, toPartitionKey } from '../../../base/topicPartition.ts';
+import { toPartitionSpans, toRanges } from '../../../client/consume/partitionSpans.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import type { PartitionOffset } from '../../../client/model.ts';
-import type { PartitionSpans, OffsetSpan } from '../../../diagnosis/history/messageHistory.ts';
-import { toPartitionKey, type TopicPartition } from '../../../base/topicPartition.ts';
+import type { OffsetSpan, PartitionSpans } from '../../../diagnosis/history/messageHistory.ts';
 import { findSpan, listGaps, mergeSpans } from '../../../diagnosis/history/spans.ts';
-import { toRanges, toPartitionSpans } from '../../../client/consume/partitionSpans.ts';
 
 /** Reading this many unwanted offsets is cheaper than starting another read. */
 const maxBridgedOffsets = 1_000;
@@ -31,8 +32,10 @@ export class RangeSet {
 
   subtract(other: RangeSet): RangeSet {
     const remaining = this.#ranges.map((range) => ({
-...range, spans: listGaps(other.#getSpans(range), { start: range.offset, end: range.until }) }));
-return new RangeSet(toRanges(remaining));
+      ...range,
+      spans: listGaps(other.#getSpans(range), { start: range.offset, end: range.until }),
+    }));
+    return new RangeSet(toRanges(remaining));
   }
 
   /** Keeps the start of each range. They share the limit equally, so a long range hides no short one. */
@@ -51,8 +54,8 @@ return new RangeSet(toRanges(remaining));
   planReads(): readonly (readonly BoundedRange[])[] {
     const reads: BoundedRange[][] = [];
     for (const partition of this.#byPartition.values()) {
-const ranges = toRanges([{ ...partition, spans: mergeSpans(partition.spans, maxBridgedOffsets) }]);
-for (const [index, range] of ranges.entries()) {
+      const ranges = toRanges([{ ...partition, spans: mergeSpans(partition.spans, maxBridgedOffsets) }]);
+      for (const [index, range] of ranges.entries()) {
         reads[index] ??= [];
         reads[index].push(range);
       }
@@ -61,11 +64,9 @@ for (const [index, range] of ranges.entries()) {
   }
 
   #getSpans(partition: TopicPartition): readonly OffsetSpan[] {
-return this.#byPartition.get(toPartitionKey(partition))?.spans ?? [];
+    return this.#byPartition.get(toPartitionKey(partition))?.spans ?? [];
+  }
 }
-}
-
-
 
 function getLength({ offset, until }: BoundedRange): number {
   return until - offset;

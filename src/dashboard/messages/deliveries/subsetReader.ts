@@ -2,6 +2,8 @@
  * Reads a changing subset of the topics, such as the exceptional messages. An old message can enter or leave
  * the subset at any time, so the reader polls its offsets, and fetches only those that are new in it.
  */
+
+import { toPartitionKey } from '../../../base/topicPartition.ts';
 import { readRanges } from '../../../client/consume/readRanges.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import type { TopicPartition } from '../../../client/model.ts';
@@ -12,7 +14,6 @@ import { fetchPartitionBounds, type PartitionBounds } from '../partitionBounds.t
 import type { SubsetGap } from './deliveriesProtocol.ts';
 import type { Subset } from './findSubset.ts';
 import { RangeSet } from './rangeSet.ts';
-import { toPartitionKey } from '../../../base/topicPartition.ts';
 
 type SubsetFinder = (allBounds: readonly PartitionBounds[]) => Promise<Subset> | Subset;
 

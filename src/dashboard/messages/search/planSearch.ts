@@ -1,4 +1,6 @@
 /** Determines the offsets that a search reads, and estimates their size. */
+
+import { toPartitionKey } from '../../../base/topicPartition.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import type { TopicPartition } from '../../../client/model.ts';
 import { findKeyPartitions, listKeyEncodings } from '../../../client/search/keyPartitions.ts';
@@ -9,7 +11,6 @@ import type { SessionConnection } from '../../viewSession.ts';
 import type { MessagesFrom } from '../messagesRequests.ts';
 import { fetchPartitionBounds, type PartitionBounds } from '../partitionBounds.ts';
 import { resolveStartOffset } from '../readPositions.ts';
-import { toPartitionKey } from '../../../base/topicPartition.ts';
 
 export type SearchClient = SessionConnection['service'];
 

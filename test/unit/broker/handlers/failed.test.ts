@@ -4,8 +4,8 @@ import { allHandlers } from '../../../../src/broker/handlers/table.ts';
 import { Reader } from '../../../../src/protocol/bytes.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { decodeResponseHeader, encodeResponseFrame } from '../../../../src/protocol/frames.ts';
-import { request, requestFor } from './anyRequest.ts';
 import { decodeResponse, encodeResponse } from '../../../apiCodecs.ts';
+import { request, requestFor } from './anyRequest.ts';
 
 const code = errorCodes.NOT_LEADER_OR_FOLLOWER;
 /**

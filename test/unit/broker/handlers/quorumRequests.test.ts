@@ -15,8 +15,8 @@ import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { fetchSnapshotApi } from '../../../../src/protocol/messages/fetchSnapshot.ts';
 import { voteApi } from '../../../../src/protocol/messages/vote.ts';
 import type { Api } from '../../../../src/protocol/schema.ts';
-import { TestCluster } from '../testCluster.ts';
 import { decodeRequest, encodeRequest, encodeResponse } from '../../../apiCodecs.ts';
+import { TestCluster } from '../testCluster.ts';
 
 const end = { offset: 1, epoch: 1 };
 
