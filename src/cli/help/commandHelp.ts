@@ -19,7 +19,7 @@ export const connectionOptions = `  --bootstrap-servers LIST  brokers to connect
   --config FILE             client.properties of a Java client, with the brokers, TLS settings and login
 ${readOnlyHelp}`;
 
-/** For commands that need no registry. The last line does not start with an option, so completion omits it. */
+/** For commands that need no registry. Completion omits the last line, which starts with no option. */
 export const brokerOnlyOptions = `${connectionOptions}
   This command also accepts --schema-registry and --apicurio-id, but does not use them.`;
 
