@@ -4,7 +4,13 @@ import { findSimilarName } from '../base/findSimilarName.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
 import { groupHelp, schemaHelp, topicHelp } from './help/adminHelp.ts';
 import { applyHelp } from './help/applyHelp.ts';
-import { apicurioIdHelp, type CommandHelp, connectionOptions, readOnlyHelp, brokerOnlyOptions } from './help/commandHelp.ts';
+import {
+  apicurioIdHelp,
+  brokerOnlyOptions,
+  type CommandHelp,
+  connectionOptions,
+  readOnlyHelp,
+} from './help/commandHelp.ts';
 import { completionHelp } from './help/completionHelp.ts';
 import { faultHelp, resetHelp, statusHelp } from './help/controlHelp.ts';
 import { doctorHelp } from './help/doctorHelp.ts';

@@ -1,5 +1,5 @@
 /** The help of the administration commands: `topic`, `group` and `schema`. */
-import { type CommandHelp, brokerOnlyOptions, readOnlyHelp, yesOption } from './commandHelp.ts';
+import { brokerOnlyOptions, type CommandHelp, readOnlyHelp, yesOption } from './commandHelp.ts';
 
 const formatOption = '  --format text             text or json';
 

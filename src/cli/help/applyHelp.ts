@@ -1,5 +1,5 @@
 /** The help of the `apply` command. */
-import { type CommandHelp, connectionOptions, yesOption, apicurioIdHelp } from './commandHelp.ts';
+import { apicurioIdHelp, type CommandHelp, connectionOptions, yesOption } from './commandHelp.ts';
 
 export const applyHelp: CommandHelp = {
   summary: "create the project's topics, schemas and ACLs on a cluster",

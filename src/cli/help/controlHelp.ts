@@ -1,6 +1,6 @@
 /** The help of `reset`, `fault` and `status`, which control a running Eddy cluster. */
 import { faultCommandHelp } from '../../server/controlCommands.ts';
-import { type CommandHelp, brokerOnlyOptions, yesOption } from './commandHelp.ts';
+import { brokerOnlyOptions, type CommandHelp, yesOption } from './commandHelp.ts';
 
 const failureCodes = '2 invalid arguments or not an Eddy cluster, 3 a cluster request failed.';
 

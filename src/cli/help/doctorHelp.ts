@@ -1,5 +1,5 @@
 /** The help of the `doctor` command. */
-import { type CommandHelp, brokerOnlyOptions } from './commandHelp.ts';
+import { brokerOnlyOptions, type CommandHelp } from './commandHelp.ts';
 
 export const doctorHelp: CommandHelp = {
   summary: 'check the connection, and find mistakes in producers and consumers',

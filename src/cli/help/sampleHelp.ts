@@ -1,5 +1,5 @@
 /** The help of the `sample` command. */
-import { type CommandHelp, connectionOptions, apicurioIdHelp } from './commandHelp.ts';
+import { apicurioIdHelp, type CommandHelp, connectionOptions } from './commandHelp.ts';
 
 export const sampleHelp: CommandHelp = {
   summary: "print a test message that fits a topic's listeners",

@@ -1,5 +1,5 @@
 /** The help of the `wait` command. */
-import { type CommandHelp, brokerOnlyOptions } from './commandHelp.ts';
+import { brokerOnlyOptions, type CommandHelp } from './commandHelp.ts';
 
 export const waitHelp: CommandHelp = {
   summary: 'wait until a consumer group is ready, or has caught up',
