@@ -240,4 +240,13 @@ describe('the Publish view', function () {
     await preview.getByRole('button', { name: 'Publish', exact: true }).click();
     await page.getByRole('listitem').filter({ hasText: 'old.csv' }).getByText('Tombstones: 1').waitFor();
   });
+
+  it('suggests an edited message after Keep as test message', async () => {
+    await selectTopic(page, 'loans');
+    await field('Value').fill('{"weight": 302}');
+    await runAction('Keep as test message');
+    await page.getByText('Saved the test message of loans').first().waitFor();
+    await page.getByText('Suggested from test-messages.kafka').waitFor();
+    assert.equal(await field('Value').inputValue(), '{"weight": 302}');
+  });
 });
