@@ -1,13 +1,12 @@
 /** The dialogs that mark results of the analysis as false, and restore them. */
 import { errorMessage } from '../../base/errors.ts';
 import { withDenial } from '../../project/servicesFileEdits.ts';
-import { readServicesFile } from '../../workspace/files/readServicesFile.ts';
 import { type Claim, toClaim, toDenials } from '../../workspace/model/claim.ts';
 import type { WorkspaceDenial } from '../../workspace/model/denial.ts';
 import { servicesFilePath } from '../../workspace/model/servicesFile.ts';
 import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
-import { editServicesFile } from './editServicesFile.ts';
+import { editServicesFile, loadEditableFile } from './editServicesFile.ts';
 
 /** Prompts for the false ones among the claims. */
 export async function denyClaims(
@@ -47,7 +46,7 @@ export async function restoreDenials(
   roots: readonly string[],
 ): Promise<void> {
   const { l10n } = host;
-  const denials = (await Promise.all(roots.map((root) => readDenials(root, model)))).flat();
+  const denials = roots.flatMap((root) => readDenials(root, model));
   if (denials.length === 0) {
     void host.notify('info', l10n.t('Nothing is marked as false in this workspace.'));
     return;
@@ -68,17 +67,21 @@ export async function restoreDenials(
 }
 
 /** Reads the file, because the model contains a new denial only after the next scan. */
-async function readDenials(root: string, model: WorkspaceModel): Promise<readonly WorkspaceDenial[]> {
+function readDenials(root: string, model: WorkspaceModel): readonly WorkspaceDenial[] {
   const names = new Map<string, string | undefined>();
   for (const service of model.services) if (service.root === root) names.set(service.folder, service.name);
   for (const use of model.references) if (use.root === root) names.set(use.serviceFolder, use.service);
   for (const denial of model.denials)
     if (denial.root === root && denial.kind !== 'topic') names.set(denial.folder, denial.service);
-  const { denials } = await readServicesFile(root);
-  return denials.map((denial) => {
-    if (denial.kind === 'topic') return { ...denial, root };
-    return { ...denial, root, service: names.get(denial.folder) ?? denial.folder };
-  });
+  try {
+    return loadEditableFile(root).parsed.denials.map((denial) => {
+      if (denial.kind === 'topic') return { ...denial, root };
+      return { ...denial, root, service: names.get(denial.folder) ?? denial.folder };
+    });
+  } catch {
+    // An attempt to restore one of these reports the problem of the file.
+    return model.denials.filter((denial) => denial.root === root);
+  }
 }
 
 function describeClaim({ l10n }: HostDialogs, claim: Claim): string {

@@ -16,14 +16,27 @@ import { renameSync } from '../../base/retryingFs.ts';
 import { parseServicesFile } from '../../workspace/model/parseServicesFile.ts';
 import { type ServicesFile, servicesFilePath } from '../../workspace/model/servicesFile.ts';
 
-/** Throws if the file is invalid. It is synchronous, so that two edits cannot overwrite each other. */
-export function editServicesFile(root: string, edit: (text: string, parsed: ServicesFile) => string): void {
+interface EditableFile {
+  readonly file: string;
+  readonly exists: boolean;
+  readonly text: string;
+  readonly parsed: ServicesFile;
+}
+
+/** Throws if the file is invalid or unreadable. */
+export function loadEditableFile(root: string): EditableFile {
   const file = join(root, servicesFilePath);
   const exists = existsSync(file);
   const bytes = exists ? readFileSync(file) : Buffer.alloc(0);
   const text = decodeText(bytes)?.text ?? bytes.toString();
   const parsed = parseServicesFile(text);
   if (parsed.problems.length > 0) throw new Error(`${servicesFilePath}:${parsed.problems[0]}`);
+  return { file, exists, text, parsed };
+}
+
+/** Throws if the file is invalid. It is synchronous, so that two edits cannot overwrite each other. */
+export function editServicesFile(root: string, edit: (text: string, parsed: ServicesFile) => string): void {
+  const { file, exists, text, parsed } = loadEditableFile(root);
   const edited = edit(text, parsed);
   if (edited === text) return;
   mkdirSync(dirname(file), { recursive: true });

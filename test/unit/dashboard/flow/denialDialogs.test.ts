@@ -89,6 +89,13 @@ describe('the dialogs for corrections', () => {
     assert.equal(readText(), '{ "client": {} }');
   });
 
+  it('reports an invalid file when the user restores a statement', async () => {
+    editServicesFile(root, () => '{ "ignore": { "topics": ["orders"] }, "client": {} }');
+    const host = new ScriptedHost('OK');
+    await restoreDenials(host, readModel(), [root]);
+    assert.match(host.messages.join(), /^error: .*Unknown key "client"/);
+  });
+
   it('replaces the file, so that a concurrent reader never gets a part of it', () => {
     editServicesFile(root, () => '{}');
     const original = join(root, 'original.json');
