@@ -64,7 +64,11 @@ export const builds = {
       parserWorker: 'src/workspace/analysis/parserWorker.ts',
     },
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
-    plugins: [lazyBundles('treeSitter'), sharedLibraries()],
+    plugins: [
+      lazyBundles('treeSitter'),
+      lazyModules('@msgpack/msgpack', 'iconv-lite', 'yaml'),
+      sharedLibraries(),
+    ],
   },
   encodings: {
     ...node,

@@ -93,8 +93,9 @@ export function lazyModules(...modules) {
         const names = new Set([...Object.keys(exports), ...Object.keys(exports.default ?? {})]);
         const getters = [...names]
           .filter((name) => /^\w+$/.test(name))
-          .map((name) => `get ${name}() { return require('${path}').${name}; }`);
-        return { contents: `module.exports = { ${getters.join(', ')} };`, resolveDir: '.' };
+          .map((name) => `get ${name}() { return load().${name}; }`);
+        const loader = `let loaded; const load = () => (loaded ??= require('${path}'));`;
+        return { contents: `${loader} module.exports = { ${getters.join(', ')} };`, resolveDir: '.' };
       });
     },
   };

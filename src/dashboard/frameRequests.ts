@@ -3,13 +3,13 @@
  * host. Each view has its own requests in its folder.
  */
 import * as z from 'zod/mini';
-import { anyObject, type Infer, request, resourceName } from './requestSchema.ts';
+import { anyObject, type Infer, request, requestUnion, resourceName } from './requestSchema.ts';
 
 export type DashboardViewId = Infer<typeof dashboardViewId>;
 export const dashboardViewId = z.enum(['flow', 'messages', 'publish', 'groups', 'cluster']);
 
 export type FrameRequest = Infer<typeof frameRequest>;
-export const frameRequest = z.discriminatedUnion('type', [
+export const frameRequest = requestUnion(() => [
   // A new page has loaded. The host sends its complete state again.
   request('ready', { view: dashboardViewId }),
   request('openView', { view: dashboardViewId }),

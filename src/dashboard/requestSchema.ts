@@ -25,6 +25,13 @@ export function request<const Type extends string, Fields extends z.core.$ZodSha
   return z.object({ type: z.literal<readonly Type[]>(typeof type === 'string' ? [type] : type), ...fields });
 }
 
+/** Any of the requests. Their schemas are created on first use, which keeps the activation fast. */
+export function requestUnion<
+  Requests extends readonly [z.core.$ZodTypeDiscriminable, ...z.core.$ZodTypeDiscriminable[]],
+>(createRequests: () => Requests) {
+  return z.lazy(() => z.discriminatedUnion('type', createRequests()));
+}
+
 /**
  * A string of at most `maxLength` UTF-16 code units. `z.maxLength` is not used, because it counts code points
  * and would allow strings of twice the size.

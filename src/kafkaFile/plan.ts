@@ -136,7 +136,7 @@ export function planProducer(
   if (source === undefined) return toPlanResult({ ...plan, value }, problems);
   if (source.kind === 'file')
     return toPlanResult(
-      { ...plan, value: isValueMissing ? wholeRowTemplate : value, rowFile: source.path },
+      { ...plan, value: isValueMissing ? parseTemplate('{{row}}', true) : value, rowFile: source.path },
       problems,
     );
   const values = readOptional(block.value, (text) => splitValue(text, source.kind), addProblem)?.map(
@@ -144,8 +144,6 @@ export function planProducer(
   );
   return toPlanResult({ ...plan, value, values }, problems);
 }
-
-const wholeRowTemplate = parseTemplate('{{row}}', true);
 
 function valueTemplate({ text }: TextSpan): Template {
   return parseTemplate(normalizeLineEndings(text), true);

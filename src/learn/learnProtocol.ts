@@ -3,7 +3,7 @@
  * on the lessons. The webview imports only the types.
  */
 import * as z from 'zod/mini';
-import { type Infer, request } from '../dashboard/requestSchema.ts';
+import { type Infer, request, requestUnion } from '../dashboard/requestSchema.ts';
 
 export type LearnPage = LessonList | OpenLesson;
 
@@ -15,7 +15,7 @@ export interface LearnHostMessage {
 
 /** A message from the webview to the host. */
 export type LearnRequest = Infer<typeof learnRequest>;
-export const learnRequest = z.discriminatedUnion('type', [
+export const learnRequest = requestUnion(() => [
   request('ready', {}),
   request('open', { lesson: z.string() }),
   // The user pressed a button: that of the current step (`step`), of the step's hint (`undo`), of the

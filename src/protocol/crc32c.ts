@@ -3,6 +3,7 @@
  * this code processes 16 bytes at a time and uses WebAssembly if available. It must stay synchronous, because
  * batches are checked while the Produce request is handled.
  */
+import { lazy } from '../base/lazy.ts';
 import { crc32cModule, maxLagBytes, tableBytes, vectorBytes } from './crc32cModule.ts';
 
 /** The polynomial 0x1EDC6F41 with its bits reversed. */
@@ -28,15 +29,21 @@ interface WasmExports {
 
 const memory = createMemory();
 const tables = new Uint32Array(memory?.buffer ?? new ArrayBuffer(tableBytes), 0, sliceCount * 256);
-fillTables();
-const updateWithWasm = memory === undefined ? undefined : createWasmUpdate(memory);
-const update: Update = updateWithWasm ?? updateWithScript;
+/** Fills the tables on the first call, and returns the fastest implementation for large inputs. */
+const initialize = lazy((): Update => {
+  fillTables();
+  if (memory === undefined) return updateWithScript;
+  return createWasmUpdate(memory) ?? updateWithScript;
+});
 
 /** The implementation in use. `script` is the fallback for hosts without WebAssembly (`--jitless`). */
-export const crc32cEngine: 'wasm' | 'script' = updateWithWasm === undefined ? 'script' : 'wasm';
+export function getCrc32cEngine(): 'wasm' | 'script' {
+  return initialize() === updateWithScript ? 'script' : 'wasm';
+}
 
 /** Returns the CRC-32C of `bytes[start, end)` as an unsigned 32-bit number. */
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length): number {
+  const update = initialize();
   const crc =
     end - start < minWasmBytes ? updateWithScript(-1, bytes, start, end) : update(-1, bytes, start, end);
   return ~crc >>> 0;
@@ -44,6 +51,7 @@ export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length): number
 
 /** Like `crc32c`, but always uses the JavaScript fallback. For tests and benchmarks. */
 export function crc32cScript(bytes: Uint8Array, start = 0, end = bytes.length): number {
+  initialize();
   return ~updateWithScript(-1, bytes, start, end) >>> 0;
 }
 

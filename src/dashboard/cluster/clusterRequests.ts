@@ -1,6 +1,6 @@
 /** The requests that the Cluster view sends to the host. */
 import * as z from 'zod/mini';
-import { type Infer, integer, request } from '../requestSchema.ts';
+import { type Infer, integer, request, requestUnion } from '../requestSchema.ts';
 
 const nodeId = integer(1, 1_000);
 
@@ -12,7 +12,7 @@ const brokerAction = z.discriminatedUnion('type', [
 ]);
 
 export type ClusterRequest = Infer<typeof clusterRequest>;
-export const clusterRequest = z.discriminatedUnion('type', [
+export const clusterRequest = requestUnion(() => [
   // Has an effect only on the embedded cluster or an attached Eddy.
   request('brokerAction', { request: brokerAction }),
   // Prompts for a fault on requests to this broker, and injects it.

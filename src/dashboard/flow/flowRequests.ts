@@ -1,13 +1,13 @@
 /** The requests that the Flow view sends to the host. */
 import * as z from 'zod/mini';
-import { type Infer, request, resourceName } from '../requestSchema.ts';
+import { type Infer, request, requestUnion, resourceName } from '../requestSchema.ts';
 
 const maxCreatedTopics = 1000;
 const maxShownNames = 500;
 const shownNames = z.array(resourceName).check(z.maxLength(maxShownNames));
 
 export type FlowRequest = Infer<typeof flowRequest>;
-export const flowRequest = z.discriminatedUnion('type', [
+export const flowRequest = requestUnion(() => [
   request('flowCreateTopics', { topics: z.array(resourceName).check(z.maxLength(maxCreatedTopics)) }),
   // `service` is the ID of a node. A topic or group selects the listener or publisher within the service.
   request('flowOpenCode', {

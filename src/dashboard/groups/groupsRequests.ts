@@ -1,6 +1,6 @@
 /** The requests that the Groups view sends to the host. */
 import * as z from 'zod/mini';
-import { type Infer, integer, request, resourceName, text } from '../requestSchema.ts';
+import { type Infer, integer, request, requestUnion, resourceName, text } from '../requestSchema.ts';
 
 export const maxPracticeConsumers = 5;
 
@@ -25,7 +25,7 @@ const findingAction = z.enum([
 ]);
 
 export type GroupsRequest = Infer<typeof groupsRequest>;
-export const groupsRequest = z.discriminatedUnion('type', [
+export const groupsRequest = requestUnion(() => [
   request('watch', { watch }),
   request('practice', { watch, count: integer(0, maxPracticeConsumers), protocol }),
   // Sets the speed of one practice consumer, or of all of them if `name` is null.

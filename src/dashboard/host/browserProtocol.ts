@@ -3,7 +3,7 @@
  * messages of the views. The host starts a call, such as a dialog, and the page ends it with a result.
  */
 import * as z from 'zod/mini';
-import { anyObject, type Infer, integer, request, text } from '../requestSchema.ts';
+import { anyObject, type Infer, integer, request, requestUnion, text } from '../requestSchema.ts';
 import type { ConfirmOptions, InputMessage, InputOptions, Severity } from './dashboardHost.ts';
 
 export const maxResultLength = 16 * 1024 * 1024;
@@ -25,7 +25,7 @@ const callResult = z.object({
 
 /** A message from the page to the browser host. */
 export type BrowserRequest = Infer<typeof browserRequest>;
-export const browserRequest = z.discriminatedUnion('type', [
+export const browserRequest = requestUnion(() => [
   // The first message of a connection. The host responds with `welcome`.
   request('hello', {}),
   request('visibility', { isVisible: z.boolean() }),

@@ -1,12 +1,11 @@
 /** The messages between the filter box and the host about saved and recent filters. */
-import * as z from 'zod/mini';
 import type { MessageFilter } from '../../messages/filter.ts';
-import { type Infer, request, resourceName } from '../requestSchema.ts';
+import { type Infer, request, requestUnion, resourceName } from '../requestSchema.ts';
 import { messagesFilter } from './messagesRequests.ts';
 
 /** A request from the filter box to the host. */
 export type FiltersRequest = Infer<typeof filtersRequest>;
-export const filtersRequest = z.discriminatedUnion('type', [
+export const filtersRequest = requestUnion(() => [
   // Adds the filter to the recently used ones.
   request('rememberFilter', { topic: resourceName, filter: messagesFilter }),
   // Prompts for one of the topic's filters, and offers to save the current one.

@@ -1,6 +1,6 @@
 /** The requests that the Messages view sends to the host. */
 import * as z from 'zod/mini';
-import { type Infer, integer, request, resourceName, side, text } from '../requestSchema.ts';
+import { type Infer, integer, request, requestUnion, resourceName, side, text } from '../requestSchema.ts';
 
 export const maxFilterLength = 2_000;
 const maxWindowRows = 1_000;
@@ -77,7 +77,7 @@ const fieldNames = z.array(z.union([columnPath, integer(0)])).check(
 
 /** A change to the columns of the current topic. The host stores them. */
 export type ColumnsRequest = Infer<typeof columnsRequest>;
-const columnsRequest = z.discriminatedUnion('type', [
+const columnsRequest = requestUnion(() => [
   request('addColumn', { names: fieldNames }),
   // Prompts for a field or an expression.
   request('chooseColumn', {}),
@@ -86,13 +86,13 @@ const columnsRequest = z.discriminatedUnion('type', [
 
 /** Controls the search of all messages in the query's range, including those that are not loaded. */
 export type SearchRequest = Infer<typeof searchRequest>;
-const searchRequest = z.discriminatedUnion('type', [
+const searchRequest = requestUnion(() => [
   request('startSearch', { filter: messagesFilter }),
   request(['stopSearch', 'continueSearch', 'closeSearch'], {}),
 ]);
 
 export type MessagesRequest = Infer<typeof messagesRequest>;
-export const messagesRequest = z.discriminatedUnion('type', [
+export const messagesRequest = requestUnion(() => [
   // Starts reading, unless the same query is already running.
   request('readRecords', { query }),
   request('filterRecords', { filter: messagesFilter }),

@@ -1,6 +1,6 @@
 /** The requests that the Publish view sends to the host. */
 import * as z from 'zod/mini';
-import { type Infer, integer, request, resourceName, side, text } from '../requestSchema.ts';
+import { type Infer, integer, request, requestUnion, resourceName, side, text } from '../requestSchema.ts';
 
 /** The limits of the form. The broker has lower size limits, and reports them with its own errors. */
 export const draftLimits = {
@@ -89,7 +89,7 @@ const send = {
 };
 
 export type PublishRequest = Infer<typeof publishRequest>;
-export const publishRequest = z.discriminatedUnion('type', [
+export const publishRequest = requestUnion(() => [
   // The host responds with `draftInfo`.
   request('inspect', { topic: resourceName, key, keyFormat: format }),
   // The host responds with `schemaStatus`.

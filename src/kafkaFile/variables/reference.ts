@@ -3,6 +3,7 @@
  * reference can be distinguished from a call such as `{{string.uuid}}` by its syntax alone. A block can
  * therefore be parsed without the rest of its file.
  */
+import { lazy } from '../../base/lazy.ts';
 import type { Span } from '../syntax.ts';
 
 /** A reference in a template. The span includes the braces. */
@@ -22,16 +23,22 @@ const name = String.raw`[\p{L}_][\p{L}\p{N}_-]{0,99}`;
 export const variableNamePattern = new RegExp(`^(?!(?:env|row)$)${name}$`, 'u');
 const pathSegment =
   /\.([\p{L}\p{N}_-]{1,100})|\[(\d{1,9})\]|\["([^"\r\n]{0,200})"\]|\['([^'\r\n]{0,200})'\]/gu;
-const reference = new RegExp(String.raw`\{\{(${name})((?:${pathSegment.source}){0,30})\}\}`, 'uy');
+// V8 needs about a millisecond to create a pattern with several Unicode classes.
+const getReferencePattern = lazy(
+  () => new RegExp(String.raw`\{\{(${name})((?:${pathSegment.source}){0,30})\}\}`, 'uy'),
+);
 
-const mayHaveVariablesPattern = new RegExp(
-  String.raw`@var|\{\{(?:(?:env|row)\b|${name}(?:\}\}|\[|\.(?:${resultParts.join('|')})\b))`,
-  'u',
+const getMayHaveVariablesPattern = lazy(
+  () =>
+    new RegExp(
+      String.raw`@var|\{\{(?:(?:env|row)\b|${name}(?:\}\}|\[|\.(?:${resultParts.join('|')})\b))`,
+      'u',
+    ),
 );
 
 /** A fast check. Returns false only if the text neither defines nor uses a variable. */
 export function mayHaveVariables(text: string): boolean {
-  return mayHaveVariablesPattern.test(text);
+  return getMayHaveVariablesPattern().test(text);
 }
 
 export function isVariableName(text: string): boolean {
@@ -40,6 +47,7 @@ export function isVariableName(text: string): boolean {
 
 /** Returns the reference that starts at the `{{` at offset `open`, if there is one. */
 export function referenceAt(text: string, open: number): VariableReference | undefined {
+  const reference = getReferencePattern();
   reference.lastIndex = open;
   const [whole, name = '', segments = ''] = reference.exec(text) ?? [];
   if (whole === undefined) return undefined;

@@ -1,4 +1,5 @@
 /** Builds a recogniser from the syntax of a language and the rules of its libraries. */
+import { lazy } from '../../base/lazy.ts';
 import type { GrammarName, Recogniser } from '../recogniser.ts';
 import { toPropertyKey } from './accessPath.ts';
 import { createExcerpt, type Excerpt, wordPatterns } from './excerpt.ts';
@@ -42,10 +43,15 @@ export function createCodeRecogniser(definition: LanguageDefinition): Recogniser
   // Only these languages have excerpts, because their imports and method bodies can be found without a
   // parser.
   const hasExcerpts = grammar === 'java' || grammar === 'scala';
-  const rulePrefilter = new RulePrefilter(hasExcerpts ? rules : [...rules, topicComparisonRule]);
+  const getRulePrefilter = lazy(
+    () => new RulePrefilter(hasExcerpts ? rules : [...rules, topicComparisonRule]),
+  );
   const clientType = clientTypes && wordPattern(clientTypes);
   const findCallPatterns = (text: string, extraModules: readonly string[] = []): Generator<RegExp> =>
-    rulePrefilter.findCallPatterns(text, hasExcerpts ? [...findImports(text), ...extraModules] : undefined);
+    getRulePrefilter().findCallPatterns(
+      text,
+      hasExcerpts ? [...findImports(text), ...extraModules] : undefined,
+    );
   const getExcerptPatterns = (text: string, { sinks }: FileContext): readonly RegExp[] => [
     ...findCallPatterns(
       text,

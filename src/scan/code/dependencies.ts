@@ -23,7 +23,7 @@ const maxKeys = 1_000;
  * Returns the key for the files that declare a name. The empty name selects the files that re-export other
  * files.
  */
-export function outlineKey(family: LanguageFamily, name: string): string {
+function outlineKey(family: LanguageFamily, name: string): string {
   return `${family} ${name}`;
 }
 

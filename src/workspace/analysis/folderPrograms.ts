@@ -6,7 +6,7 @@
 import { addTo } from '../../base/multimap.ts';
 import type { Language } from '../../scan/code/codeRecogniser.ts';
 import type { ParsedFile, Project, Resolution } from '../../scan/code/crossFileResolver.ts';
-import { aliasKeyPrefix, fileKeyPrefix, outlineKey, wholeProjectKey } from '../../scan/code/dependencies.ts';
+import { aliasKeyPrefix, fileKeyPrefix, wholeProjectKey } from '../../scan/code/dependencies.ts';
 import type { Excerpt } from '../../scan/code/excerpt.ts';
 import type { OutlineIndex } from '../../scan/code/imports.ts';
 import { getLanguageFamily, type LanguageFamily, type Outline } from '../../scan/code/outline.ts';
@@ -39,12 +39,8 @@ export class FolderPrograms implements Project {
   readonly #modules: TypescriptModules;
   readonly #goImports: GoImportPaths;
   readonly #grammars: Grammars;
-  /**
-   * The outlines (the declared names of each file), by `outlineKey`. It covers only the language families in
-   * `#indexedFamilies`.
-   */
-  readonly #outlinesByName = new Map<string, Outline[]>();
-  readonly #indexedFamilies = new Set<LanguageFamily>();
+  /** The outlines (the declared names of each file) by name. Each family is indexed on first use. */
+  readonly #outlinesByFamily = new Map<LanguageFamily, ReadonlyMap<string, readonly Outline[]>>();
   /** The parsed files that are kept in memory, from the least to the most recently used. */
   readonly #retainedFiles = new Map<string, ParsedFile>();
   #retainedLength = 0;
@@ -145,19 +141,20 @@ export class FolderPrograms implements Project {
   }
 
   #findDeclaringFiles(family: LanguageFamily, name: string): readonly Outline[] {
-    if (!this.#indexedFamilies.has(family)) this.#indexOutlines(family);
-    return this.#outlinesByName.get(outlineKey(family, name)) ?? [];
+    const outlinesByName = this.#outlinesByFamily.get(family) ?? this.#indexOutlines(family);
+    this.#outlinesByFamily.set(family, outlinesByName);
+    return outlinesByName.get(name) ?? [];
   }
 
-  #indexOutlines(family: LanguageFamily): void {
-    this.#indexedFamilies.add(family);
+  #indexOutlines(family: LanguageFamily): ReadonlyMap<string, readonly Outline[]> {
+    const outlinesByName = new Map<string, Outline[]>();
     for (const file of this.#files.values()) {
       const outline = file.family === family ? file.index.outline : undefined;
       if (outline === undefined) continue;
-      for (const name of outline.reExports.length === 0 ? outline.names : [...outline.names, '']) {
-        addTo(this.#outlinesByName, outlineKey(family, name), outline);
-      }
+      for (const name of outline.names) addTo(outlinesByName, name, outline);
+      if (outline.reExports.length > 0) addTo(outlinesByName, '', outline);
     }
+    return outlinesByName;
   }
 }
 

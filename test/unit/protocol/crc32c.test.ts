@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { crc32c, crc32cEngine, crc32cScript } from '../../../src/protocol/crc32c.ts';
+import { crc32c, crc32cScript, getCrc32cEngine } from '../../../src/protocol/crc32c.ts';
 
 /** A bit-by-bit reference implementation. */
 const referenceCrc = (bytes: Uint8Array): number => {
@@ -32,7 +32,7 @@ describe('crc32c', () => {
   }
 
   it('uses the WebAssembly engine', () => {
-    assert.equal(crc32cEngine, 'wasm');
+    assert.equal(getCrc32cEngine(), 'wasm');
   });
 
   it('matches the reference for every length and alignment in both engines', () => {
