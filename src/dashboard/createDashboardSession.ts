@@ -12,6 +12,7 @@ import { denyClaims, restoreDenials } from './flow/denialDialogs.ts';
 import { confirmNewTopics, createFlowCodeSource } from './flow/flowDialogs.ts';
 import { forgetObservations } from './flow/forgetObservations.ts';
 import { ServiceNameReader } from './flow/serviceNameReader.ts';
+import { pageStateKey } from './frameRequests.ts';
 import { checkWritable } from './host/checkWritable.ts';
 import type { DashboardHost, HostCapability } from './host/dashboardHost.ts';
 import { editFocus } from './host/editFocus.ts';
@@ -23,12 +24,6 @@ import { createSendBackDialogs } from './messages/dialogs/sendBackDialogs.ts';
 import { createTopicSchemas } from './messages/dialogs/topicSchemas.ts';
 import { createTraceDialogs } from './messages/dialogs/traceDialogs.ts';
 import { keepTestMessage } from './publish/keepTestMessage.ts';
-
-/**
- * The key in the host's state for the page's selected view and form input. Only the page interprets the
- * value.
- */
-export const pageStateKey = 'eddy.panel.page';
 
 const noExample = { view: null, onDidChange: () => ({ dispose: () => undefined }) };
 

@@ -5,6 +5,12 @@
 import * as z from 'zod/mini';
 import { anyObject, type Infer, request, requestUnion, resourceName } from './requestSchema.ts';
 
+/**
+ * The key in the host's state for the page's selected view and form input. Only the page interprets the
+ * value.
+ */
+export const pageStateKey = 'eddy.panel.page';
+
 export type DashboardViewId = Infer<typeof dashboardViewId>;
 export const dashboardViewId = z.enum(['flow', 'messages', 'publish', 'groups', 'cluster']);
 

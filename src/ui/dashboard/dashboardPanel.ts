@@ -7,11 +7,10 @@ import { join } from 'node:path';
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { pollUntil } from '../../base/retry.ts';
-import { pageStateKey } from '../../dashboard/createDashboardSession.ts';
 import { DashboardPoller } from '../../dashboard/dashboardPoller.ts';
 import type { DashboardUpdate, DashboardViewId, MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import type { DashboardSession } from '../../dashboard/dashboardSession.ts';
-import { dashboardViewId } from '../../dashboard/frameRequests.ts';
+import { dashboardViewId, pageStateKey } from '../../dashboard/frameRequests.ts';
 import { createLargeValueStore } from '../../dashboard/publish/largeValueStore.ts';
 import { type ListenerLocation, listenerLocation } from '../../dashboard/publish/publishRequests.ts';
 import { UpdateBatcher } from '../../dashboard/updateBatcher.ts';
@@ -19,7 +18,7 @@ import type { Target } from '../../sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { createCorrectionCommands } from './correctionCommands.ts';
-import { createSession, type DashboardDependencies } from './createSession.ts';
+import type { DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
 import { createVsCodeHost } from './vsCodeHost.ts';
 
@@ -46,13 +45,18 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   // The session outlives the panel, so its activities continue after the panel is closed.
   let session: DashboardSession | undefined;
   const post = (message: DashboardUpdate) => openPanel?.post(message);
-  const attachPanel = (panel: vscode.WebviewPanel): void => {
+  const getSession = async (): Promise<DashboardSession> => {
+    // The views are loaded on first use, to keep the activation fast.
+    const { createSession } = await import('./createSession.ts');
     session ??= createSession(dependencies, {
       host: createVsCodeHost(workspaceState),
       largeValueStore: createLargeValueStore(valuePath),
       post,
     });
-    const dashboard = new DashboardPanel(panel, session, clusters);
+    return session;
+  };
+  const attachPanel = (panel: vscode.WebviewPanel, panelSession: DashboardSession): void => {
+    const dashboard = new DashboardPanel(panel, panelSession, clusters);
     panel.onDidDispose(() => {
       openPanel = openPanel === dashboard ? undefined : openPanel;
     });
@@ -67,14 +71,11 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
     let view = getRequestedView(options);
     // A panel that is already open stays on its view.
     if (view === undefined && openPanel === undefined && (await hasFlow(dependencies))) view = 'flow';
+    const panelSession = await getSession();
     if (openPanel === undefined) {
       const title = vscode.l10n.t('Eddy: Kafka');
-      attachPanel(
-        vscode.window.createWebviewPanel(viewType, title, {
-          viewColumn: vscode.ViewColumn.Active,
-          preserveFocus,
-        }),
-      );
+      const showOptions = { viewColumn: vscode.ViewColumn.Active, preserveFocus };
+      attachPanel(vscode.window.createWebviewPanel(viewType, title, showOptions), panelSession);
     } else {
       openPanel.panel.reveal(undefined, preserveFocus);
     }
@@ -82,7 +83,8 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   };
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
     async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
-      attachPanel(panel); // The webview restores its form and selections from its own state.
+      // The webview restores its form and selections from its own state.
+      attachPanel(panel, await getSession());
     },
   });
   const dispose = (): void => {
