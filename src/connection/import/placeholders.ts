@@ -3,6 +3,7 @@
  * returned, so that the caller can prompt for them. Kafka's own files have no such placeholders, so an
  * unknown name in a password stays literal text there.
  */
+import { type Placeholder, parsePlaceholder } from '../../base/parsePlaceholder.ts';
 import { listProviders } from './configProviders.ts';
 import type { ClientSettings, ConfigDocument, SettingValue } from './settings.ts';
 
@@ -130,20 +131,20 @@ function substitute(text: string, context: ResolveContext, depth: number): strin
   let result = '';
   for (let rest = text; ; ) {
     const start = rest.indexOf('${');
-    const end = start < 0 ? -1 : findClosingBrace(rest, start + 2);
-    if (end < 0 || depth > maxDepth) return result + rest;
-    const value = resolvePlaceholder(rest.slice(start + 2, end), context, depth);
-    result += rest.slice(0, start) + value;
-    rest = rest.slice(end + 1);
+    const placeholder = start < 0 ? undefined : parsePlaceholder(rest, start);
+    if (placeholder === undefined || depth > maxDepth) return result + rest;
+    result += rest.slice(0, start) + resolvePlaceholder(placeholder, context, depth);
+    rest = rest.slice(placeholder.end);
   }
 }
 
-function resolvePlaceholder(content: string, context: ResolveContext, depth: number): string {
+function resolvePlaceholder(placeholder: Placeholder, context: ResolveContext, depth: number): string {
+  const { content, key } = placeholder;
   if (context.providers.some((provider) => content.startsWith(`${provider}:`)))
     return resolveProviderReference(substitute(content, context, depth + 1).trim(), context);
   // Also accepts the shell's `:-` separator.
-  const [, rawName = content, fallback] = /^([^:$]*):-?(.*)$/s.exec(content) ?? [];
-  const name = substitute(rawName.trim(), context, depth + 1);
+  const fallback = placeholder.fallback?.replace(/^-/, '');
+  const name = substitute(key.trim(), context, depth + 1);
   const source = `\${${content}}`;
   const { password } = context;
   const isWholePassword = password?.trim() === source;
@@ -160,17 +161,4 @@ function resolveProviderReference(name: string, context: ResolveContext): string
   const value = context.lookUp(name);
   if (value === undefined) context.onMissing({ name, kind: 'provider' });
   return value ?? '';
-}
-
-/**
- * Returns the index of the `}` that closes a placeholder, or -1. `from` is the index after the opening `${`.
- */
-function findClosingBrace(text: string, from: number): number {
-  let depth = 1;
-  for (let index = from; index < text.length; index++) {
-    if (text.startsWith('${', index)) depth += 1;
-    else if (text[index] === '}') depth -= 1;
-    if (depth === 0) return index;
-  }
-  return -1;
 }

@@ -76,6 +76,16 @@ describe('placeholders', () => {
     assert.match(String(resolve('${a}', { a: '${a}' })[0]), /\$\{a\}/);
   });
 
+  it('skips the whole default if it contains braces', () => {
+    assert.deepEqual(resolve('${A:{x}y}', { A: '1' }), ['1']);
+    assert.deepEqual(resolve('${A:{x}y}'), ['{x}y']);
+  });
+
+  it('finds the default after a name that contains a placeholder', () => {
+    assert.deepEqual(resolve('${${stage:dev}.host:localhost}'), ['localhost']);
+    assert.deepEqual(resolve('${${stage:dev}.host:localhost}', { 'dev.host': 'kafka' }), ['kafka']);
+  });
+
   it('leaves an unterminated placeholder unchanged', () => {
     assert.deepEqual(resolve('100 ${ and $5'), ['100 ${ and $5']);
   });
