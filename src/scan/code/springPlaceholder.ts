@@ -2,6 +2,7 @@
  * Expands Spring placeholders in a literal. `${app.topics.orders:orders}` yields the default name `orders`
  * and the key of a topic setting.
  */
+import { parsePlaceholder } from '../../base/parsePlaceholder.ts';
 import type { NameOccurrence, RecogniserResult } from '../recogniser.ts';
 import { type StringLiteral, toPropertyName } from './program.ts';
 import { unknownPrefix } from './sections.ts';
@@ -22,24 +23,27 @@ export function expandPlaceholders({ value, start, end }: StringLiteral): Recogn
         unknownPrefix + members.replaceAll('()', '').split('.').map(toPropertyName).join('.'),
       ],
     };
+  const prefix = /^(?:#\{.*)?\\?(?=\$\{)/.exec(value)?.[0] ?? '';
+  const placeholder = parsePlaceholder(value, prefix.length);
+  if (placeholder === undefined || placeholder.key === '') return { names: [] };
+  const { content, key, fallback = '' } = placeholder;
+  // The linker resolves a nested placeholder, and one with text around it. See `readTemplate`.
+  const isWholeValue = value.startsWith('#{') || placeholder.end === value.length;
+  if (!isWholeValue || content.includes('{')) return { names: [] };
+  const fallbackStart = start + placeholder.end - 1 - fallback.length;
+  return { names: listDefaultNames(fallback, fallbackStart), topicProperties: [key.trim()] };
+}
+
+function listDefaultNames(fallback: string, fallbackStart: number): readonly NameOccurrence[] {
   const names: NameOccurrence[] = [];
-  const topicProperties: string[] = [];
-  const match = /^(?:#\{.*)?\\?\$\{([^{}:]+)(:[^{}]*)?\}/.exec(value);
-  const [, key, fallback] = match ?? [];
-  // With text around the placeholder, the name is resolved by the linker. See `readTemplate`.
-  const isWholeValue = match !== null && (value.startsWith('#{') || match[0].length === value.length);
-  if (key === undefined || !isWholeValue) return { names };
-  topicProperties.push(key.trim());
-  if (fallback !== undefined) {
-    let offset = start + match[0].length - 1 - (fallback.length - 1);
-    for (const piece of fallback.slice(1).split(',')) {
-      const nameStart = offset + piece.length - piece.trimStart().length;
-      if (piece.trim() !== '')
-        names.push({ name: piece.trim(), start: nameStart, end: nameStart + piece.trim().length });
-      offset += piece.length + 1;
-    }
+  let offset = fallbackStart;
+  for (const piece of fallback.split(',')) {
+    const name = piece.trim();
+    const start = offset + piece.indexOf(name);
+    if (name !== '') names.push({ name, start, end: start + name.length });
+    offset += piece.length + 1;
   }
-  return { names, topicProperties };
+  return names;
 }
 
 /** Returns the text that the service's settings can expand, or undefined if it has no placeholder. */

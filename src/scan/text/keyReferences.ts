@@ -1,9 +1,8 @@
 /** Resolves placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
+import { parsePlaceholder } from '../../base/parsePlaceholder.ts';
 import type { NameOccurrence, TopicRole } from '../recogniser.ts';
 import type { ConfigSetting, ConfigText } from './configTree.ts';
 import { findNamesInScalar } from './scalars.ts';
-
-const placeholder = /^\s*\$\{([\w.-]+)(?::[^{}]*)?\}\s*$/;
 
 export class KeyReferences {
   readonly #settings: readonly ConfigSetting[];
@@ -22,7 +21,7 @@ export class KeyReferences {
     const texts = [text];
     for (const { value } of texts)
       for (const part of value.split(',')) {
-        const key = placeholder.exec(part)?.[1];
+        const key = readReferencedKey(part.trim());
         if (key === undefined || this.#followedKeys.has(`${role} ${key}`)) continue;
         this.#followedKeys.add(`${role} ${key}`);
         for (const target of this.#getValues(key)) texts.push(target);
@@ -41,4 +40,11 @@ export class KeyReferences {
     }
     return this.#byKey.get(key) ?? [];
   }
+}
+
+/** Returns the key if the whole text is one placeholder without nested braces. */
+function readReferencedKey(text: string): string | undefined {
+  const placeholder = parsePlaceholder(text);
+  if (placeholder?.end !== text.length || placeholder.content.includes('{')) return undefined;
+  return /^[\w.-]+$/.test(placeholder.key) ? placeholder.key : undefined;
 }

@@ -4,6 +4,7 @@
  * a missing value, and the result is then inferred.
  */
 import { relaxKey } from '../../base/clientConfig.ts';
+import { type Placeholder, parsePlaceholder } from '../../base/parsePlaceholder.ts';
 import { type Fact, getValue, type SourceLine } from '../model/fact.ts';
 import { matchesProfiles } from './profiles.ts';
 
@@ -199,24 +200,24 @@ export class ServiceSettings {
     if (match === null) return text;
     if (--budget.remaining < 0) return undefined;
     const { 0: opening, 1: property, index } = match;
-    const end = property ? index + opening.length - 1 : findOutsideBraces(text, '}', index + 2);
-    if (end === text.length) return undefined;
+    const placeholder = parsePlaceholder(text, index);
     const replacement = property
       ? this.#sources.getBuildProperty?.(property)
-      : this.#lookUpPlaceholder(text.slice(index + 2, end), budget);
-    const parts = [replacement, text.slice(end + 1)].map((part) => this.#substitute(part, budget));
+      : placeholder && this.#lookUpPlaceholder(placeholder, budget);
+    if (replacement === undefined) return undefined;
+    const end = placeholder?.end ?? index + opening.length;
+    const parts = [replacement, text.slice(end)].map((part) => this.#substitute(part, budget));
     return parts.includes(undefined) ? undefined : text.slice(0, index) + parts.join('');
   }
 
-  #lookUpPlaceholder(content: string, budget: { remaining: number }): string | undefined {
-    const colon = findOutsideBraces(content, ':', 0);
-    const key = this.#substitute(content.slice(0, colon), budget);
+  #lookUpPlaceholder(placeholder: Placeholder, budget: { remaining: number }): string | undefined {
+    const key = this.#substitute(placeholder.key, budget);
     if (key === undefined || /^random\.|^HOSTNAME$|^user\.name$/.test(key)) return undefined;
     const setting = this.find(key);
     if (setting !== undefined) return setting.text;
-    if (colon === content.length) return this.#findExample(key)?.text;
+    const { fallback } = placeholder;
+    if (fallback === undefined) return this.#findExample(key)?.text;
     if (!(this.isComplete || variableName.test(key))) return undefined;
-    const fallback = content.slice(colon + 1);
     if (!this.#sources.hasShellDefaults) return fallback;
     // `:?` is followed by an error message, and `:+` by the text for a variable that is set.
     if (fallback.startsWith('?')) return this.#findExample(key)?.text;
@@ -250,14 +251,4 @@ function agree(facts: readonly Fact<string>[]): Fact<string> | undefined {
   if (value !== undefined && others.length === 0)
     return { kind: 'inferred', value, reason: 'inactive-profile' };
   return { kind: 'unknown', source: facts.find((fact) => fact.kind !== 'inferred')?.source };
-}
-
-/** Returns the length of the text if the character is not found. */
-function findOutsideBraces(text: string, character: string, start: number): number {
-  for (let index = start, depth = 0; index < text.length; index++) {
-    if (depth === 0 && text[index] === character) return index;
-    if (text[index] === '{') depth++;
-    if (text[index] === '}') depth--;
-  }
-  return text.length;
 }
