@@ -1,4 +1,4 @@
-/** Interprets the keys and the serializer classes in the configuration of Java clients. */
+/** Interprets the serializer classes in the configuration of Java clients. */
 
 /** Formats by class name, without the package and the suffix. Other classes have an unknown format. */
 const formatsByClass: readonly (readonly [RegExp, string])[] = [
@@ -18,13 +18,4 @@ const formatsByClass: readonly (readonly [RegExp, string])[] = [
 export function findSerializerFormat(className: string): string | undefined {
   const name = /(?:^|[.$])(\w+?)(?:Serializer|Deserializer|Serde)$/.exec(className)?.[1] ?? '';
   return formatsByClass.find(([pattern]) => pattern.test(name))?.[1];
-}
-
-/** Removes what Spring's relaxed binding ignores, and the profile prefix of Quarkus. */
-export function relaxKey(key: string): string {
-  return key
-    .replace(/^%[^.]*\./, '')
-    .replaceAll(/\.?\[/g, '.')
-    .replaceAll(/[-_\]]/g, '')
-    .toLowerCase();
 }

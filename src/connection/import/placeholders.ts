@@ -3,7 +3,9 @@
  * returned, so that the caller can prompt for them. Kafka's own files have no such placeholders, so an
  * unknown name in a password stays literal text there.
  */
+
 import { type Placeholder, parsePlaceholder } from '../../base/parsePlaceholder.ts';
+import { relaxSpelling } from '../../base/settingKeys.ts';
 import { listProviders } from './configProviders.ts';
 import type { ClientSettings, ConfigDocument, SettingValue } from './settings.ts';
 
@@ -111,8 +113,8 @@ export function lookUpPlaceholder(
  */
 function findRelaxed(file: ConfigDocument, name: string): SettingValue | undefined {
   if (!/^[a-z0-9.-]+$/.test(name)) return undefined;
-  const normalize = (key: string): string => key.replaceAll(/[-_]/g, '').toLowerCase();
-  return [...file].findLast(([key]) => normalize(key) === normalize(name))?.[1];
+  const relaxed = relaxSpelling(name);
+  return [...file].findLast(([key]) => relaxSpelling(key) === relaxed)?.[1];
 }
 
 /**

@@ -1,7 +1,9 @@
 /**
  * Translates Spring Boot's `spring.kafka.*` settings to Kafka client properties, for each profile and client.
  */
+
 import { addTo } from '../../base/multimap.ts';
+import { relaxSpelling } from '../../base/settingKeys.ts';
 import {
   expandProfileGroups,
   listProfiles,
@@ -98,7 +100,7 @@ function normalizeKey(key: string): string {
   const [, springPart = key, kafkaPart = ''] = /^(.*?\.(?:properties|options)\.)(.*)$/i.exec(key) ?? [];
   const kebab = springPart.replaceAll(/([a-z])([A-Z])/g, '$1-$2').replaceAll('_', '-');
   const parts = kebab.toLowerCase().split('.');
-  return parts.map((part) => kebabCaseNames.get(part.replaceAll('-', '')) ?? part).join('.') + kafkaPart;
+  return parts.map((part) => kebabCaseNames.get(relaxSpelling(part)) ?? part).join('.') + kafkaPart;
 }
 
 const activeKey = 'spring.profiles.active';
@@ -185,7 +187,7 @@ const kafkaNames: Readonly<Record<string, string>> = {
 const kebabCaseNames: ReadonlyMap<string, string> = new Map(
   [...Object.keys(kafkaNames), 'login-module', 'on-profile', 'on-cloud-platform']
     .flatMap((name) => name.split('.'))
-    .map((part) => [part.replaceAll('-', ''), part]),
+    .map((part) => [relaxSpelling(part), part]),
 );
 
 function clientSettings(file: ConfigDocument, role: SpringClientRole | undefined): ConfigDocument {

@@ -1,11 +1,18 @@
 /** Flattens YAML to settings as Spring does: `a: {b: [c, d]}` becomes `a.b = c,d`. */
+
 import type { ErrorCode, Document as YamlDocument } from 'yaml';
 import { describeYamlError } from '../../base/describeYamlError.ts';
 import { englishLocalizer, type LocalizableText } from '../../base/localizer.ts';
+import { flattenSettings, type SettingChildren } from '../../base/settingKeys.ts';
 import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 
 /** Mapping keys and list indexes. */
 type YamlPath = readonly (string | number)[];
+
+interface YamlValue {
+  readonly value: unknown;
+  readonly path: YamlPath;
+}
 
 /** Invalid YAML. The message includes the position but no content, which could be a password. */
 export class YamlSyntaxError extends Error {
@@ -50,9 +57,12 @@ export async function readYaml({ name, text }: ConfigFile): Promise<readonly Con
     const settings = new Map<string, SettingValue>();
     const formatLocation = (path: YamlPath) =>
       `${name}:${lineCounter.linePos(findValueOffset(document, path)).line}`;
-    flatten(document.toJS({ maxAliasCount: 100 }), [], (path, value) => {
-      settings.set(pathToKey(path), { text: value, where: formatLocation(path) });
-    });
+    const root: YamlValue = { value: document.toJS({ maxAliasCount: 100 }), path: [] };
+    for (const [key, { value, path }] of flattenSettings(root, listChildren)) {
+      if (path.length === 0) continue;
+      const valueText = Array.isArray(value) ? value.join(',') : String(value ?? '');
+      settings.set(key, { text: valueText, where: formatLocation(path) });
+    }
     return settings;
   });
 }
@@ -82,20 +92,14 @@ function findValueOffset(document: YamlDocument, path: YamlPath): number {
   return node?.range?.[0] ?? (path.length === 0 ? 0 : findValueOffset(document, path.slice(0, -1)));
 }
 
-function pathToKey(path: YamlPath): string {
-  const parts = path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${part.trim()}`));
-  return parts.join('').replace(/^\./, '');
-}
-
-/** A list of strings becomes one value. Items of other lists are addressed by index. */
-function flatten(value: unknown, path: YamlPath, emit: (path: YamlPath, value: string) => void): void {
-  if (Array.isArray(value) && value.every((item) => typeof item === 'string')) {
-    emit(path, value.join(','));
-  } else if (Array.isArray(value)) {
-    for (const [index, item] of value.entries()) flatten(item, [...path, index], emit);
-  } else if (typeof value === 'object' && value !== null) {
-    for (const [name, inner] of Object.entries(value)) flatten(inner, [...path, name], emit);
-  } else if (path.length > 0) {
-    emit(path, value === null ? '' : String(value));
-  }
+/** A list of strings is one value. Items of other lists are addressed by index. */
+function listChildren({ value, path }: YamlValue): SettingChildren<YamlValue> | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  if (!Array.isArray(value))
+    return Object.entries(value).map(([name, child]) => [
+      name.trim(),
+      { value: child, path: [...path, name] },
+    ]);
+  if (value.every((item) => typeof item === 'string')) return undefined;
+  return value.map((item, index) => [index, { value: item, path: [...path, index] }]);
 }

@@ -1,6 +1,7 @@
 /**
  * An index of the setting keys that programs pass to Kafka as topics. See `RecogniserInput.topicProperties`.
  */
+import { relaxSpelling, toDottedKey } from '../../base/settingKeys.ts';
 
 /** The part of a key that matches any entry of a map. See `createKeyPattern`. */
 const anyEntry = '*';
@@ -59,7 +60,7 @@ export class TopicKeyIndex {
  * relaxed binding.
  */
 export function normaliseKey(key: string): string {
-  return key.replace(/\[\d+\]|[-_.:]/g, '').toLowerCase();
+  return relaxSpelling(key.replace(/\[\d+\]|[.:]/g, ''));
 }
 
 export interface KeyPattern {
@@ -86,8 +87,5 @@ export function createKeyPattern(key: string): KeyPattern | undefined {
 
 /** Splits `app.my-routes[Paid]` into `app`, `myroutes` and `paid`. List indexes are removed. */
 function splitKey(key: string): readonly string[] {
-  return key
-    .replace(/\[\d+\]|[-_\]]/g, '')
-    .toLowerCase()
-    .split(/\.?\[|\./);
+  return relaxSpelling(toDottedKey(key.replace(/\[\d+\]/g, ''))).split('.');
 }

@@ -1,6 +1,7 @@
 /** Reads the variables that Compose files pass to the services that are built from the workspace. */
-import { relaxKey } from '../../base/clientConfig.ts';
+
 import { addTo } from '../../base/multimap.ts';
+import { relaxKey } from '../../base/settingKeys.ts';
 import { getValue } from '../model/fact.ts';
 import { ServiceSettings, type Setting, type SettingsDocument } from './serviceSettings.ts';
 import { hideSecret } from './settingsFile.ts';

@@ -1,6 +1,6 @@
 /** Reads the settings of Spring's JSON deserializer from the configuration files of one service. */
 
-import { relaxKey } from '../../base/clientConfig.ts';
+import { relaxKey } from '../../base/settingKeys.ts';
 import { parseTypeSettings, type TypeSettings } from '../../base/springTypeSettings.ts';
 import type { ServiceSettings } from './serviceSettings.ts';
 

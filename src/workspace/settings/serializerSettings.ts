@@ -2,7 +2,8 @@
  * Finds the serializers, deserializers and serdes in the configuration of Spring, Quarkus and plain Kafka
  * clients, and maps them to the formats of `.kafka` files. It does no I/O.
  */
-import { findSerializerFormat, relaxKey } from '../../base/clientConfig.ts';
+import { findSerializerFormat } from '../../base/clientConfig.ts';
+import { relaxKey } from '../../base/settingKeys.ts';
 import { getValue } from '../model/fact.ts';
 import type { ServiceSettings } from './serviceSettings.ts';
 

@@ -3,8 +3,9 @@
  * Other ways to start it (a further profile, Compose, `.env.example`) are variants. A variant only fills in
  * a missing value, and the result is then inferred.
  */
-import { relaxKey } from '../../base/clientConfig.ts';
+
 import { type Placeholder, parsePlaceholder } from '../../base/parsePlaceholder.ts';
+import { relaxKey } from '../../base/settingKeys.ts';
 import { type Fact, getValue, type SourceLine } from '../model/fact.ts';
 import { matchesProfiles } from './profiles.ts';
 

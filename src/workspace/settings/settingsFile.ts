@@ -2,10 +2,11 @@
  * Parses a configuration file into flat documents. Secrets are dropped here, so that no placeholder can copy
  * one into a fact.
  */
-import { relaxKey } from '../../base/clientConfig.ts';
+
 import { LineIndex } from '../../base/lineIndex.ts';
 import { addTo } from '../../base/multimap.ts';
 import { parseProperties } from '../../base/properties.ts';
+import { flattenSettings, relaxKey, type SettingChildren, toDottedKey } from '../../base/settingKeys.ts';
 import type { ConfigEntry, ConfigNode } from '../../scan/text/configTree.ts';
 import { parseJsonTree } from '../../scan/text/jsonTree.ts';
 import { parseEnvironmentTree, parseIniTree } from '../../scan/text/properties.ts';
@@ -32,17 +33,17 @@ export function parseSettingsFile(path: string, text: string): readonly Settings
   const trees = parseTrees(path, text, (offset) => errorLines.push(lines.lineAt(offset)));
   const documents = trees.map((tree) => {
     const document = new Map<string, Setting>();
-    const add = (key: string, value: string, start: number): void => {
-      const source = { path, line: lines.lineAt(start) };
-      document.set(toLookupKey(key), { key, text: hideSecret(key, value.trim()), source });
-    };
-    const visit = (node: ConfigNode, key: string): void => {
+    const leaves = flattenSettings<ConfigNode>(tree, (node, key) => {
       if (key.length > maxKeyLength) remainingNodes = 0;
-      if (--remainingNodes < 0) return;
-      if (node.kind === 'text') add(key, node.value, node.start);
-      else for (const [name, child] of listChildren(node)) visit(child, key === '' ? name : `${key}.${name}`);
-    };
-    visit(tree, '');
+      remainingNodes--;
+      return remainingNodes < 0 ? [] : listChildren(node);
+    });
+    for (const [writtenKey, leaf] of leaves) {
+      if (leaf.kind !== 'text') continue;
+      const key = toDottedKey(writtenKey.replace(/^\[/, ''));
+      const source = { path, line: lines.lineAt(leaf.start) };
+      document.set(toLookupKey(key), { key, text: hideSecret(key, leaf.value.trim()), source });
+    }
     return joinLists(document);
   });
   if (errorLines.length === 0 && remainingNodes >= 0) return documents;
@@ -67,11 +68,10 @@ function toLookupKey(key: string): string {
   return (/^%[^.]*\./.exec(key)?.[0] ?? '') + relaxKey(key);
 }
 
-function listChildren(
-  node: Exclude<ConfigNode, { kind: 'text' }>,
-): readonly (readonly [string, ConfigNode])[] {
-  if (node.kind === 'list') return node.items.map((item, index) => [String(index), item]);
-  return node.entries.map(({ key, value }) => [key.replace(/^\[|\]/g, '').replace(/\.?\[/g, '.'), value]);
+function listChildren(node: ConfigNode): SettingChildren<ConfigNode> | undefined {
+  if (node.kind === 'text') return undefined;
+  if (node.kind === 'list') return [...node.items.entries()];
+  return node.entries.map(({ key, value }) => [key, value]);
 }
 
 /** Adds each list of scalars under its own key, separated by commas. */

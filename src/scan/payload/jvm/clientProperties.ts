@@ -2,8 +2,9 @@
  * Collects the properties of the Kafka client behind a listener or a publisher, from configuration files and
  * code. Setters and constructor arguments are translated to the properties that have the same effect.
  */
-import { relaxKey } from '../../../base/clientConfig.ts';
+
 import { isTestPath } from '../../../base/projectPaths.ts';
+import { relaxKey } from '../../../base/settingKeys.ts';
 import type { SyntaxNode } from '../../code/syntaxNode.ts';
 import { type Annotation, findAnnotation, listValues } from './annotations.ts';
 import { evaluateText } from './evaluateText.ts';
