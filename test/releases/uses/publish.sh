@@ -82,3 +82,18 @@ echo '{"topic":"${TOPIC}","key":"k","value":"v"}' | eddy publish loans && bytes 
 start_empty
 object='{"topic":"orders","partition":0,"offset":5,"timestamp":"2020-09-13T12:26:40Z","key":"k","payload":{"a":1}}'
 echo "$object" | eddy publish loans && bytes loans
+
+## publish with another partitioner and compression (since 0.5.0)
+start_empty --topic spread:7
+echo one | eddy publish spread --key m-1; echo two | eddy publish spread --key m-1 --partitioner crc32 --compression gzip; bytes spread
+
+## publish a dead letter without its retry headers (since 0.5.0)
+start_empty
+echo '{"key":"m-1","value":"late","headers":{"retry_topic-attempts":"3","desk":"2"}}' > dead.jsonl
+eddy publish loans dead.jsonl --reset-retries; bytes loans
+
+## reject a write in read-only mode (since 0.5.0)
+start_empty
+eddy publish loans loans.jsonl --read-only
+EDDY_READ_ONLY=1 eddy publish loans loans.jsonl
+bytes loans

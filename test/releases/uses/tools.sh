@@ -37,3 +37,7 @@ eddy topics --unknown
 ## list and select the types of a sample (since 0.4.0)
 eddy sample loans --list
 eddy sample loans --type missing
+
+## correct the arrows of the code (since 0.5.0)
+mkdir .eddy; echo '{"services":{"app":{"publishes":["reminders"]}},"ignore":{"topics":["Overdue_Fees"]}}' > .eddy/services.json
+eddy lint . --format mermaid
