@@ -9,7 +9,7 @@ export const labelSize = { width: 104, height: 42 } as const;
 export interface LayoutRequest {
   readonly nodes: readonly LayoutNode[];
   readonly edges: readonly LayoutEdge[];
-  /** True for a flow from top to bottom, instead of from left to right. */
+  /** True in a narrow window. The flow then runs from top to bottom, except in the folded layout. */
   readonly isVertical?: boolean;
 }
 

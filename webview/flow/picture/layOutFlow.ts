@@ -8,14 +8,15 @@ import { type Column, labelGapWidth, routeEdges } from './routeEdges.ts';
 
 const margin = { x: 12, y: 20 } as const;
 const minGapWidth = 44;
-const maxCurveWidth = 200;
-const minRowWidth = 800;
+const wideWindowLimits = { maxCurveWidth: 200, minRowWidth: 800 } as const;
+const narrowWindowLimits = { maxCurveWidth: 52, minRowWidth: 440 } as const;
 const foldedColumnCounts = [7, 6, 5, 4, 3];
+const narrowColumnCount = 3;
 /** A graph with more edges does not fit in any shape, and each layout takes time. */
 const maxFoldedEdges = 50;
 
 export function layOutFlow(request: LayoutRequest): FlowLayout {
-  if (request.isVertical) return layOutVertically(request);
+  if (request.isVertical) return layOutForNarrowWindow(request);
   const arrangement = arrangeColumns(request);
   const layout = placeArrangement(request, arrangement);
   if (request.edges.length > maxFoldedEdges) return layout;
@@ -25,9 +26,19 @@ export function layOutFlow(request: LayoutRequest): FlowLayout {
   return { ...layout, foldedLayouts };
 }
 
+/** If a service has many topics, they need less width in a column than in a row. */
+function layOutForNarrowWindow(request: LayoutRequest): FlowLayout {
+  const layout = layOutVertically(request);
+  if (request.edges.length === 0 || request.edges.length > maxFoldedEdges) return layout;
+  const folded = placeArrangement(request, foldColumns(arrangeColumns(request), narrowColumnCount));
+  if (folded.width >= layout.width) return layout;
+  return { ...layout, foldedLayouts: [folded] };
+}
+
 function placeArrangement(request: LayoutRequest, arrangement: Arrangement): FlowLayout {
+  const { maxCurveWidth, minRowWidth } = request.isVertical ? narrowWindowLimits : wideWindowLimits;
   const segments = createSegments(arrangement.edges);
-  const columns = placeColumns(arrangement.nodes, segments);
+  const columns = placeColumns(arrangement.nodes, segments, maxCurveWidth);
   const ys = [
     ...arrangement.nodes.flatMap(({ y }) => [y - nodeHeight / 2, y + nodeHeight / 2]),
     ...arrangement.edges.flatMap(({ lanes }) => lanes),
@@ -60,7 +71,11 @@ function placeArrangement(request: LayoutRequest, arrangement: Arrangement): Flo
 }
 
 /** All nodes of a column have the same width. A gap is wider if it has labels or steep edges. */
-function placeColumns(nodes: readonly ArrangedNode[], segments: readonly Segment[]): Column[] {
+function placeColumns(
+  nodes: readonly ArrangedNode[],
+  segments: readonly Segment[],
+  maxCurveWidth: number,
+): Column[] {
   const widths: number[] = [];
   for (const { column, minWidth } of nodes) widths[column] = Math.max(widths[column] ?? 0, minWidth);
   const gapWidths: number[] = [];

@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import { chooseFittingLayout } from '../../../../../webview/flow/picture/chooseFittingLayout.ts';
+import {
+  chooseFittingLayout,
+  getFittingScale,
+  minFittingScale,
+} from '../../../../../webview/flow/picture/chooseFittingLayout.ts';
 import { graphOf, layOut } from './graphs.ts';
 
 describe('chooseFittingLayout', () => {
@@ -17,5 +21,26 @@ describe('chooseFittingLayout', () => {
 
   it('does not fold a picture that scrolls in any case', () => {
     assert.equal(countColumns(950, 60), 9);
+  });
+
+  describe('beside an editor', () => {
+    const space = { width: 487, height: 570 };
+
+    it('fits a saga whose topics are too many for a row', () => {
+      const chains = ['Billing', 'Inventory', 'Shipping'].flatMap((name) => {
+        const prefix = name.toLowerCase();
+        return [
+          `Orders>${prefix}.commands.start>${name}>${prefix}.events.finished>Orders`,
+          `${name}>${prefix}.events.rejected>Orders`,
+        ];
+      });
+      const layout = chooseFittingLayout(layOut(graphOf(...chains), true), space);
+      assert.ok(getFittingScale(layout, space) >= minFittingScale, `${layout.width} × ${layout.height}`);
+    });
+
+    it('keeps a long chain from top to bottom', () => {
+      const layout = layOut(graphOf('A>a>B>b>C>c>D>d>E>e>F>f>G'), true);
+      assert.equal(chooseFittingLayout(layout, space).isVertical, true);
+    });
   });
 });

@@ -66,8 +66,9 @@ describe('layOutFlow', () => {
 
   it('keeps all nodes and labels within the picture, and apart from each other', () => {
     const cases = selectCases(listSampleGraphs()).flatMap((graph) => {
-      const unfolded = layOut(graph);
-      return [unfolded, layOut(graph, true), ...(unfolded.foldedLayouts ?? [])].map((layout) => ({
+      const unfolded = [layOut(graph), layOut(graph, true)];
+      const folded = unfolded.flatMap((layout) => layout.foldedLayouts ?? []);
+      return [...unfolded, ...folded].map((layout) => ({
         graph,
         ...layout,
       }));
