@@ -21,6 +21,8 @@ interface ComboboxOptions {
   /** Returns the text below a truncated list, given the number of omitted options. */
   readonly more: (count: number) => string;
   readonly invalid?: boolean;
+  /** If true, a narrow field cuts the end of its value instead of the start. */
+  readonly cutsEnd?: boolean;
   /** If true, Enter selects the first match, and accepts the typed text only if nothing matches. */
   readonly selectsFirstMatch?: boolean;
   /**
@@ -55,6 +57,7 @@ export class Combobox {
     const open = isListRedundant(this.#openState.value, options) ? undefined : this.#openState.value;
     const text = this.#openState.value?.typedText ?? options.value;
     const active = open === undefined ? -1 : open.activeIndex;
+    const cutsStart = options.cutsEnd !== true && canCutStart(text);
     return html`<span
       class="combo"
       @focusout=${(event: FocusEvent) => this.#onFocusOut(event, options)}
@@ -63,7 +66,7 @@ export class Combobox {
         ${icon(options.icon)}
         <input
           id=${this.#id}
-          class="mono ${canCutStart(text) ? 'cut-start' : ''}"
+          class="mono ${cutsStart ? 'cut-start' : ''}"
           role="combobox"
           aria-label=${options.label}
           aria-autocomplete="list"

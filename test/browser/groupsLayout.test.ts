@@ -48,6 +48,13 @@ describe('the layout of the Groups view', () => {
     });
   });
 
+  it('keeps the start of the group ID and the end of the topic name visible', async () => {
+    const directions = await cluster.page
+      .locator('.pick.group input, .pick.topic input')
+      .evaluateAll((fields) => fields.map((field) => getComputedStyle(field).direction));
+    assert.deepEqual(directions, ['ltr', 'rtl']);
+  });
+
   it('has the options of the chart in the menu of a narrow window', async () => {
     const { page } = cluster;
     await button(page, 'More group actions').press('Enter');

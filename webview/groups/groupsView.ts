@@ -219,6 +219,8 @@ function renderToolbar(input: GroupsInput): TemplateResult {
     icon: 'organization',
     value: watch.group,
     options: cluster.groups,
+    // Most group IDs end with the same word, such as `-service` or `-group`.
+    cutsEnd: true,
     placeholder: l10n.t('Select a group'),
     noMatch: l10n.t('No matching group. Press Enter to use this name for practice consumers.'),
     more: formatMoreOptions,
