@@ -9,7 +9,7 @@ import { type Column, labelGapWidth, routeEdges } from './routeEdges.ts';
 const margin = { x: 12, y: 20 } as const;
 const minGapWidth = 44;
 const wideWindowLimits = { maxCurveWidth: 200, minRowWidth: 800 } as const;
-const narrowWindowLimits = { maxCurveWidth: 52, minRowWidth: 440 } as const;
+const narrowWindowLimits = { maxCurveWidth: minGapWidth, minRowWidth: 440 } as const;
 const foldedColumnCounts = [7, 6, 5, 4, 3];
 const narrowColumnCount = 3;
 /** A graph with more edges does not fit in any shape, and each layout takes time. */
