@@ -14,7 +14,7 @@ import type { MessageCount } from '../diagnosis/clusterState.ts';
 import { isUnsubscribed } from '../diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../diagnosis/progress/needsAttention.ts';
 import { joinLabels, partitionsText } from './labels.ts';
-import { progressTexts } from './lagLabels.ts';
+import { noteText, progressTexts } from './lagLabels.ts';
 import { addMessageCounts, messagesByTopic, messagesText } from './messageCounts.ts';
 
 export interface TopicSummary {
@@ -25,6 +25,12 @@ export interface TopicSummary {
   readonly groups: readonly GroupOfTopic[];
   /** True if some groups could not be described. They may consume the topic too. */
   readonly mayHaveMoreGroups: boolean;
+}
+
+interface LensAction {
+  readonly tooltip: string;
+  readonly command: string;
+  readonly arguments: unknown[];
 }
 
 /** The number of groups that fit on one line. */
@@ -128,6 +134,30 @@ export function readersText(summary: TopicSummary, l10n: FormattingLocalizer): s
     needsAttention(topicGroup.progress) ? groupStatusText(topicGroup, l10n) : topicGroup.group.groupId,
   );
   return groups.length === 0 ? list : l10n.t('read by {0}', list);
+}
+
+/**
+ * A lens whose first group has a warning opens that group, because the Groups view explains the warning.
+ * @param summary undefined if the topic does not exist
+ */
+export function chooseLensAction(
+  topic: string,
+  summary: TopicSummary | undefined,
+  l10n: FormattingLocalizer,
+): LensAction {
+  if (summary === undefined) {
+    return { tooltip: l10n.t('Create topic {0}', topic), command: 'eddy.topic.create', arguments: [topic] };
+  }
+  const [first] = summary.groups;
+  if (first === undefined || !needsAttention(first.progress)) {
+    const tooltip = l10n.t('Show topic {0} in the Kafka view', topic);
+    return { tooltip, command: 'eddy.topic.reveal', arguments: [topic] };
+  }
+  return {
+    tooltip: noteText(first.progress, l10n) ?? progressTexts(first.progress, l10n).join(', '),
+    command: 'eddy.panel.open',
+    arguments: [{ view: 'groups', group: first.group.groupId, topic }],
+  };
 }
 
 function groupStatusText({ group, progress }: GroupOfTopic, l10n: FormattingLocalizer): string {

@@ -11,9 +11,9 @@ import { explainUnsubscribed } from '../../diagnosis/progress/describeProgress.t
 import { findNotableMessage, needsAttention } from '../../diagnosis/progress/needsAttention.ts';
 import { messagePositionText } from '../../sidebar/groupLinks.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
-import { noteText } from '../../sidebar/lagLabels.ts';
 import {
   absentGroupText,
+  chooseLensAction,
   consumerGroupsText,
   orderGroups,
   readersText,
@@ -185,8 +185,6 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
       return { title, tooltip: formatDeniedTopic(topic, this.#l10n), command: '' };
     }
     const warning = this.#watch.statusWarning(topic, this.#l10n);
-    const progress = groups?.summary.groups[0]?.progress;
-    const note = needsAttention(progress) ? noteText(progress, this.#l10n) : undefined;
     const text =
       groups === undefined
         ? this.#l10n.t('Topic not found on {0}: create it', cluster)
@@ -194,12 +192,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const title = joinLabels([warning, text]);
     return {
       title: isOnlyOneOnLine ? title : this.#l10n.t('{0}: {1}', topic, title),
-      tooltip:
-        groups === undefined
-          ? this.#l10n.t('Create topic {0}', topic)
-          : (note ?? this.#l10n.t('Show topic {0} in the Kafka view', topic)),
-      command: groups === undefined ? 'eddy.topic.create' : 'eddy.topic.reveal',
-      arguments: [topic],
+      ...chooseLensAction(topic, groups?.summary, this.#l10n),
     };
   }
 }

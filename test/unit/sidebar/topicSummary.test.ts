@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import {
   absentGroupText,
+  chooseLensAction,
   consumerGroupsText,
   orderGroups,
   readersText,
@@ -65,6 +66,20 @@ describe('topic summary', () => {
     const groups = summary.groups.slice(1).map((item) => ({ ...item, progress: createProgress(retrying) }));
     assert.match(readersText({ ...summary, groups }, l10n), /^read by\s+\$\(warning\)\sfailing: retrying/);
     assert.equal(readersText({ ...summary, groups: [] }, l10n), 'no consumer group');
+  });
+
+  it('opens the group from a lens that has a warning', () => {
+    const summary = ordersSummary();
+    const groups = summary.groups.map((item) => ({ ...item, progress: createProgress(retrying) }));
+    const action = chooseLensAction(orders, { ...summary, groups }, l10n);
+    assert.equal(action.command, 'eddy.panel.open');
+    assert.deepEqual(action.arguments, [{ view: 'groups', group: 'billing', topic: orders }]);
+  });
+
+  it('reveals or creates the topic from a lens that has no warning', () => {
+    assert.equal(chooseLensAction(orders, ordersSummary(), l10n).command, 'eddy.topic.reveal');
+    assert.equal(chooseLensAction(orders, readBy(), l10n).command, 'eddy.topic.reveal');
+    assert.equal(chooseLensAction(orders, undefined, l10n).command, 'eddy.topic.create');
   });
 
   it('lists a group whose consumer has left without a commit', () => {
