@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { partitionKey, toPartitionKey } from '../base/topicPartition.ts';
+import { partitionKey, type TopicPartition, toPartitionKey } from '../base/topicPartition.ts';
 import { isPattern } from '../base/wildcard.ts';
 import {
   maxMergedPartitions,
@@ -15,7 +15,7 @@ import {
 import type { RecordsCallback } from '../client/consume/readRanges.ts';
 import { selectTopics } from '../client/consume/selectTopics.ts';
 import type { KafkaError } from '../client/errors.ts';
-import type { PartitionOffset, TopicPartition } from '../client/model.ts';
+import type { PartitionOffset } from '../client/model.ts';
 import { printError } from './output.ts';
 
 interface FollowHandlers {

@@ -2,8 +2,10 @@
  * The types of the admin API for embedded and remote clusters. A call rejects with a `KafkaError` if it fails
  * completely. After a partial failure, it returns the successful results together with the errors.
  */
+
+import type { TopicPartition } from '../base/topicPartition.ts';
 import type { KafkaError } from './errors.ts';
-import type { PartitionOffset, TopicPartition } from './model.ts';
+import type { PartitionOffset } from './model.ts';
 
 export interface AdminService {
   /**

@@ -4,7 +4,7 @@
  */
 
 import { nanoid } from 'nanoid';
-import { partitionKey } from '../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../base/topicPartition.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import { listGroupsApi } from '../protocol/messages/listGroups.ts';
 import type { PublishedRange } from '../protocol/publishedRange.ts';
@@ -47,7 +47,6 @@ import type {
   OffsetForTime,
   PartitionOffsets,
   SentRecord,
-  TopicPartition,
 } from './model.ts';
 import { OpenCluster } from './openCluster.ts';
 import { createPollingService, type PollingService } from './pollingService.ts';

@@ -3,6 +3,7 @@
  * client that implements them. Every method rejects with a `KafkaError`.
  */
 
+import type { TopicPartition } from '../base/topicPartition.ts';
 import type {
   ReceivedRecord,
   RecordToSend,
@@ -26,7 +27,6 @@ import type {
   PartitionOffset,
   PartitionOffsets,
   SentRecord,
-  TopicPartition,
 } from './model.ts';
 import type { PollingService } from './pollingService.ts';
 import type { CompressionChoice } from './produce/batchCompression.ts';

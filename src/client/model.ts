@@ -158,8 +158,6 @@ export interface ClusterInfo {
   readonly topics: readonly TopicInfo[];
 }
 
-export type { TopicPartition };
-
 export interface PartitionOffset extends TopicPartition {
   readonly offset: number;
 }

@@ -1,8 +1,8 @@
 /** Summarizes the result of a preferred leader election for a notification. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
+import type { TopicPartition } from '../base/topicPartition.ts';
 import type { PartitionFailure, PartitionResults } from '../client/adminService.ts';
-import type { TopicPartition } from '../client/model.ts';
 import { formatPartition } from '../diagnosis/clusterState.ts';
 import { commaList } from './labels.ts';
 

@@ -5,14 +5,9 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../base/practiceClientId.ts';
+import type { TopicPartition } from '../base/topicPartition.ts';
 import { isRemovable } from '../client/groups/members.ts';
-import type {
-  GroupDetail,
-  GroupMember,
-  GroupPartition,
-  StreamsTasks,
-  TopicPartition,
-} from '../client/model.ts';
+import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
 import { commaList, joinLabels } from './labels.ts';
 
 export function groupTooltipLines(group: GroupDetail, l10n: FormattingLocalizer): readonly string[] {

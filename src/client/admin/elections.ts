@@ -1,11 +1,12 @@
 /** Triggers a preferred leader election, which moves leadership back to the first replica (KIP-460). */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import type { PartitionResults } from '../adminService.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { findTopicInfo, topicError } from '../connection/metadata.ts';
 import { brokerError } from '../errors.ts';
-import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
 const timeoutMs = 10_000;

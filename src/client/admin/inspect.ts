@@ -1,4 +1,6 @@
 /** Read-only admin calls for the metadata quorum, log directories, producers and offsets by timestamp. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { describeLogDirsApi } from '../../protocol/messages/describeLogDirs.ts';
 import { describeProducersApi } from '../../protocol/messages/describeProducers.ts';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
@@ -20,7 +22,6 @@ import { queryLeaders, toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { consumerReplicaId, isolationLevels } from '../consume/offsets.ts';
 import { type KafkaError, localError, toKafkaError } from '../errors.ts';
-import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
 /** The special timestamps of ListOffsets. */

@@ -1,11 +1,12 @@
 /** Lists and cancels partition reassignments (KIP-455). */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
 import type { PartitionFailure, PartitionReassignmentInfo, PartitionResults } from '../adminService.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
 const timeoutMs = 10_000;

@@ -4,10 +4,10 @@
  * others.
  */
 import { pollUntil } from '../../base/retry.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import type { PartitionFailure, PartitionResults } from '../adminService.ts';
 import { type Operation, toKafkaError } from '../errors.ts';
-import type { BrokerInfo, TopicPartition } from '../model.ts';
+import type { BrokerInfo } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 import type { ConnectionPool } from './connectionPool.ts';
 import { findPartitionLeader, findTopicInfo, groupByBroker } from './metadata.ts';

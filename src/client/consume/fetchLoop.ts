@@ -5,13 +5,13 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { describeCluster, findPartitionLeader, groupByBroker, topicError } from '../connection/metadata.ts';
 import { brokerError, KafkaError, toKafkaError } from '../errors.ts';
-import type { BrokerInfo, ClusterInfo, TopicPartition } from '../model.ts';
+import type { BrokerInfo, ClusterInfo } from '../model.ts';
 import { BrokerFetcher, type CompletedFetch } from './brokerFetcher.ts';
 import { deliverSlice, type RecordHandlers } from './deliverSlice.ts';
 import { FetchBatcher } from './fetchBatcher.ts';

@@ -3,7 +3,7 @@
  * commits. An offset is committed only after its record was processed.
  */
 
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { ConsumeFrom } from '../clusterService.ts';
@@ -12,7 +12,7 @@ import { describeCluster } from '../connection/metadata.ts';
 import { requireWritable } from '../connection/writeGuard.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import { type GroupProtocol, Membership } from '../groups/membership.ts';
-import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.ts';
+import type { ClusterProfile, PartitionOffset } from '../model.ts';
 import { type FetchHandlers, FetchLoop } from './fetchLoop.ts';
 import { listOffsets } from './offsets.ts';
 

@@ -3,13 +3,13 @@
  * missing or does not respond. The next poll will include it.
  */
 
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { findPartitionLeader, groupByBroker, groupByTopic } from '../connection/metadata.ts';
-import type { ClusterInfo, PartitionOffset, PartitionOffsets, TopicPartition } from '../model.ts';
+import type { ClusterInfo, PartitionOffset, PartitionOffsets } from '../model.ts';
 
 /** The special timestamps of ListOffsets. */
 const earliestTimestamp = -2;

@@ -4,10 +4,11 @@
  */
 
 import { Emitter, type Event } from '../../base/emitter.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { GroupProtocol } from '../groups/membership.ts';
-import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.ts';
+import type { ClusterProfile, PartitionOffset } from '../model.ts';
 import { GroupReader } from './groupReader.ts';
 import { Pacer } from './pacer.ts';
 

@@ -1,10 +1,10 @@
 /** Determines the partitions and offset ranges to read. */
 
 import { UsageError } from '../../base/errors.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { explainDeniedPatterns, explainDeniedTopics } from '../explainDeniedTopics.ts';
-import type { PartitionOffsets, TopicInfo, TopicPartition } from '../model.ts';
+import type { PartitionOffsets, TopicInfo } from '../model.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
 import { type ReadPosition, rejectEpochSeconds } from './readPosition.ts';
 import type { BoundedRange } from './readRanges.ts';

@@ -3,12 +3,12 @@
  * have been read. It joins no group and commits no offsets.
  */
 
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';
-import type { PartitionOffset, TopicPartition } from '../model.ts';
+import type { PartitionOffset } from '../model.ts';
 import { FetchLoop } from './fetchLoop.ts';
 
 export class TopicReader implements Reading {

@@ -1,12 +1,11 @@
 /** Determines whether a batch belongs to an aborted or open transaction. */
 
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import type { Transaction } from '../../messages/message.ts';
 import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import { isControl, isTransactional, readLastOffset, readProducerId } from '../../protocol/recordBatch.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { OpenTransactions } from '../clusterService.ts';
-import type { TopicPartition } from '../model.ts';
 
 /** An aborted transaction. Its records start at or after `firstOffset`. */
 export interface AbortedTransaction {

@@ -6,10 +6,10 @@
 
 import { randomUUID } from 'node:crypto';
 import { pause } from '../../base/retry.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { describeCluster } from '../connection/metadata.ts';
-import type { TopicPartition } from '../model.ts';
 import { Heartbeats, type MemberContext, type MemberProtocol } from './memberProtocol.ts';
 
 type HeartbeatResponse = Decoded<typeof consumerGroupHeartbeatApi.response>;

@@ -3,6 +3,7 @@
  * member.
  */
 import { retry } from '../../base/retry.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
@@ -15,7 +16,7 @@ import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { KafkaError, type Operation, toKafkaError } from '../errors.ts';
-import type { PartitionOffset, TopicPartition } from '../model.ts';
+import type { PartitionOffset } from '../model.ts';
 import { Coordinator, coordinatorErrors } from './coordinator.ts';
 
 const retryLimits = { maxAttempts: 8, delayMs: 300 };

@@ -3,7 +3,7 @@
  * coordinator, which is the broker that listed it. The caller provides the end offsets.
  */
 
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
@@ -16,7 +16,6 @@ import type {
   GroupSummary,
   PartitionOffset,
   PartitionOffsets,
-  TopicPartition,
 } from '../model.ts';
 import { fetchCommittedOffsets } from './committedOffsets.ts';
 import {

@@ -1,6 +1,7 @@
 /** Finds the groups that consume each topic, using already described groups. It sends no requests. */
 
 import { addTo } from '../../base/multimap.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import {
   type GroupProgress,
   isUnsubscribed,
@@ -8,7 +9,7 @@ import {
   summarizeProgress,
 } from '../../diagnosis/progress/groupProgress.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import type { GroupDetail, GroupMember, GroupPartition, TopicPartition } from '../model.ts';
+import type { GroupDetail, GroupMember, GroupPartition } from '../model.ts';
 
 /** The progress of a group in some of its partitions. */
 export type PartialProgress = Omit<GroupProgress, 'groupId'>;

@@ -3,9 +3,9 @@
  * `classicMember.ts` and `consumerMember.ts`.
  */
 import { monotonicNow } from '../../base/clock.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';
-import type { TopicPartition } from '../model.ts';
 import type { Coordinator } from './coordinator.ts';
 
 export interface MembershipOptions {

@@ -5,13 +5,13 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pause } from '../../base/retry.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
-import type { PartitionOffset, TopicPartition } from '../model.ts';
+import type { PartitionOffset } from '../model.ts';
 import { ClassicMember } from './classicMember.ts';
 import { ConsumerMember } from './consumerMember.ts';
 import { Coordinator } from './coordinator.ts';

@@ -3,6 +3,8 @@
  * partition has a start offset, and the group has finished all records before it. Some later records may be
  * finished too, so only the broker can count the remaining records.
  */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
 import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
@@ -11,7 +13,7 @@ import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import type { PartitionOffset, TopicPartition } from '../model.ts';
+import type { PartitionOffset } from '../model.ts';
 import { withCoordinator } from './groupAdmin.ts';
 import type { GroupErrorCheck } from './groupKinds.ts';
 

@@ -2,12 +2,14 @@
  * Orders the candidates of a pass as a `TimeMerge` of all messages would, and tracks how far each range has
  * been searched. In the merge, a placeholder represents each run of messages that the prefilter rejected.
  */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredBatch, StoredRecord } from '../../messages/message.ts';
 import { type MergeItem, TimeMerge } from '../../messages/timeMerge.ts';
 import type { RecordFilter } from '../../protocol/records.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
-import type { PartitionOffset, TopicPartition } from '../model.ts';
+import type { PartitionOffset } from '../model.ts';
 import type { ScanState } from './scanState.ts';
 import { SkippedTimestamps } from './skippedTimestamps.ts';
 

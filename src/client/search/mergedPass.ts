@@ -1,13 +1,13 @@
 /** Reads one range per partition, and tests the candidates oldest first in bounded memory. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { RecordError } from '../../protocol/recordBatch.ts';
 import type { ClusterService, ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import { SkippedBatchError } from '../consume/skippedBatchError.ts';
 import { type KafkaError, localError } from '../errors.ts';
-import type { TopicPartition } from '../model.ts';
 import { CandidateQueue } from './candidateQueue.ts';
 import type { ScanState } from './scanState.ts';
 

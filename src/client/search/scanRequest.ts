@@ -1,9 +1,10 @@
 /** The input and the output of `scanRanges`. */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredBatch, StoredRecord } from '../../messages/message.ts';
 import type { RecordFilter } from '../../protocol/records.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { KafkaError } from '../errors.ts';
-import type { TopicPartition } from '../model.ts';
 
 export interface ScanRequest {
   /** A partition can have several ranges, which must not overlap. */

@@ -1,10 +1,9 @@
 /** The limits, counters and failures of a scan, which all its passes share. */
 
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredBatch, StoredRecord } from '../../messages/message.ts';
 import type { RecordFilter } from '../../protocol/records.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
-import type { TopicPartition } from '../model.ts';
 import type { ScanFailure, ScanProgress, ScanRequest, ScanResult } from './scanRequest.ts';
 
 const sampleSize = 50;

@@ -3,11 +3,11 @@
  * snapshot.
  */
 import { hasElapsed } from '../../base/clock.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
 import type { AdminService, OpenTransaction } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
-import type { PartitionOffsets, TopicPartition } from '../../client/model.ts';
+import type { PartitionOffsets } from '../../client/model.ts';
 
 export interface OpenTransactions {
   /** The time of the request, in milliseconds since the epoch. */

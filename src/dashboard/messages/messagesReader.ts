@@ -8,10 +8,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isTopicList } from '../../base/topicList.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
 import type { OpenTransactions, Reading } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
-import type { TopicPartition } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { MessagesPhase, MessagesProblem } from './messagesProtocol.ts';
 import type { MessagesQuery } from './messagesRequests.ts';

@@ -1,8 +1,8 @@
 /** Fetches the offsets at which reading starts and ends in each partition. */
 
-import { toPartitionKey } from '../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { PartitionOffsets, TopicPartition } from '../../client/model.ts';
+import type { PartitionOffsets } from '../../client/model.ts';
 
 export type MessageReadClient = Pick<ClusterService, 'offsets' | 'read'> & {
   readonly admin: Pick<ClusterService['admin'], 'offsetsForTimes'>;

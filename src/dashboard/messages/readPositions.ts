@@ -1,8 +1,7 @@
 /** Tracks where reading starts, continues and ends in each partition of a query. */
 
-import { toPartitionKey } from '../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
 import type { ReadRange } from '../../client/clusterService.ts';
-import type { TopicPartition } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { MessagesFrom } from './messagesRequests.ts';
 import type { PartitionBounds } from './partitionBounds.ts';

@@ -5,6 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,
@@ -13,7 +14,6 @@ import {
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { TopicPartition } from '../../client/model.ts';
 import type { PublishedFiles } from '../../dashboard/publish/publishedFiles.ts';
 import { publishFile } from '../../dashboard/publish/publishFile.ts';
 import { topicConfigOwner } from '../../sidebar/configOwner.ts';

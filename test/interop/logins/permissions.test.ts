@@ -1,9 +1,9 @@
 /** Checks that Eddy's client reports which permission a user is missing, and on which resource. */
 import assert from 'node:assert/strict';
+import type { TopicPartition } from '../../../src/base/topicPartition.ts';
 import type { PartialResult, PartitionResults } from '../../../src/client/adminService.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
-import type { TopicPartition } from '../../../src/client/model.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, createClient, plainLogin } from './securedKafka.ts';
 

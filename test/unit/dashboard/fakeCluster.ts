@@ -1,6 +1,7 @@
 /** An in-memory fake cluster with the operations that the dashboard sessions use. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { TopicPartition } from '../../../src/base/topicPartition.ts';
 import type { AdminService, Isolation, OffsetTime, TimedOffset } from '../../../src/client/adminService.ts';
 import type { ReadHandlers, Reading, ReadOptions, ReadRange } from '../../../src/client/clusterService.ts';
 import type {
@@ -16,7 +17,6 @@ import type {
   NewTopic,
   PartitionOffsets,
   SentRecord,
-  TopicPartition,
 } from '../../../src/client/model.ts';
 import type { ReadableCluster } from '../../../src/clusters/live/clusterSnapshot.ts';
 import type { SessionConnection } from '../../../src/dashboard/viewSession.ts';

@@ -3,10 +3,9 @@
  * the subset at any time, so the reader polls its offsets, and fetches only those that are new in it.
  */
 
-import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../../base/topicPartition.ts';
 import { readRanges } from '../../../client/consume/readRanges.ts';
 import { toKafkaError } from '../../../client/errors.ts';
-import type { TopicPartition } from '../../../client/model.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
 import type { MessagesPhase, MessagesProblem } from '../messagesProtocol.ts';
 import { type MessagesReaderOptions, maxPartitionBytes, maxResponseBytes } from '../messagesReader.ts';

@@ -1,8 +1,7 @@
 /** Determines the offsets that a search reads, and estimates their size. */
 
-import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../../base/topicPartition.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
-import type { TopicPartition } from '../../../client/model.ts';
 import { findKeyPartitions, listKeyEncodings } from '../../../client/search/keyPartitions.ts';
 import type { MessageFilter } from '../../../messages/filter.ts';
 import type { StoredRecord } from '../../../messages/message.ts';

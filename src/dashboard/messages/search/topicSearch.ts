@@ -1,7 +1,7 @@
 /** One search of the Messages view. It collects matches newest first, and can stop and continue. */
 import { errorMessage } from '../../../base/errors.ts';
+import type { TopicPartition } from '../../../base/topicPartition.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
-import type { TopicPartition } from '../../../client/model.ts';
 import type { ScanFailure } from '../../../client/search/scanRequest.ts';
 import { countOffsets } from '../../../client/search/scanState.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
