@@ -11,7 +11,8 @@ export function describeProgress(
 ): { readonly text: string; readonly note: string } {
   const { state, elapsedMs, note } = progress;
   if (state === 'skipped') return { text: l10n.t('skipped it'), note: '' };
-  if (state === 'stopped') return { text: l10n.t('has no running consumers'), note };
+  if (state === 'stopped' || state === 'interrupted')
+    return { text: l10n.t('has no running consumers'), note };
   if (state === 'missed')
     return {
       text: isSingleMessage ? l10n.t('did not receive it') : l10n.t('did not receive all of them'),

@@ -18,6 +18,7 @@ const stateIcons: Readonly<Record<MessageProgress['state'], readonly [IconName, 
   forwarded: ['warning', 'warn'],
   missed: ['info', 'muted'],
   stopped: ['circle-slash', 'muted'],
+  interrupted: ['warning', 'warn'],
   stuck: ['warning', 'warn'],
   stuckEarlier: ['warning', 'warn'],
 };
@@ -30,7 +31,7 @@ export function renderGroupProgress(
   if (followed === undefined) return nothing;
   const { groups, omittedGroups, isFollowed, deadLetterNote } = followed;
   const isPending = groups.some(({ state }) =>
-    ['waiting', 'stopped', 'stuck', 'stuckEarlier'].includes(state),
+    ['waiting', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
   );
   const notes = [
     ...(groups.length === 0 && isFollowed ? [l10n.t('No consumer group reads this topic.')] : []),

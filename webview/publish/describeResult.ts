@@ -65,6 +65,9 @@ function describeOutcomes(result: PublishResult, numbers: NumberFormatter): stri
 function describeTrouble(sendId: string): string | undefined {
   const stuck = listGroups(sendId, 'stuck').join(', ');
   if (stuck !== '') return l10n.t('Published, but {0} may be stuck. See the publish history.', stuck);
+  const interrupted = listGroups(sendId, 'interrupted').join(', ');
+  if (interrupted !== '')
+    return l10n.t('Published, but {0} stopped before it committed. See the publish history.', interrupted);
   if (hasDeadLetter(sendId))
     return l10n.t('Published, but a consumer could not process a message. See the publish history.');
   const retried = listGroups(sendId, 'retried').join(', ');

@@ -61,7 +61,9 @@ export function followMessages(
   const common = { groupId: group.groupId, kind: getKind(group), elapsedMs: now - messages.at };
   if (pending.length > 0) {
     const { state, next, fact } = describeWait(group, pending);
-    return { ...common, state, next, note: describeNote({ fact }, l10n) ?? '' };
+    const note = describeNote({ fact }, l10n) ?? '';
+    const isInterrupted = state === 'stopped' && hasReachedMessages(previous, deliveries);
+    return { ...common, state: isInterrupted ? 'interrupted' : state, next, note };
   }
   const recordedMs =
     Math.max(...ranges.map(({ lastDelivery }) => lastDelivery?.committedAt ?? now)) - messages.at;
@@ -93,7 +95,7 @@ export function describeCopy(
 
 /** Returns true if the group is past the messages. */
 export function isFinal({ state }: MessageProgress): boolean {
-  return !['waiting', 'stopped', 'stuck', 'stuckEarlier'].includes(state);
+  return !['waiting', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state);
 }
 
 /** Returns the deliveries to the group that the cluster has recorded. */
@@ -116,6 +118,15 @@ function listRanges(
     const last = deliveries.find((item) => isSamePartition(item, range) && item.offset === range.last);
     return { ...range, offsets, progress, lastDelivery: last?.delivery };
   });
+}
+
+/** Returns true if the group was stuck on one of the messages, or has received one without a commit. */
+function hasReachedMessages(
+  previous: MessageProgress | undefined,
+  deliveries: readonly SampledDelivery[],
+): boolean {
+  if (previous?.state === 'stuck' || previous?.state === 'interrupted') return true;
+  return deliveries.some(({ delivery }) => delivery.state === 'received');
 }
 
 function hasPassed(group: GroupDetail, range: SentRange): boolean {

@@ -24,6 +24,7 @@ export interface MessageProgress {
    * `retried` has committed a message after seeking back to it, and `repeated` after receiving it again for
    * another reason. `missed` is past a message without having received it. `stuck` is on one of the messages,
    * and `stuckEarlier` is on a message before them. `forwarded` has published a dead letter or a retry.
+   * `interrupted` has stopped after it reached one of the messages, and before it committed them.
    */
   readonly state:
     | 'committed'
@@ -34,6 +35,7 @@ export interface MessageProgress {
     | 'missed'
     | 'waiting'
     | 'stopped'
+    | 'interrupted'
     | 'stuck'
     | 'stuckEarlier';
   /**

@@ -244,3 +244,23 @@ describe('SendTracker with the history of an Eddy cluster', () => {
     assert.equal((await progressAt(2))[0], 'forwarded');
   });
 });
+
+describe('SendTracker with a group that stops', () => {
+  beforeEach(createTracker);
+
+  it('reports a stuck group as interrupted until it runs again', async () => {
+    const { clientId } = service;
+    await progressAt(1, { status: 'not-committing', next: 2 });
+    service.clientId = undefined;
+    await progressAt(2, { status: 'stopped' });
+    assert.deepEqual(await progressAt(3, { status: 'stopped' }), ['interrupted', 3, 2, '']);
+    service.clientId = clientId;
+    assert.equal((await progressAt(4))[0], 'waiting');
+  });
+
+  it('reports a group that has received the message as interrupted', async () => {
+    service.clientId = undefined;
+    recordDelivery({ ...committed, state: 'received' });
+    assert.equal((await progressAt(1, { status: 'stopped' }))[0], 'interrupted');
+  });
+});

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { NumberFormatter } from '../../../../webview/format.ts';
+import { progress } from '../../../../webview/progress/progressState.ts';
 import {
   describeHistoryDetail,
   describePublishResult,
@@ -219,5 +220,22 @@ describe('publish result descriptions', () => {
       describePublishResult(partial, numbers),
       'Published 10 of 1,000, then failed: NOT_ENOUGH_REPLICAS: ISR 1, min 2',
     );
+  });
+});
+
+describe('the result of a send to a group without consumers', () => {
+  afterEach(() => {
+    progress.value = { sends: [], skips: [] };
+  });
+
+  it('is a warning only if the group was interrupted', () => {
+    const send = sends.find(({ error, copies }) => error === null && copies === 1);
+    assert.ok(send);
+    const classNames = (['stopped', 'interrupted'] as const).map((state) => {
+      const groups = [{ groupId: 'stock', kind: 'consumer', state, elapsedMs: 1, note: '' }] as const;
+      progress.value = { sends: [{ id: send.id, groups, omittedGroups: 0, isFollowed: true }], skips: [] };
+      return getResultStyle(send).className;
+    });
+    assert.deepEqual(classNames, ['ok', 'warn']);
   });
 });
