@@ -141,6 +141,7 @@ describe('the layout of the Messages view', function () {
       await capture(page, `layout-messages-${topic}`);
       const label = page.locator('.send-back [part="content"]');
       assert.equal(await label.evaluate((text) => text.scrollWidth - text.clientWidth), 0);
+      assert.ok((await label.evaluate((text) => text.clientHeight)) < 24, 'The label fits in one line.');
       await button(page, 'Go to latest').click();
     }
     await selectTopic(page, 'notes');
