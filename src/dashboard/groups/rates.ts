@@ -28,9 +28,13 @@ export function computePartitionRates(samples: readonly LagSample[], partition: 
   if (samples.at(-1)?.isConnected) return computeSparseRates(samples, partition);
   const recent = takeSinceLastGap(samples);
   const busySamples = takeBusyPeriod(recent, partition);
+  const consumedPerSecond = computeRate(busySamples, (sample) => sample.committed[partition]);
+  // With the short window, a backlog that only grows would look steady between two messages.
+  const isStalled = consumedPerSecond === 0 && busySamples.every(({ lags }) => (lags[partition] ?? 0) > 0);
+  const produceSamples = isStalled ? busySamples : takeWindow(recent, produceWindowMs);
   return {
-    producedPerSecond: computeRate(takeWindow(recent, produceWindowMs), (sample) => sample.ends[partition]),
-    consumedPerSecond: computeRate(busySamples, (sample) => sample.committed[partition]),
+    producedPerSecond: computeRate(produceSamples, (sample) => sample.ends[partition]),
+    consumedPerSecond,
   };
 }
 

@@ -56,6 +56,12 @@ describe('partition rates', () => {
     );
   });
 
+  it('reports rising lag between two bursts if the group has stopped committing', () => {
+    const ends = [...steady(6, 50, 0), ...steady(5, 60, 0)];
+    const rates = computePartitionRates(samplesPerSecond(ends, steady(11, 0, 0)), 0);
+    assert.deepEqual(computeLagTrend(rates, 60), { kind: 'rising', perSecond: 1 });
+  });
+
   it('smooths commits that arrive every five seconds', () => {
     const committed = steady(31, 0, 0).map((_, index) => Math.floor(index / 5) * 160);
     const { consumedPerSecond } = computePartitionRates(samplesPerSecond(steady(31, 100, 32), committed), 0);
