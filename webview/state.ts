@@ -46,13 +46,13 @@ export const theme = signal(0);
 
 const selectedCluster = computed(() => clusters.value.selected);
 
-/** Creates a signal for the result of an action. It is cleared when another cluster is selected. */
-export function createResultSignal<Result>(): Signal<Result | null> {
-  const result = signal<Result | null>(null);
+/** Creates a signal for state that belongs to one cluster. It is cleared when another one is selected. */
+export function createClusterSignal<Value>(): Signal<Value | null> {
+  const state = signal<Value | null>(null);
   selectedCluster.subscribe(() => {
-    result.value = null;
+    state.value = null;
   });
-  return result;
+  return state;
 }
 
 /** Returns true if the host has the capability. A control that needs a missing one is not rendered. */

@@ -19,7 +19,7 @@ import type {
   TimeRange,
   TraceState,
 } from '../../src/dashboard/dashboardProtocol.ts';
-import { createResultSignal } from '../state.ts';
+import { createClusterSignal } from '../state.ts';
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';
 
@@ -27,7 +27,7 @@ export type ValueFormat = 'raw' | 'pretty' | 'hex';
  * The reason why the list is paused: the user pressed Pause, or scrolled away from the top. A selected record
  * also pauses the list, but is not tracked here.
  */
-type PauseReason = 'pause' | 'scroll' | null;
+type PauseReason = 'pause' | 'scroll';
 
 export type FixedColumn = 'time' | 'topic' | 'partition' | 'offset' | 'key' | 'type' | 'size';
 /** The name of a custom column is `=` followed by its expression. */
@@ -78,10 +78,10 @@ export const selectedHistory = computed(() => {
 });
 export const histogram = signal<Histogram | null>(null);
 export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
-export const result = createResultSignal<MessagesActionResult>();
-export const pauseReason = signal<PauseReason>(null);
+export const result = createClusterSignal<MessagesActionResult>();
+export const pauseReason = createClusterSignal<PauseReason>();
 /** The index of the row to select as soon as it arrives. */
-export const pendingSelection = signal<number | null>(null);
+export const pendingSelection = createClusterSignal<number>();
 /** The user's preferred value format for each topic. */
 export const formats = signal<Readonly<Record<string, ValueFormat>>>({});
 /** The column widths in pixels that the user has set. */
@@ -110,11 +110,11 @@ export const requestedWindow = computed(() => {
 });
 
 /** The rows that were selected with Shift or Ctrl, and the list that showed them. */
-export const markedRows = signal<{
+export const markedRows = createClusterSignal<{
   readonly query: MessagesQuery;
   readonly filter: MessageFilter;
   readonly positions: readonly RecordPosition[];
-} | null>(null);
+}>();
 
 /** The number of rows in the whole list. */
 export const total = computed(() => rows.value.total);

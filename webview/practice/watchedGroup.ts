@@ -7,6 +7,7 @@ import type {
   WatchTarget,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
+import { createClusterSignal } from '../state.ts';
 
 export interface LiveGroup {
   readonly snapshot: GroupTopicSnapshot;
@@ -22,7 +23,7 @@ export const live = signal<LiveGroup | null | undefined>(undefined);
 /** The reason why an existing group cannot be shown. */
 export const failure = signal<GroupFailure | undefined>(undefined);
 /** The snapshot that is shown while updates are paused. */
-export const pausedGroup = signal<LiveGroup | null>(null);
+export const pausedGroup = createClusterSignal<LiveGroup>();
 
 /** Watches another group or topic. An empty topic selects the first one that the group reads. */
 export function watchGroup(target: WatchTarget): void {

@@ -140,6 +140,8 @@ export class MessagesSession implements ViewSession {
     if (this.#trace.isOpen) this.#closeTrace();
     this.#search.close();
     this.#actions.cancelExport();
+    this.#clearSelection();
+    this.#deliveries.clear();
     await this.#source.stop();
     this.#histogram.reset();
   }
@@ -276,9 +278,8 @@ export class MessagesSession implements ViewSession {
 
   #closeTrace(): void {
     this.#trace.close();
-    const position = this.#selectedBeforeTrace;
+    this.#select(this.#selectedBeforeTrace ?? null, false);
     this.#selectedBeforeTrace = undefined;
-    this.#select(position ?? null, false);
   }
 
   async #removeDeleted(): Promise<void> {
@@ -318,10 +319,9 @@ export class MessagesSession implements ViewSession {
     this.#filter.isFiltering = true;
     this.#schedulePost();
     const isLatest = await this.#source.refilter(this.#filter.test);
-    if (isLatest) {
-      this.#filter.isFiltering = false;
-      this.#postAll();
-    }
+    if (!isLatest) return;
+    this.#filter.isFiltering = false;
+    this.#postAll();
   }
 
   #setPaused(isPaused: boolean): void {

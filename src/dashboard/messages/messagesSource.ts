@@ -169,10 +169,14 @@ export class MessagesSource {
     await this.#enqueue(async () => await this.#reader?.cancel());
   }
 
-  /** Stops reading until the next query or metadata. */
+  /** Drops the records, and stops reading until the next query or metadata. */
   async stop(): Promise<void> {
     this.#topics = noTopics;
-    await this.#enqueue(() => this.#stopReader());
+    await this.#enqueue(async () => {
+      this.#store = this.#options.createStore(tailLimits);
+      this.#previousStore = undefined;
+      await this.#stopReader();
+    });
   }
 
   /**

@@ -123,6 +123,21 @@ describe('dashboard state', () => {
   });
 });
 
+describe('selecting another cluster', () => {
+  it('clears the selections and the paused data of the views', () => {
+    const original = clusters.value;
+    const { markedRows, pauseReason, pendingSelection, query, filter } = messages;
+    markedRows.value = { query: query.value, filter: filter.value, positions: [] };
+    pauseReason.value = 'pause';
+    pendingSelection.value = 3;
+    watched.pausedGroup.value = { snapshot: sampleGroupTopicSnapshot(), points: [] };
+    clusters.value = { ...original, selected: 'other' };
+    clusters.value = original;
+    for (const state of [markedRows, pauseReason, pendingSelection, watched.pausedGroup])
+      assert.equal(state.value, null);
+  });
+});
+
 describe('the result of an action', () => {
   const clock = useFakeClock();
   const failure = { kind: 'exportFailed', message: 'disk full' } as const;

@@ -50,6 +50,11 @@ export class DeliveryWatcher {
     void this.#poller.pollNow();
   }
 
+  clear(): void {
+    const deliveries: DeliveriesState = { selected: null, rows: [], groups: [], error: null };
+    this.#frame.postIfChanged({ type: 'deliveries', deliveries });
+  }
+
   /** Returns the groups whose commits are on screen. */
   listShownGroups(): readonly string[] {
     const { selected, steps = [] } = this.#getWatched();

@@ -467,10 +467,21 @@ describe('MessagesSession', () => {
     assert.deepEqual(state().problems, []);
     await session.reconnect();
     await settle();
-    assert.deepEqual(rows(), [0]);
     session.onMetadataUpdate();
     await settle();
     assert.deepEqual([state().phase, state().problems, rows()], ['live', [], [0]]);
+  });
+
+  it('drops the rows, details and deliveries of the previous cluster', async () => {
+    await cluster.add([record(0)]);
+    await read();
+    await send({ type: 'selectRecord', position: position(0), all: false });
+    session.setActiveView('flow');
+    frame.connection = new FakeCluster().connection;
+    await session.reconnect();
+    await settle();
+    assert.deepEqual([last('recordDetail').detail, state().selected, rows()], [null, null, []]);
+    assert.deepEqual(last('deliveries').deliveries, { selected: null, rows: [], groups: [], error: null });
   });
 
   it('reports an unreachable cluster and retries on request', async () => {
