@@ -1,12 +1,12 @@
 /** Generates the JSON Schema of each file in `.eddy` from the rule that validates the file. */
 
 import { join } from 'node:path';
+import { servicesFileRule } from '../src/analysis/workspace/model/parseServicesFile.ts';
 import { topicChoicesRule } from '../src/client/schemas/topicChoicesRule.ts';
-import { teamConfigRule } from '../src/naming/teamConfigRule.ts';
-import { clusterFileRule } from '../src/project/clusterFileRule.ts';
-import { environmentsRule } from '../src/run/environmentsRule.ts';
-import type { JsonRule } from '../src/schema/jsonRules.ts';
-import { servicesFileRule } from '../src/workspace/model/parseServicesFile.ts';
+import { teamConfigRule } from '../src/formats/naming/teamConfigRule.ts';
+import type { JsonRule } from '../src/formats/schema/jsonRules.ts';
+import { clusterFileRule } from '../src/services/project/clusterFileRule.ts';
+import { environmentsRule } from '../src/services/run/environmentsRule.ts';
 
 const fileRules: Readonly<Record<string, JsonRule>> = {
   cluster: clusterFileRule,

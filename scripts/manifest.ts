@@ -4,9 +4,9 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CommandEntry, MenuItem } from '../src/commands/entry.ts';
-import { paletteClause } from '../src/commands/palette.ts';
-import { commandTable, submenuTable } from '../src/commands/table.ts';
+import type { CommandEntry, MenuItem } from '../src/views/commands/entry.ts';
+import { paletteClause } from '../src/views/commands/palette.ts';
+import { commandTable, submenuTable } from '../src/views/commands/table.ts';
 import { generateJsonSchemas } from './jsonSchemas.ts';
 
 const root = join(import.meta.dirname, '..');

@@ -1,5 +1,5 @@
 /** Encodes and decodes the body of an API's request or response, without its header. */
-import type { Reader } from '../src/protocol/bytes.ts';
+import type { Reader } from '../src/formats/protocol/bytes.ts';
 import {
   type AnyStruct,
   type Api,
@@ -7,7 +7,7 @@ import {
   decodeMessage,
   type Encodable,
   encodeMessage,
-} from '../src/protocol/schema.ts';
+} from '../src/formats/protocol/schema.ts';
 
 export function decodeRequest<Req extends AnyStruct>(
   api: Api<Req, AnyStruct>,

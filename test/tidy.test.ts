@@ -62,23 +62,23 @@ describe('violations of the code rules', () => {
   };
   itReports(
     'reports an import of the server by the broker',
-    findForbiddenImports('src/broker/a.ts', "import '../server/server.ts';"),
+    findForbiddenImports('src/cluster/broker/a.ts', "import '../server/server.ts';"),
   );
   itReports(
     'reports an import of the broker by the protocol',
-    findForbiddenImports('src/protocol/a.ts', "import '../broker/cluster.ts';"),
+    findForbiddenImports('src/formats/protocol/a.ts', "import '../../cluster/broker/cluster.ts';"),
   );
   itReports(
-    'reports an import of ui outside extension.ts',
-    findForbiddenImports('src/client/a.ts', "import '../ui/tree.ts';"),
+    'reports an import of the editor outside extension.ts',
+    findForbiddenImports('src/client/a.ts', "import '../editor/tree.ts';"),
   );
   itReports(
-    'reports an import of the broker by ui',
-    findForbiddenImports('src/ui/dashboard/a.ts', "import '../../broker/broker.ts';"),
+    'reports an import of the broker by the editor',
+    findForbiddenImports('src/editor/dashboard/a.ts', "import '../../cluster/broker/broker.ts';"),
   );
   itReports(
-    'reports a value import of the server by ui',
-    findForbiddenImports('src/ui/a.ts', "import { x } from '../server/control.ts';"),
+    'reports a value import of the server by the editor',
+    findForbiddenImports('src/editor/a.ts', "import { x } from '../cluster/server/control.ts';"),
   );
   itReports(
     'reports an import of the client by the webview',
@@ -86,22 +86,25 @@ describe('violations of the code rules', () => {
   );
   itReports(
     'reports a value import of the dashboard protocol by the webview',
-    findForbiddenImports('webview/a.ts', "import { A } from '../src/dashboard/dashboardProtocol.ts';"),
+    findForbiddenImports('webview/a.ts', "import { A } from '../src/views/dashboard/dashboardProtocol.ts';"),
   );
   itReports(
-    'reports an import of a higher ui layer',
-    findForbiddenImports('src/ui/clusters/a.ts', "import type { A } from '../explorer/explorer.ts';"),
+    'reports an import of a higher editor layer',
+    findForbiddenImports('src/editor/clusters/a.ts', "import type { A } from '../explorer/explorer.ts';"),
   );
   itReports(
     'reports an import of an impure base file by pure code',
-    findForbiddenImports('src/scan/a.ts', "import '../base/retry.ts';"),
+    findForbiddenImports('src/analysis/scan/a.ts', "import '../../base/retry.ts';"),
   );
   itReports(
     'reports an import of an impure base file by the webview',
     findForbiddenImports('webview/a.ts', "import '../src/base/retry.ts';"),
   );
   for (const text of ['Date.now()', 'new Date()', 'Math.random()', 'async () => 1', 'await a']) {
-    itReports(`reports ${text} in pure code`, findImpureCode('src/broker/a.ts', `const x = ${text};`));
+    itReports(
+      `reports ${text} in pure code`,
+      findImpureCode('src/cluster/broker/a.ts', `const x = ${text};`),
+    );
   }
   itReports('reports a file without a header', findMissingHeader('src/a.ts', 'export const a = 1;'));
   itReports('reports a comment that is too wide', findWideComments('src/a.ts', `// ${'word '.repeat(22)}`));
@@ -133,10 +136,12 @@ describe('violations of the code rules', () => {
 
   it('reports a cycle of nested folders', () => {
     const files = new Map([
-      ['src/scan/a/one.ts', "import '../b/one.ts';"],
-      ['src/scan/b/two.ts', "import '../a/two.ts';"],
+      ['src/analysis/scan/a/one.ts', "import '../b/one.ts';"],
+      ['src/analysis/scan/b/two.ts', "import '../a/two.ts';"],
     ]);
-    assert.deepEqual(findFolderCycles(files), ['src/scan/a > src/scan/b > src/scan/a']);
+    assert.deepEqual(findFolderCycles(files), [
+      'src/analysis/scan/a > src/analysis/scan/b > src/analysis/scan/a',
+    ]);
   });
 });
 
@@ -144,10 +149,26 @@ describe('Biome reports an error', () => {
   type Violation = readonly [rule: string, folderOrFile: string, code: string];
   const imports = (folder: string, ...names: string[]): Violation[] =>
     names.map((name) => ['noRestrictedImports', folder, `import '${name}';`]);
-  const pureFolders = ['protocol', 'broker', 'naming', 'scan', 'kafkaFile', 'messages', 'schema', 'registry'];
-  const nodeFolders = ['base', 'client', 'host', 'connection', 'lint', 'dashboard'];
+  const pureFolders = [
+    'formats/protocol',
+    'cluster/broker',
+    'formats/naming',
+    'analysis/scan',
+    'formats/kafkaFile',
+    'formats/messages',
+    'formats/schema',
+    'cluster/registry',
+  ];
+  const nodeFolders = [
+    'base',
+    'client',
+    'services/threads',
+    'services/savedClusters',
+    'services/lint',
+    'views/dashboard',
+  ];
   const violations: readonly Violation[] = [
-    ...['src/ui', 'webview'].flatMap((folder): Violation[] => [
+    ...['src/editor', 'webview'].flatMap((folder): Violation[] => [
       ['noDefaultExport', folder, 'export default 1;'],
       ['noExplicitAny', folder, 'export const a: any = 1;'],
       ['noEnum', folder, 'export enum A { B }'],
@@ -165,7 +186,7 @@ describe('Biome reports an error', () => {
       'process.env.A',
       'globalThis.a',
       "require('a')",
-    ].map((code): Violation => ['noRestrictedGlobals', 'src/broker', `${code};`]),
+    ].map((code): Violation => ['noRestrictedGlobals', 'src/cluster/broker', `${code};`]),
     ...pureFolders.flatMap((name): Violation[] => [
       ['noRestrictedGlobals', `src/${name}`, 'setTimeout(a);'],
       ...imports(`src/${name}`, 'node:fs', 'nanoid'),
@@ -173,9 +194,16 @@ describe('Biome reports an error', () => {
     ...nodeFolders.flatMap((name) => imports(`src/${name}`, 'vscode', '@types/vscode', 'zod', 're2js')),
     ...imports('src/base/errors.ts', 'node:fs'),
     ['noRestrictedGlobals', 'src/base/formattingLocalizer.ts', 'setTimeout(a);'],
-    ...imports('src/host', 'node:buffer'),
-    ...imports('src/sidebar', 'node:fs/promises', 'vscode'),
-    ...imports('src/ui', '@platformatic/kafka', '@vscode/tree-sitter-wasm', 'iconv-lite', 'yaml', 'zod/mini'),
+    ...imports('src/services/threads', 'node:buffer'),
+    ...imports('src/views/sidebar', 'node:fs/promises', 'vscode'),
+    ...imports(
+      'src/editor',
+      '@platformatic/kafka',
+      '@vscode/tree-sitter-wasm',
+      'iconv-lite',
+      'yaml',
+      'zod/mini',
+    ),
     ...imports('webview', 'node:fs', '@vscode/webview-ui-toolkit'),
     ['noRestrictedImports', 'src/client', "export type { Uri } from 'vscode';"],
     ['noRestrictedImports', 'src/client', "await import('vscode');"],

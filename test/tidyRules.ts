@@ -8,50 +8,193 @@ import lintConfig from '../.config/lint.json' with { type: 'json' };
 type Rule = (path: string, text: string) => readonly string[];
 
 /** The folders of `src` that each folder may import, besides itself and `base`. */
-const allowedImports: Readonly<Record<string, string>> = {
-  base: '',
-  protocol: '',
-  schema: '',
-  host: '',
-  commands: '',
-  faults: 'protocol',
-  broker: 'faults protocol',
-  compression: 'protocol',
-  registry: 'schema',
-  kafkaFile: 'faults schema',
-  messages: 'kafkaFile schema',
-  diagnosis: 'protocol messages naming schema',
-  naming: 'messages schema',
-  flow: 'workspace/model diagnosis naming messages',
-  scan: 'naming messages kafkaFile',
-  workspace: 'scan naming messages schema',
-  lint: 'workspace scan naming messages host',
-  server: 'messages faults diagnosis broker registry protocol compression naming kafkaFile schema',
-  package: 'workspace/workspaceIndex.ts diagnosis project server client host',
-  client:
-    'naming/derivedTopics.ts naming/findDeadLetterOwner.ts naming/pairDeadLetterTopics.ts diagnosis protocol compression messages kafkaFile schema',
-  connection: 'workspace/settings client',
-  run: 'faults diagnosis connection client messages kafkaFile schema',
-  project:
-    'workspace/settingsBundle.ts workspace/model flow diagnosis run connection client naming kafkaFile schema',
-  clusters:
-    'workspace/model workspace/files workspace/settingsBundle.ts diagnosis project connection client host naming',
-  sidebar: 'workspace/model diagnosis commands clusters connection client naming schema',
-  dashboard:
-    'workspace/workspaceIndex.ts workspace/model flow faults diagnosis sidebar clusters project run client naming messages kafkaFile schema',
-  learn: 'diagnosis commands dashboard clusters client messages',
-  mcp: 'workspace faults diagnosis project lint host run connection client naming messages kafkaFile schema',
-  cli: 'workspace mcp dashboard clusters host diagnosis project server lint run connection client naming messages kafkaFile schema',
-  ui: 'workspace/workspaceIndex.ts workspace/model flow faults diagnosis commands learn dashboard sidebar clusters project run connection client host naming messages kafkaFile schema',
-  'extension.ts': 'ui dashboard clusters run host',
-  'extensionLauncher.ts': 'extension.ts',
+const allowedImports: Readonly<Record<string, readonly string[]>> = {
+  base: [],
+  'formats/protocol': [],
+  'formats/schema': [],
+  'formats/faults': ['formats/protocol'],
+  'formats/compression': ['formats/protocol'],
+  'formats/kafkaFile': ['formats/faults', 'formats/schema'],
+  'formats/messages': ['formats/kafkaFile', 'formats/schema'],
+  'formats/naming': ['formats/messages', 'formats/schema'],
+  'cluster/broker': ['formats/faults', 'formats/protocol'],
+  'cluster/registry': ['formats/schema'],
+  'cluster/diagnosis': ['formats/messages', 'formats/naming', 'formats/protocol', 'formats/schema'],
+  'cluster/server': [
+    'cluster/broker',
+    'cluster/diagnosis',
+    'cluster/registry',
+    'formats/compression',
+    'formats/faults',
+    'formats/kafkaFile',
+    'formats/messages',
+    'formats/naming',
+    'formats/protocol',
+    'formats/schema',
+  ],
+  'analysis/scan': ['formats/kafkaFile', 'formats/messages', 'formats/naming'],
+  'analysis/workspace': ['analysis/scan', 'formats/messages', 'formats/naming', 'formats/schema'],
+  client: [
+    'cluster/diagnosis',
+    'formats/compression',
+    'formats/kafkaFile',
+    'formats/messages',
+    'formats/naming/derivedTopics.ts',
+    'formats/naming/findDeadLetterOwner.ts',
+    'formats/naming/pairDeadLetterTopics.ts',
+    'formats/protocol',
+    'formats/schema',
+  ],
+  'services/threads': [],
+  'services/flow': ['analysis/workspace/model', 'cluster/diagnosis', 'formats/messages', 'formats/naming'],
+  'services/lint': [
+    'services/threads',
+    'analysis/scan',
+    'analysis/workspace',
+    'formats/messages',
+    'formats/naming',
+  ],
+  'services/savedClusters': ['client', 'analysis/workspace/settings'],
+  'services/run': [
+    'services/savedClusters',
+    'client',
+    'cluster/diagnosis',
+    'formats/faults',
+    'formats/kafkaFile',
+    'formats/messages',
+    'formats/schema',
+  ],
+  'services/project': [
+    'services/flow',
+    'services/run',
+    'services/savedClusters',
+    'client',
+    'analysis/workspace/model',
+    'analysis/workspace/settingsBundle.ts',
+    'cluster/diagnosis',
+    'formats/kafkaFile',
+    'formats/naming',
+    'formats/schema',
+  ],
+  'services/clusters': [
+    'services/project',
+    'services/savedClusters',
+    'services/threads',
+    'client',
+    'analysis/workspace/files',
+    'analysis/workspace/model',
+    'analysis/workspace/settingsBundle.ts',
+    'cluster/diagnosis',
+    'formats/naming',
+  ],
+  'views/commands': [],
+  'views/sidebar': [
+    'views/commands',
+    'services/clusters',
+    'services/savedClusters',
+    'client',
+    'analysis/workspace/model',
+    'cluster/diagnosis',
+    'formats/naming',
+    'formats/schema',
+  ],
+  'views/dashboard': [
+    'views/sidebar',
+    'services/clusters',
+    'services/flow',
+    'services/project',
+    'services/run',
+    'client',
+    'analysis/workspace/model',
+    'analysis/workspace/workspaceIndex.ts',
+    'cluster/diagnosis',
+    'formats/faults',
+    'formats/kafkaFile',
+    'formats/messages',
+    'formats/naming',
+    'formats/schema',
+  ],
+  'views/learn': [
+    'views/commands',
+    'views/dashboard',
+    'services/clusters',
+    'client',
+    'cluster/diagnosis',
+    'formats/messages',
+  ],
+  package: [
+    'services/project',
+    'services/threads',
+    'client',
+    'analysis/workspace/workspaceIndex.ts',
+    'cluster/diagnosis',
+    'cluster/server',
+  ],
+  mcp: [
+    'services/lint',
+    'services/project',
+    'services/run',
+    'services/savedClusters',
+    'services/threads',
+    'client',
+    'analysis/workspace',
+    'cluster/diagnosis',
+    'formats/faults',
+    'formats/kafkaFile',
+    'formats/messages',
+    'formats/naming',
+    'formats/schema',
+  ],
+  cli: [
+    'mcp',
+    'views/dashboard',
+    'services/clusters',
+    'services/lint',
+    'services/project',
+    'services/run',
+    'services/savedClusters',
+    'services/threads',
+    'client',
+    'analysis/workspace',
+    'cluster/diagnosis',
+    'cluster/server',
+    'formats/kafkaFile',
+    'formats/messages',
+    'formats/naming',
+    'formats/schema',
+  ],
+  editor: [
+    'views/commands',
+    'views/dashboard',
+    'views/learn',
+    'views/sidebar',
+    'services/clusters',
+    'services/flow',
+    'services/project',
+    'services/run',
+    'services/savedClusters',
+    'services/threads',
+    'client',
+    'analysis/workspace/model',
+    'analysis/workspace/workspaceIndex.ts',
+    'cluster/diagnosis',
+    'formats/faults',
+    'formats/kafkaFile',
+    'formats/messages',
+    'formats/naming',
+    'formats/schema',
+  ],
+  'extension.ts': ['editor', 'views/dashboard', 'services/clusters', 'services/run', 'services/threads'],
+  'extensionLauncher.ts': ['extension.ts'],
 };
 
 /** The entries of lazy bundles that may import other folders than their own folder may. */
-const bundleImports: Readonly<Record<string, string>> = { 'src/host/projectBundle.ts': 'project server' };
+const bundleImports: Readonly<Record<string, readonly string[]>> = {
+  'src/services/threads/projectBundle.ts': ['services/project', 'cluster/server'],
+};
 
-/** The folders of `src/ui`, lowest first. Each may import the ones before it. */
-const uiLayers = [
+/** The folders of `src/editor`, lowest first. Each may import the ones before it. */
+const editorLayers = [
   'common',
   'commands',
   'clusters',
@@ -62,7 +205,7 @@ const uiLayers = [
   'schemaFiles',
   'explorer',
   'code',
-  'editor',
+  'kafkaFiles',
   'testing',
   'dashboard',
   'terminal',
@@ -74,29 +217,35 @@ const uiLayers = [
 
 /** The only files outside `base` whose code the webview shares with the other front ends. */
 const progressTexts = [
-  'src/diagnosis/progress/describeProgress.ts',
-  'src/diagnosis/history/describeDelivery.ts',
+  'src/cluster/diagnosis/progress/describeProgress.ts',
+  'src/cluster/diagnosis/history/describeDelivery.ts',
 ];
 
 /** Files whose types, but not values, may be imported from the given folders. */
 const typeBridges: Readonly<Record<string, readonly string[]>> = {
-  'src/server/control.ts': [
-    'host',
+  'src/cluster/server/control.ts': [
+    'services/threads',
     'client',
     'mcp',
     'package',
-    'project',
-    'run',
-    'clusters',
-    'sidebar',
-    'dashboard',
-    'learn',
-    'ui',
+    'services/project',
+    'services/run',
+    'services/clusters',
+    'views/sidebar',
+    'views/dashboard',
+    'views/learn',
+    'editor',
   ].map((folder) => `src/${folder}`),
-  'src/workspace/control.ts': ['src/host', 'src/project', 'src/clusters', 'src/mcp', 'src/ui'],
-  'src/dashboard/dashboardProtocol.ts': ['webview'],
-  'src/dashboard/host/browserProtocol.ts': ['webview/browser'],
-  'src/learn/learnProtocol.ts': ['webview/learn'],
+  'src/analysis/workspace/control.ts': [
+    'src/services/threads',
+    'src/services/project',
+    'src/services/clusters',
+    'src/mcp',
+    'src/editor',
+  ],
+  'src/views/dashboard/dashboardProtocol.ts': ['webview'],
+  'src/views/dashboard/host/browserProtocol.ts': ['webview/browser'],
+  'src/views/learn/learnProtocol.ts': ['webview/learn'],
 };
 
 /**
@@ -139,8 +288,8 @@ export const findImpureCode: Rule = (path, text) => {
 
 /** By default, VS Code closes an input box and discards its text when the focus moves. */
 export const findDirectInputBoxes: Rule = (path, text) =>
-  path !== 'src/ui/common/inputBox.ts' && /\bwindow\.(?:show|create)InputBox\b/.test(text)
-    ? [`${path} must open its input box with ui/common/inputBox.ts`]
+  path !== 'src/editor/common/inputBox.ts' && /\bwindow\.(?:show|create)InputBox\b/.test(text)
+    ? [`${path} must open its input box with editor/common/inputBox.ts`]
     : [];
 
 export const findMissingHeader: Rule = (path, text) =>
@@ -172,7 +321,7 @@ export const findLongFunctions: Rule = (path, text) => {
 };
 
 /**
- * Finds import cycles of any length between sibling folders, except inside `src/broker` and through type
+ * Finds import cycles of any length between sibling folders, except inside `src/cluster/broker` and through type
  * bridges.
  */
 export function findFolderCycles(files: ReadonlyMap<string, string>): string[] {
@@ -181,7 +330,7 @@ export function findFolderCycles(files: ReadonlyMap<string, string>): string[] {
     for (const { target, typeOnly } of findLocalImports(path, text)) {
       if (typeOnly && isTypeBridge(path, target)) continue;
       const [from, to] = findSiblingFolders(path, target);
-      if (from === undefined || to === undefined || from.startsWith('src/broker/')) continue;
+      if (from === undefined || to === undefined || from.startsWith('src/cluster/broker/')) continue;
       dependencies.set(from, (dependencies.get(from) ?? new Set<string>()).add(to));
     }
   }
@@ -234,12 +383,14 @@ function isImportAllowed(from: string, to: string, typeOnly: boolean): boolean {
   const [, fromFolder = '', fromLayer = ''] = from.split('/');
   const [root, toFolder = '', toLayer = ''] = to.split('/');
   if (root !== 'src') return false;
-  if (fromFolder === 'ui' && toFolder === 'ui') {
-    return uiLayers.includes(toLayer) && uiLayers.indexOf(toLayer) <= uiLayers.indexOf(fromLayer);
+  if (fromFolder === 'editor' && toFolder === 'editor') {
+    return editorLayers.includes(toLayer) && editorLayers.indexOf(toLayer) <= editorLayers.indexOf(fromLayer);
   }
-  const allowed = bundleImports[from] ?? allowedImports[fromFolder];
-  if (allowed === undefined || (isIn(from, 'src/workspace') && isPure(from) && !isPure(to))) return false;
-  return [fromFolder, ...allowed.split(' ')].some((folder) => isIn(to, `src/${folder}`));
+  const ownFolder = fromFolder in allowedImports ? fromFolder : `${fromFolder}/${fromLayer}`;
+  const allowed = bundleImports[from] ?? allowedImports[ownFolder];
+  if (allowed === undefined || (isIn(from, 'src/analysis/workspace') && isPure(from) && !isPure(to)))
+    return false;
+  return [ownFolder, ...allowed].some((folder) => isIn(to, `src/${folder}`));
 }
 
 function isPure(path: string): boolean {

@@ -5,7 +5,7 @@
 
 import { computed, effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
-import type { DashboardViewId } from '../src/dashboard/dashboardProtocol.ts';
+import type { DashboardViewId } from '../src/views/dashboard/dashboardProtocol.ts';
 import type { EmptyStateOptions } from './emptyState.ts';
 import * as example from './example/exampleState.ts';
 import { listen, onPageHide, post, readState, writeState } from './host.ts';

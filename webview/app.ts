@@ -2,7 +2,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ClusterSummary, DashboardError } from '../src/dashboard/dashboardProtocol.ts';
+import type { ClusterSummary, DashboardError } from '../src/views/dashboard/dashboardProtocol.ts';
 import { getStartAction, openView, retry, selectCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
 import { describeLostMajority } from './cluster/describeLostMajority.ts';

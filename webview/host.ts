@@ -7,7 +7,7 @@ import type {
   DashboardRequest,
   DashboardUpdate,
   UpdateBatch,
-} from '../src/dashboard/dashboardProtocol.ts';
+} from '../src/views/dashboard/dashboardProtocol.ts';
 
 /** The transport and the storage of the page. VS Code provides them, or `browser/browserChannel.ts`. */
 export interface HostChannel {

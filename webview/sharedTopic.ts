@@ -1,6 +1,6 @@
 /** Shares the selected topic between the tabs: a tab opens on the topic that was selected last. */
 import { computed, effect, untracked } from '@preact/signals-core';
-import type { DashboardViewId } from '../src/dashboard/dashboardProtocol.ts';
+import type { DashboardViewId } from '../src/views/dashboard/dashboardProtocol.ts';
 import * as state from './state.ts';
 import type { ViewTopic } from './view.ts';
 

@@ -11,7 +11,7 @@ import type {
   DashboardUpdate,
   DashboardViewId,
   HostCapability,
-} from '../src/dashboard/dashboardProtocol.ts';
+} from '../src/views/dashboard/dashboardProtocol.ts';
 import { NumberFormatter } from './format.ts';
 import { isUtc } from './timeZone.ts';
 

@@ -53,7 +53,7 @@ jobs:
         if: runner.os != 'Linux'
         run: |
           npm run check
-          npx mocha --reporter dot test/unit/{base,broker,diagnosis,faults,kafkaFile,messages,naming,protocol,registry,scan,schema} test/integration/base --recursive --extension .test.ts
+          npx mocha --reporter dot test/unit/{base,formats,cluster/{broker,diagnosis,registry},analysis/scan} test/integration/base --recursive --extension .test.ts
           npm run test:simulation
       - name: Test the command line and the npm package on Windows
         if: runner.os == 'Windows'

@@ -57,11 +57,11 @@ export const builds = {
   lint: {
     ...node,
     entryPoints: {
-      lint: 'src/lint/runLint.ts',
-      settings: 'src/workspace/settingsBundle.ts',
-      lintWorker: 'src/workspace/workerLauncher.ts',
-      lintWorkerMain: 'src/workspace/worker.ts',
-      parserWorker: 'src/workspace/analysis/parserWorker.ts',
+      lint: 'src/services/lint/runLint.ts',
+      settings: 'src/analysis/workspace/settingsBundle.ts',
+      lintWorker: 'src/analysis/workspace/workerLauncher.ts',
+      lintWorkerMain: 'src/analysis/workspace/worker.ts',
+      parserWorker: 'src/analysis/workspace/analysis/parserWorker.ts',
     },
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
     plugins: [
@@ -80,14 +80,17 @@ export const builds = {
   faker: { ...node, entryPoints: { faker: 'node_modules/@faker-js/faker/dist/locale/en.js' } },
   worker: {
     ...node,
-    entryPoints: { worker: 'src/server/workerLauncher.ts', workerMain: 'src/server/worker.ts' },
+    entryPoints: {
+      worker: 'src/cluster/server/workerLauncher.ts',
+      workerMain: 'src/cluster/server/worker.ts',
+    },
     plugins: [lazyBundles('schemas'), lazyModules(...rareModules), sharedLibraries(), asciiOutput()],
   },
-  schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
-  javaStores: { ...node, entryPoints: { javaStores: 'src/connection/keyStore/javaStores.ts' } },
+  schemas: { ...node, entryPoints: { schemas: 'src/formats/schema/kinds.ts' }, plugins: [sharedLibraries()] },
+  javaStores: { ...node, entryPoints: { javaStores: 'src/services/savedClusters/keyStore/javaStores.ts' } },
   project: {
     ...node,
-    entryPoints: { project: 'src/host/projectBundle.ts' },
+    entryPoints: { project: 'src/services/threads/projectBundle.ts' },
     plugins: [lazyBundles(), sharedLibraries()],
   },
   re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },

@@ -48,7 +48,7 @@ export const containedWorks = {
     'tree-sitter-rust': mit('2017 Maxim Sokolov'),
     'tree-sitter-typescript (with tree-sitter-tsx)': mit('2017 Max Brunsfeld'),
   },
-  'src/schema/protobuf/registryFiles.ts': {
+  'src/formats/schema/protobuf/registryFiles.ts': {
     'Google APIs (the message definitions of google/type, shortened)': apache('Google LLC'),
   },
 };

@@ -4,18 +4,23 @@
 
 import { UsageError } from '../base/errors.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
-import { applyPlan, planClusterFile, validatePlan } from '../project/applyClusterFile.ts';
-import { clusterFilePath } from '../project/clusterFile.ts';
-import { ApplyError, type ClusterPlan, canDeleteMessages, formatChange } from '../project/clusterPlan.ts';
-import { registryVariable } from '../project/clusterVariables.ts';
+import { SchemaError } from '../formats/schema/schema.ts';
+import { applyPlan, planClusterFile, validatePlan } from '../services/project/applyClusterFile.ts';
+import { clusterFilePath } from '../services/project/clusterFile.ts';
+import {
+  ApplyError,
+  type ClusterPlan,
+  canDeleteMessages,
+  formatChange,
+} from '../services/project/clusterPlan.ts';
+import { registryVariable } from '../services/project/clusterVariables.ts';
 import {
   ClusterFileError,
   findClusterFile,
   type LoadedClusterFile,
   loadClusterFile,
-} from '../project/loadClusterFile.ts';
-import { checkSeeds, SeedError, type SeedTarget, seedCluster } from '../project/seedCluster.ts';
-import { SchemaError } from '../schema/schema.ts';
+} from '../services/project/loadClusterFile.ts';
+import { checkSeeds, SeedError, type SeedTarget, seedCluster } from '../services/project/seedCluster.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { confirm } from './confirm.ts';
 import { parseFormat } from './formats.ts';

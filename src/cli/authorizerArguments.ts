@@ -1,7 +1,7 @@
 /** Parses and validates the authorization options of the `broker` command. */
 
 import { UsageError } from '../base/errors.ts';
-import type { AuthorizerSettings } from '../server/control.ts';
+import type { AuthorizerSettings } from '../cluster/server/control.ts';
 
 export interface AuthorizerArguments {
   readonly authorizer?: boolean | undefined;

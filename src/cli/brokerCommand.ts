@@ -3,15 +3,20 @@
 import { createInterface } from 'node:readline';
 import { errorMessage, errorStack, UsageError } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
-import { defaultConvention } from '../naming/convention.ts';
-import { addFileListeners } from '../project/addFileListeners.ts';
-import { addInternalUser } from '../project/internalUser.ts';
-import type { LoadedClusterFile } from '../project/loadClusterFile.ts';
-import type { ExplicitOptions } from '../project/mergeServerOptions.ts';
-import type { AdditionalListener, FlushPolicy, ServerOptions, StorageLoss } from '../server/control.ts';
-import { runControlCommand } from '../server/controlCommands.ts';
-import { NamingGuard } from '../server/namingGuard.ts';
-import { StorageError } from '../server/storageError.ts';
+import type {
+  AdditionalListener,
+  FlushPolicy,
+  ServerOptions,
+  StorageLoss,
+} from '../cluster/server/control.ts';
+import { runControlCommand } from '../cluster/server/controlCommands.ts';
+import { NamingGuard } from '../cluster/server/namingGuard.ts';
+import { StorageError } from '../cluster/server/storageError.ts';
+import { defaultConvention } from '../formats/naming/convention.ts';
+import { addFileListeners } from '../services/project/addFileListeners.ts';
+import { addInternalUser } from '../services/project/internalUser.ts';
+import type { LoadedClusterFile } from '../services/project/loadClusterFile.ts';
+import type { ExplicitOptions } from '../services/project/mergeServerOptions.ts';
 import { ClusterRecorder, type InProcessControl } from './clusterRecorder.ts';
 import { type LaunchedCluster, launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
 import { printError } from './output.ts';
@@ -164,7 +169,7 @@ function printListeners({ listeners = [], containers }: ServerOptions): void {
 }
 
 async function resetAndSeed(file: LoadedClusterFile, cluster: LaunchedCluster): Promise<void> {
-  const { resetCluster } = await import('../project/resetCluster.ts');
+  const { resetCluster } = await import('../services/project/resetCluster.ts');
   await resetCluster(file, cluster, () => cluster.server.resetMessages());
 }
 

@@ -2,8 +2,8 @@
 import { realpath } from 'node:fs/promises';
 import { UsageError } from '../base/errors.ts';
 import type { ClusterService } from '../client/clusterService.ts';
-import { clusterFilePath } from '../project/clusterFile.ts';
-import { findClusterFile, getProjectRoot } from '../project/loadClusterFile.ts';
+import { clusterFilePath } from '../services/project/clusterFile.ts';
+import { findClusterFile, getProjectRoot } from '../services/project/loadClusterFile.ts';
 import { printError } from './output.ts';
 import type { ResolvedCluster } from './resolveCluster.ts';
 

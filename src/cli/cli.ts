@@ -6,7 +6,7 @@ import { exitOnBrokenPipe, getTerminal, printError, printErrorLines } from './ou
 /** Each command returns its exit code. Commands are loaded on demand, to keep the startup fast. */
 const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>> = new Map([
   ['init', async (args) => (await import('./initCommand.ts')).initCommand(args)],
-  ['lint', async (args) => (await import('../lint/runLint.ts')).runLint(args, getTerminal())],
+  ['lint', async (args) => (await import('../services/lint/runLint.ts')).runLint(args, getTerminal())],
   ['topics', async (args) => (await import('./topicsCommand.ts')).topicsCommand(args)],
   ['read', async (args) => (await import('./readCommand.ts')).readCommand(args)],
   ['ui', async (args) => (await import('./uiCommand.ts')).uiCommand(args)],

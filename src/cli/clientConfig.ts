@@ -13,19 +13,23 @@ import {
   type ImportNote,
   importCluster,
   isConnectionKey,
-} from '../connection/import/clientProperties.ts';
-import { readProviderValues } from '../connection/import/configProviders.ts';
-import { formatImportNote } from '../connection/import/formatImportNote.ts';
-import { importRegistry, isRegistryKey, withRegistry } from '../connection/import/importRegistry.ts';
-import { locateFiles, type PathKind } from '../connection/import/locateFiles.ts';
+} from '../services/savedClusters/import/clientProperties.ts';
+import { readProviderValues } from '../services/savedClusters/import/configProviders.ts';
+import { formatImportNote } from '../services/savedClusters/import/formatImportNote.ts';
+import {
+  importRegistry,
+  isRegistryKey,
+  withRegistry,
+} from '../services/savedClusters/import/importRegistry.ts';
+import { locateFiles, type PathKind } from '../services/savedClusters/import/locateFiles.ts';
 import {
   lookUpPlaceholder,
   type MissingPlaceholder,
   resolvePlaceholders,
-} from '../connection/import/placeholders.ts';
-import { readProperties } from '../connection/import/propertiesFile.ts';
-import type { ClientSettings, ConfigDocument } from '../connection/import/settings.ts';
-import { buildClusterProfile, mergeSecrets, usesSasl } from '../connection/savedCluster.ts';
+} from '../services/savedClusters/import/placeholders.ts';
+import { readProperties } from '../services/savedClusters/import/propertiesFile.ts';
+import type { ClientSettings, ConfigDocument } from '../services/savedClusters/import/settings.ts';
+import { buildClusterProfile, mergeSecrets, usesSasl } from '../services/savedClusters/savedCluster.ts';
 
 /**
  * The importer reports problems as notes. A note of one of these kinds is an error, because the command would

@@ -12,10 +12,10 @@ import { type ConnectionFinding, probeConnection } from '../client/probeConnecti
 import type { PackedMessages } from '../client/produce/packedMessages.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import { type RegistryAdmin, RegistryError } from '../client/schemas/registryService.ts';
-import { formatFinding } from '../connection/formatFinding.ts';
-import type { RecordToSend } from '../messages/message.ts';
-import { serversVariable } from '../project/clusterVariables.ts';
-import { defaultPort } from '../project/mergeServerOptions.ts';
+import type { RecordToSend } from '../formats/messages/message.ts';
+import { serversVariable } from '../services/project/clusterVariables.ts';
+import { defaultPort } from '../services/project/mergeServerOptions.ts';
+import { formatFinding } from '../services/savedClusters/formatFinding.ts';
 import { checkClusterOwner } from './checkClusterOwner.ts';
 import { getTerminal, printError, printErrorLines } from './output.ts';
 import { findReadOnlyReason, readOnlyOption } from './readOnlyOption.ts';

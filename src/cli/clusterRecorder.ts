@@ -3,13 +3,13 @@
  */
 import type { Disposable } from '../base/disposable.ts';
 import { Emitter } from '../base/emitter.ts';
-import type { ClusterControl } from '../clusters/embedded/clusterControl.ts';
-import { ClusterEvents } from '../clusters/embedded/clusterEvents.ts';
-import type { EmbeddedClusterControl } from '../clusters/embedded/embeddedClusterControl.ts';
-import { handleClusterRequest } from '../server/clusterRequests.ts';
-import { EventBatcher } from '../server/eventBatcher.ts';
-import type { KafkaServer } from '../server/server.ts';
-import type { ServerHost } from '../server/serverHost.ts';
+import { handleClusterRequest } from '../cluster/server/clusterRequests.ts';
+import { EventBatcher } from '../cluster/server/eventBatcher.ts';
+import type { KafkaServer } from '../cluster/server/server.ts';
+import type { ServerHost } from '../cluster/server/serverHost.ts';
+import type { ClusterControl } from '../services/clusters/embedded/clusterControl.ts';
+import { ClusterEvents } from '../services/clusters/embedded/clusterEvents.ts';
+import type { EmbeddedClusterControl } from '../services/clusters/embedded/embeddedClusterControl.ts';
 
 export interface InProcessControl extends EmbeddedClusterControl, ClusterControl {
   /** Fires after an action on a node, from any source. */

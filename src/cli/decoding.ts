@@ -16,9 +16,9 @@ import {
   type SchemaChoice,
   type TopicChoices,
 } from '../client/schemas/topicChoices.ts';
-import type { StoredRecord } from '../messages/message.ts';
-import { parseSchemaOrigin } from '../schema/origin.ts';
-import type { RecordSide } from '../schema/wire.ts';
+import type { StoredRecord } from '../formats/messages/message.ts';
+import { parseSchemaOrigin } from '../formats/schema/origin.ts';
+import type { RecordSide } from '../formats/schema/wire.ts';
 import { anyHeader, parseFormatOption } from './formatOptions.ts';
 import { getTerminal, printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';

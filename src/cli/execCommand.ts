@@ -5,10 +5,10 @@ import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import { errorCode, errorMessage, UsageError } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
-import type { Finding } from '../diagnosis/rule.ts';
-import { getClusterVariables, registryVariable } from '../project/clusterVariables.ts';
-import { findProjectFolder } from '../project/findProjectFolder.ts';
-import type { FindingHistory } from '../server/monitor/findingHistory.ts';
+import type { Finding } from '../cluster/diagnosis/rule.ts';
+import type { FindingHistory } from '../cluster/server/monitor/findingHistory.ts';
+import { getClusterVariables, registryVariable } from '../services/project/clusterVariables.ts';
+import { findProjectFolder } from '../services/project/findProjectFolder.ts';
 import { countOf } from './admin/subcommands.ts';
 import { ignoreBrokenPipe, printError } from './output.ts';
 import { type RunCluster, startOptions, startRunCluster } from './runCluster.ts';
@@ -74,8 +74,8 @@ async function listFindings(
   clusterFile: string | undefined,
 ): Promise<readonly Finding[]> {
   if (untypedStalls.length === 0) return findings;
-  const { getFolderIndex } = await import('../lint/folderIndexes.ts');
-  const { confirmUntypedStalls } = await import('../project/workspaceFindingsReader.ts');
+  const { getFolderIndex } = await import('../services/lint/folderIndexes.ts');
+  const { confirmUntypedStalls } = await import('../services/project/workspaceFindingsReader.ts');
   const code = getFolderIndex(findProjectFolder(clusterFile));
   return await confirmUntypedStalls(findings, untypedStalls, {
     readCode: () => code.read(),

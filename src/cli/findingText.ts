@@ -1,11 +1,11 @@
 /** Finds the code that findings concern, and formats them for `doctor` and `exec`. */
 import { relative } from 'node:path';
+import { locateFinding } from '../analysis/workspace/model/locateFinding.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
-import { type PlainFinding, toPlainFinding } from '../diagnosis/plainFinding.ts';
-import type { Finding } from '../diagnosis/rule.ts';
-import { getFolderIndex } from '../lint/folderIndexes.ts';
-import { findProjectFolder } from '../project/findProjectFolder.ts';
-import { locateFinding } from '../workspace/model/locateFinding.ts';
+import { type PlainFinding, toPlainFinding } from '../cluster/diagnosis/plainFinding.ts';
+import type { Finding } from '../cluster/diagnosis/rule.ts';
+import { getFolderIndex } from '../services/lint/folderIndexes.ts';
+import { findProjectFolder } from '../services/project/findProjectFolder.ts';
 import { printError } from './output.ts';
 
 export interface LocatedFinding extends PlainFinding {

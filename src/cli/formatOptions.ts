@@ -2,8 +2,8 @@
 
 import { UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
-import { isPlainFormat } from '../messages/formats/decodeToJson.ts';
-import { parseReadFormat, type ReadFormat } from '../messages/formats/readFormats.ts';
+import { isPlainFormat } from '../formats/messages/formats/decodeToJson.ts';
+import { parseReadFormat, type ReadFormat } from '../formats/messages/formats/readFormats.ts';
 
 /** The name under which `parseHeaderFormats` stores the format for all other headers. */
 export const anyHeader = '*';

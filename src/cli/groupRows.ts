@@ -7,16 +7,16 @@ import { englishFormatter } from '../base/formattingLocalizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { GroupDetail, GroupPartition } from '../client/model.ts';
-import { formatPartition } from '../diagnosis/clusterState.ts';
-import { isElectionGroup } from '../diagnosis/isElectionGroup.ts';
-import { describeNote, describeStatus } from '../diagnosis/progress/describeProgress.ts';
+import { formatPartition } from '../cluster/diagnosis/clusterState.ts';
+import { isElectionGroup } from '../cluster/diagnosis/isElectionGroup.ts';
+import { describeNote, describeStatus } from '../cluster/diagnosis/progress/describeProgress.ts';
 import {
   findIdleReason,
   type GroupProgress,
   isUnsubscribed,
   type PartitionProgress,
   summarizeProgress,
-} from '../diagnosis/progress/groupProgress.ts';
+} from '../cluster/diagnosis/progress/groupProgress.ts';
 import { printError, type TerminalInfo } from './output.ts';
 import { type Cell, formatCount, formatTable, formatTimeSpan } from './table.ts';
 

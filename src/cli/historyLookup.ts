@@ -3,7 +3,7 @@ import { monotonicNow } from '../base/clock.ts';
 import { toKafkaError } from '../client/errors.ts';
 import { listGapNotes, type RecordWithHistory } from '../client/history/historyJson.ts';
 import { HistoryReader, type HistoryService } from '../client/history/historyReader.ts';
-import type { StoredRecord } from '../messages/message.ts';
+import type { StoredRecord } from '../formats/messages/message.ts';
 
 /** Without a pause, every batch of messages would wait for a timeout. */
 const pauseAfterFailureMs = 5_000;

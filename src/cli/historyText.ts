@@ -5,15 +5,15 @@ import { englishFormatter } from '../base/formattingLocalizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { type RecordWithHistory, toHistoryJson } from '../client/history/historyJson.ts';
 import type { PartitionOffset } from '../client/model.ts';
-import type { DeadLetterLink } from '../diagnosis/history/deadLetterLinks.ts';
+import type { DeadLetterLink } from '../cluster/diagnosis/history/deadLetterLinks.ts';
 import {
   describeDeadLetterLink,
   describeDelivery,
   describeDeliveryState,
   describeInference,
-} from '../diagnosis/history/describeDelivery.ts';
-import type { GroupDelivery, MessageHistory } from '../diagnosis/history/messageHistory.ts';
-import { escapeUnsafeCharacters, writeJsonLine } from '../messages/jsonLine.ts';
+} from '../cluster/diagnosis/history/describeDelivery.ts';
+import type { GroupDelivery, MessageHistory } from '../cluster/diagnosis/history/messageHistory.ts';
+import { escapeUnsafeCharacters, writeJsonLine } from '../formats/messages/jsonLine.ts';
 import type { TerminalInfo } from './output.ts';
 
 interface HistoryLine {

@@ -1,27 +1,27 @@
 /** The `init` command: writes the project's cluster file, from its Compose file if there is one. */
 import { join } from 'node:path';
+import { longScanTimeoutMs, type WorkspaceIndex } from '../analysis/workspace/workspaceIndex.ts';
 import { UsageError } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
-import { getFolderIndex } from '../lint/folderIndexes.ts';
-import { type ClusterFile, clusterFilePath } from '../project/clusterFile.ts';
-import { quoteArgument, readCommandFiles } from '../project/compose/composeCommand.ts';
-import { overridePath } from '../project/compose/composeOverride.ts';
-import { describeImport, type ImportReport } from '../project/compose/describeImport.ts';
-import { addTopics, type CodeTopics, findCodeTopics } from '../project/compose/findCodeTopics.ts';
-import { findComposeFiles } from '../project/compose/findComposeFiles.ts';
-import { type ComposeImport, importCompose } from '../project/compose/importCompose.ts';
+import { configRules } from '../cluster/server/configRules.ts';
+import { validateTopicConfig } from '../cluster/server/validateConfigs.ts';
+import { getFolderIndex } from '../services/lint/folderIndexes.ts';
+import { type ClusterFile, clusterFilePath } from '../services/project/clusterFile.ts';
+import { quoteArgument, readCommandFiles } from '../services/project/compose/composeCommand.ts';
+import { overridePath } from '../services/project/compose/composeOverride.ts';
+import { describeImport, type ImportReport } from '../services/project/compose/describeImport.ts';
+import { addTopics, type CodeTopics, findCodeTopics } from '../services/project/compose/findCodeTopics.ts';
+import { findComposeFiles } from '../services/project/compose/findComposeFiles.ts';
+import { type ComposeImport, importCompose } from '../services/project/compose/importCompose.ts';
 import {
   findExistingFiles,
   formatProjectFiles,
   formatStarterFiles,
   starterContent,
   writeProjectFiles,
-} from '../project/compose/initProject.ts';
-import { ComposeError, ProjectFolder } from '../project/compose/projectFolder.ts';
-import { ClusterFileError, loadClusterFile } from '../project/loadClusterFile.ts';
-import { configRules } from '../server/configRules.ts';
-import { validateTopicConfig } from '../server/validateConfigs.ts';
-import { longScanTimeoutMs, type WorkspaceIndex } from '../workspace/workspaceIndex.ts';
+} from '../services/project/compose/initProject.ts';
+import { ComposeError, ProjectFolder } from '../services/project/compose/projectFolder.ts';
+import { ClusterFileError, loadClusterFile } from '../services/project/loadClusterFile.ts';
 import { type PromptStreams, prompt } from './confirm.ts';
 import { escapeControls, getTerminal, writeStdout, writeStyled } from './output.ts';
 import { withCodeProgress } from './withCodeProgress.ts';

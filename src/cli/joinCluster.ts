@@ -1,8 +1,8 @@
 /** Finds a running Eddy cluster that `eddy mcp` uses instead of starting one. */
 import { ClusterClient } from '../client/clusterClient.ts';
-import type { ClusterFile } from '../project/clusterFile.ts';
-import { serversVariable, windowVariable } from '../project/clusterVariables.ts';
-import { loadClusterFile } from '../project/loadClusterFile.ts';
+import type { ClusterFile } from '../services/project/clusterFile.ts';
+import { serversVariable, windowVariable } from '../services/project/clusterVariables.ts';
+import { loadClusterFile } from '../services/project/loadClusterFile.ts';
 import { getProcessContext, resolveCluster } from './resolveCluster.ts';
 import type { RunCluster } from './runCluster.ts';
 

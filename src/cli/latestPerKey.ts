@@ -1,7 +1,7 @@
 /** Implements `read --latest-per-key`: retains the last message of each key, as log compaction would. */
 import { copyRecord } from '../client/consume/copyRecord.ts';
-import type { StoredRecord } from '../messages/message.ts';
-import { toCompactionId } from '../messages/toCompactionId.ts';
+import type { StoredRecord } from '../formats/messages/message.ts';
+import { toCompactionId } from '../formats/messages/toCompactionId.ts';
 
 export const maxLatestMebibytes = 512;
 /** The approximate memory use of an entry in addition to its data, and of each of its headers. */

@@ -1,22 +1,22 @@
 /** Starts the cluster of `broker`, `run` and `exec` from the cluster file and the command's options. */
 import { errorMessage, UsageError } from '../base/errors.ts';
 import type { ClusterSecurity } from '../client/model.ts';
-import { checkFileConfigs } from '../project/checkFileConfigs.ts';
-import { type DeletionPolicy, guardStoredCluster } from '../project/guardStoredCluster.ts';
-import { addInternalUser } from '../project/internalUser.ts';
+import type { ServerOptions } from '../cluster/server/control.ts';
+import { PortUnavailableError } from '../cluster/server/portUnavailableError.ts';
+import type { KafkaServer } from '../cluster/server/server.ts';
+import { startCluster } from '../cluster/server/startCluster.ts';
+import { validateBrokerConfig, validateTopicConfig } from '../cluster/server/validateConfigs.ts';
+import { checkFileConfigs } from '../services/project/checkFileConfigs.ts';
+import { type DeletionPolicy, guardStoredCluster } from '../services/project/guardStoredCluster.ts';
+import { addInternalUser } from '../services/project/internalUser.ts';
 import {
   ClusterFileError,
   findClusterFile,
   type LoadedClusterFile,
   loadClusterFile,
-} from '../project/loadClusterFile.ts';
-import { type ExplicitOptions, mergeServerOptions } from '../project/mergeServerOptions.ts';
-import { withStartupMarker } from '../project/startupMarker.ts';
-import type { ServerOptions } from '../server/control.ts';
-import { PortUnavailableError } from '../server/portUnavailableError.ts';
-import type { KafkaServer } from '../server/server.ts';
-import { startCluster } from '../server/startCluster.ts';
-import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
+} from '../services/project/loadClusterFile.ts';
+import { type ExplicitOptions, mergeServerOptions } from '../services/project/mergeServerOptions.ts';
+import { withStartupMarker } from '../services/project/startupMarker.ts';
 import type { InitialSchema } from './initialSchemas.ts';
 import { printError } from './output.ts';
 import type { FileArguments } from './startArguments.ts';
@@ -108,7 +108,7 @@ async function startAndPrepare(plan: LaunchPlan, host: Host): Promise<LaunchedCl
     if (takenPort !== undefined) throw new PortUnavailableError(takenPort, denial);
     // The client is loaded only if it is needed, to keep the startup fast.
     if (file !== undefined) {
-      const { prepareCluster } = await import('../project/prepareCluster.ts');
+      const { prepareCluster } = await import('../services/project/prepareCluster.ts');
       await prepareCluster(file, { ...access, bootstrapServers, registryUrl, log }, policy);
     }
     if (registryUrl !== undefined && schemas.length > 0)

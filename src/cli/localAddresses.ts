@@ -1,5 +1,5 @@
 /** Selects the project's own cluster for a command that changes it. */
-import type { ClusterFile } from '../project/clusterFile.ts';
+import type { ClusterFile } from '../services/project/clusterFile.ts';
 import type { ClusterArguments } from './clusterCommand.ts';
 
 /** Eddy's environment variables still override the ports of the file. */

@@ -5,11 +5,11 @@
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import type { RecordWithHistory } from '../client/history/historyJson.ts';
-import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../messages/bytes.ts';
-import { decodedText } from '../messages/decoded.ts';
-import type { StoredRecord } from '../messages/message.ts';
-import { summarizeSide } from '../messages/summarizeSide.ts';
-import type { RecordSide } from '../schema/wire.ts';
+import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../formats/messages/bytes.ts';
+import { decodedText } from '../formats/messages/decoded.ts';
+import type { StoredRecord } from '../formats/messages/message.ts';
+import { summarizeSide } from '../formats/messages/summarizeSide.ts';
+import type { RecordSide } from '../formats/schema/wire.ts';
 import { formatHistorySuffix } from './historyText.ts';
 import type { TerminalInfo } from './output.ts';
 

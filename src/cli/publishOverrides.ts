@@ -1,6 +1,10 @@
 /** Parses the options of `publish` that set the key, the headers and the partition. */
 import { UsageError } from '../base/errors.ts';
-import { type MessageOverrides, parseHeaderOption, splitsLines } from '../messages/messageOverrides.ts';
+import {
+  type MessageOverrides,
+  parseHeaderOption,
+  splitsLines,
+} from '../formats/messages/messageOverrides.ts';
 
 export const overrideOptions = {
   key: { type: 'string' },

@@ -14,10 +14,10 @@ import {
   toCsvCell,
   writeCsvRow,
   writeDecodedCsvRow,
-} from '../messages/csvRow.ts';
-import { getUncommittedStatus, toJsonString } from '../messages/jsonLine.ts';
-import { JsonLinesWriter } from '../messages/jsonLines.ts';
-import type { StoredRecord } from '../messages/message.ts';
+} from '../formats/messages/csvRow.ts';
+import { getUncommittedStatus, toJsonString } from '../formats/messages/jsonLine.ts';
+import { JsonLinesWriter } from '../formats/messages/jsonLines.ts';
+import type { StoredRecord } from '../formats/messages/message.ts';
 import { withCluster } from './clusterCommand.ts';
 import { createDecoding } from './decoding.ts';
 import { followRanges } from './followRanges.ts';

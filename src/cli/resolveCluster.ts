@@ -9,15 +9,19 @@ import { UsageError } from '../base/errors.ts';
 import { isPortClosed } from '../base/isPortClosed.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
-import { parseServers } from '../connection/savedCluster.ts';
-import { parseRegistryUrl } from '../connection/savedRegistry.ts';
-import { type ClusterFile, clusterFilePath } from '../project/clusterFile.ts';
-import { registryVariable, serversVariable, windowVariable } from '../project/clusterVariables.ts';
-import { ClusterFileError, findClusterFile } from '../project/loadClusterFile.ts';
-import { defaultBrokerCount, defaultPort, mergeServerOptions } from '../project/mergeServerOptions.ts';
-import { parseClusterFile } from '../project/parseClusterFile.ts';
-import { recoverPorts } from '../project/recoverPorts.ts';
-import { readTextFile } from '../run/textFile.ts';
+import { type ClusterFile, clusterFilePath } from '../services/project/clusterFile.ts';
+import { registryVariable, serversVariable, windowVariable } from '../services/project/clusterVariables.ts';
+import { ClusterFileError, findClusterFile } from '../services/project/loadClusterFile.ts';
+import {
+  defaultBrokerCount,
+  defaultPort,
+  mergeServerOptions,
+} from '../services/project/mergeServerOptions.ts';
+import { parseClusterFile } from '../services/project/parseClusterFile.ts';
+import { recoverPorts } from '../services/project/recoverPorts.ts';
+import { readTextFile } from '../services/run/textFile.ts';
+import { parseServers } from '../services/savedClusters/savedCluster.ts';
+import { parseRegistryUrl } from '../services/savedClusters/savedRegistry.ts';
 import { readClientConfig } from './clientConfig.ts';
 import { printErrorLines } from './output.ts';
 import { findReadOnlyReason, type ReadOnlyArguments } from './readOnlyOption.ts';
@@ -123,7 +127,7 @@ async function findWindowProfile(
 ): Promise<ClusterProfile | undefined> {
   const windowId = environment[windowVariable];
   if (!windowId) return undefined;
-  const { findWindowCluster } = await import('../project/editorCluster.ts');
+  const { findWindowCluster } = await import('../services/project/editorCluster.ts');
   const path = await findClusterFile(folder, () => {});
   const cluster = await findWindowCluster(windowId, path);
   if (cluster === undefined) return undefined;

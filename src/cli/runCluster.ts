@@ -4,9 +4,9 @@
  */
 import { errorStack } from '../base/errors.ts';
 import type { ClusterSecurity } from '../client/model.ts';
-import type { BrokerControl } from '../run/faults.ts';
-import type { FindingHistory } from '../server/monitor/findingHistory.ts';
-import { applyNodeRequest } from '../server/nodeRequests.ts';
+import type { FindingHistory } from '../cluster/server/monitor/findingHistory.ts';
+import { applyNodeRequest } from '../cluster/server/nodeRequests.ts';
+import type { BrokerControl } from '../services/run/faults.ts';
 import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
 import { printErrorLines } from './output.ts';
 import {

@@ -10,14 +10,14 @@ import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { PartitionOffset } from '../client/model.ts';
 import { createSendSettings, type SendChoices } from '../client/produce/sendSettings.ts';
-import { serversVariable } from '../project/clusterVariables.ts';
-import type { BrokerControl } from '../run/faults.ts';
-import { type FileResults, formatJunitXml } from '../run/junit.ts';
-import { type ActionResult, countTests, resultLines } from '../run/outcome.ts';
-import { checkClusterGuard } from '../run/preconditions.ts';
-import type { RunInput } from '../run/readRunInput.ts';
-import { connectBrokerControl } from '../run/remoteBrokers.ts';
-import { notRunResult, runFile } from '../run/runFile.ts';
+import { serversVariable } from '../services/project/clusterVariables.ts';
+import type { BrokerControl } from '../services/run/faults.ts';
+import { type FileResults, formatJunitXml } from '../services/run/junit.ts';
+import { type ActionResult, countTests, resultLines } from '../services/run/outcome.ts';
+import { checkClusterGuard } from '../services/run/preconditions.ts';
+import type { RunInput } from '../services/run/readRunInput.ts';
+import { connectBrokerControl } from '../services/run/remoteBrokers.ts';
+import { notRunResult, runFile } from '../services/run/runFile.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import {
   getTerminal,

@@ -5,9 +5,9 @@ import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { listFiles } from '../base/listFiles.ts';
-import { isVariableName } from '../kafkaFile/variables/reference.ts';
-import { environmentsPath } from '../run/environments.ts';
-import { type RunInput, readRunInput } from '../run/readRunInput.ts';
+import { isVariableName } from '../formats/kafkaFile/variables/reference.ts';
+import { environmentsPath } from '../services/run/environments.ts';
+import { type RunInput, readRunInput } from '../services/run/readRunInput.ts';
 
 /**
  * @param name the name of the environment

@@ -9,10 +9,10 @@ import { findTopicFormat } from '../client/produce/topicEncoders.ts';
 import type { EncoderContext } from '../client/schemas/encoder.ts';
 import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../client/schemas/topicChoices.ts';
-import { listMessageTypes } from '../messages/shape/messageTypes.ts';
-import type { TopicShape } from '../messages/shape/topicShape.ts';
-import { createTopicSample, usesSchema } from '../run/topicSample.ts';
-import { parseSchemaOrigin } from '../schema/origin.ts';
+import { listMessageTypes } from '../formats/messages/shape/messageTypes.ts';
+import type { TopicShape } from '../formats/messages/shape/topicShape.ts';
+import { parseSchemaOrigin } from '../formats/schema/origin.ts';
+import { createTopicSample, usesSchema } from '../services/run/topicSample.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { printError, writeStdout } from './output.ts';
 
@@ -67,7 +67,10 @@ async function printSample(
   schemas: EncoderContext,
   shape?: TopicShape,
 ): Promise<number> {
-  const found = await (await import('../lint/runLint.ts')).findPayloads(resolve(values.workspace), topic);
+  const found = await (await import('../services/lint/runLint.ts')).findPayloads(
+    resolve(values.workspace),
+    topic,
+  );
   if (values.list) {
     const types = listMessageTypes(found, shape);
     if (types.length === 0) {

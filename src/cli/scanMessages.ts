@@ -4,7 +4,7 @@ import type { ReadPlan, ReadService } from '../client/consume/readPlan.ts';
 import { findKeyPartitions, listKeyEncodings } from '../client/search/keyPartitions.ts';
 import { MessageSelection } from '../client/search/messageSelection.ts';
 import type { ScanRequest, ScanResult } from '../client/search/scanRequest.ts';
-import type { StoredRecord } from '../messages/message.ts';
+import type { StoredRecord } from '../formats/messages/message.ts';
 import { LatestPerKey, maxLatestMebibytes } from './latestPerKey.ts';
 import { printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';

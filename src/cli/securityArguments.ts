@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
 import { decodeText } from '../base/decodeText.ts';
 import { errorMessage, UsageError } from '../base/errors.ts';
-import type { ListenerSecurity, SaslMechanismName } from '../server/control.ts';
+import type { ListenerSecurity, SaslMechanismName } from '../cluster/server/control.ts';
 import { type AuthorizerArguments, parseAuthorizer } from './authorizerArguments.ts';
 import { findTokenOption, parseTokens, type TokenArguments } from './tokenArguments.ts';
 

@@ -1,8 +1,8 @@
 /** Finds the keys that occur in several partitions of a topic, for `read --latest-per-key`. */
 import { truncateToWidth } from '../base/textWidth.ts';
-import { asBuffer } from '../messages/bytes.ts';
-import type { StoredRecord } from '../messages/message.ts';
-import { summarizeSide } from '../messages/summarizeSide.ts';
+import { asBuffer } from '../formats/messages/bytes.ts';
+import type { StoredRecord } from '../formats/messages/message.ts';
+import { summarizeSide } from '../formats/messages/summarizeSide.ts';
 import { formatKeyOrValue } from './messageText.ts';
 
 /** The approximate memory use of an entry in addition to its key. */

@@ -1,8 +1,8 @@
 /** Parses the cluster options that `broker`, `run` and `exec` share. */
 
 import { UsageError } from '../base/errors.ts';
-import type { ExplicitOptions, ExplicitTopic } from '../project/mergeServerOptions.ts';
-import { validateBrokerConfig } from '../server/validateConfigs.ts';
+import { validateBrokerConfig } from '../cluster/server/validateConfigs.ts';
+import type { ExplicitOptions, ExplicitTopic } from '../services/project/mergeServerOptions.ts';
 import type { InitialSchema } from './initialSchemas.ts';
 
 const maxBrokers = 9;

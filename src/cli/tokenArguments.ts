@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { decodeTextOrEmpty } from '../base/decodeText.ts';
 import { errorMessage, UsageError } from '../base/errors.ts';
 import { parseTokenKeys } from '../client/auth/tokenKeys.ts';
-import type { TokenSettings } from '../server/control.ts';
+import type { TokenSettings } from '../cluster/server/control.ts';
 
 export interface TokenArguments {
   readonly 'token-keys'?: readonly string[] | undefined;

@@ -4,7 +4,7 @@ import { UsageError } from '../base/errors.ts';
 import { groupByTopic } from '../client/connection/metadata.ts';
 import { ProgressReader } from '../client/diagnosis/progressReader.ts';
 import type { TopicInfo } from '../client/model.ts';
-import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
+import type { PartitionMessageCount } from '../cluster/diagnosis/clusterState.ts';
 import { printTables } from './admin/subcommands.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';

@@ -13,7 +13,7 @@ import {
   traceValue,
 } from '../client/trace/traceValue.ts';
 import { looksUnique } from '../client/trace/valueMatcher.ts';
-import { listDecodingWarnings } from '../messages/decoded.ts';
+import { listDecodingWarnings } from '../formats/messages/decoded.ts';
 import { withCluster } from './clusterCommand.ts';
 import { HistoryLookup } from './historyLookup.ts';
 import { limitYoungGeneration } from './limitYoungGeneration.ts';

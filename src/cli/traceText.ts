@@ -3,7 +3,7 @@
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { measureElapsedMs } from '../client/trace/measureElapsedMs.ts';
 import type { TraceStep } from '../client/trace/traceValue.ts';
-import { toJsonString } from '../messages/jsonLine.ts';
+import { toJsonString } from '../formats/messages/jsonLine.ts';
 import { writeJsonWithHistory } from './historyText.ts';
 import { createTextFormatter } from './messageText.ts';
 import type { TerminalInfo } from './output.ts';

@@ -1,7 +1,7 @@
 /** Applies `--apicurio-id`, which selects the kind and size of the schema ID in a message's prefix. */
 import { UsageError } from '../base/errors.ts';
 import type { RegistryProfile } from '../client/model.ts';
-import { isApicurio } from '../connection/savedRegistry.ts';
+import { isApicurio } from '../services/savedClusters/savedRegistry.ts';
 
 export function withApicurioId(
   registry: RegistryProfile | undefined,

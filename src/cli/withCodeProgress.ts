@@ -1,6 +1,7 @@
 /** Shows the progress of a code scan, if standard error is a terminal. */
-import { formatFileProgress } from '../lint/formatFileProgress.ts';
-import type { ScanProgress } from '../workspace/control.ts';
+
+import type { ScanProgress } from '../analysis/workspace/control.ts';
+import { formatFileProgress } from '../services/lint/formatFileProgress.ts';
 import { clearProgress, showProgress } from './terminalProgress.ts';
 
 export async function withCodeProgress<Result>(

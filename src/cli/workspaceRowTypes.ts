@@ -2,13 +2,13 @@
 import { readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
+import { isManifest } from '../analysis/workspace/model/services.ts';
 import { UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { createRowTypeFinder } from '../client/produce/rowTypes.ts';
 import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import type { RowType } from '../messages/csvTypes.ts';
-import { isManifest } from '../workspace/model/services.ts';
+import type { RowType } from '../formats/messages/csvTypes.ts';
 
 /** @throws {UsageError} if the workspace is not a folder */
 export function createWorkspaceRowTypeFinder(
@@ -24,7 +24,7 @@ export function createWorkspaceRowTypeFinder(
     async () => ({ registry, folder, choices: await findNearestChoices(folder), l10n: englishLocalizer }),
     async () => {
       if (workspace === undefined && !isProject(folder)) return undefined;
-      return await (await import('../lint/runLint.ts')).findPayloads(folder, topic);
+      return await (await import('../services/lint/runLint.ts')).findPayloads(folder, topic);
     },
   );
 }

@@ -5,9 +5,9 @@
 
 import { nanoid } from 'nanoid';
 import { partitionKey, type TopicPartition } from '../base/topicPartition.ts';
-import type { RecordToSend } from '../messages/message.ts';
-import { listGroupsApi } from '../protocol/messages/listGroups.ts';
-import type { PublishedRange } from '../protocol/publishedRange.ts';
+import type { RecordToSend } from '../formats/messages/message.ts';
+import { listGroupsApi } from '../formats/protocol/messages/listGroups.ts';
+import type { PublishedRange } from '../formats/protocol/publishedRange.ts';
 import { createAdminService } from './admin/clusterAdmin.ts';
 import { createTopic, deleteTopics } from './admin/topicAdmin.ts';
 import type { AdminService, IsolationOption, ValidateOption } from './adminService.ts';

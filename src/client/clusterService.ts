@@ -10,9 +10,9 @@ import type {
   StoredBatch,
   StoredRecord,
   Transaction,
-} from '../messages/message.ts';
-import type { PublishedRange } from '../protocol/publishedRange.ts';
-import type { RecordFilter } from '../protocol/records.ts';
+} from '../formats/messages/message.ts';
+import type { PublishedRange } from '../formats/protocol/publishedRange.ts';
+import type { RecordFilter } from '../formats/protocol/records.ts';
 import type { AdminService, IsolationOption, ValidateOption } from './adminService.ts';
 import type { EddyControl } from './eddyControl.ts';
 import type { KafkaError } from './errors.ts';

@@ -1,7 +1,8 @@
 /** Sends control requests to an Eddy cluster through its Kafka ports. */
-import { errorCodes } from '../protocol/errors.ts';
-import { controlClientId, eddyControlApi, isControlQuery } from '../protocol/messages/eddyControl.ts';
-import type { ClusterRequest, ClusterResponse } from '../server/control.ts';
+
+import type { ClusterRequest, ClusterResponse } from '../cluster/server/control.ts';
+import { errorCodes } from '../formats/protocol/errors.ts';
+import { controlClientId, eddyControlApi, isControlQuery } from '../formats/protocol/messages/eddyControl.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ConnectionPool } from './connection/connectionPool.ts';
 import { describeCluster } from './connection/metadata.ts';

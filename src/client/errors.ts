@@ -1,5 +1,5 @@
 /** Defines `KafkaError`, the error type for all external failures: sockets, brokers and invalid responses. */
-import { errorByCode, errorCodes } from '../protocol/errors.ts';
+import { errorByCode, errorCodes } from '../formats/protocol/errors.ts';
 
 export interface KafkaErrorFields {
   /** Kafka's error code, or -1 for failures that have none (network errors, a closed client, bugs). */

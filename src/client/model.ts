@@ -4,7 +4,7 @@
  */
 
 import type { TopicPartition } from '../base/topicPartition.ts';
-import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
+import type { GroupProgress } from '../cluster/diagnosis/progress/groupProgress.ts';
 
 /**
  * A cluster's address, name and credentials. It contains secrets, so never store, show or log it as a whole.

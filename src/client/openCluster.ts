@@ -1,7 +1,7 @@
 /** Holds the connections to a cluster and a short-lived metadata cache, which all client calls share. */
 import { monotonicNow } from '../base/clock.ts';
 import { pollUntil, retry } from '../base/retry.ts';
-import { metadataApi } from '../protocol/messages/metadata.ts';
+import { metadataApi } from '../formats/protocol/messages/metadata.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ConnectionPool } from './connection/connectionPool.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';

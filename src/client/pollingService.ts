@@ -1,5 +1,5 @@
 /** The steps of describing groups, for a caller that retains the results and repeats only some steps. */
-import { metadataApi } from '../protocol/messages/metadata.ts';
+import { metadataApi } from '../formats/protocol/messages/metadata.ts';
 import { describeCluster, findTopicInfo } from './connection/metadata.ts';
 import { type KnownStart, listOffsets } from './consume/offsets.ts';
 import { describeListedGroups, type GroupState, type ListedGroup, listGroups } from './groups/groups.ts';

@@ -1,5 +1,5 @@
 /** Sends a control query for which the caller has a fallback. */
-import type { ClusterRequest, ClusterResponse } from '../server/control.ts';
+import type { ClusterRequest, ClusterResponse } from '../cluster/server/control.ts';
 import type { ClusterService } from './clusterService.ts';
 import { toKafkaError, unlessForbidden } from './errors.ts';
 

@@ -5,11 +5,15 @@ import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { ClusterProfile, ClusterSecurity } from '../client/model.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
-import { getFolderIndex } from '../lint/folderIndexes.ts';
-import { serversVariable } from '../project/clusterVariables.ts';
-import { type EditorCluster, findEditorCluster } from '../project/editorCluster.ts';
-import { findClusterFile, type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
-import { WorkspaceFindingsReader } from '../project/workspaceFindingsReader.ts';
+import { getFolderIndex } from '../services/lint/folderIndexes.ts';
+import { serversVariable } from '../services/project/clusterVariables.ts';
+import { type EditorCluster, findEditorCluster } from '../services/project/editorCluster.ts';
+import {
+  findClusterFile,
+  type LoadedClusterFile,
+  loadClusterFile,
+} from '../services/project/loadClusterFile.ts';
+import { WorkspaceFindingsReader } from '../services/project/workspaceFindingsReader.ts';
 import type { Secrets } from './secrets.ts';
 
 export interface ClusterSources {

@@ -1,11 +1,11 @@
 /** Collects the secrets that the server was given or has used, and no other environment variables. */
 import { resolve } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
-import { referencesIn } from '../kafkaFile/variables/reference.ts';
-import { maskSecrets } from '../kafkaFile/variables/scope.ts';
-import type { LoadedClusterFile } from '../project/loadClusterFile.ts';
-import { readEnvironments, selectEnvironment } from '../run/environments.ts';
-import { readRunInput } from '../run/readRunInput.ts';
+import { referencesIn } from '../formats/kafkaFile/variables/reference.ts';
+import { maskSecrets } from '../formats/kafkaFile/variables/scope.ts';
+import type { LoadedClusterFile } from '../services/project/loadClusterFile.ts';
+import { readEnvironments, selectEnvironment } from '../services/run/environments.ts';
+import { readRunInput } from '../services/run/readRunInput.ts';
 
 /** It differs from a plain `••••`, which also occurs in real messages, such as in card numbers. */
 export const secretPlaceholder = '«••••»';

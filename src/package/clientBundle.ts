@@ -2,16 +2,17 @@
  * The parts of the package that need the Kafka client, the cluster file or the rules. They are a separate
  * bundle, so that a test without them starts faster.
  */
-import { checkFileConfigs } from '../project/checkFileConfigs.ts';
-import { type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
-import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
 
-export { toPlainFinding } from '../diagnosis/plainFinding.ts';
-export { describeRelatedFindings } from '../diagnosis/relatedFindings.ts';
-export { guardStoredCluster } from '../project/guardStoredCluster.ts';
-export { addInternalUser } from '../project/internalUser.ts';
-export { prepareCluster } from '../project/prepareCluster.ts';
-export { resetCluster } from '../project/resetCluster.ts';
+import { validateBrokerConfig, validateTopicConfig } from '../cluster/server/validateConfigs.ts';
+import { checkFileConfigs } from '../services/project/checkFileConfigs.ts';
+import { type LoadedClusterFile, loadClusterFile } from '../services/project/loadClusterFile.ts';
+
+export { toPlainFinding } from '../cluster/diagnosis/plainFinding.ts';
+export { describeRelatedFindings } from '../cluster/diagnosis/relatedFindings.ts';
+export { guardStoredCluster } from '../services/project/guardStoredCluster.ts';
+export { addInternalUser } from '../services/project/internalUser.ts';
+export { prepareCluster } from '../services/project/prepareCluster.ts';
+export { resetCluster } from '../services/project/resetCluster.ts';
 export { confirmStalls, openProjectIndex } from './confirmStalls.ts';
 
 /** @throws {ClusterFileError} */

@@ -1,12 +1,12 @@
 /** Reads the project's settings to confirm the stalls at messages without a type header. */
 import { fileURLToPath } from 'node:url';
-import { compareFindings } from '../diagnosis/diagnoser.ts';
-import type { StalledMessage } from '../diagnosis/report.ts';
-import type { Finding } from '../diagnosis/rule.ts';
-import { LintThread } from '../host/lintThread.ts';
-import { findProjectFolder } from '../project/findProjectFolder.ts';
-import { confirmUntypedStalls } from '../project/workspaceFindingsReader.ts';
-import { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
+import { WorkspaceIndex } from '../analysis/workspace/workspaceIndex.ts';
+import { compareFindings } from '../cluster/diagnosis/diagnoser.ts';
+import type { StalledMessage } from '../cluster/diagnosis/report.ts';
+import type { Finding } from '../cluster/diagnosis/rule.ts';
+import { findProjectFolder } from '../services/project/findProjectFolder.ts';
+import { confirmUntypedStalls } from '../services/project/workspaceFindingsReader.ts';
+import { LintThread } from '../services/threads/lintThread.ts';
 
 /** An idle index does not keep the process alive. */
 export function openProjectIndex(clusterFile: string | undefined): WorkspaceIndex {

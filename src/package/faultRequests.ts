@@ -1,7 +1,7 @@
 /**
  * Converts the arguments of `Cluster.fault` and `Cluster.heal` to requests. The cluster validates the values.
  */
-import type { FaultEffect, NodeRequest } from '../server/control.ts';
+import type { FaultEffect, NodeRequest } from '../cluster/server/control.ts';
 import type { Fault, RegistryFault } from './index.d.cts';
 
 const limitNames = ['times', 'percent', 'topic', 'group', 'clientId'] as const;

@@ -5,19 +5,19 @@
 
 import { resolve } from 'node:path';
 import type { Worker } from 'node:worker_threads';
+import type { WorkspaceIndex } from '../analysis/workspace/workspaceIndex.ts';
 import { englishLocalizer } from '../base/localizer.ts';
-import type { DiagnosisReport } from '../diagnosis/report.ts';
-import { ControlChannel } from '../host/controlChannel.ts';
-import { waitForGroup } from '../host/waitForGroup.ts';
+import type { DiagnosisReport } from '../cluster/diagnosis/report.ts';
 import type {
   ControlEvent,
   ControlRequest,
   GroupCondition,
   NodeStatus,
   ServerOptions,
-} from '../server/control.ts';
-import { waitForBroker } from '../server/waitForBroker.ts';
-import type { WorkspaceIndex } from '../workspace/workspaceIndex.ts';
+} from '../cluster/server/control.ts';
+import { waitForBroker } from '../cluster/server/waitForBroker.ts';
+import { ControlChannel } from '../services/threads/controlChannel.ts';
+import { waitForGroup } from '../services/threads/waitForGroup.ts';
 import { toFaultRequest, toHealRequest } from './faultRequests.ts';
 import type { Cluster, Fault, Finding, RegistryFault, WaitForGroupOptions } from './index.d.cts';
 

@@ -2,9 +2,10 @@
  * Converts the package's options to server options. They are validated at run time, because callers may use
  * plain JavaScript.
  */
-import type { ClusterFile } from '../project/clusterFile.ts';
-import { defaultBrokerCount, mergeServerOptions } from '../project/mergeServerOptions.ts';
-import type { ListenerSecurity, ServerOptions, TokenSettings } from '../server/control.ts';
+
+import type { ListenerSecurity, ServerOptions, TokenSettings } from '../cluster/server/control.ts';
+import type { ClusterFile } from '../services/project/clusterFile.ts';
+import { defaultBrokerCount, mergeServerOptions } from '../services/project/mergeServerOptions.ts';
 import type { ClusterOptions, SaslOptions } from './index.d.cts';
 
 const maxBrokers = 9;

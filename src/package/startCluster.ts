@@ -3,9 +3,9 @@
  */
 import { fileURLToPath } from 'node:url';
 import { checkNodeVersion } from '../base/checkNodeVersion.ts';
-import { createClusterWorker } from '../host/controlChannel.ts';
-import type { DeletionPolicy } from '../project/guardStoredCluster.ts';
-import type { ServerOptions } from '../server/control.ts';
+import type { ServerOptions } from '../cluster/server/control.ts';
+import type { DeletionPolicy } from '../services/project/guardStoredCluster.ts';
+import { createClusterWorker } from '../services/threads/controlChannel.ts';
 import type { ClusterOptions, startCluster as StartCluster } from './index.d.cts';
 import { RunningCluster } from './runningCluster.ts';
 import { parseClusterOptions } from './serverOptions.ts';

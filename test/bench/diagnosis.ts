@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { rules } from '../../src/diagnosis/ruleTable.ts';
+import { rules } from '../../src/cluster/diagnosis/ruleTable.ts';
 import { measureInTurns } from './measureInTurns.ts';
 import { options } from './options.ts';
 import { cpuSeconds, startEddy } from './processes.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import kafkajs from 'kafkajs';
 import { packageExtension } from '../../scripts/package.ts';
-import type { ControlEvent, ControlRequest } from '../../src/server/control.ts';
+import type { ControlEvent, ControlRequest } from '../../src/cluster/server/control.ts';
 import { mebibyte, mebibytes, milliseconds, printHeading, printRow } from './resultTable.ts';
 
 const payloadBytes = 100 * mebibyte;

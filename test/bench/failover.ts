@@ -3,12 +3,12 @@
  * acks=all, and the time from killing the controller until a new one is elected.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
-import { describeQuorumApi } from '../../src/protocol/messages/describeQuorum.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { encodeBatch } from '../../src/protocol/records.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { createTopicsApi } from '../../src/formats/protocol/messages/createTopics.ts';
+import { describeQuorumApi } from '../../src/formats/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { encodeBatch } from '../../src/formats/protocol/records.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { options } from './options.ts';
 import { requestOnce } from './rawConnection.ts';

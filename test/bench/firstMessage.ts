@@ -5,11 +5,11 @@
  * Java 17 and Maven.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { encodeBatch } from '../../src/protocol/records.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { createTopicsApi } from '../../src/formats/protocol/messages/createTopics.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { encodeBatch } from '../../src/formats/protocol/records.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { compileJava, javaFlags } from '../interop/javaPrograms.ts';
 import { options } from './options.ts';

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { encodeBatch } from '../../src/protocol/records.ts';
+import { encodeBatch } from '../../src/formats/protocol/records.ts';
 import { eventually } from '../conformance/support.ts';
 import { measureDeliveryPeak, measureLagPeak } from './historyPeaks.ts';
 import { options } from './options.ts';

@@ -1,10 +1,10 @@
 /** Fills the histories beyond their limits with a simulated clock, and returns their peak heap in bytes. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { DeliveryHistory } from '../../src/diagnosis/history/deliveryHistory.ts';
-import { LagRecorder } from '../../src/diagnosis/lag/lagRecorder.ts';
-import type { PartitionProgress } from '../../src/diagnosis/progress/groupProgress.ts';
-import { ProgressModel } from '../../src/diagnosis/progress/progressModel.ts';
+import { DeliveryHistory } from '../../src/cluster/diagnosis/history/deliveryHistory.ts';
+import { LagRecorder } from '../../src/cluster/diagnosis/lag/lagRecorder.ts';
+import type { PartitionProgress } from '../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { ProgressModel } from '../../src/cluster/diagnosis/progress/progressModel.ts';
 import { topic } from './requests.ts';
 
 const heapSamples = 100;

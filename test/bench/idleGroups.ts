@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { encodeAssignment, encodeSubscription } from '../../src/client/groups/consumerProtocol.ts';
-import { findCoordinatorApi } from '../../src/protocol/messages/findCoordinator.ts';
-import { heartbeatApi } from '../../src/protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../src/protocol/messages/joinGroup.ts';
-import { syncGroupApi } from '../../src/protocol/messages/syncGroup.ts';
+import { findCoordinatorApi } from '../../src/formats/protocol/messages/findCoordinator.ts';
+import { heartbeatApi } from '../../src/formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../src/formats/protocol/messages/joinGroup.ts';
+import { syncGroupApi } from '../../src/formats/protocol/messages/syncGroup.ts';
 import { connectRaw, type RawConnection } from './rawConnection.ts';
 import { topic } from './requests.ts';
 

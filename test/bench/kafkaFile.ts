@@ -3,11 +3,11 @@
  * kind of file is measured at 0.5 MB and at 5 MB, so linear growth shows as a factor of 10 and quadratic
  * growth as 100.
  */
-import { findFileProblems } from '../../src/kafkaFile/findProblems.ts';
-import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
-import { getCompletions } from '../../src/kafkaFile/service/complete.ts';
-import { getCursorContext } from '../../src/kafkaFile/service/cursorContext.ts';
-import { shopData } from '../unit/kafkaFile/service/support.ts';
+import { findFileProblems } from '../../src/formats/kafkaFile/findProblems.ts';
+import { parseKafkaFile } from '../../src/formats/kafkaFile/parse.ts';
+import { getCompletions } from '../../src/formats/kafkaFile/service/complete.ts';
+import { getCursorContext } from '../../src/formats/kafkaFile/service/cursorContext.ts';
+import { shopData } from '../unit/formats/kafkaFile/service/support.ts';
 import { options } from './options.ts';
 import { median, milliseconds, printGrowthRow, printHeading, printRow } from './resultTable.ts';
 

@@ -3,9 +3,9 @@
  * library.
  */
 import { connect } from 'node:net';
-import { Reader } from '../../src/protocol/bytes.ts';
-import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/protocol/frames.ts';
-import type { Api, Decoded, Encodable } from '../../src/protocol/schema.ts';
+import { Reader } from '../../src/formats/protocol/bytes.ts';
+import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/formats/protocol/frames.ts';
+import type { Api, Decoded, Encodable } from '../../src/formats/protocol/schema.ts';
 import { decodeResponse } from '../apiCodecs.ts';
 
 const maxFrameBytes = 64 * 1024 * 1024;

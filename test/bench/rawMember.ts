@@ -1,10 +1,10 @@
 /** The only member of a group, which sends raw requests. Its connections close when the cluster ends. */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { fetchApi } from '../../src/protocol/messages/fetch.ts';
-import { offsetCommitApi } from '../../src/protocol/messages/offsetCommit.ts';
-import { offsetFetchApi } from '../../src/protocol/messages/offsetFetch.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { fetchApi } from '../../src/formats/protocol/messages/fetch.ts';
+import { offsetCommitApi } from '../../src/formats/protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../src/formats/protocol/messages/offsetFetch.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
 import { eventually } from '../conformance/support.ts';
 import { joinGroup } from './idleGroups.ts';
 import { connectRaw } from './rawConnection.ts';

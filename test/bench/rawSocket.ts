@@ -3,7 +3,7 @@
  * and responds to each with a fixed number of bytes. Usage: `rawSocket.ts BYTES`.
  */
 import { createServer } from 'node:net';
-import { FrameReader } from '../../src/protocol/frames.ts';
+import { FrameReader } from '../../src/formats/protocol/frames.ts';
 
 const response = Buffer.alloc(4 + Number(process.argv[2]));
 response.writeInt32BE(response.length - 4);

@@ -1,11 +1,11 @@
 /** Encodes the requests that `replay.ts` sends, and finds the broker to send them to. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { encodeRequestFrame } from '../../src/protocol/frames.ts';
-import { fetchApi } from '../../src/protocol/messages/fetch.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { encodeBatch } from '../../src/protocol/records.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { encodeRequestFrame } from '../../src/formats/protocol/frames.ts';
+import { fetchApi } from '../../src/formats/protocol/messages/fetch.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { encodeBatch } from '../../src/formats/protocol/records.ts';
 import { requestOnce } from './rawConnection.ts';
 
 /** A topic with one partition. Benchmarks create it with the `--topic` option. */

@@ -5,12 +5,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { encodeBatch } from '../../src/protocol/records.ts';
-import { MemoryFileStore } from '../../src/server/memoryFileStore.ts';
-import { startCluster } from '../../src/server/startCluster.ts';
+import { MemoryFileStore } from '../../src/cluster/server/memoryFileStore.ts';
+import { startCluster } from '../../src/cluster/server/startCluster.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { encodeBatch } from '../../src/formats/protocol/records.ts';
 import { requestOnce } from './rawConnection.ts';
 import { medianAndSpread, printRow } from './resultTable.ts';
 

@@ -4,14 +4,14 @@
  */
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
-import { codecs } from '../../src/compression/codecs.ts';
-import { hashKey } from '../../src/diagnosis/keyHashes.ts';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { crc32c } from '../../src/protocol/crc32c.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { crcStart, writeCrc, writeTimestamps } from '../../src/protocol/recordBatch.ts';
-import { type BatchHeader, encodeBatch } from '../../src/protocol/records.ts';
-import { VarintWriter } from '../../src/protocol/recordVarints.ts';
+import { hashKey } from '../../src/cluster/diagnosis/keyHashes.ts';
+import { codecs } from '../../src/formats/compression/codecs.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { crc32c } from '../../src/formats/protocol/crc32c.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { crcStart, writeCrc, writeTimestamps } from '../../src/formats/protocol/recordBatch.ts';
+import { type BatchHeader, encodeBatch } from '../../src/formats/protocol/records.ts';
+import { VarintWriter } from '../../src/formats/protocol/recordVarints.ts';
 import { eventually } from '../conformance/support.ts';
 import { connectClient } from './idleGroups.ts';
 import { connectRaw } from './rawConnection.ts';

@@ -1,7 +1,7 @@
 /** Starts Eddy's three brokers in this process, on free ports. */
 
-import type { KafkaServer } from '../../src/server/server.ts';
-import { startCluster } from '../../src/server/startCluster.ts';
+import type { KafkaServer } from '../../src/cluster/server/server.ts';
+import { startCluster } from '../../src/cluster/server/startCluster.ts';
 
 /** Resolves after the topics have been created. */
 export function startInProcessCluster(

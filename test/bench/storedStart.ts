@@ -5,10 +5,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { encodeBatch } from '../../src/protocol/records.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { encodeBatch } from '../../src/formats/protocol/records.ts';
 import { requestOnce } from './rawConnection.ts';
 import { mebibytes, medianAndSpread, printRow } from './resultTable.ts';
 

@@ -7,7 +7,7 @@ import { englishLocalizer } from '../../src/base/localizer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { RecordDecoder } from '../../src/client/formats/recordDecoder.ts';
 import { type TraceRequest, traceValue } from '../../src/client/trace/traceValue.ts';
-import type { RecordToSend } from '../../src/messages/message.ts';
+import type { RecordToSend } from '../../src/formats/messages/message.ts';
 import { options } from './options.ts';
 import { startEddy } from './processes.ts';
 import { median, milliseconds, printHeading, printRow } from './resultTable.ts';

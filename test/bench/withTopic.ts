@@ -1,6 +1,6 @@
 /** Gives each measurement a new topic, so that no cluster retains the messages of earlier rounds. */
-import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
-import { deleteTopicsApi } from '../../src/protocol/messages/deleteTopics.ts';
+import { createTopicsApi } from '../../src/formats/protocol/messages/createTopics.ts';
+import { deleteTopicsApi } from '../../src/formats/protocol/messages/deleteTopics.ts';
 import { requestOnce } from './rawConnection.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { registryVariable, serversVariable } from '../../src/project/clusterVariables.ts';
+import { registryVariable, serversVariable } from '../../src/services/project/clusterVariables.ts';
 import { ClusterLog, endProcess, waitForProcess } from '../conformance/deadline.ts';
 
 export const builtCli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');

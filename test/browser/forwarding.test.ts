@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import { pipeline } from 'node:stream';
 import { createServer } from 'node:tls';
-import { createCertificate } from '../../src/connection/certificate.ts';
+import { createCertificate } from '../../src/services/savedClusters/certificate.ts';
 import { TestBed } from './testBed.ts';
 
 describe('the dashboard behind HTTPS', () => {

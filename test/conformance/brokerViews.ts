@@ -3,9 +3,9 @@
  * because a client library would retry, cache or prefer the controller.
  */
 import { connect } from 'node:net';
-import { Reader } from '../../src/protocol/bytes.ts';
-import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/protocol/frames.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
+import { Reader } from '../../src/formats/protocol/bytes.ts';
+import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/formats/protocol/frames.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
 import { decodeResponse } from '../apiCodecs.ts';
 
 const version = 1;

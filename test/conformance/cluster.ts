@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import kafkajs from 'kafkajs';
-import { parseFault } from '../../src/faults/faultSyntax.ts';
+import { parseFault } from '../../src/formats/faults/faultSyntax.ts';
 import { fetchBrokerViews } from './brokerViews.ts';
 import { ClusterLog, endProcess, withDeadline } from './deadline.ts';
 import { type CleanUp, eventually } from './support.ts';

@@ -4,11 +4,11 @@
  * because there is no majority.
  */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
-import { deleteTopicsApi } from '../../src/protocol/messages/deleteTopics.ts';
-import { describeTopicPartitionsApi } from '../../src/protocol/messages/describeTopicPartitions.ts';
-import { offsetForLeaderEpochApi } from '../../src/protocol/messages/offsetForLeaderEpoch.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { createTopicsApi } from '../../src/formats/protocol/messages/createTopics.ts';
+import { deleteTopicsApi } from '../../src/formats/protocol/messages/deleteTopics.ts';
+import { describeTopicPartitionsApi } from '../../src/formats/protocol/messages/describeTopicPartitions.ts';
+import { offsetForLeaderEpochApi } from '../../src/formats/protocol/messages/offsetForLeaderEpoch.ts';
 import {
   bootstrapServers,
   canStopBrokers,

@@ -2,7 +2,7 @@
  * Restores the cluster after a test that stopped brokers, so that all brokers are running and all replicas
  * are in sync.
  */
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
 import { aliveBrokers, bootstrapServers, startBrokers, waitForCrashedBrokers } from './cluster.ts';
 import { connectRaw } from './raw/connection.ts';
 import { eventually } from './support.ts';

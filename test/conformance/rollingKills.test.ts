@@ -6,9 +6,9 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Consumer, Producer } from 'kafkajs';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { describeQuorumApi } from '../../src/protocol/messages/describeQuorum.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { describeQuorumApi } from '../../src/formats/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
 import { bootstrapServers, canStopBrokers, killBroker, startBroker } from './cluster.ts';
 import {
   connectAdmin,

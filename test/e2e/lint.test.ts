@@ -7,9 +7,9 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { LintThread } from '../../src/host/lintThread.ts';
+import { LintThread } from '../../src/services/threads/lintThread.ts';
 import { projects } from '../corpus/projects.ts';
-import { producerSource, TestFolder } from '../unit/lint/testFolder.ts';
+import { producerSource, TestFolder } from '../unit/services/lint/testFolder.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 

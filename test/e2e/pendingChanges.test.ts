@@ -6,7 +6,7 @@ import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import type { ClusterSecurity } from '../../src/client/model.ts';
 import { RegistryClient } from '../../src/client/schemas/registryClient.ts';
-import type { ClusterFile } from '../../src/project/clusterFile.ts';
+import type { ClusterFile } from '../../src/services/project/clusterFile.ts';
 import { captureTestEnd, openEddy, openWorkbench, runCommand, type Workbench } from './workbench.ts';
 
 const orders = 'ecommerce.order.event.placed.v1';

@@ -11,7 +11,7 @@ import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
-import { fixture } from '../unit/connection/keyStore/support.ts';
+import { fixture } from '../unit/services/savedClusters/keyStore/support.ts';
 import {
   captureTestEnd,
   fillInputBox,

@@ -3,8 +3,8 @@
  * nullability, tags, defaults and other attributes. Prints the differences, and exits with 1 if there are
  * any.
  */
-import { allApis, allRecords } from '../../src/protocol/messages/all.ts';
-import type { AnyField, AnyStruct, Fields, Message } from '../../src/protocol/schema.ts';
+import { allApis, allRecords } from '../../src/formats/protocol/messages/all.ts';
+import type { AnyField, AnyStruct, Fields, Message } from '../../src/formats/protocol/schema.ts';
 import {
   type KafkaField,
   type KafkaMessage,

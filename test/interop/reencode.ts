@@ -7,9 +7,9 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
-import { type AnyStruct, encodeMessage, type Message } from '../../src/protocol/schema.ts';
+import { type AnyStruct, encodeMessage, type Message } from '../../src/formats/protocol/schema.ts';
 import { waitForProcess } from '../conformance/deadline.ts';
-import { arbitraryFields } from '../unit/protocol/arbitraries.ts';
+import { arbitraryFields } from '../unit/formats/protocol/arbitraries.ts';
 
 /** The samples for each version. The seed is fixed, so that differences are reproducible. */
 const samples = { numRuns: 20, seed: 4_4_0 };

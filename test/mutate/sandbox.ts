@@ -14,7 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { registryVariable, serversVariable } from '../../src/project/clusterVariables.ts';
+import { registryVariable, serversVariable } from '../../src/services/project/clusterVariables.ts';
 import type { TestCoverage } from './coverageReporter.ts';
 import { applyMutant, type Mutant } from './findMutants.ts';
 

@@ -11,7 +11,7 @@ interface Activation {
 }
 
 const program = `
-const { stub, withStubs } = require('./test/unit/ui/fakeVscode.ts');
+const { stub, withStubs } = require('./test/unit/editor/fakeVscode.ts');
 const state = withStubs({ get: (_key, fallback) => fallback });
 const storageUri = { fsPath: process.argv[1] };
 const context = { subscriptions: [], storageUri, globalStorageUri: storageUri, secrets: stub };

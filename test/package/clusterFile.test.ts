@@ -7,8 +7,8 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
-import type { ClusterFile } from '../../src/project/clusterFile.ts';
-import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
+import type { ClusterFile } from '../../src/services/project/clusterFile.ts';
+import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
 
 const dist = join(import.meta.dirname, '..', '..', 'dist');
 const cli = join(dist, 'cli.cjs');

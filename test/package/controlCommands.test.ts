@@ -7,15 +7,15 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Kafka, logLevel } from 'kafkajs';
+import { startCluster as startServer } from '../../src/cluster/server/startCluster.ts';
 import type { startCluster as StartCluster } from '../../src/package/index.d.cts';
-import type { ClusterFile } from '../../src/project/clusterFile.ts';
-import { announceEditorCluster } from '../../src/project/editorCluster.ts';
-import { mergeServerOptions } from '../../src/project/mergeServerOptions.ts';
-import { startCluster as startServer } from '../../src/server/startCluster.ts';
+import type { ClusterFile } from '../../src/services/project/clusterFile.ts';
+import { announceEditorCluster } from '../../src/services/project/editorCluster.ts';
+import { mergeServerOptions } from '../../src/services/project/mergeServerOptions.ts';
 import { waitForResult } from '../conformance/eddy/waitForResult.ts';
 import { eventually } from '../conformance/support.ts';
 import { FakeBroker } from '../unit/client/fakeBroker.ts';
-import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
 import { cliPath } from './mcpClient.ts';
 
 const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(

@@ -9,9 +9,9 @@ import { promisify } from 'node:util';
 import kafkajs from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { HistoryReader } from '../../src/client/history/historyReader.ts';
+import { maxDeadLetters } from '../../src/cluster/server/monitor/deadLetterIndex.ts';
+import { maxSearchedMessages } from '../../src/cluster/server/monitor/originalFinder.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
-import { maxDeadLetters } from '../../src/server/monitor/deadLetterIndex.ts';
-import { maxSearchedMessages } from '../../src/server/monitor/originalFinder.ts';
 
 const dist = join(import.meta.dirname, '..', '..', 'dist');
 const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(

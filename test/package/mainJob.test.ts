@@ -20,7 +20,7 @@ import {
   treeProviders,
   user,
   withStubs,
-} from '../unit/ui/fakeVscode.ts';
+} from '../unit/editor/fakeVscode.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const topic = 'shop.order.event.created.v1';

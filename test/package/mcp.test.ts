@@ -9,11 +9,11 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
+import { startCluster as startServer } from '../../src/cluster/server/startCluster.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
-import { serversVariable } from '../../src/project/clusterVariables.ts';
-import { announceEditorCluster } from '../../src/project/editorCluster.ts';
-import { mergeServerOptions } from '../../src/project/mergeServerOptions.ts';
-import { startCluster as startServer } from '../../src/server/startCluster.ts';
+import { serversVariable } from '../../src/services/project/clusterVariables.ts';
+import { announceEditorCluster } from '../../src/services/project/editorCluster.ts';
+import { mergeServerOptions } from '../../src/services/project/mergeServerOptions.ts';
 import { selectCases } from '../shortRun.ts';
 import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
 

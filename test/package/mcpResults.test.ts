@@ -6,9 +6,9 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { encodeRequestFrame } from '../../src/protocol/frames.ts';
-import { fetchApi } from '../../src/protocol/messages/fetch.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { encodeRequestFrame } from '../../src/formats/protocol/frames.ts';
+import { fetchApi } from '../../src/formats/protocol/messages/fetch.ts';
 import { connectMcp, type McpSession } from './mcpClient.ts';
 
 const topic = 'postgres.public.orders';

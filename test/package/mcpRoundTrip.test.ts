@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
-import type { MessageToSend } from '../../src/messages/message.ts';
+import type { MessageToSend } from '../../src/formats/messages/message.ts';
 import { scaleRuns } from '../shortRun.ts';
-import { anyMessage, toComparable } from '../unit/messages/randomMessages.ts';
+import { anyMessage, toComparable } from '../unit/formats/messages/randomMessages.ts';
 import { connectMcp, type McpSession } from './mcpClient.ts';
 
 const fields = [

@@ -12,9 +12,9 @@ const root = join(import.meta.dirname, '..', '..');
 /** The entry points that both the npm package and the VSIX contain. */
 export const sharedEntryPoints = [
   'src/cli/cli.ts',
-  'src/server/worker.ts',
-  'src/workspace/worker.ts',
-  'src/workspace/analysis/parserWorker.ts',
+  'src/cluster/server/worker.ts',
+  'src/analysis/workspace/worker.ts',
+  'src/analysis/workspace/analysis/parserWorker.ts',
 ];
 
 /** Asserts that `notices` has a section with licence terms for each bundled package and each grammar. */

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { partitionForKey } from '../../src/client/produce/partitioner.ts';
-import { PublishedFiles } from '../../src/dashboard/publish/publishedFiles.ts';
-import { publishFile } from '../../src/dashboard/publish/publishFile.ts';
-import { ScriptedHost } from '../unit/dashboard/host/scriptedHost.ts';
+import { PublishedFiles } from '../../src/views/dashboard/publish/publishedFiles.ts';
+import { publishFile } from '../../src/views/dashboard/publish/publishFile.ts';
+import { ScriptedHost } from '../unit/views/dashboard/host/scriptedHost.ts';
 import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
 
 interface PublishCase {

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
-import type { ClusterFile } from '../../src/project/clusterFile.ts';
-import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
+import type { ClusterFile } from '../../src/services/project/clusterFile.ts';
+import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
 
 const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(
   join(import.meta.dirname, '..', '..', 'dist', 'package', 'index.cjs'),

@@ -7,10 +7,10 @@ import { copyFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
-import { createCertificate } from '../../src/connection/certificate.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
+import { createCertificate } from '../../src/services/savedClusters/certificate.ts';
 import { eventually } from '../conformance/support.ts';
-import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
 
 const entry = join(import.meta.dirname, '..', '..', 'dist', 'package', 'index.cjs');
 const loadEntry = (file: string): { readonly startCluster: typeof StartCluster } =>

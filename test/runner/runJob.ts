@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellCommand } from '../../scripts/shellCommand.ts';
-import { registryVariable, serversVariable } from '../../src/project/clusterVariables.ts';
+import { registryVariable, serversVariable } from '../../src/services/project/clusterVariables.ts';
 import type { Job } from './suites.ts';
 
 /** The content of the file that `test/reporter.cjs` writes. */

@@ -74,9 +74,9 @@ function listJobs(): readonly Job[] {
   ]);
   return [
     mochaJob('histories', 'computing', `simulation/${seeded}`),
-    mochaJob('unit', 'computing', 'unit/{broker,protocol,schema}/**/*'),
-    mochaJob('unit', 'computing', 'unit/{lint,scan,naming,workspace}/**/*'),
-    mochaJob('unit', 'waiting', 'unit/{client,clusters,host,server}/**/*'),
+    mochaJob('unit', 'computing', 'unit/{cluster/broker,formats/protocol,formats/schema}/**/*'),
+    mochaJob('unit', 'computing', 'unit/{analysis,services/lint,formats/naming}/**/*'),
+    mochaJob('unit', 'waiting', 'unit/{client,services/clusters,cluster/server}/**/*'),
     mochaJob('unit', 'computing', 'unit/**/*'),
     scriptJob('lint', 'check:changes'),
     // Parallel checkers repeat each other's work, and the other jobs already use the cores.
@@ -108,7 +108,7 @@ function listFullJobs(): readonly Job[] {
   const isShortened = (file: string): boolean =>
     readFileSync(join(root, file), 'utf8').includes("/shortRun.ts';");
   const jobs = [
-    mochaJob('full', 'computing', 'unit/{broker,protocol,schema}/**/*'),
+    mochaJob('full', 'computing', 'unit/{cluster/broker,formats/protocol,formats/schema}/**/*'),
     mochaJob('full', 'computing', 'unit/**/*'),
     mochaJob('full', 'waiting', 'package/**/*'),
   ];

@@ -3,13 +3,16 @@
  * clients, faults and checkers. One run is called a history. The same seed always produces the same history.
  */
 import { createHash } from 'node:crypto';
-import { Cluster } from '../../src/broker/cluster.ts';
-import { BrokerConfigs } from '../../src/broker/config/configs.ts';
-import { coordinatorPartition, offsetsTopicName } from '../../src/broker/group/coordinatorPartition.ts';
-import type { GroupEvent } from '../../src/broker/group/groupEvents.ts';
-import type { MessageSerializer } from '../../src/broker/peers.ts';
-import { Timers } from '../../src/broker/timers.ts';
-import { fetchSnapshotApi } from '../../src/protocol/messages/fetchSnapshot.ts';
+import { Cluster } from '../../src/cluster/broker/cluster.ts';
+import { BrokerConfigs } from '../../src/cluster/broker/config/configs.ts';
+import {
+  coordinatorPartition,
+  offsetsTopicName,
+} from '../../src/cluster/broker/group/coordinatorPartition.ts';
+import type { GroupEvent } from '../../src/cluster/broker/group/groupEvents.ts';
+import type { MessageSerializer } from '../../src/cluster/broker/peers.ts';
+import { Timers } from '../../src/cluster/broker/timers.ts';
+import { fetchSnapshotApi } from '../../src/formats/protocol/messages/fetchSnapshot.ts';
 import { ClusterInspector } from './checkers/clusterInspector.ts';
 import { CompactionChecker } from './checkers/compactionChecker.ts';
 import { DeletionTracker } from './checkers/deletionTracker.ts';

@@ -3,10 +3,10 @@
  * directories. One complete copy of each partition and of the metadata log is spared, and its records must
  * survive.
  */
-import type { Cluster } from '../../src/broker/cluster.ts';
-import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts';
-import type { Log } from '../../src/broker/log/log.ts';
-import { metadataDirectory } from '../../src/broker/storage/nodeDirectory.ts';
+import type { Cluster } from '../../src/cluster/broker/cluster.ts';
+import type { MetadataImage } from '../../src/cluster/broker/controller/metadataImage.ts';
+import type { Log } from '../../src/cluster/broker/log/log.ts';
+import { metadataDirectory } from '../../src/cluster/broker/storage/nodeDirectory.ts';
 
 /** File contents by path. */
 export type NodeFiles = Map<string, Buffer>;

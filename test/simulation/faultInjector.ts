@@ -3,9 +3,9 @@
  * restarts, network partitions, message loss and delay, slow nodes and disks, broken and stalled client
  * connections, and clock jumps. All nodes share their process's monotonic clock, so it only jumps forward.
  */
-import type { Cluster } from '../../src/broker/cluster.ts';
-import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts';
-import type { Timers } from '../../src/broker/timers.ts';
+import type { Cluster } from '../../src/cluster/broker/cluster.ts';
+import type { MetadataImage } from '../../src/cluster/broker/controller/metadataImage.ts';
+import type { Timers } from '../../src/cluster/broker/timers.ts';
 import type { PowerCutTracker } from './checkers/powerCutTracker.ts';
 import type { ClientNetwork } from './clients/clientNetwork.ts';
 import { chooseSparedCopies, damageFiles } from './diskDamage.ts';

@@ -3,11 +3,11 @@
  * acknowledged with acks=all survive, and records that only an isolated leader has are lost.
  */
 import assert from 'node:assert/strict';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { zeroUuid } from '../../src/protocol/schema.ts';
-import { allBatches, formatRecords } from '../unit/broker/log/batches.ts';
-import { assertError, createBatch, produceBody, TestCluster } from '../unit/broker/testCluster.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { zeroUuid } from '../../src/formats/protocol/schema.ts';
+import { allBatches, formatRecords } from '../unit/cluster/broker/log/batches.ts';
+import { assertError, createBatch, produceBody, TestCluster } from '../unit/cluster/broker/testCluster.ts';
 
 /** The timeouts of the embedded cluster. */
 const configs = {

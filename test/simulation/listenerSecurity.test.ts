@@ -1,14 +1,14 @@
 /** Tests a cluster whose listeners differ in whether clients log in. */
 import assert from 'node:assert/strict';
-import { plainMechanism } from '../../src/broker/sasl/plain.ts';
-import { errorCodes } from '../../src/protocol/errors.ts';
-import { describeConfigsApi } from '../../src/protocol/messages/describeConfigs.ts';
-import { describeDelegationTokenApi } from '../../src/protocol/messages/describeDelegationToken.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { saslAuthenticateApi } from '../../src/protocol/messages/saslAuthenticate.ts';
-import { saslHandshakeApi } from '../../src/protocol/messages/saslHandshake.ts';
-import { zeroUuid } from '../../src/protocol/schema.ts';
-import { TestClient, TestCluster } from '../unit/broker/testCluster.ts';
+import { plainMechanism } from '../../src/cluster/broker/sasl/plain.ts';
+import { errorCodes } from '../../src/formats/protocol/errors.ts';
+import { describeConfigsApi } from '../../src/formats/protocol/messages/describeConfigs.ts';
+import { describeDelegationTokenApi } from '../../src/formats/protocol/messages/describeDelegationToken.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { saslAuthenticateApi } from '../../src/formats/protocol/messages/saslAuthenticate.ts';
+import { saslHandshakeApi } from '../../src/formats/protocol/messages/saslHandshake.ts';
+import { zeroUuid } from '../../src/formats/protocol/schema.ts';
+import { TestClient, TestCluster } from '../unit/cluster/broker/testCluster.ts';
 
 describe('listeners with and without SASL', () => {
   let test: TestCluster;

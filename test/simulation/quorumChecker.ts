@@ -3,9 +3,9 @@
  * the quorum, and throws at the first violation.
  */
 import { createHash } from 'node:crypto';
-import type { CommittedBatch } from '../../src/broker/quorum/metadataLog.ts';
-import type { ElectionState } from '../../src/broker/quorum/quorumState.ts';
-import type { Snapshot } from '../../src/broker/quorum/snapshot.ts';
+import type { CommittedBatch } from '../../src/cluster/broker/quorum/metadataLog.ts';
+import type { ElectionState } from '../../src/cluster/broker/quorum/quorumState.ts';
+import type { Snapshot } from '../../src/cluster/broker/quorum/snapshot.ts';
 
 export class SafetyViolation extends Error {
   override readonly name = 'SafetyViolation';

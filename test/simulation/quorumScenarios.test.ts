@@ -3,13 +3,13 @@
  * stopped leader, and an isolated node that returns. Every time limit is a multiple of a Kafka timeout.
  */
 import assert from 'node:assert/strict';
-import { Log } from '../../src/broker/log/log.ts';
-import { defaultLogConfig } from '../../src/broker/log/logConfig.ts';
-import { FifoNetwork } from '../../src/broker/network.ts';
-import { QuorumNode } from '../../src/broker/quorum/quorumNode.ts';
-import { SnapshotStore } from '../../src/broker/quorum/snapshotStore.ts';
-import { quorumTimeouts } from '../../src/broker/quorum/timeouts.ts';
-import { Timers } from '../../src/broker/timers.ts';
+import { Log } from '../../src/cluster/broker/log/log.ts';
+import { defaultLogConfig } from '../../src/cluster/broker/log/logConfig.ts';
+import { FifoNetwork } from '../../src/cluster/broker/network.ts';
+import { QuorumNode } from '../../src/cluster/broker/quorum/quorumNode.ts';
+import { SnapshotStore } from '../../src/cluster/broker/quorum/snapshotStore.ts';
+import { quorumTimeouts } from '../../src/cluster/broker/quorum/timeouts.ts';
+import { Timers } from '../../src/cluster/broker/timers.ts';
 import { seededRandom } from './seededRandom.ts';
 
 const timeouts = quorumTimeouts(300, 600);

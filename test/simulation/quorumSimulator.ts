@@ -3,15 +3,15 @@
  * the network loses, delays, reorders, duplicates and partitions messages. The same seed always produces the
  * same history.
  */
-import { Log } from '../../src/broker/log/log.ts';
-import { defaultLogConfig } from '../../src/broker/log/logConfig.ts';
-import type { QuorumApi, QuorumRequest, QuorumResponse } from '../../src/broker/quorum/messages.ts';
-import { type CommittedBatch, QuorumNode } from '../../src/broker/quorum/quorumNode.ts';
-import type { ElectionState } from '../../src/broker/quorum/quorumState.ts';
-import { decodeSnapshot } from '../../src/broker/quorum/snapshot.ts';
-import { SnapshotStore } from '../../src/broker/quorum/snapshotStore.ts';
-import { type QuorumTimeouts, quorumTimeouts } from '../../src/broker/quorum/timeouts.ts';
-import { Timers } from '../../src/broker/timers.ts';
+import { Log } from '../../src/cluster/broker/log/log.ts';
+import { defaultLogConfig } from '../../src/cluster/broker/log/logConfig.ts';
+import type { QuorumApi, QuorumRequest, QuorumResponse } from '../../src/cluster/broker/quorum/messages.ts';
+import { type CommittedBatch, QuorumNode } from '../../src/cluster/broker/quorum/quorumNode.ts';
+import type { ElectionState } from '../../src/cluster/broker/quorum/quorumState.ts';
+import { decodeSnapshot } from '../../src/cluster/broker/quorum/snapshot.ts';
+import { SnapshotStore } from '../../src/cluster/broker/quorum/snapshotStore.ts';
+import { type QuorumTimeouts, quorumTimeouts } from '../../src/cluster/broker/quorum/timeouts.ts';
+import { Timers } from '../../src/cluster/broker/timers.ts';
 import { type Incarnation, QuorumChecker } from './quorumChecker.ts';
 import { roundTripRequest, roundTripResponse } from './quorumWire.ts';
 import { seededRandom } from './seededRandom.ts';

@@ -2,13 +2,13 @@
  * Encodes and decodes quorum messages in the latest API version, so that the quorum cannot depend on a field
  * that is not on the wire.
  */
-import type { QuorumApi, QuorumRequest, QuorumResponse } from '../../src/broker/quorum/messages.ts';
-import { beginQuorumEpochApi } from '../../src/protocol/messages/beginQuorumEpoch.ts';
-import { endQuorumEpochApi } from '../../src/protocol/messages/endQuorumEpoch.ts';
-import { fetchApi } from '../../src/protocol/messages/fetch.ts';
-import { fetchSnapshotApi } from '../../src/protocol/messages/fetchSnapshot.ts';
-import { voteApi } from '../../src/protocol/messages/vote.ts';
-import type { Api } from '../../src/protocol/schema.ts';
+import type { QuorumApi, QuorumRequest, QuorumResponse } from '../../src/cluster/broker/quorum/messages.ts';
+import { beginQuorumEpochApi } from '../../src/formats/protocol/messages/beginQuorumEpoch.ts';
+import { endQuorumEpochApi } from '../../src/formats/protocol/messages/endQuorumEpoch.ts';
+import { fetchApi } from '../../src/formats/protocol/messages/fetch.ts';
+import { fetchSnapshotApi } from '../../src/formats/protocol/messages/fetchSnapshot.ts';
+import { voteApi } from '../../src/formats/protocol/messages/vote.ts';
+import type { Api } from '../../src/formats/protocol/schema.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../apiCodecs.ts';
 
 const apis: Readonly<Record<QuorumApi, Api>> = {

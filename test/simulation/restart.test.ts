@@ -1,8 +1,8 @@
 /** Tests the restart of a persistent cluster in simulated time, with the configs of the embedded cluster. */
 import assert from 'node:assert/strict';
-import type { PartitionRegistration } from '../../src/broker/controller/metadataImage.ts';
-import { developmentConfigs } from '../../src/server/startCluster.ts';
-import { assertError, startTime, TestCluster } from '../unit/broker/testCluster.ts';
+import type { PartitionRegistration } from '../../src/cluster/broker/controller/metadataImage.ts';
+import { developmentConfigs } from '../../src/cluster/server/startCluster.ts';
+import { assertError, startTime, TestCluster } from '../unit/cluster/broker/testCluster.ts';
 
 /** Covers two periodic leader rebalances. */
 const observationMs = 11_000;

@@ -1,15 +1,21 @@
 /** Tests that every response contains the addresses of the listener that its request arrived on. */
 import assert from 'node:assert/strict';
-import { withAdvertisedEndpoints } from '../../src/broker/advertisedEndpoints.ts';
-import { describeClusterApi } from '../../src/protocol/messages/describeCluster.ts';
-import { describeQuorumApi } from '../../src/protocol/messages/describeQuorum.ts';
-import { fetchApi } from '../../src/protocol/messages/fetch.ts';
-import { findCoordinatorApi } from '../../src/protocol/messages/findCoordinator.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { shareAcknowledgeApi } from '../../src/protocol/messages/shareAcknowledge.ts';
-import { shareFetchApi } from '../../src/protocol/messages/shareFetch.ts';
-import { createBatch, fetchBody, produceBody, TestClient, TestCluster } from '../unit/broker/testCluster.ts';
+import { withAdvertisedEndpoints } from '../../src/cluster/broker/advertisedEndpoints.ts';
+import { describeClusterApi } from '../../src/formats/protocol/messages/describeCluster.ts';
+import { describeQuorumApi } from '../../src/formats/protocol/messages/describeQuorum.ts';
+import { fetchApi } from '../../src/formats/protocol/messages/fetch.ts';
+import { findCoordinatorApi } from '../../src/formats/protocol/messages/findCoordinator.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { shareAcknowledgeApi } from '../../src/formats/protocol/messages/shareAcknowledge.ts';
+import { shareFetchApi } from '../../src/formats/protocol/messages/shareFetch.ts';
+import {
+  createBatch,
+  fetchBody,
+  produceBody,
+  TestClient,
+  TestCluster,
+} from '../unit/cluster/broker/testCluster.ts';
 
 const advertisedEndpoints = new Map([1, 2, 3].map((id) => [id, { host: 'kafka', port: 29091 + id }]));
 

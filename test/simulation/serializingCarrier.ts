@@ -1,5 +1,5 @@
 /** Encodes and decodes every message between nodes, so that nodes never share objects or record buffers. */
-import type { MessageSerializer } from '../../src/broker/peers.ts';
+import type { MessageSerializer } from '../../src/cluster/broker/peers.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../apiCodecs.ts';
 
 export const serializingCarrier: MessageSerializer = {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { defaultLogConfig } from '../../src/broker/log/logConfig.ts';
-import { createBatch, noon } from '../unit/broker/log/batches.ts';
+import { defaultLogConfig } from '../../src/cluster/broker/log/logConfig.ts';
+import { createBatch, noon } from '../unit/cluster/broker/log/batches.ts';
 import { SimulatedDisk } from './simulatedDisk.ts';
 import { SimulatedDisks } from './simulatedDisks.ts';
 

@@ -7,9 +7,9 @@
  * guarantees this with `flush=always`. With `flush=os`, it holds as long as the operating system keeps
  * running. Records are synced in the background, because replication protects them.
  */
-import { metadataDirectory } from '../../src/broker/storage/nodeDirectory.ts';
-import { cleanShutdownName, metaPropertiesName } from '../../src/broker/storage/nodeFiles.ts';
-import type { Storage, StoredFile, StoredFiles } from '../../src/broker/storage/storage.ts';
+import { metadataDirectory } from '../../src/cluster/broker/storage/nodeDirectory.ts';
+import { cleanShutdownName, metaPropertiesName } from '../../src/cluster/broker/storage/nodeFiles.ts';
+import type { Storage, StoredFile, StoredFiles } from '../../src/cluster/broker/storage/storage.ts';
 
 export interface SimulatedDiskOptions {
   /** Returns the time in milliseconds since the epoch. */

@@ -2,10 +2,10 @@
  * The disks of all nodes in a simulated cluster. Every start runs the real recovery on the node's files.
  * Memory is counted as for one process, and is released when a node restarts.
  */
-import type { Disk } from '../../src/broker/disk.ts';
-import { LogMemory } from '../../src/broker/log/logMemory.ts';
-import { recoverDisks } from '../../src/broker/storage/diskRecovery.ts';
-import type { NodeRecoveryOptions } from '../../src/broker/storage/storedNode.ts';
+import type { Disk } from '../../src/cluster/broker/disk.ts';
+import { LogMemory } from '../../src/cluster/broker/log/logMemory.ts';
+import { recoverDisks } from '../../src/cluster/broker/storage/diskRecovery.ts';
+import type { NodeRecoveryOptions } from '../../src/cluster/broker/storage/storedNode.ts';
 import { SimulatedDisk, type SimulatedDiskOptions } from './simulatedDisk.ts';
 
 export interface SimulatedDisksOptions extends SimulatedDiskOptions {

@@ -2,7 +2,7 @@
  * The network between nodes in simulated time. It delays, reorders and loses messages and partitions the
  * nodes, as determined by the seed. A node can always reach itself.
  */
-import type { Network } from '../../src/broker/network.ts';
+import type { Network } from '../../src/cluster/broker/network.ts';
 
 interface Message {
   readonly from: number;

@@ -2,7 +2,7 @@
  * Values that earlier versions wrote to VS Code's storage, copied from their workbenches. Only the paths are
  * replaced. Never edit these values: add another version instead.
  */
-import { fixture } from '../unit/connection/keyStore/support.ts';
+import { fixture } from '../unit/services/savedClusters/keyStore/support.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
 const staging = {

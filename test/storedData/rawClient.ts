@@ -3,19 +3,19 @@
  * succeeds.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { zeroUuid } from '../../src/protocol/bytes.ts';
-import { apiVersionsApi } from '../../src/protocol/messages/apiVersions.ts';
-import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
-import { describeConfigsApi } from '../../src/protocol/messages/describeConfigs.ts';
-import { fetchApi } from '../../src/protocol/messages/fetch.ts';
-import { findCoordinatorApi } from '../../src/protocol/messages/findCoordinator.ts';
-import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { offsetCommitApi } from '../../src/protocol/messages/offsetCommit.ts';
-import { offsetFetchApi } from '../../src/protocol/messages/offsetFetch.ts';
-import { produceApi } from '../../src/protocol/messages/produce.ts';
-import { updateFeaturesApi } from '../../src/protocol/messages/updateFeatures.ts';
-import { batchPositions, batchView } from '../../src/protocol/recordBatch.ts';
-import { decodeRecords, encodeBatch } from '../../src/protocol/records.ts';
+import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
+import { apiVersionsApi } from '../../src/formats/protocol/messages/apiVersions.ts';
+import { createTopicsApi } from '../../src/formats/protocol/messages/createTopics.ts';
+import { describeConfigsApi } from '../../src/formats/protocol/messages/describeConfigs.ts';
+import { fetchApi } from '../../src/formats/protocol/messages/fetch.ts';
+import { findCoordinatorApi } from '../../src/formats/protocol/messages/findCoordinator.ts';
+import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
+import { offsetCommitApi } from '../../src/formats/protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../src/formats/protocol/messages/offsetFetch.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { updateFeaturesApi } from '../../src/formats/protocol/messages/updateFeatures.ts';
+import { batchPositions, batchView } from '../../src/formats/protocol/recordBatch.ts';
+import { decodeRecords, encodeBatch } from '../../src/formats/protocol/records.ts';
 import { requestOnce } from '../bench/rawConnection.ts';
 
 const timeoutMs = 30_000;

@@ -8,7 +8,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KafkaServer } from '../../src/server/server.ts';
+import { KafkaServer } from '../../src/cluster/server/server.ts';
 import { accounts, committed, groupId, orders } from './contents.ts';
 import { pack } from './packed.ts';
 import { RawClient, until } from './rawClient.ts';

@@ -33,7 +33,7 @@ function findLocalizedStrings(): readonly string[] {
 /** Returns the message templates of the pure modules, which reach `l10n.t` through variables. */
 function findMessageTemplates(): readonly string[] {
   const sentence = /('(?:[^'\\\n]|\\.)*\{0\}(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*\{0\}(?:[^"\\\n]|\\.)*")/g;
-  return ['naming', 'scan', 'kafkaFile', 'messages'].flatMap((folder) =>
+  return ['formats/naming', 'analysis/scan', 'formats/kafkaFile', 'formats/messages'].flatMap((folder) =>
     readSources(join(source, folder)).flatMap((text) =>
       [...text.matchAll(sentence)]
         .map(([literal]) => unquote(literal))

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { generateManifest } from '../../scripts/manifest.ts';
-import type { CommandEntry } from '../../src/commands/entry.ts';
-import { connected, paletteClause } from '../../src/commands/palette.ts';
-import { commandTable } from '../../src/commands/table.ts';
+import type { CommandEntry } from '../../src/views/commands/entry.ts';
+import { connected, paletteClause } from '../../src/views/commands/palette.ts';
+import { commandTable } from '../../src/views/commands/table.ts';
 
 describe('the manifest', () => {
   for (const [path, content] of generateManifest()) {

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
-import { announceEditorCluster } from '../../src/project/editorCluster.ts';
+import { announceEditorCluster } from '../../src/services/project/editorCluster.ts';
 
 async function main(cliPath: string): Promise<void> {
   const env = { EDDY_STATE_DIR: process.cwd() };

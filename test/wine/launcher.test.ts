@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, win32 } from 'node:path';
-import { createLauncherScripts } from '../../src/ui/terminal/launcherScript.ts';
+import { createLauncherScripts } from '../../src/editor/terminal/launcherScript.ts';
 import { cliPath, createFolder, runEddy, runNode, startBroker, startNode } from './windows.ts';
 
 const files = {

@@ -1,5 +1,5 @@
 /** The address of a view, such as `#/groups?group=billing&topic=orders`. */
-import type { DashboardViewId } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardViewId } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /** An empty name means that nothing is selected. */
 export interface ViewAddress {

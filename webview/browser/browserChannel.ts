@@ -1,8 +1,8 @@
 /** The page's channel in a browser. It connects the socket with the dialogs, the storage and the views. */
 import { effect, untracked } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
-import type { DashboardRequest } from '../../src/dashboard/dashboardProtocol.ts';
-import type { BrowserRequest, BrowserUpdate } from '../../src/dashboard/host/browserProtocol.ts';
+import type { DashboardRequest } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { BrowserRequest, BrowserUpdate } from '../../src/views/dashboard/host/browserProtocol.ts';
 import { type HostChannel, parseHostMessage } from '../host.ts';
 import { schedule, sending } from '../publish/publishState.ts';
 import { asFields, stringOr } from '../saved.ts';

@@ -2,7 +2,7 @@
 import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, render, type TemplateResult } from 'lit-html';
-import type { DialogCall, InputCall, PickCall } from '../../src/dashboard/host/browserProtocol.ts';
+import type { DialogCall, InputCall, PickCall } from '../../src/views/dashboard/host/browserProtocol.ts';
 import { type DialogContext, dialogButton, isSubmitKey, renderModal } from './modal.ts';
 import { Picker } from './picker.ts';
 

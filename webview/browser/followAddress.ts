@@ -1,6 +1,6 @@
 /** Keeps the browser's address and history in step with the open view, its topic and its group. */
 import { computed, effect } from '@preact/signals-core';
-import type { DashboardUpdate } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { watch } from '../practice/watchedGroup.ts';
 import * as state from '../state.ts';
 import type { View } from '../view.ts';

@@ -7,7 +7,7 @@ import type {
   DialogCall,
   HostCall,
   NoticeCall,
-} from '../../src/dashboard/host/browserProtocol.ts';
+} from '../../src/views/dashboard/host/browserProtocol.ts';
 import { openDialog } from './dialogs.ts';
 import type { DialogContext } from './modal.ts';
 import { createNoticeArea, openNotice } from './notices.ts';

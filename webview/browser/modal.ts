@@ -1,7 +1,7 @@
 /** The frame of a modal dialog. The native element traps the focus, handles Escape and restores the focus. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { CallResult, InputCall } from '../../src/dashboard/host/browserProtocol.ts';
+import type { CallResult, InputCall } from '../../src/views/dashboard/host/browserProtocol.ts';
 
 /** The connection between a dialog and its call. */
 export interface DialogContext<Call> {

@@ -2,7 +2,7 @@
 import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, render, type TemplateResult } from 'lit-html';
-import type { NoticeCall } from '../../src/dashboard/host/browserProtocol.ts';
+import type { NoticeCall } from '../../src/views/dashboard/host/browserProtocol.ts';
 import { iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { type DialogContext, dialogButton } from './modal.ts';

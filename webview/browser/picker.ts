@@ -4,7 +4,7 @@
 import { signal } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PickCall } from '../../src/dashboard/host/browserProtocol.ts';
+import type { PickCall } from '../../src/views/dashboard/host/browserProtocol.ts';
 import { type DialogContext, dialogButton, isSubmitKey, renderModal } from './modal.ts';
 import { filterRows, type ShownRow } from './pickerRows.ts';
 

@@ -1,5 +1,5 @@
 /** Selects the rows that a picker shows for the typed text. */
-import type { PickCall, PickRow } from '../../src/dashboard/host/browserProtocol.ts';
+import type { PickCall, PickRow } from '../../src/views/dashboard/host/browserProtocol.ts';
 
 export interface ShownRow extends PickRow {
   /** The position in the host's entries, or in its items for the typed text. */

@@ -1,7 +1,7 @@
 /** Runs the host's calls that need no dialog: downloads, the chunks of uploads, and the clipboard. */
 import * as l10n from '@vscode/l10n';
 import { errorMessage } from '../../src/base/errors.ts';
-import type { CallResult, TransferCall } from '../../src/dashboard/host/browserProtocol.ts';
+import type { CallResult, TransferCall } from '../../src/views/dashboard/host/browserProtocol.ts';
 
 /** The files that the user has selected, by the ID of their dialog. A `File` does not hold its content. */
 export const uploads = new Map<number, File>();

@@ -8,7 +8,7 @@ import type {
   ClusterView,
   ReplicaRole,
   TopicChips,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { type IconName, icon } from '../icons.ts';
 import * as frame from '../state.ts';

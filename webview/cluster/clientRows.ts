@@ -1,5 +1,5 @@
 /** Selects and summarizes the clients for the table in the Cluster view. Pure. */
-import type { ClientSummary } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClientSummary } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 export interface PublishingSummary {
   readonly messagesPerSecond: number;

@@ -1,7 +1,7 @@
 /** Renders the table of the clients that an Eddy cluster has observed. Each row has two lines. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ClientSummary } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClientSummary } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatClock, formatSize } from '../format.ts';
 import * as frame from '../state.ts';
 import { filterClients, formatLibrary, summarizePublishing } from './clientRows.ts';

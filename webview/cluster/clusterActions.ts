@@ -1,5 +1,5 @@
 /** The user's actions in the Cluster view. Each function updates the state and notifies the host. */
-import type { BrokerAction } from '../../src/dashboard/dashboardProtocol.ts';
+import type { BrokerAction } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
 import { post } from '../host.ts';

@@ -7,7 +7,7 @@ import type {
   DashboardUpdate,
   RequestTrace,
   TransactionList,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 
 const maxEvents = 2_000;
 const maxRequests = 5_000;

@@ -1,6 +1,6 @@
 /** Describes a cluster event by its kind, what happened, and why. */
 import * as l10n from '@vscode/l10n';
-import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { describeFaultRequest } from '../describeFault.ts';
 import { describeHold } from '../describeHold.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';

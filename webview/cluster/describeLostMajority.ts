@@ -1,6 +1,6 @@
 /** Explains why the cluster cannot elect a leader. */
 import * as l10n from '@vscode/l10n';
-import type { ClusterSummary } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterSummary } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /** The count omits a broker that is running but fenced. */
 export function describeLostMajority({ brokers }: ClusterSummary): string {

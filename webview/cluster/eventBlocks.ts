@@ -2,7 +2,7 @@
  * Groups the timeline's events into blocks. A block is a cause, such as a killed broker, followed by its
  * consequences in chronological order. Blocks are sorted newest first.
  */
-import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 export interface EventBlock {
   readonly cause: ClusterEvent;

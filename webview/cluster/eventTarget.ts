@@ -1,5 +1,5 @@
 /** Finds the topic or group that a timeline event links to. */
-import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 export type EventLinkTarget =
   | { readonly view: 'groups'; readonly group: string }

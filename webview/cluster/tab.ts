@@ -5,7 +5,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import type { ClusterView } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterView } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { renderComparison, renderFaultPicker } from '../comparison/comparisonView.ts';
 import { button, checkbox, iconButton, radioGroup } from '../controls.ts';
 import { formatClock } from '../format.ts';

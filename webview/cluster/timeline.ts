@@ -1,7 +1,7 @@
 /** Renders the event timeline, newest cause first, and the table of client requests. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ClusterEvent, RequestTrace } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent, RequestTrace } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';

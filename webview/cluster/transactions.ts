@@ -1,7 +1,7 @@
 /** Renders the open transactions above the broker cards, if there are any. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { TransactionRow } from '../../src/dashboard/dashboardProtocol.ts';
+import type { TransactionRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import * as frame from '../state.ts';
 import { abortTransaction } from './clusterActions.ts';

@@ -4,7 +4,7 @@ import type {
   Comparison,
   ComparisonSelection,
   DashboardUpdate,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 
 export const comparison = signal<Comparison | null>(null);

@@ -11,7 +11,7 @@ import type {
   ComparedFault,
   Comparison,
   FaultComparison,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { dropdown } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';
 import { formatClock } from '../format.ts';

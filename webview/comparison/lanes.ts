@@ -4,7 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Lane, LaneSegment } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Lane, LaneSegment } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import * as frame from '../state.ts';
 

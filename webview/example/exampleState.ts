@@ -1,6 +1,6 @@
 /** The status of the example, as last reported by the host. */
 import { signal } from '@preact/signals-core';
-import type { DashboardUpdate, ExampleView } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, ExampleView } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /** null if the example has not run on the selected cluster. */
 export const example = signal<ExampleView | null>(null);

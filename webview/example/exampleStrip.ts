@@ -4,7 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ExampleAction, ExampleView } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ExampleAction, ExampleView } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';

@@ -8,7 +8,7 @@ import type {
   FlowGraph,
   FlowReading,
   TopicNode,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import { describeReadingStatus, describeReason } from './describeState.ts';
 import { isWorking, listDeadLetters, listServices, listTopics } from './flowRows.ts';

@@ -1,6 +1,6 @@
 /** Describes the status of a service in the Flow view's table. */
 import * as l10n from '@vscode/l10n';
-import type { ServiceNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ServiceNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { describeProcessState } from '../describeProcessState.ts';
 import * as frame from '../state.ts';
 import { describeMissingService } from './describeScan.ts';

@@ -1,12 +1,12 @@
 /** The labels for the state of a group or a topic, shared by the headline, the picture and the tables. */
 import * as l10n from '@vscode/l10n';
+import { describeStatus } from '../../src/cluster/diagnosis/progress/describeProgress.ts';
 import type {
   FlowDeadLetter,
   FlowReading,
   ServiceNode,
   TopicNode,
-} from '../../src/dashboard/dashboardProtocol.ts';
-import { describeStatus } from '../../src/diagnosis/progress/describeProgress.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatClock } from '../format.ts';
 
 export function describeReason(letter: FlowDeadLetter | undefined): string | undefined {

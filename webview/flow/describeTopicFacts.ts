@@ -1,6 +1,6 @@
 /** The texts of the Topics table's cells for partitions, messages, size and retention. */
 import * as l10n from '@vscode/l10n';
-import type { TopicFacts, TopicNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { TopicFacts, TopicNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
 
 interface Cell {

@@ -1,7 +1,7 @@
 /** The texts for inferred matches, unresolved topics and mismatched topics, in the picture and the tables. */
 
 import * as l10n from '@vscode/l10n';
-import type { ServiceMatch, UnresolvedUse } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ServiceMatch, UnresolvedUse } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatTimestamp } from '../format.ts';
 
 /** Returns the reason for a match, or undefined if it is not an inference. */

@@ -1,7 +1,7 @@
 /** The user's actions in the Flow view. Each function updates the state and notifies the host. */
 
 import { batch, computed } from '@preact/signals-core';
-import type { FlowNode, ServiceNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FlowNode, ServiceNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { changeQuery } from '../messages/messagesActions.ts';

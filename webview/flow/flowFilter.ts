@@ -1,5 +1,5 @@
 /** Matches the names in the graph against the filter, which is a part of a name in any letter case. */
-import type { FlowNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FlowNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 export function matchesAny(names: readonly (string | undefined)[], filter: string): boolean {
   const text = filter.trim().toLowerCase();

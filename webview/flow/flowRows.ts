@@ -8,7 +8,7 @@ import type {
   FoldedTopic,
   ServiceNode,
   TopicNode,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { matchesAny, matchesNode } from './flowFilter.ts';
 
 export interface FlowRow {

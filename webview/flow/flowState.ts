@@ -1,6 +1,6 @@
 /** The state of the Flow view, and the handler that updates it from the host's messages. */
 import { batch, computed, signal } from '@preact/signals-core';
-import type { DashboardUpdate, FlowPath, FlowUpdate } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, FlowPath, FlowUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
 import { narrowToFocus } from './narrowToFocus.ts';
 import { omitInferredEdges } from './omitInferredEdges.ts';

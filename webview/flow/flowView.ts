@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
-import type { FlowGraph } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FlowGraph } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { getStartAction } from '../actions.ts';
 import { radioGroup } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';

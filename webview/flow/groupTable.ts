@@ -1,8 +1,8 @@
 /** The Flow view's table of groups. It has one row for each group and topic. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { FlowReading } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeNote } from '../../src/diagnosis/progress/describeProgress.ts';
+import { describeNote } from '../../src/cluster/diagnosis/progress/describeProgress.ts';
+import type { FlowReading } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatClock, formatLagCount } from '../format.ts';
 import { icon } from '../icons.ts';
 import { openMessage } from '../messages/openMessage.ts';

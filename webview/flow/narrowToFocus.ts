@@ -1,5 +1,10 @@
 /** Selects the part of a shared cluster's graph that the picture and the headline describe. */
-import type { FlowFocus, FlowGraph, FlowNode, FlowReading } from '../../src/dashboard/dashboardProtocol.ts';
+import type {
+  FlowFocus,
+  FlowGraph,
+  FlowNode,
+  FlowReading,
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /**
  * Retains the services of the workspace, the focus with its readers, and topics with a problem. Another

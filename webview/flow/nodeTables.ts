@@ -4,8 +4,8 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/dashboard/dashboardProtocol.ts';
-import { explainUnsubscribed } from '../../src/diagnosis/progress/describeProgress.ts';
+import { explainUnsubscribed } from '../../src/cluster/diagnosis/progress/describeProgress.ts';
+import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/views/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
 import { describeService } from './describeService.ts';
 import { describeOutage } from './describeState.ts';

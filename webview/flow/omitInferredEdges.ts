@@ -1,5 +1,5 @@
 /** Hides the arrows that are only inferred from a dependency on a library. */
-import type { FlowEdge, FlowGraph, FlowNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FlowEdge, FlowGraph, FlowNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /** Also omits the nodes for which these arrows are the only evidence. */
 export function omitInferredEdges<Graph extends Pick<FlowGraph, 'nodes' | 'edges'>>(graph: Graph): Graph {

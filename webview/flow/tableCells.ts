@@ -8,7 +8,7 @@ import type {
   FoldedTopic,
   MatchedId,
   ServiceNode,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';

@@ -2,7 +2,7 @@
  * Chooses the nodes that the picture shows. The choice depends on the graph's structure and on recent
  * problems, and never on lag or rates, so it does not change with every update.
  */
-import type { FlowGraph, FlowNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FlowGraph, FlowNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { matchesNode } from './flowFilter.ts';
 
 export const maxVisibleNodes = 60;

@@ -5,7 +5,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { GroupEvent } from '../../src/dashboard/dashboardProtocol.ts';
+import type { GroupEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { describeFaultRequest } from '../describeFault.ts';
 import { describeHold } from '../describeHold.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';

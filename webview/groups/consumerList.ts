@@ -4,7 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ConsumerRow, GroupTopicSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ConsumerRow, GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { renderPartitionMarker } from '../partitionStyles.ts';

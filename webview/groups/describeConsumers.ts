@@ -1,6 +1,6 @@
 /** Describes how many consumers of a group are idle, and why. */
 import * as l10n from '@vscode/l10n';
-import type { GroupTopicSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
+import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { isIdle } from './links.ts';
 
 export function describeConsumers({ state, consumers, partitions }: GroupTopicSnapshot): string {

@@ -5,7 +5,7 @@ import type {
   GroupTopicSnapshot,
   LagFields,
   PartitionRow,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';
 import type { NumberFormatter } from '../format.ts';
 

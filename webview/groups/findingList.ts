@@ -1,7 +1,7 @@
 /** Renders the findings of the watched group, each with its fix and its actions. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { FindingRow } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FindingRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type ButtonOptions, button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';

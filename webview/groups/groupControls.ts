@@ -1,7 +1,7 @@
 /** Renders the end of the Groups toolbar: the options of the chart, and the menu of the group's actions. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { GroupTopicSnapshot, PracticeStatus } from '../../src/dashboard/dashboardProtocol.ts';
+import type { GroupTopicSnapshot, PracticeStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { dropdown, iconButton, radioGroup } from '../controls.ts';
 import { menuItem, moreMenu } from '../moreMenu.ts';
 import { isUnsupportedGroupType } from '../practice/practiceBar.ts';

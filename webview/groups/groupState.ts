@@ -1,7 +1,7 @@
 /** Renders the technical state of a group: Kafka's state of its membership, and its coordinator. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { GroupTopicSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
+import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 
 export function renderGroupState(

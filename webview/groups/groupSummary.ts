@@ -1,7 +1,7 @@
 /** Renders the lag of a group with its trend, status and note, and a link to the waiting message. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { FindingRow, GroupTopicSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FindingRow, GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatLagCount, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { openMessage } from '../messages/openMessage.ts';

@@ -1,6 +1,10 @@
 /** The user's actions in the Groups view. Each function updates the state and notifies the host. */
 import { computed } from '@preact/signals-core';
-import type { DashboardUpdate, GroupAction, WatchTarget } from '../../src/dashboard/dashboardProtocol.ts';
+import type {
+  DashboardUpdate,
+  GroupAction,
+  WatchTarget,
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import { practice, protocol } from '../practice/practiceState.ts';
 import * as watched from '../practice/watchedGroup.ts';

@@ -4,7 +4,7 @@ import type {
   DashboardUpdate,
   GroupFindings,
   GroupTopicSnapshot,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { pendingRequest, practice, support } from '../practice/practiceState.ts';
 import { failure, live, pausedGroup, watch } from '../practice/watchedGroup.ts';
 

@@ -10,7 +10,7 @@ import type {
   PracticeStatus,
   ProtocolSupport,
   WatchTarget,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { renderEmptyState } from '../emptyState.ts';

@@ -6,7 +6,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { LagPoint } from '../../src/dashboard/dashboardProtocol.ts';
+import type { LagPoint } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { getPartitionStyle, renderPartitionMarker } from '../partitionStyles.ts';

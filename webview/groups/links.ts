@@ -2,7 +2,7 @@
  * Computes the lines between partitions and their consumers. Rows have fixed heights, so no DOM element has
  * to be measured. The lines are decorative, because the rows contain the same information.
  */
-import type { ConsumerRow } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ConsumerRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /** The width of the SVG view box. It is stretched to fill the space between the tables. */
 const width = 100;

@@ -9,7 +9,7 @@ import type {
   LagFields,
   LagTrend,
   PartitionRow,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatLagCount, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { openMessage } from '../messages/openMessage.ts';

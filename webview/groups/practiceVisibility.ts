@@ -2,7 +2,7 @@
  * Determines whether the Groups view shows the practice consumer bar, which an application's group rarely
  * needs.
  */
-import type { GroupTopicSnapshot, PracticeStatus } from '../../src/dashboard/dashboardProtocol.ts';
+import type { GroupTopicSnapshot, PracticeStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { practiceGroup } from '../practice/practiceActions.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Converts sampled points into chart columns, and decides which lines are drawn and where they break. */
-import type { LagPoint } from '../../src/dashboard/dashboardProtocol.ts';
+import type { LagPoint } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /**
  * If a topic has more partitions than this, the chart draws lines only for those with the highest lag, so

@@ -13,7 +13,7 @@ import type {
   LearnRequest,
   LessonList,
   OpenLesson,
-} from '../../src/learn/learnProtocol.ts';
+} from '../../src/views/learn/learnProtocol.ts';
 import { icon } from '../icons.ts';
 
 declare function acquireVsCodeApi(): { postMessage(message: LearnRequest): void };

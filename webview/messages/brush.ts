@@ -2,7 +2,7 @@
  * The brush is the range of buckets that is selected in the histogram. This module converts between brushes
  * and time ranges, and moves a brush's edges.
  */
-import type { Histogram, TimeRange } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Histogram, TimeRange } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /** A range of bucket indexes. `from` is inclusive and `until` is exclusive. */
 export interface Brush {

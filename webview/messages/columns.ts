@@ -1,7 +1,7 @@
 /** Renders the table's header, with the column names and their resize handles. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { MessagesOrder } from '../../src/dashboard/dashboardProtocol.ts';
+import type { MessagesOrder } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
 import { chooseColumn, removeColumn, resizeColumn, sortBy } from './messagesActions.ts';

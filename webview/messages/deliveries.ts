@@ -1,19 +1,19 @@
 /** Renders what happened to a message: in its details, as a mark in the list, and in a step of a trace. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type {
-  NamedDelivery,
-  NamedHistory,
-  RecordPosition,
-  ShownHistory,
-} from '../../src/dashboard/dashboardProtocol.ts';
 import {
   addFailureDoubt,
   describeDelivery,
   describeDeliveryState,
   describeHistoryGap,
   describeInference,
-} from '../../src/diagnosis/history/describeDelivery.ts';
+} from '../../src/cluster/diagnosis/history/describeDelivery.ts';
+import type {
+  NamedDelivery,
+  NamedHistory,
+  RecordPosition,
+  ShownHistory,
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { describeProcessState } from '../describeProcessState.ts';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';

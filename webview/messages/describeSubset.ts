@@ -1,7 +1,7 @@
 /** The texts of the lists of exceptional messages, and of messages that a group has yet to commit. */
 import * as l10n from '@vscode/l10n';
-import type { MessagesState, SubsetGap } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeHistoryGap } from '../../src/diagnosis/history/describeDelivery.ts';
+import { describeHistoryGap } from '../../src/cluster/diagnosis/history/describeDelivery.ts';
+import type { MessagesState, SubsetGap } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { EmptyStateOptions } from '../emptyState.ts';
 
 export function describeSubsetGap(gap: SubsetGap): string {

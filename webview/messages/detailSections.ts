@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
+import type { RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { numbers } from '../state.ts';
 import { renderDeliveries, renderDeliverySummary } from './deliveries.ts';

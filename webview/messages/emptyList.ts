@@ -4,7 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import type { TemplateResult } from 'lit-html';
-import type { MessagesState } from '../../src/dashboard/dashboardProtocol.ts';
+import type { MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';

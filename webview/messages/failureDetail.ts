@@ -1,8 +1,15 @@
 /** Renders the exception of a dead letter, and the links between it and its original. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { DeadLetterLinks, RecordDetail, RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeDeadLetterLink, describeInference } from '../../src/diagnosis/history/describeDelivery.ts';
+import {
+  describeDeadLetterLink,
+  describeInference,
+} from '../../src/cluster/diagnosis/history/describeDelivery.ts';
+import type {
+  DeadLetterLinks,
+  RecordDetail,
+  RecordPosition,
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { openMessage } from './openMessage.ts';
 

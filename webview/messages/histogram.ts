@@ -10,7 +10,7 @@ import type {
   MessagesQuery,
   MessagesState,
   TimeRange,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { iconButton } from '../controls.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { inlineStyle } from '../inlineStyle.ts';

@@ -11,7 +11,7 @@ import type {
   RecordPart,
   RecordPosition,
   TimeRange,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';

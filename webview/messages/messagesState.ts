@@ -18,7 +18,7 @@ import type {
   ShownHistory,
   TimeRange,
   TraceState,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { createClusterSignal } from '../state.ts';
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';

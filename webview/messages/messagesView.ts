@@ -11,7 +11,7 @@ import type {
   RecordDetail,
   TimeRange,
   TraceState,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';

@@ -1,6 +1,6 @@
 /** Selects several rows for Send Back. The details and all other actions use the current row. */
 import { computed } from '@preact/signals-core';
-import type { RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
+import type { RecordPosition } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import { selectRow } from './messagesActions.ts';
 import * as state from './messagesState.ts';

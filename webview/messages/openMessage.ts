@@ -4,7 +4,7 @@
  */
 
 import { effect } from '@preact/signals-core';
-import type { MessagesPhase, RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
+import type { MessagesPhase, RecordPosition } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { changeQuery } from './messagesActions.ts';

@@ -1,7 +1,7 @@
 /** Renders read errors at the bottom of the Messages view, while the rest of the view keeps working. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { MessagesProblem, MessagesState } from '../../src/dashboard/dashboardProtocol.ts';
+import type { MessagesProblem, MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { readAgain } from './messagesActions.ts';

@@ -1,7 +1,7 @@
 /** Renders the selected record: a row with its key, position and actions, its value, and the sections. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { RecordDetail, SelectedRecord } from '../../src/dashboard/dashboardProtocol.ts';
+import type { RecordDetail, SelectedRecord } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton, radioGroup } from '../controls.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
 import { menuItem, moreMenu } from '../moreMenu.ts';

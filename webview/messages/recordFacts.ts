@@ -1,7 +1,7 @@
 /** Renders the key, the metadata and the headers of a record. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { HeaderDetail, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
+import type { HeaderDetail, RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { iconButton } from '../controls.ts';
 import { formatSize, formatTimestamp, type NumberFormatter } from '../format.ts';
 import { isUtc } from '../timeZone.ts';

@@ -12,7 +12,7 @@ import type {
   RecordRow,
   RecordSide,
   UncommittedStatus,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { inlineStyle } from '../inlineStyle.ts';

@@ -4,7 +4,7 @@ import type {
   MessagesFrom,
   MessagesOrder,
   MessagesQuery,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { asFields, isCount, stringOr } from '../saved.ts';
 import type { ColumnName, TopicFilter, ValueFormat } from './messagesState.ts';
 

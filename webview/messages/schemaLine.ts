@@ -10,7 +10,7 @@ import type {
   RecordBytes,
   RecordSide,
   SchemaInfo,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';

@@ -9,7 +9,7 @@ import type {
   MessagesQuery,
   MessagesState,
   SearchState,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type ButtonOptions, button, iconButton } from '../controls.ts';
 import { formatClock, formatSize, type NumberFormatter } from '../format.ts';
 import { post } from '../host.ts';

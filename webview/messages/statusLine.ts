@@ -5,7 +5,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isTopicList } from '../../src/base/topicList.ts';
-import type { MessagesActionResult, MessagesState } from '../../src/dashboard/dashboardProtocol.ts';
+import type { MessagesActionResult, MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';

@@ -9,7 +9,7 @@ import type {
   MessagesFrom,
   MessagesQuery,
   MessagesState,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../combobox.ts';
 import { dropdown, textField } from '../controls.ts';
 import { formatClock, formatTimestamp } from '../format.ts';

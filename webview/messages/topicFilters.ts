@@ -1,6 +1,6 @@
 /** Stores a filter for each topic, and keeps the host informed of the current one. */
 import { effect } from '@preact/signals-core';
-import type { MessageFilter } from '../../src/dashboard/dashboardProtocol.ts';
+import type { MessageFilter } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import { emptyFilter, filter, otherFilters, query } from './messagesState.ts';
 import { maxStoredFilters } from './savedState.ts';

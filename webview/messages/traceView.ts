@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
-import type { TraceState, TraceStepRow } from '../../src/dashboard/dashboardProtocol.ts';
+import type { TraceState, TraceStepRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';

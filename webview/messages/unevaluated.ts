@@ -9,7 +9,7 @@ import type {
   FilterWarning,
   MessagesState,
   UnevaluatedRecords,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';

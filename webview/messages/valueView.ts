@@ -1,7 +1,7 @@
 /** Renders a value as raw text, pretty-printed JSON, or hex. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
+import type { RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { Token } from '../token.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
 import { renderFieldButtons } from './fieldButtons.ts';

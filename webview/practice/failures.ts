@@ -2,7 +2,7 @@
  * Describes the practice consumers that could not join their group. The group's member list cannot show them.
  */
 import * as l10n from '@vscode/l10n';
-import type { PracticeRow } from '../../src/dashboard/dashboardProtocol.ts';
+import type { PracticeRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 interface PracticeFailure {
   /** The consumers that failed with this error. */

@@ -11,7 +11,7 @@ import type {
   PracticeStatus,
   ProtocolSupport,
   WatchTarget,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { dropdown, radioGroup } from '../controls.ts';
 import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';

@@ -5,7 +5,7 @@ import type {
   PracticeStatus,
   ProtocolSupport,
   WatchTarget,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 
 export const practice = signal<PracticeStatus>({ group: '', topic: '', protocol: 'classic', consumers: [] });
 /** The group protocol that new practice consumers use. */

@@ -5,7 +5,7 @@ import type {
   GroupTopicSnapshot,
   LagPoint,
   WatchTarget,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import { createClusterSignal } from '../state.ts';
 

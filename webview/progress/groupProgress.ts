@@ -1,7 +1,11 @@
 /** Renders each consumer group's progress below an entry of the publish history, with Skip This Message. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { MessageProgress, PublishResult, SkipStatus } from '../../src/dashboard/dashboardProtocol.ts';
+import type {
+  MessageProgress,
+  PublishResult,
+  SkipStatus,
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import { post } from '../host.ts';
 import { type IconName, icon } from '../icons.ts';

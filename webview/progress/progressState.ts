@@ -4,7 +4,7 @@ import type {
   DashboardUpdate,
   MessageProgress,
   ProgressUpdate,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 
 export const progress = signal<Omit<ProgressUpdate, 'type'>>({ sends: [], skips: [] });
 

@@ -8,7 +8,7 @@ import type {
   DraftWarning,
   ListenerLocation,
   MessageFields,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import * as frame from '../state.ts';
 import { isLarge } from './largeValue.ts';

@@ -1,6 +1,6 @@
 /** Describes the options that differ from their defaults, so that a collapsed section hides none of them. */
 import * as l10n from '@vscode/l10n';
-import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 const defaultFormats = ['', 'string', 'string(utf8)'];
 

@@ -1,6 +1,6 @@
 /** Renders validation problems below the form fields that they belong to. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { DraftProblem } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DraftProblem } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Decides which fields of the form a suggestion replaces. It never replaces the user's input. */
-import type { Draft, MessageFields } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Draft, MessageFields } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { emptyFormat } from './formats.ts';
 
 /** The fields whose edits are tracked. A schema counts as part of its format. */

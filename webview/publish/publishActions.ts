@@ -2,7 +2,7 @@
 
 import { batch, computed, effect } from '@preact/signals-core';
 import { nanoid } from 'nanoid';
-import type { DashboardUpdate, Draft, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, Draft, PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { asFields, stringOr } from '../saved.ts';

@@ -2,7 +2,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
+import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { getStartAction } from '../actions.ts';
 import { button } from '../controls.ts';
 import { describeReadOnly } from '../describeReadOnly.ts';

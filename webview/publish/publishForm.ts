@@ -12,7 +12,7 @@ import type {
   DraftProblem,
   PublishResult,
   ScheduleStatus,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../combobox.ts';
 import { button, textField } from '../controls.ts';
 import type { NumberFormatter } from '../format.ts';

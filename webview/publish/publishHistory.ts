@@ -4,7 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
+import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';

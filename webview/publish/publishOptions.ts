@@ -2,7 +2,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
 import { getVariedNames } from './adviceState.ts';
 import { renderCopyChoice } from './copyChoice.ts';

@@ -9,7 +9,7 @@ import type {
   ListenerLocation,
   PublishResult,
   ScheduleStatus,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { createClusterSignal } from '../state.ts';
 import type { TrackedField } from './mergeSuggestion.ts';
 

@@ -9,7 +9,7 @@ import type {
   ProtocolSupport,
   PublishResult,
   WatchTarget,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { formatLagCount } from '../format.ts';
 import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';

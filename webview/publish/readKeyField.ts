@@ -1,5 +1,5 @@
 /** Reads the key from the typed value. */
-import type { DraftSuggestion } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DraftSuggestion } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { templatePattern } from './templates.ts';
 
 /** Matches a string, or a template or a number outside of a string. */

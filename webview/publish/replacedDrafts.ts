@@ -1,6 +1,6 @@
 /** Stores the input that an action has replaced, so that the user can undo the action. */
 import { batch, signal } from '@preact/signals-core';
-import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';

@@ -1,5 +1,5 @@
 /** Parses the saved form after the page was hidden or VS Code restarted. */
-import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { asFields, isCount, stringOr } from '../saved.ts';
 import type { lastListener } from './publishState.ts';
 

@@ -6,7 +6,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';
-import type { SchemaStatus } from '../../src/dashboard/dashboardProtocol.ts';
+import type { SchemaStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { hostCan } from '../state.ts';

@@ -6,7 +6,7 @@ import type {
   SchemaAction,
   SchemaField,
   SchemaStatus,
-} from '../../src/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { isLarge } from './largeValue.ts';

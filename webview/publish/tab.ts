@@ -12,7 +12,7 @@ import { publishModel } from './publishActions.ts';
 import * as state from './publishState.ts';
 import { renderPublishView } from './publishView.ts';
 
-/** The start of `learnTopic` in `src/learn/lesson.ts`, which the webview cannot import. */
+/** The start of `learnTopic` in `src/views/learn/lesson.ts`, which the webview cannot import. */
 const lessonTopicPrefix = 'learn.order.';
 const publishKey = globalThis.navigator?.userAgent.includes('Mac') ? '⌘ Enter' : 'Ctrl Enter';
 

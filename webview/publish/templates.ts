@@ -1,8 +1,8 @@
 /**
  * Recognizes templates and escaped literals for highlighting and hints. The syntax matches
- * `src/kafkaFile/template.ts`.
+ * `src/formats/kafkaFile/template.ts`.
  */
-import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /** Matches an escaped literal such as `{{'{{name}}'}}`. The text between the quotes is sent unchanged. */
 export const literalPattern = String.raw`\{\{'(?:\{\{|\}\})[^\n]{0,300}?'\}\}`;

@@ -1,7 +1,7 @@
 /** Stores the user's input for each topic and message type, so that selecting another one loses nothing. */
 
 import { signal } from '@preact/signals-core';
-import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { asFields, stringOr } from '../saved.ts';
 import { isLarge } from './largeValue.ts';
 import { type TrackedField, trackedFields } from './mergeSuggestion.ts';

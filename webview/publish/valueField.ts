@@ -1,7 +1,7 @@
 /** Renders the value field with its size, its JSON status and the template menu. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
+import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { byteLength, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';

@@ -14,7 +14,7 @@ import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
 import { applyReset } from '../../client/groups/previewReset.ts';
 import type { GroupDetail, GroupMember } from '../../client/model.ts';
-import { isSamePartition } from '../../diagnosis/clusterState.ts';
+import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { parseClusterArguments, withCluster } from '../clusterCommand.ts';
 import { confirm } from '../confirm.ts';
 import { parseFormat } from '../formats.ts';

@@ -5,7 +5,7 @@ import { lookUpSource, registerSource } from '../../client/schemas/registerSourc
 import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
-import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
+import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import { parseClusterArguments, withRegistry } from '../clusterCommand.ts';
 import { parseFormat } from '../formats.ts';
 import { getTerminal, ignoreBrokenPipe, printErrorLines } from '../output.ts';
@@ -69,7 +69,7 @@ async function printSchema(registry: RegistryAdmin, request: SchemaRequest): Pro
   }
   const { version, id, kind: type, references, text: schema } = found;
   const result = { subject, version, id, type, references, schema };
-  const { readableText } = await import('../../schema/kinds.ts');
+  const { readableText } = await import('../../formats/schema/kinds.ts');
   const text = readableText({ kind: type, text: schema, references: [] });
   await printResult(request.format, [result], `${text.trimEnd()}\n`);
   return 0;
@@ -124,7 +124,7 @@ async function readSource(registry: RegistryAdmin, { subject, file }: SchemaRequ
   const source = await readSchemaFile(file).catch((error: unknown) => {
     throw error instanceof SchemaError ? new UsageError(error.message) : error;
   });
-  const { findSchemaProblems } = await import('../../schema/kinds.ts');
+  const { findSchemaProblems } = await import('../../formats/schema/kinds.ts');
   const problems = findSchemaProblems(source);
   const problem = problems.find(({ onlyIfNew }) => !onlyIfNew) ?? problems[0];
   if (problem === undefined || (problem.onlyIfNew && (await lookUpSource(registry, subject, source))))

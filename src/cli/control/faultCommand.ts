@@ -2,9 +2,9 @@
 import { errorMessage, UsageError } from '../../base/errors.ts';
 import type { EddyControl } from '../../client/eddyControl.ts';
 import { toKafkaError } from '../../client/errors.ts';
-import type { ClusterRequest, NodeStatus } from '../../server/control.ts';
-import { type FaultCommand, parseFaultCommand } from '../../server/controlCommands.ts';
-import { waitForBroker } from '../../server/waitForBroker.ts';
+import type { ClusterRequest, NodeStatus } from '../../cluster/server/control.ts';
+import { type FaultCommand, parseFaultCommand } from '../../cluster/server/controlCommands.ts';
+import { waitForBroker } from '../../cluster/server/waitForBroker.ts';
 import { parseClusterArguments } from '../clusterCommand.ts';
 import { printError, writeStdout } from '../output.ts';
 import { withControl } from './withControl.ts';

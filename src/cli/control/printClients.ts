@@ -1,7 +1,7 @@
 /** Prints the result of `eddy status --clients`, with one row for each client ID in each process. */
 import type { EddyControl } from '../../client/eddyControl.ts';
-import type { ClientSummary } from '../../diagnosis/clientList.ts';
-import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
+import type { ClientSummary } from '../../cluster/diagnosis/clientList.ts';
+import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import { printResult } from '../admin/subcommands.ts';
 import { getTerminal, printError } from '../output.ts';
 import { formatTable } from '../table.ts';

@@ -1,9 +1,9 @@
 /** The `reset` command: removes the messages of a running Eddy cluster, and runs its seed files again. */
 import { UsageError } from '../../base/errors.ts';
-import { describeKeptTopics } from '../../diagnosis/connect/describeKeptTopics.ts';
-import { findEditorCluster } from '../../project/editorCluster.ts';
-import { type LoadedClusterFile, loadClusterFile } from '../../project/loadClusterFile.ts';
-import { resetCluster } from '../../project/resetCluster.ts';
+import { describeKeptTopics } from '../../cluster/diagnosis/connect/describeKeptTopics.ts';
+import { findEditorCluster } from '../../services/project/editorCluster.ts';
+import { type LoadedClusterFile, loadClusterFile } from '../../services/project/loadClusterFile.ts';
+import { resetCluster } from '../../services/project/resetCluster.ts';
 import { printPreview } from '../admin/subcommands.ts';
 import { parseClusterArguments } from '../clusterCommand.ts';
 import { confirm } from '../confirm.ts';

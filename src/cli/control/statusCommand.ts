@@ -1,6 +1,6 @@
 /** The `status` command: prints the brokers, faults and memory use of an Eddy cluster, or its clients. */
 import { UsageError } from '../../base/errors.ts';
-import { formatStatus, toStatusJson } from '../../server/formatStatus.ts';
+import { formatStatus, toStatusJson } from '../../cluster/server/formatStatus.ts';
 import { printResult } from '../admin/subcommands.ts';
 import { parseClusterArguments } from '../clusterCommand.ts';
 import { parseFormat } from '../formats.ts';

@@ -2,10 +2,10 @@
 import { UsageError } from '../../base/errors.ts';
 import type { EddyControl } from '../../client/eddyControl.ts';
 import type { ClusterProfile } from '../../client/model.ts';
-import { clusterFilePath } from '../../project/clusterFile.ts';
-import { findClusterFile } from '../../project/loadClusterFile.ts';
-import { defaultPort } from '../../project/mergeServerOptions.ts';
-import type { StatusResponse } from '../../server/control.ts';
+import type { StatusResponse } from '../../cluster/server/control.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import { findClusterFile } from '../../services/project/loadClusterFile.ts';
+import { defaultPort } from '../../services/project/mergeServerOptions.ts';
 import { type ClusterArguments, withCluster } from '../clusterCommand.ts';
 import { printError } from '../output.ts';
 import { getProcessContext, readNearestPorts, resolveCluster } from '../resolveCluster.ts';

@@ -1,14 +1,14 @@
 /** Implements `DashboardHost` for one browser tab. The other end is in `webview/browser/`. */
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { DashboardUpdate, Translations } from '../../dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, Translations } from '../../views/dashboard/dashboardProtocol.ts';
 import {
   type BrowserUpdate,
   browserRequest,
   type CallResult,
   maxResultLength,
   type TransferCall,
-} from '../../dashboard/host/browserProtocol.ts';
+} from '../../views/dashboard/host/browserProtocol.ts';
 import type {
   ConfirmOptions,
   DashboardHost,
@@ -21,8 +21,8 @@ import type {
   Progress,
   PromptOptions,
   Severity,
-} from '../../dashboard/host/dashboardHost.ts';
-import type { WorkspaceState } from '../../dashboard/messages/savedFilters.ts';
+} from '../../views/dashboard/host/dashboardHost.ts';
+import type { WorkspaceState } from '../../views/dashboard/messages/savedFilters.ts';
 import { inputInPage, pickInPage } from './browserPrompts.ts';
 import { PageCalls } from './pageCalls.ts';
 

@@ -1,13 +1,13 @@
 /** The host's side of the browser's picker and input dialogs. Values and callbacks never leave the host. */
 import { errorMessage } from '../../base/errors.ts';
-import type { CallResult, PickRow } from '../../dashboard/host/browserProtocol.ts';
+import type { CallResult, PickRow } from '../../views/dashboard/host/browserProtocol.ts';
 import type {
   InputMessage,
   InputOptions,
   PickEntry,
   PickOptions,
   PromptOptions,
-} from '../../dashboard/host/dashboardHost.ts';
+} from '../../views/dashboard/host/dashboardHost.ts';
 import type { PageCalls } from './pageCalls.ts';
 
 /** Returns the selected values, or undefined if the user cancels. */

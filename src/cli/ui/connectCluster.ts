@@ -8,11 +8,11 @@ import { Emitter } from '../../base/emitter.ts';
 import { Poller } from '../../base/poller.ts';
 import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import type { ClusterProfile } from '../../client/model.ts';
-import { AttachedControl } from '../../clusters/embedded/attachedControl.ts';
-import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
-import type { WatchedCluster } from '../../clusters/live/liveCluster.ts';
-import { type OpenConnection, openConnection } from '../../clusters/openConnection.ts';
-import type { ClusterChoices } from '../../dashboard/dashboardProtocol.ts';
+import { AttachedControl } from '../../services/clusters/embedded/attachedControl.ts';
+import type { ClusterControl } from '../../services/clusters/embedded/clusterControl.ts';
+import type { WatchedCluster } from '../../services/clusters/live/liveCluster.ts';
+import { type OpenConnection, openConnection } from '../../services/clusters/openConnection.ts';
+import type { ClusterChoices } from '../../views/dashboard/dashboardProtocol.ts';
 import type { InProcessControl } from '../clusterRecorder.ts';
 import { type ClusterIdentity, ClusterProbe, type ProbeResult } from './connectProbe.ts';
 

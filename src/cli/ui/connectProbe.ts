@@ -7,7 +7,7 @@ import type { BrokerAddress } from '../../client/connection/brokerConnection.ts'
 import { parseBrokerAddress } from '../../client/connection/connectionPool.ts';
 import { EddyControlClient } from '../../client/eddyControl.ts';
 import type { ClusterInfo, ClusterProfile } from '../../client/model.ts';
-import { isThisMachine, readEddyConfigs } from '../../clusters/embedded/probe.ts';
+import { isThisMachine, readEddyConfigs } from '../../services/clusters/embedded/probe.ts';
 
 export interface ClusterIdentity {
   readonly clusterId: string | undefined;

@@ -2,11 +2,11 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { walkFiles } from '../../analysis/workspace/files/walk.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { Poller } from '../../base/poller.ts';
 import { choicesPath } from '../../client/schemas/topicChoices.ts';
-import { walkFiles } from '../../workspace/files/walk.ts';
 
 const maxVisitedFiles = 50_000;
 const maxWalkMs = 2_000;

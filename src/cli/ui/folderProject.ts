@@ -1,31 +1,31 @@
 /** The code and files of the current folder, for the dashboards of all tabs. */
 
 import { homedir } from 'node:os';
-import { containsPath } from '../../base/containsPath.ts';
-import type { Localizer } from '../../base/localizer.ts';
-import { readSmallFile } from '../../base/readSmallFile.ts';
-import type { DashboardProject } from '../../dashboard/dashboardInputs.ts';
-import { createFlowCode } from '../../dashboard/flow/createFlowCode.ts';
-import { getRulerSegments } from '../../naming/check.ts';
-import {
-  checkNewName,
-  explainRejectedName,
-  omitConventionFindings,
-  summarizeViolations,
-} from '../../naming/checkNewName.ts';
-import { defaultConvention } from '../../naming/convention.ts';
-import { clusterUsesConvention, detectConventionUse } from '../../naming/conventionUse.ts';
-import { WorkspaceSuggestions, withQualifier } from '../../naming/suggestionIndex.ts';
-import { conventionFor } from '../../naming/teamConfig.ts';
-import { TemplateFunctionLoader } from '../../run/templates.ts';
-import type { CodeLocation, TopicPayloads, TypeIdCheck } from '../../workspace/control.ts';
-import type { WorkspaceModel } from '../../workspace/model/workspaceModel.ts';
+import type { CodeLocation, TopicPayloads, TypeIdCheck } from '../../analysis/workspace/control.ts';
+import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import {
   type FolderScanner,
   longScanTimeoutMs,
   WorkspaceIndex,
   waitForPayloads,
-} from '../../workspace/workspaceIndex.ts';
+} from '../../analysis/workspace/workspaceIndex.ts';
+import { containsPath } from '../../base/containsPath.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import { readSmallFile } from '../../base/readSmallFile.ts';
+import { getRulerSegments } from '../../formats/naming/check.ts';
+import {
+  checkNewName,
+  explainRejectedName,
+  omitConventionFindings,
+  summarizeViolations,
+} from '../../formats/naming/checkNewName.ts';
+import { defaultConvention } from '../../formats/naming/convention.ts';
+import { clusterUsesConvention, detectConventionUse } from '../../formats/naming/conventionUse.ts';
+import { WorkspaceSuggestions, withQualifier } from '../../formats/naming/suggestionIndex.ts';
+import { conventionFor } from '../../formats/naming/teamConfig.ts';
+import { TemplateFunctionLoader } from '../../services/run/templates.ts';
+import type { DashboardProject } from '../../views/dashboard/dashboardInputs.ts';
+import { createFlowCode } from '../../views/dashboard/flow/createFlowCode.ts';
 import { withCodeProgress } from '../withCodeProgress.ts';
 import { SchemaFileWatcher } from './folderFiles.ts';
 import { FolderSettings } from './folderSettings.ts';

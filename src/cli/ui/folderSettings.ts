@@ -5,10 +5,10 @@
 import { relative } from 'node:path';
 import { errorMessage } from '../../base/errors.ts';
 import { Poller } from '../../base/poller.ts';
-import { findNearestConfig } from '../../lint/namingConfig.ts';
-import { defaultConvention, type NamingConvention } from '../../naming/convention.ts';
-import { conventionFor, type TeamConfig } from '../../naming/teamConfig.ts';
-import type { ClusterFile } from '../../project/clusterFile.ts';
+import { defaultConvention, type NamingConvention } from '../../formats/naming/convention.ts';
+import { conventionFor, type TeamConfig } from '../../formats/naming/teamConfig.ts';
+import { findNearestConfig } from '../../services/lint/namingConfig.ts';
+import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import { readNearestFile } from '../resolveCluster.ts';
 
 const pollIntervalMs = 2_000;

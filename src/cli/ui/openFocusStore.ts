@@ -5,7 +5,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { makeDirectory } from '../../base/makeDirectory.ts';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { writeFile } from '../../base/retryingFs.ts';
-import type { FocusStore } from '../../clusters/live/clusterFocus.ts';
+import type { FocusStore } from '../../services/clusters/live/clusterFocus.ts';
 
 const maxFileBytes = 1_000_000;
 

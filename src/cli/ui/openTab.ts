@@ -1,7 +1,7 @@
 /** Runs the dashboard session of one browser tab, for as long as its WebSocket is open. */
 
-import { createDashboardSession } from '../../dashboard/createDashboardSession.ts';
-import { DashboardPoller } from '../../dashboard/dashboardPoller.ts';
+import { createDashboardSession } from '../../views/dashboard/createDashboardSession.ts';
+import { DashboardPoller } from '../../views/dashboard/dashboardPoller.ts';
 import { BrowserHost } from './browserHost.ts';
 import type { FolderServices } from './folderServices.ts';
 import type { PageLanguage } from './pageLanguage.ts';

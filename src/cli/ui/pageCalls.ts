@@ -5,7 +5,7 @@ import type {
   CallChange,
   CallResult,
   HostCall,
-} from '../../dashboard/host/browserProtocol.ts';
+} from '../../views/dashboard/host/browserProtocol.ts';
 
 export interface PageCall {
   readonly id: number;

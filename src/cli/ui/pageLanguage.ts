@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fillPlaceholders, type Localizer } from '../../base/localizer.ts';
-import type { Translations } from '../../dashboard/dashboardProtocol.ts';
+import type { Translations } from '../../views/dashboard/dashboardProtocol.ts';
 
 export interface PageLanguage {
   /** A valid BCP 47 tag. */

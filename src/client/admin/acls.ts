@@ -1,8 +1,8 @@
 /** Describes, creates and deletes ACLs. */
-import { errorCodes } from '../../protocol/errors.ts';
-import { createAclsApi } from '../../protocol/messages/createAcls.ts';
-import { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
-import { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
+import { createAclsApi } from '../../formats/protocol/messages/createAcls.ts';
+import { deleteAclsApi } from '../../formats/protocol/messages/deleteAcls.ts';
+import { describeAclsApi } from '../../formats/protocol/messages/describeAcls.ts';
 import type { AclResource, AclTarget } from '../adminService.ts';
 import type { OpenCluster } from '../openCluster.ts';
 import { aclOperationNames } from './aclOperations.ts';

@@ -4,7 +4,7 @@
  * writing.
  */
 import { monotonicNow } from '../../base/clock.ts';
-import type { RecordToSend, StoredRecord } from '../../messages/message.ts';
+import type { RecordToSend, StoredRecord } from '../../formats/messages/message.ts';
 import type { ConfigEntry, PartitionFailure } from '../adminService.ts';
 import type { ClusterService, Reading } from '../clusterService.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';

@@ -1,6 +1,6 @@
 /** Implements `AdminService` by delegating each call to a module in this folder or in `groups/`. */
 
-import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
+import { apiVersionsApi } from '../../formats/protocol/messages/apiVersions.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { describeCluster } from '../connection/metadata.ts';

@@ -1,8 +1,8 @@
 /** Describes and alters the configs of topics, brokers and groups. */
 import { pollUntil } from '../../base/retry.ts';
-import { describeConfigsApi } from '../../protocol/messages/describeConfigs.ts';
-import { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalAlterConfigs.ts';
-import type { Decoded, Encodable } from '../../protocol/schema.ts';
+import { describeConfigsApi } from '../../formats/protocol/messages/describeConfigs.ts';
+import { incrementalAlterConfigsApi } from '../../formats/protocol/messages/incrementalAlterConfigs.ts';
+import type { Decoded, Encodable } from '../../formats/protocol/schema.ts';
 import type {
   ConfigChange,
   ConfigEntry,

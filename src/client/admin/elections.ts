@@ -1,8 +1,8 @@
 /** Triggers a preferred leader election, which moves leadership back to the first replica (KIP-460). */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { errorCodes } from '../../protocol/errors.ts';
-import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
+import { electLeadersApi } from '../../formats/protocol/messages/electLeaders.ts';
 import type { PartitionResults } from '../adminService.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { findTopicInfo, topicError } from '../connection/metadata.ts';

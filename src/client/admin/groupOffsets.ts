@@ -1,6 +1,6 @@
 /** Checks and plans a change of a group's offsets in one topic, and deletes the offsets of a topic. */
 import { UsageError } from '../../base/errors.ts';
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { parseReadPosition, rejectEpochSeconds } from '../consume/readPosition.ts';
 import { brokerError } from '../errors.ts';

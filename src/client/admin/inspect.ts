@@ -1,11 +1,11 @@
 /** Read-only admin calls for the metadata quorum, log directories, producers and offsets by timestamp. */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { describeLogDirsApi } from '../../protocol/messages/describeLogDirs.ts';
-import { describeProducersApi } from '../../protocol/messages/describeProducers.ts';
-import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
-import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { describeLogDirsApi } from '../../formats/protocol/messages/describeLogDirs.ts';
+import { describeProducersApi } from '../../formats/protocol/messages/describeProducers.ts';
+import { describeQuorumApi } from '../../formats/protocol/messages/describeQuorum.ts';
+import { listOffsetsApi } from '../../formats/protocol/messages/listOffsets.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import type {
   IsolationOption,
   LogDir,

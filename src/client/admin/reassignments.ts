@@ -1,9 +1,9 @@
 /** Lists and cancels partition reassignments (KIP-455). */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { errorCodes } from '../../protocol/errors.ts';
-import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
-import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
+import { alterPartitionReassignmentsApi } from '../../formats/protocol/messages/alterPartitionReassignments.ts';
+import { listPartitionReassignmentsApi } from '../../formats/protocol/messages/listPartitionReassignments.ts';
 import type { PartitionFailure, PartitionReassignmentInfo, PartitionResults } from '../adminService.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';

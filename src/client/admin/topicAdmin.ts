@@ -1,9 +1,9 @@
 /** Admin calls that create and delete topics, add partitions and delete records. */
-import { errorCodes } from '../../protocol/errors.ts';
-import { createPartitionsApi } from '../../protocol/messages/createPartitions.ts';
-import { createTopicsApi } from '../../protocol/messages/createTopics.ts';
-import { deleteRecordsApi } from '../../protocol/messages/deleteRecords.ts';
-import { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
+import { createPartitionsApi } from '../../formats/protocol/messages/createPartitions.ts';
+import { createTopicsApi } from '../../formats/protocol/messages/createTopics.ts';
+import { deleteRecordsApi } from '../../formats/protocol/messages/deleteRecords.ts';
+import { deleteTopicsApi } from '../../formats/protocol/messages/deleteTopics.ts';
 import type { LowWatermark, PartitionResults, ValidateOption } from '../adminService.ts';
 import { queryLeaders, toPartitionResults } from '../connection/leaders.ts';
 import { findTopicInfo, groupByTopic } from '../connection/metadata.ts';

@@ -1,10 +1,10 @@
 /** Lists open transactions from their coordinators, and aborts a transaction on behalf of its producer. */
 import { retry } from '../../base/retry.ts';
-import { errorCodes } from '../../protocol/errors.ts';
-import { describeTransactionsApi } from '../../protocol/messages/describeTransactions.ts';
-import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
-import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
-import { listTransactionsApi } from '../../protocol/messages/listTransactions.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
+import { describeTransactionsApi } from '../../formats/protocol/messages/describeTransactions.ts';
+import { findCoordinatorApi } from '../../formats/protocol/messages/findCoordinator.ts';
+import { initProducerIdApi } from '../../formats/protocol/messages/initProducerId.ts';
+import { listTransactionsApi } from '../../formats/protocol/messages/listTransactions.ts';
 import type { OpenTransaction } from '../adminService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';

@@ -4,7 +4,7 @@
  */
 import { setMaxListeners } from 'node:events';
 import { retry } from '../../base/retry.ts';
-import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
+import type { Api, Decoded, Encodable } from '../../formats/protocol/schema.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { brokerError, type KafkaError, localError, type Permission, toKafkaError } from '../errors.ts';
 import type { ClusterProfile } from '../model.ts';

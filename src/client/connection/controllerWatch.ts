@@ -6,7 +6,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
-import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
+import { describeQuorumApi } from '../../formats/protocol/messages/describeQuorum.ts';
 import { toKafkaError } from '../errors.ts';
 import type { BrokerAddress } from './brokerConnection.ts';
 import { type ConnectionPool, parseBrokerAddress } from './connectionPool.ts';

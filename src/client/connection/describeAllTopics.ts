@@ -2,9 +2,9 @@
  * Describes all topics in pages (DescribeTopicPartitions, KIP-966), because decoding one response for 10,000
  * topics would block the event loop. Clusters without that API get a single Metadata request.
  */
-import { describeTopicPartitionsApi } from '../../protocol/messages/describeTopicPartitions.ts';
-import { metadataApi } from '../../protocol/messages/metadata.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { describeTopicPartitionsApi } from '../../formats/protocol/messages/describeTopicPartitions.ts';
+import { metadataApi } from '../../formats/protocol/messages/metadata.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import type { ClusterInfo, TopicInfo } from '../model.ts';
 import type { ConnectionPool } from './connectionPool.ts';
 import { describeCluster, toClusterInfo, toTopicInfo } from './metadata.ts';

@@ -9,8 +9,8 @@
  * elections take. They are not polled.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
-import { metadataApi } from '../../protocol/messages/metadata.ts';
+import { describeQuorumApi } from '../../formats/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../formats/protocol/messages/metadata.ts';
 import type { ConnectionPool } from './connectionPool.ts';
 import { isEddyCluster } from './metadata.ts';
 

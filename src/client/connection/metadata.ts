@@ -2,9 +2,9 @@
  * Converts Metadata responses to the client's model. A topic that cannot be described is reported as a
  * per-topic error and does not fail the call.
  */
-import { zeroUuid } from '../../protocol/bytes.ts';
-import { metadataApi } from '../../protocol/messages/metadata.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { zeroUuid } from '../../formats/protocol/bytes.ts';
+import { metadataApi } from '../../formats/protocol/messages/metadata.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import { brokerError, type KafkaError, type Operation } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionInfo, TopicInfo } from '../model.ts';
 import type { ConnectionPool } from './connectionPool.ts';

@@ -1,5 +1,5 @@
 /** Counts the requests and bytes of each cluster, so that pollers can stay within a budget. */
-import type { Api } from '../../protocol/schema.ts';
+import type { Api } from '../../formats/protocol/schema.ts';
 import type { ClusterProfile } from '../model.ts';
 
 /** Running totals of Kafka frames, including those of logins. The overhead of TCP and TLS is not counted. */

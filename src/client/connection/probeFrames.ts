@@ -1,8 +1,8 @@
 /** Encodes and decodes the few frames that `probeConnection.ts` exchanges on raw sockets. */
-import { Reader } from '../../protocol/bytes.ts';
-import { decodeResponseHeader, encodeRequestFrame } from '../../protocol/frames.ts';
-import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
-import { saslHandshakeApi } from '../../protocol/messages/saslHandshake.ts';
+import { Reader } from '../../formats/protocol/bytes.ts';
+import { decodeResponseHeader, encodeRequestFrame } from '../../formats/protocol/frames.ts';
+import { apiVersionsApi } from '../../formats/protocol/messages/apiVersions.ts';
+import { saslHandshakeApi } from '../../formats/protocol/messages/saslHandshake.ts';
 
 /** Every broker since Kafka 1.0 supports these versions. */
 const apiVersionsVersion = 0;

@@ -2,7 +2,7 @@
  * Protects a cluster that has taken over the address of an Eddy cluster, for example through an SSH tunnel.
  * Producers and consumers reconnect by themselves, so a periodic check would be too late.
  */
-import { controlClientId, eddyControlApi } from '../../protocol/messages/eddyControl.ts';
+import { controlClientId, eddyControlApi } from '../../formats/protocol/messages/eddyControl.ts';
 import { localError } from '../errors.ts';
 import type { TlsOptions } from '../model.ts';
 import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';

@@ -1,6 +1,6 @@
 /** Decides which requests can change a cluster. `ConnectionPool` rejects them for a read-only cluster. */
-import { isControlQuery } from '../../protocol/messages/eddyControl.ts';
-import type { Api } from '../../protocol/schema.ts';
+import { isControlQuery } from '../../formats/protocol/messages/eddyControl.ts';
+import type { Api } from '../../formats/protocol/schema.ts';
 import { localError } from '../errors.ts';
 import type { ClusterProfile } from '../model.ts';
 

@@ -1,9 +1,9 @@
 /** Sends the Fetch requests of a reader to one broker. At most one is in flight. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { partitionKey } from '../../base/topicPartition.ts';
-import { zeroUuid } from '../../protocol/bytes.ts';
-import { fetchApi } from '../../protocol/messages/fetch.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { zeroUuid } from '../../formats/protocol/bytes.ts';
+import { fetchApi } from '../../formats/protocol/messages/fetch.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import type { ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { findTopicInfo, groupByTopic } from '../connection/metadata.ts';

@@ -1,7 +1,7 @@
 /**
  * Copies the bytes of a record. A retained record would otherwise keep its whole fetch response in memory.
  */
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 
 export function copyRecord(record: StoredRecord): StoredRecord {
   return {

@@ -1,5 +1,5 @@
 /** Decodes buffered batches, and delivers their records with the partitions interleaved. */
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { PartitionOffset } from '../model.ts';
 import type { FetchBuffer, FetchPosition } from './fetchBuffer.ts';
 

@@ -1,5 +1,5 @@
 /** Holds the batches that one broker has returned, and decodes them only when they are delivered. */
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ResponseBuffers } from '../connection/responseBuffers.ts';
 import { copyRecord } from './copyRecord.ts';
 import { findNextFetchOffset } from './recordReader.ts';

@@ -6,7 +6,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { describeCluster, findPartitionLeader, groupByBroker, topicError } from '../connection/metadata.ts';

@@ -4,7 +4,7 @@
  */
 
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { ConsumeFrom } from '../clusterService.ts';
 import { ConnectionPool } from '../connection/connectionPool.ts';

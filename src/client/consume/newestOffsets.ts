@@ -4,7 +4,7 @@
  */
 
 import { partitionKey } from '../../base/topicPartition.ts';
-import { byAge } from '../../messages/recordList.ts';
+import { byAge } from '../../formats/messages/recordList.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';
 import { type BoundedRange, readRanges } from './readRanges.ts';

@@ -4,7 +4,7 @@
  */
 
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
-import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
+import { listOffsetsApi } from '../../formats/protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';

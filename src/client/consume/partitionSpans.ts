@@ -1,6 +1,6 @@
 /** Converts between the client's ranges and the offset spans of each partition. */
 import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
-import type { OffsetSpan, PartitionSpans } from '../../diagnosis/history/messageHistory.ts';
+import type { OffsetSpan, PartitionSpans } from '../../cluster/diagnosis/history/messageHistory.ts';
 import type { BoundedRange } from './readRanges.ts';
 
 /** Groups the ranges by partition key, and preserves their order. */

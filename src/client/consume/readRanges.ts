@@ -1,7 +1,7 @@
 /** Reads partition ranges to their ends. Retriable errors are tolerated for a limited time. */
 
 import { monotonicNow } from '../../base/clock.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService, ReadHandlers } from '../clusterService.ts';
 import type { KafkaError } from '../errors.ts';
 import type { PartitionOffset } from '../model.ts';

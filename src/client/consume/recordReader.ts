@@ -2,9 +2,9 @@
  * Decodes the record batches of a Fetch response. Like every consumer, it skips control batches (transaction
  * markers) and records before the requested offset.
  */
-import { codecs } from '../../compression/codecs.ts';
-import type { StoredBatch, StoredRecord, Transaction } from '../../messages/message.ts';
-import { compressionCodec, compressionName } from '../../protocol/compression.ts';
+import { codecs } from '../../formats/compression/codecs.ts';
+import type { StoredBatch, StoredRecord, Transaction } from '../../formats/messages/message.ts';
+import { compressionCodec, compressionName } from '../../formats/protocol/compression.ts';
 import {
   batchPositions,
   batchView,
@@ -19,9 +19,9 @@ import {
   readMagic,
   readProducerId,
   readRecordCount,
-} from '../../protocol/recordBatch.ts';
-import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
-import { utf8Length } from '../../protocol/recordVarints.ts';
+} from '../../formats/protocol/recordBatch.ts';
+import { type DecodedRecord, decodeRecords } from '../../formats/protocol/records.ts';
+import { utf8Length } from '../../formats/protocol/recordVarints.ts';
 import type { ReadOptions } from '../clusterService.ts';
 import { SkippedBatchError } from './skippedBatchError.ts';
 import { createTransactionLookup, type TransactionOptions } from './transactionReader.ts';

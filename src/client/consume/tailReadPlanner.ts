@@ -4,7 +4,7 @@
  * therefore reads backward from the end in several rounds. Each round includes only the partitions that may
  * still contain some of the newest records.
  */
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 
 export interface ReadablePartition {
   readonly partition: number;

@@ -4,7 +4,7 @@
  */
 
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';

@@ -1,9 +1,14 @@
 /** Determines whether a batch belongs to an aborted or open transaction. */
 
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
-import type { Transaction } from '../../messages/message.ts';
-import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
-import { isControl, isTransactional, readLastOffset, readProducerId } from '../../protocol/recordBatch.ts';
+import type { Transaction } from '../../formats/messages/message.ts';
+import { readEndTransactionMarker } from '../../formats/protocol/controlRecords.ts';
+import {
+  isControl,
+  isTransactional,
+  readLastOffset,
+  readProducerId,
+} from '../../formats/protocol/recordBatch.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { OpenTransactions } from '../clusterService.ts';
 

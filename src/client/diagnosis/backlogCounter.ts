@@ -4,7 +4,11 @@
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { formatPartition, type MessageCount, type ProgressSource } from '../../diagnosis/clusterState.ts';
+import {
+  formatPartition,
+  type MessageCount,
+  type ProgressSource,
+} from '../../cluster/diagnosis/clusterState.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 

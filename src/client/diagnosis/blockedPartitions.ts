@@ -4,7 +4,7 @@
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { formatPartition, type PartitionRange } from '../../diagnosis/clusterState.ts';
+import { formatPartition, type PartitionRange } from '../../cluster/diagnosis/clusterState.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';
 import { loadRanges } from './remoteState.ts';

@@ -1,11 +1,14 @@
 /** Formats the count and the latest reason of each dead-letter topic, for the command line and agents. */
 
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
-import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
-import { formatList } from '../../diagnosis/progress/findObstacle.ts';
-import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
-import { removeFailureSuffix } from '../../naming/derivedTopics.ts';
-import { isAutomaticDeadLetterGroup, pairDeadLetterTopics } from '../../naming/pairDeadLetterTopics.ts';
+import type { LatestDeadLetter } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
+import { formatList } from '../../cluster/diagnosis/progress/findObstacle.ts';
+import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
+import {
+  isAutomaticDeadLetterGroup,
+  pairDeadLetterTopics,
+} from '../../formats/naming/pairDeadLetterTopics.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
 import { listDeadLetterTopics, maxDeadLetterTopics, readLatestDeadLetter } from './latestDeadLetter.ts';

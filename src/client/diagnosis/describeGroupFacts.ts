@@ -1,7 +1,7 @@
 /** Formats the facts of the groups that are not known to be fine, for the command line, tests and agents. */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { describeNote, describeStatus } from '../../diagnosis/progress/describeProgress.ts';
-import { compareProgress, type GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
+import { describeNote, describeStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
+import { compareProgress, type GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 
 const maxListedGroups = 20;
 

@@ -2,7 +2,7 @@
  * Formats the facts of consumers without a group. They have no progress, so the list of clients is the
  * source.
  */
-import type { ConnectState } from '../../diagnosis/connect/connectState.ts';
+import type { ConnectState } from '../../cluster/diagnosis/connect/connectState.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
 

@@ -1,5 +1,5 @@
 /** Names the topics with offline partitions, for the command line and agents. */
-import { formatList } from '../../diagnosis/progress/findObstacle.ts';
+import { formatList } from '../../cluster/diagnosis/progress/findObstacle.ts';
 import { findOutage } from '../findOutage.ts';
 import type { ClusterInfo } from '../model.ts';
 

@@ -4,11 +4,11 @@
  */
 
 import { hasElapsed } from '../../base/clock.ts';
-import { Diagnoser } from '../../diagnosis/diagnoser.ts';
-import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
-import type { DiagnosisReport } from '../../diagnosis/report.ts';
-import type { Rule } from '../../diagnosis/rule.ts';
-import { rules as allRules } from '../../diagnosis/ruleTable.ts';
+import { Diagnoser } from '../../cluster/diagnosis/diagnoser.ts';
+import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import type { DiagnosisReport } from '../../cluster/diagnosis/report.ts';
+import type { Rule } from '../../cluster/diagnosis/rule.ts';
+import { rules as allRules } from '../../cluster/diagnosis/ruleTable.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
 import { ConnectReader, type ConnectReport } from './connect/connectReader.ts';

@@ -1,8 +1,8 @@
 /** Waits until a consumer group of any cluster has its partitions, or has caught up. */
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { pollUntil } from '../../base/retry.ts';
-import { checkAssignment, checkCaughtUp } from '../../diagnosis/progress/findObstacle.ts';
-import type { GroupCondition } from '../../server/control.ts';
+import { checkAssignment, checkCaughtUp } from '../../cluster/diagnosis/progress/findObstacle.ts';
+import type { GroupCondition } from '../../cluster/server/control.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { KafkaError, toKafkaError, unlessForbidden } from '../errors.ts';
 import type { ProgressReader } from './progressReader.ts';

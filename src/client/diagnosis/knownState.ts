@@ -1,6 +1,6 @@
 /** Builds the state that diagnosis rules read from the data of a scheduler, without any request. */
-import { formatPartition, isApplicationGroup } from '../../diagnosis/clusterState.ts';
-import type { ConnectorState } from '../../diagnosis/connect/connectState.ts';
+import { formatPartition, isApplicationGroup } from '../../cluster/diagnosis/clusterState.ts';
+import type { ConnectorState } from '../../cluster/diagnosis/connect/connectState.ts';
 import type { OpenTransaction } from '../adminService.ts';
 import type { GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
 import type { ProgressReader } from './progressReader.ts';

@@ -1,10 +1,10 @@
 /** Finds the dead-letter topics of any Kafka by their names, and reads the reason of the newest message. */
 
-import type { LatestDeadLetter } from '../../diagnosis/history/deadLetterLinks.ts';
-import { withEnvelopeHeaders } from '../../messages/failureEnvelope.ts';
-import { readFailureReason } from '../../messages/readFailure.ts';
-import { findDerivedTopics, isDeadLetterName } from '../../naming/derivedTopics.ts';
-import { findDeadLetterOwner } from '../../naming/findDeadLetterOwner.ts';
+import type { LatestDeadLetter } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
+import { withEnvelopeHeaders } from '../../formats/messages/failureEnvelope.ts';
+import { readFailureReason } from '../../formats/messages/readFailure.ts';
+import { findDerivedTopics, isDeadLetterName } from '../../formats/naming/derivedTopics.ts';
+import { findDeadLetterOwner } from '../../formats/naming/findDeadLetterOwner.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';
 

@@ -11,15 +11,15 @@ import {
   type GroupState,
   type PartitionMessageCount,
   type ProgressSource,
-} from '../../diagnosis/clusterState.ts';
-import { isElectionGroup } from '../../diagnosis/isElectionGroup.ts';
-import type { GroupProgress } from '../../diagnosis/progress/groupProgress.ts';
-import { isSuspectedStall } from '../../diagnosis/progress/judgePartition.ts';
+} from '../../cluster/diagnosis/clusterState.ts';
+import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
+import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { isSuspectedStall } from '../../cluster/diagnosis/progress/judgePartition.ts';
 import {
   type ConsumerState,
   ProgressModel,
   type WaitingPartition,
-} from '../../diagnosis/progress/progressModel.ts';
+} from '../../cluster/diagnosis/progress/progressModel.ts';
 import type { AdminService, OpenTransaction } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail, PartitionOffsets } from '../model.ts';

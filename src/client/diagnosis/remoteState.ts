@@ -1,5 +1,5 @@
 /** Loads the state that diagnosis rules read, with Kafka's own requests. */
-import { getClientFamily } from '../../diagnosis/clientFamily.ts';
+import { getClientFamily } from '../../cluster/diagnosis/clientFamily.ts';
 import {
   type ClusterState,
   formatPartition,
@@ -9,7 +9,7 @@ import {
   type ProgressSource,
   type TopicState,
   type TransactionState,
-} from '../../diagnosis/clusterState.ts';
+} from '../../cluster/diagnosis/clusterState.ts';
 import type { AdminService, OpenTransaction } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';

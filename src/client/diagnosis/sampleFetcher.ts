@@ -3,8 +3,12 @@
  * only records its request. The requests are then fetched together, and the rules run again.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
-import { type ClusterState, formatPartition, type SampledMessage } from '../../diagnosis/clusterState.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import {
+  type ClusterState,
+  formatPartition,
+  type SampledMessage,
+} from '../../cluster/diagnosis/clusterState.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 

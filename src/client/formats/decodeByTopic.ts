@@ -1,6 +1,6 @@
 /** Decodes a batch that has the records of several topics. */
 import { addTo } from '../../base/multimap.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 
 type Records = readonly StoredRecord[];
 

@@ -1,9 +1,9 @@
 /** Converts a received message to the fields of the Publish form or a PRODUCER block. */
-import type { ProducerText } from '../../kafkaFile/producerText.ts';
-import type { ReceivedRecord } from '../../messages/message.ts';
-import { toProducerText, withDecoded } from '../../messages/producerForm.ts';
-import { parseJson, printJson } from '../../schema/exactJson.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+import type { ProducerText } from '../../formats/kafkaFile/producerText.ts';
+import type { ReceivedRecord } from '../../formats/messages/message.ts';
+import { toProducerText, withDecoded } from '../../formats/messages/producerForm.ts';
+import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
 import type { InspectedPayload } from '../schemas/schemaDecoder.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** Holds the format of one field of a topic: its keys, its values, or the headers with one name. */
-import { asBuffer, isReadableText } from '../../messages/bytes.ts';
-import { namesLogicalType, startsLikeConnectJson } from '../../messages/formats/connectJson.ts';
-import { guessFormat, type PayloadTraits } from '../../messages/formats/detection.ts';
-import { parseReadFormat, type ReadFormat } from '../../messages/formats/readFormats.ts';
+import { asBuffer, isReadableText } from '../../formats/messages/bytes.ts';
+import { namesLogicalType, startsLikeConnectJson } from '../../formats/messages/formats/connectJson.ts';
+import { guessFormat, type PayloadTraits } from '../../formats/messages/formats/detection.ts';
+import { parseReadFormat, type ReadFormat } from '../../formats/messages/formats/readFormats.ts';
 
 export interface NamedFormat {
   readonly format: ReadFormat;

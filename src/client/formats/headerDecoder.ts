@@ -1,10 +1,14 @@
 /** Decodes the headers of one topic with their chosen, well-known or detected formats. */
 import { addTo } from '../../base/multimap.ts';
-import type { DecodedHeaders } from '../../messages/decoded.ts';
-import { isPlainFormat } from '../../messages/formats/decodeToJson.ts';
-import { listFittingFormats, toPayloadTraits } from '../../messages/formats/detection.ts';
-import { decodeHeaders, decodeHeaderWithFormat, decodeKnownHeader } from '../../messages/formats/headers.ts';
-import type { ReceivedRecord } from '../../messages/message.ts';
+import type { DecodedHeaders } from '../../formats/messages/decoded.ts';
+import { isPlainFormat } from '../../formats/messages/formats/decodeToJson.ts';
+import { listFittingFormats, toPayloadTraits } from '../../formats/messages/formats/detection.ts';
+import {
+  decodeHeaders,
+  decodeHeaderWithFormat,
+  decodeKnownHeader,
+} from '../../formats/messages/formats/headers.ts';
+import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import { FieldFormat } from './fieldFormat.ts';
 
 /** Returns the format of the headers with this name, or undefined to leave them as they are. */

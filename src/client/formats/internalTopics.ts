@@ -3,22 +3,22 @@
  * key starts with the int16 record type, which also determines the message of the value. A value starts with
  * its int16 version.
  */
-import { ProtocolError, Reader } from '../../protocol/bytes.ts';
-import * as consumerGroupRecords from '../../protocol/messages/consumerGroupRecords.ts';
+import { ProtocolError, Reader } from '../../formats/protocol/bytes.ts';
+import * as consumerGroupRecords from '../../formats/protocol/messages/consumerGroupRecords.ts';
 import {
   consumerProtocolAssignment,
   consumerProtocolSubscription,
-} from '../../protocol/messages/consumerProtocol.ts';
-import { groupMetadataKey, groupMetadataValue } from '../../protocol/messages/groupMetadataRecord.ts';
-import { offsetCommitKey, offsetCommitValue } from '../../protocol/messages/offsetCommitRecord.ts';
-import * as shareGroupRecords from '../../protocol/messages/shareGroupRecords.ts';
-import * as streamsGroupRecords from '../../protocol/messages/streamsGroupRecords.ts';
+} from '../../formats/protocol/messages/consumerProtocol.ts';
+import { groupMetadataKey, groupMetadataValue } from '../../formats/protocol/messages/groupMetadataRecord.ts';
+import { offsetCommitKey, offsetCommitValue } from '../../formats/protocol/messages/offsetCommitRecord.ts';
+import * as shareGroupRecords from '../../formats/protocol/messages/shareGroupRecords.ts';
+import * as streamsGroupRecords from '../../formats/protocol/messages/streamsGroupRecords.ts';
 import {
   transactionLogKey,
   transactionLogValue,
   transactionStates,
-} from '../../protocol/messages/transactionLogRecord.ts';
-import type { AnyField, AnyStruct, Message } from '../../protocol/schema.ts';
+} from '../../formats/protocol/messages/transactionLogRecord.ts';
+import type { AnyField, AnyStruct, Message } from '../../formats/protocol/schema.ts';
 
 export type InternalFormat = 'consumer-offsets' | 'transaction-state';
 

@@ -1,7 +1,7 @@
 /** Finds the messages on which a consumer has failed, because a copy would probably fail too. */
-import type { PartitionProgress } from '../../diagnosis/progress/groupProgress.ts';
-import { isDeadLetterOf, isErrorHeader } from '../../messages/deadLetter.ts';
-import type { ReceivedRecord } from '../../messages/message.ts';
+import type { PartitionProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { isDeadLetterOf, isErrorHeader } from '../../formats/messages/deadLetter.ts';
+import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 
 interface FailureSource {

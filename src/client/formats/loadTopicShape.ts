@@ -4,13 +4,13 @@
 
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { isJsonFormat } from '../../messages/formats/readFormats.ts';
-import type { ReceivedRecord, StoredRecord } from '../../messages/message.ts';
-import { pickExampleRecord, toFreshExample } from '../../messages/shape/freshExample.ts';
-import { inferKeyField } from '../../messages/shape/keyField.ts';
-import { summarizeShape, type TopicShape, type TypeShape } from '../../messages/shape/topicShape.ts';
-import { groupByTrafficType } from '../../messages/shape/trafficTypes.ts';
-import type { PublishedRange } from '../../protocol/publishedRange.ts';
+import { isJsonFormat } from '../../formats/messages/formats/readFormats.ts';
+import type { ReceivedRecord, StoredRecord } from '../../formats/messages/message.ts';
+import { pickExampleRecord, toFreshExample } from '../../formats/messages/shape/freshExample.ts';
+import { inferKeyField } from '../../formats/messages/shape/keyField.ts';
+import { summarizeShape, type TopicShape, type TypeShape } from '../../formats/messages/shape/topicShape.ts';
+import { groupByTrafficType } from '../../formats/messages/shape/trafficTypes.ts';
+import type { PublishedRange } from '../../formats/protocol/publishedRange.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toEditableText } from './editableText.ts';
 import { failureTimeoutMs, loadFailureCheck } from './loadFailureCheck.ts';

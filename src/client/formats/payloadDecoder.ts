@@ -1,23 +1,31 @@
 /** Decodes the keys or the values of one topic: with their format if they have one, or else with a schema. */
 import { errorMessage } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { ValueOrProblem } from '../../kafkaFile/syntax.ts';
-import { decodeLosslessText, isReadableText } from '../../messages/bytes.ts';
-import type { DecodedPayload } from '../../messages/decoded.ts';
-import { ConnectJsonDecoder } from '../../messages/formats/connectJson.ts';
-import { createFormatProblem, decodeToJson, isPlainFormat } from '../../messages/formats/decodeToJson.ts';
+import type { ValueOrProblem } from '../../formats/kafkaFile/syntax.ts';
+import { decodeLosslessText, isReadableText } from '../../formats/messages/bytes.ts';
+import type { DecodedPayload } from '../../formats/messages/decoded.ts';
+import { ConnectJsonDecoder } from '../../formats/messages/formats/connectJson.ts';
+import {
+  createFormatProblem,
+  decodeToJson,
+  isPlainFormat,
+} from '../../formats/messages/formats/decodeToJson.ts';
 import {
   findWindow,
   listFittingFormats,
   type PayloadTraits,
   toPayloadTraits,
-} from '../../messages/formats/detection.ts';
-import { isJsonFormat, type ReadFormat } from '../../messages/formats/readFormats.ts';
-import { formatWindowedKey, splitWindowedKey, type WindowKind } from '../../messages/formats/windowedKey.ts';
-import { base64Json } from '../../messages/jsonLine.ts';
-import type { ReceivedRecord } from '../../messages/message.ts';
-import { parseJson, printJson } from '../../schema/exactJson.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+} from '../../formats/messages/formats/detection.ts';
+import { isJsonFormat, type ReadFormat } from '../../formats/messages/formats/readFormats.ts';
+import {
+  formatWindowedKey,
+  splitWindowedKey,
+  type WindowKind,
+} from '../../formats/messages/formats/windowedKey.ts';
+import { base64Json } from '../../formats/messages/jsonLine.ts';
+import type { ReceivedRecord } from '../../formats/messages/message.ts';
+import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
 import type { SchemaDecoder } from '../schemas/schemaDecoder.ts';
 import { FieldFormat, type NamedFormat } from './fieldFormat.ts';
 import { decodeInternalRecord } from './internalTopics.ts';

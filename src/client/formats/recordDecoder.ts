@@ -3,9 +3,9 @@
  * cannot be decoded, the record keeps its bytes and the result contains the reason.
  */
 import { setImmediate as turn } from 'node:timers/promises';
-import type { DecodedPayload } from '../../messages/decoded.ts';
-import type { ReceivedRecord } from '../../messages/message.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+import type { DecodedPayload } from '../../formats/messages/decoded.ts';
+import type { ReceivedRecord } from '../../formats/messages/message.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
 import { type InspectedPayload, SchemaDecoder, type SchemaDecoderOptions } from '../schemas/schemaDecoder.ts';
 import type { FieldFormat } from './fieldFormat.ts';
 import { HeaderDecoder, type HeaderFormats } from './headerDecoder.ts';

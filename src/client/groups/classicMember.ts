@@ -4,12 +4,12 @@
  */
 import { monotonicNow } from '../../base/clock.ts';
 import { pause } from '../../base/retry.ts';
-import { errorCodes } from '../../protocol/errors.ts';
-import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../protocol/messages/joinGroup.ts';
-import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
-import { syncGroupApi } from '../../protocol/messages/syncGroup.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
+import { heartbeatApi } from '../../formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../formats/protocol/messages/joinGroup.ts';
+import { leaveGroupApi } from '../../formats/protocol/messages/leaveGroup.ts';
+import { syncGroupApi } from '../../formats/protocol/messages/syncGroup.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import { describeCluster, groupByTopic } from '../connection/metadata.ts';
 import { toKafkaError } from '../errors.ts';
 import {

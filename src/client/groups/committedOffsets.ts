@@ -1,7 +1,7 @@
 /** Fetches the committed offsets of groups in one request, or in one request per group before Kafka 3.0. */
-import { zeroUuid } from '../../protocol/bytes.ts';
-import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { zeroUuid } from '../../formats/protocol/bytes.ts';
+import { offsetFetchApi } from '../../formats/protocol/messages/offsetFetch.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 

@@ -7,8 +7,8 @@
 import { randomUUID } from 'node:crypto';
 import { pause } from '../../base/retry.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { consumerGroupHeartbeatApi } from '../../formats/protocol/messages/consumerGroupHeartbeat.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import { describeCluster } from '../connection/metadata.ts';
 import { Heartbeats, type MemberContext, type MemberProtocol } from './memberProtocol.ts';
 

@@ -2,12 +2,12 @@
  * Encodes and decodes the subscriptions and assignments that consumers exchange through the coordinator. Each
  * starts with a version, and newer versions only append fields.
  */
-import { Reader } from '../../protocol/bytes.ts';
+import { Reader } from '../../formats/protocol/bytes.ts';
 import {
   consumerProtocolAssignment,
   consumerProtocolSubscription,
-} from '../../protocol/messages/consumerProtocol.ts';
-import { type Decoded, decodeMessage, encodeMessage } from '../../protocol/schema.ts';
+} from '../../formats/protocol/messages/consumerProtocol.ts';
+import { type Decoded, decodeMessage, encodeMessage } from '../../formats/protocol/schema.ts';
 
 type Assignment = Decoded<typeof consumerProtocolAssignment>['assignedPartitions'];
 

@@ -2,8 +2,8 @@
  * Sends requests to the coordinator of one group. The address is cached until an error or a failed connection
  * shows that the coordinator moved. Requests are not retried.
  */
-import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
-import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
+import { findCoordinatorApi } from '../../formats/protocol/messages/findCoordinator.ts';
+import type { Api, Decoded, Encodable } from '../../formats/protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { type KafkaError, type Operation, type Permission, toKafkaError } from '../errors.ts';

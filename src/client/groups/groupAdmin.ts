@@ -4,13 +4,13 @@
  */
 import { retry } from '../../base/retry.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { zeroUuid } from '../../protocol/bytes.ts';
-import { errorCodes } from '../../protocol/errors.ts';
-import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
-import { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
-import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
-import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
-import { offsetDeleteApi } from '../../protocol/messages/offsetDelete.ts';
+import { zeroUuid } from '../../formats/protocol/bytes.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
+import { consumerGroupHeartbeatApi } from '../../formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { deleteGroupsApi } from '../../formats/protocol/messages/deleteGroups.ts';
+import { leaveGroupApi } from '../../formats/protocol/messages/leaveGroup.ts';
+import { offsetCommitApi } from '../../formats/protocol/messages/offsetCommit.ts';
+import { offsetDeleteApi } from '../../formats/protocol/messages/offsetDelete.ts';
 import type { MemberIdentity, PartitionResults } from '../adminService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toPartitionResults } from '../connection/leaders.ts';

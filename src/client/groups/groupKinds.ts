@@ -1,9 +1,9 @@
 /** Describes groups of each type. Every group protocol has its own describe request. */
-import { consumerGroupDescribeApi } from '../../protocol/messages/consumerGroupDescribe.ts';
-import { describeGroupsApi } from '../../protocol/messages/describeGroups.ts';
-import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescribe.ts';
-import { streamsGroupDescribeApi } from '../../protocol/messages/streamsGroupDescribe.ts';
-import type { Decoded } from '../../protocol/schema.ts';
+import { consumerGroupDescribeApi } from '../../formats/protocol/messages/consumerGroupDescribe.ts';
+import { describeGroupsApi } from '../../formats/protocol/messages/describeGroups.ts';
+import { shareGroupDescribeApi } from '../../formats/protocol/messages/shareGroupDescribe.ts';
+import { streamsGroupDescribeApi } from '../../formats/protocol/messages/streamsGroupDescribe.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';

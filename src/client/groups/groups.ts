@@ -4,7 +4,7 @@
  */
 
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
-import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
+import { listGroupsApi } from '../../formats/protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { groupByBroker } from '../connection/metadata.ts';

@@ -7,7 +7,7 @@ import {
   isUnsubscribed,
   type PartitionProgress,
   summarizeProgress,
-} from '../../diagnosis/progress/groupProgress.ts';
+} from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../model.ts';
 

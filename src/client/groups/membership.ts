@@ -6,8 +6,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pause } from '../../base/retry.ts';
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
-import { zeroUuid } from '../../protocol/bytes.ts';
-import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
+import { zeroUuid } from '../../formats/protocol/bytes.ts';
+import { offsetCommitApi } from '../../formats/protocol/messages/offsetCommit.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';

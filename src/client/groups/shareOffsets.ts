@@ -5,9 +5,9 @@
  */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
-import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
-import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
+import { alterShareGroupOffsetsApi } from '../../formats/protocol/messages/alterShareGroupOffsets.ts';
+import { deleteShareGroupOffsetsApi } from '../../formats/protocol/messages/deleteShareGroupOffsets.ts';
+import { describeShareGroupOffsetsApi } from '../../formats/protocol/messages/describeShareGroupOffsets.ts';
 import type { PartitionResults } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';

@@ -1,8 +1,8 @@
 /** The fields that the history of a message adds to the JSON of the command line and of MCP. */
 import { englishLocalizer } from '../../base/localizer.ts';
-import { describeHistoryGap } from '../../diagnosis/history/describeDelivery.ts';
-import type { MessageHistory } from '../../diagnosis/history/messageHistory.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import { describeHistoryGap } from '../../cluster/diagnosis/history/describeDelivery.ts';
+import type { MessageHistory } from '../../cluster/diagnosis/history/messageHistory.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 
 export interface RecordWithHistory extends StoredRecord {
   /** Undefined if it was not requested, and null if it could not be read. */

@@ -2,8 +2,8 @@
  * Reads what happened to messages, from any cluster. An Eddy cluster reports its history. For another
  * cluster, the result contains only what the committed offsets prove.
  */
-import type { MessageHistory, PartitionExceptions } from '../../diagnosis/history/messageHistory.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import type { MessageHistory, PartitionExceptions } from '../../cluster/diagnosis/history/messageHistory.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import { ExpiringCache } from '../auth/expiringCache.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { localError } from '../errors.ts';

@@ -1,8 +1,12 @@
 /** Derives the history of messages from committed offsets alone. It sends no requests. */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { formatPartition, isSamePartition } from '../../diagnosis/clusterState.ts';
-import type { DeliveryState, GroupDelivery, MessageHistory } from '../../diagnosis/history/messageHistory.ts';
+import { formatPartition, isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
+import type {
+  DeliveryState,
+  GroupDelivery,
+  MessageHistory,
+} from '../../cluster/diagnosis/history/messageHistory.ts';
 import { readsTopic } from '../groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset } from '../model.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the messages that a group has yet to commit. It sends no requests. */
-import { isSamePartition } from '../../diagnosis/clusterState.ts';
+import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { GroupDetail, PartitionOffsets } from '../model.ts';
 import { findCommittedOffset } from './inferHistories.ts';

@@ -1,6 +1,6 @@
 /** The compression of the batches that Eddy publishes. */
-import { requireZstd } from '../../compression/codecs.ts';
-import type { CompressionCodec } from '../../protocol/compression.ts';
+import { requireZstd } from '../../formats/compression/codecs.ts';
+import type { CompressionCodec } from '../../formats/protocol/compression.ts';
 
 /** The values of `compression.type`, and `auto`, which compresses only an oversized message. */
 export const compressionChoices = ['none', 'auto', 'gzip', 'snappy', 'lz4', 'zstd'] as const;

@@ -1,8 +1,8 @@
 /** Chooses how an input is read, from the options and its start. Warns if that choice may lose keys. */
 import type { Localizer } from '../../base/localizer.ts';
-import { truncateText } from '../../kafkaFile/syntax.ts';
-import { isConsumerOutput } from '../../messages/consoleLineReader.ts';
-import { findMessageTable } from '../../messages/csvRow.ts';
+import { truncateText } from '../../formats/kafkaFile/syntax.ts';
+import { isConsumerOutput } from '../../formats/messages/consoleLineReader.ts';
+import { findMessageTable } from '../../formats/messages/csvRow.ts';
 import {
   areKeyedMessages,
   detectFileLayout,
@@ -15,13 +15,18 @@ import {
   isMessageArray,
   isToolArray,
   maxSampleLines,
-} from '../../messages/fileLayout.ts';
-import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
-import { isJson, type JsonItem } from '../../messages/jsonDocument.ts';
-import { isMessageLine, listExtraFields } from '../../messages/jsonLine.ts';
-import { FileSyntaxError } from '../../messages/lineError.ts';
-import type { MessageOverrides } from '../../messages/messageOverrides.ts';
-import { detectTool, findSimilarTool, isViewerExport } from '../../messages/tools/toolLayouts.ts';
+} from '../../formats/messages/fileLayout.ts';
+import {
+  type InputFormat,
+  isToolFormat,
+  type ToolFormat,
+  toolNames,
+} from '../../formats/messages/inputFormat.ts';
+import { isJson, type JsonItem } from '../../formats/messages/jsonDocument.ts';
+import { isMessageLine, listExtraFields } from '../../formats/messages/jsonLine.ts';
+import { FileSyntaxError } from '../../formats/messages/lineError.ts';
+import type { MessageOverrides } from '../../formats/messages/messageOverrides.ts';
+import { detectTool, findSimilarTool, isViewerExport } from '../../formats/messages/tools/toolLayouts.ts';
 import { notTextError } from './inputText.ts';
 
 export interface LayoutOptions {

@@ -1,6 +1,6 @@
 /** Ensures that every pass over a file reads the same bytes, so that only checked messages are sent. */
 import { createHash } from 'node:crypto';
-import { asBuffer } from '../../messages/bytes.ts';
+import { asBuffer } from '../../formats/messages/bytes.ts';
 
 const chunkBytes = 64 * 1024;
 

@@ -2,7 +2,7 @@
  * Detects which hash has placed the keys of a topic. With another hash, a new message is out of order with
  * the earlier messages of its key, and a tombstone does not delete them.
  */
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { sampleTopic } from '../formats/loadTopicShape.ts';
 import { hashKey, type PartitionerName, partitionerNames, partitionForKey } from './partitioner.ts';

@@ -4,13 +4,18 @@
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { DecodedPayload } from '../../messages/decoded.ts';
-import { type ExportedPayload, readExportedPayload } from '../../messages/exportedPayload.ts';
-import { jsonChecksum } from '../../messages/jsonChecksum.ts';
-import type { MessageToSend } from '../../messages/message.ts';
-import { parseExactly } from '../../messages/messagePreview.ts';
-import type { ParsedMessage } from '../../messages/readJsonLine.ts';
-import { type RecordSide, readFrame, readMessageIndexes, type SchemaFrame } from '../../schema/wire.ts';
+import type { DecodedPayload } from '../../formats/messages/decoded.ts';
+import { type ExportedPayload, readExportedPayload } from '../../formats/messages/exportedPayload.ts';
+import { jsonChecksum } from '../../formats/messages/jsonChecksum.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
+import { parseExactly } from '../../formats/messages/messagePreview.ts';
+import type { ParsedMessage } from '../../formats/messages/readJsonLine.ts';
+import {
+  type RecordSide,
+  readFrame,
+  readMessageIndexes,
+  type SchemaFrame,
+} from '../../formats/schema/wire.ts';
 import type { TopicEncoder } from '../schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../schemas/registryService.ts';
 import {

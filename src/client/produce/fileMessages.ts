@@ -1,8 +1,8 @@
 /** Previews and sends messages that are already in memory. It shows no dialogs. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
-import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
+import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../formats/messages/bytes.ts';
+import type { MessageToSend, RecordToSend } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { KafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';

@@ -7,7 +7,7 @@ import {
   type FrameStyles,
   findFrameStyles,
   hasIdPrefix,
-} from '../../messages/shape/frameStyle.ts';
+} from '../../formats/messages/shape/frameStyle.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { sampleTopic } from '../formats/loadTopicShape.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';

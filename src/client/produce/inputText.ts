@@ -6,10 +6,10 @@
 import { isAscii, isUtf8 } from 'node:buffer';
 import { decodePieces, decodeText, encodingNames, type TextEncoding } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
-import { checkFirstValue } from '../../messages/jsonDocument.ts';
-import { shortenSample } from '../../messages/largeJsonDocument.ts';
-import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
-import { type LargeText, largeTextLength } from '../../messages/textWindow.ts';
+import { checkFirstValue } from '../../formats/messages/jsonDocument.ts';
+import { shortenSample } from '../../formats/messages/largeJsonDocument.ts';
+import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
+import { type LargeText, largeTextLength } from '../../formats/messages/textWindow.ts';
 import { LineCursor, maxBufferedMb, readLineBlocks } from './lineBlocks.ts';
 
 const sampleBytes = 32 * 1024;

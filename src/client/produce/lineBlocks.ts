@@ -1,5 +1,5 @@
 /** Splits a stream into lines. It works on blocks of bytes, because a value does not have to be text. */
-import { LineError } from '../../messages/lineError.ts';
+import { LineError } from '../../formats/messages/lineError.ts';
 
 const lineFeed = 0x0a;
 

@@ -1,9 +1,9 @@
 /** Reads a JSON or CSV file for the publish pipeline, and collects the facts that a preview shows. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { asBuffer, trimPartialCharacter } from '../../messages/bytes.ts';
-import type { InputFormat } from '../../messages/inputFormat.ts';
-import { closeJsonArray } from '../../messages/largeJsonDocument.ts';
-import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
+import { asBuffer, trimPartialCharacter } from '../../formats/messages/bytes.ts';
+import type { InputFormat } from '../../formats/messages/inputFormat.ts';
+import { closeJsonArray } from '../../formats/messages/largeJsonDocument.ts';
+import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
 import { ChunkVerifier, FileChangedError } from './chunkVerifier.ts';
 import { type LineMessage, type MessageReaderOptions, readMessageBatches } from './messageReader.ts';
 

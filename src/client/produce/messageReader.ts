@@ -4,29 +4,34 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { ConsoleLineReader } from '../../messages/consoleLineReader.ts';
-import { findObjectTable } from '../../messages/csvObjects.ts';
-import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../messages/csvRow.ts';
-import type { CsvTable } from '../../messages/csvText.ts';
-import { inferTypes, type RowType, type TypedTable } from '../../messages/csvTypes.ts';
-import { formatOfName } from '../../messages/fileLayout.ts';
-import { KeyFieldError } from '../../messages/findKeyField.ts';
-import { type InputFormat, isToolFormat, type ToolFormat, toolNames } from '../../messages/inputFormat.ts';
-import { findJsonError, type JsonItem } from '../../messages/jsonDocument.ts';
-import { isDroppedField, isUncommitted } from '../../messages/jsonLine.ts';
-import { isJsonBytes } from '../../messages/jsonScanner.ts';
-import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
-import type { MessageToSend } from '../../messages/message.ts';
-import { type MessageOverrides, splitsLines } from '../../messages/messageOverrides.ts';
-import { RawJson } from '../../messages/rawJson.ts';
+import { ConsoleLineReader } from '../../formats/messages/consoleLineReader.ts';
+import { findObjectTable } from '../../formats/messages/csvObjects.ts';
+import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../formats/messages/csvRow.ts';
+import type { CsvTable } from '../../formats/messages/csvText.ts';
+import { inferTypes, type RowType, type TypedTable } from '../../formats/messages/csvTypes.ts';
+import { formatOfName } from '../../formats/messages/fileLayout.ts';
+import { KeyFieldError } from '../../formats/messages/findKeyField.ts';
+import {
+  type InputFormat,
+  isToolFormat,
+  type ToolFormat,
+  toolNames,
+} from '../../formats/messages/inputFormat.ts';
+import { findJsonError, type JsonItem } from '../../formats/messages/jsonDocument.ts';
+import { isDroppedField, isUncommitted } from '../../formats/messages/jsonLine.ts';
+import { isJsonBytes } from '../../formats/messages/jsonScanner.ts';
+import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
+import { type MessageOverrides, splitsLines } from '../../formats/messages/messageOverrides.ts';
+import { RawJson } from '../../formats/messages/rawJson.ts';
 import {
   type MessageParseResult,
   type ParsedMessage,
   readJsonLine,
   readJsonText,
-} from '../../messages/readJsonLine.ts';
-import type { LargeText } from '../../messages/textWindow.ts';
-import { readToolMessage } from '../../messages/tools/readToolMessage.ts';
+} from '../../formats/messages/readJsonLine.ts';
+import type { LargeText } from '../../formats/messages/textWindow.ts';
+import { readToolMessage } from '../../formats/messages/tools/readToolMessage.ts';
 import {
   chooseLayout,
   detectItemFormat,

@@ -1,13 +1,13 @@
 /** Encodes the messages of a file, and applies the options for the key, the headers and the partition. */
 import { isUtf8 } from 'node:buffer';
-import { asBuffer } from '../../messages/bytes.ts';
-import { findKeyField } from '../../messages/findKeyField.ts';
-import { exactFieldNames } from '../../messages/jsonLine.ts';
-import type { MessageToSend } from '../../messages/message.ts';
-import type { MessageOverrides } from '../../messages/messageOverrides.ts';
-import type { ParsedMessage } from '../../messages/readJsonLine.ts';
-import { type JsonNode, printJson, stringNode } from '../../schema/exactJson.ts';
-import { readFrame } from '../../schema/wire.ts';
+import { asBuffer } from '../../formats/messages/bytes.ts';
+import { findKeyField } from '../../formats/messages/findKeyField.ts';
+import { exactFieldNames } from '../../formats/messages/jsonLine.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
+import type { MessageOverrides } from '../../formats/messages/messageOverrides.ts';
+import type { ParsedMessage } from '../../formats/messages/readJsonLine.ts';
+import { type JsonNode, printJson, stringNode } from '../../formats/schema/exactJson.ts';
+import { readFrame } from '../../formats/schema/wire.ts';
 import { EncodingError, encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';
 
 export class OverridingEncoder {

@@ -3,9 +3,9 @@
  * acknowledgement, and the garbage collector would spend more time on them than the client needs to send
  * them.
  */
-import { codecs } from '../../compression/codecs.ts';
-import type { MessageToSend } from '../../messages/message.ts';
-import { batchHeaderSize, noTimestamp } from '../../protocol/recordBatch.ts';
+import { codecs } from '../../formats/compression/codecs.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
+import { batchHeaderSize, noTimestamp } from '../../formats/protocol/recordBatch.ts';
 import {
   type BatchHeader,
   measureRecordFields,
@@ -13,8 +13,8 @@ import {
   writeBatchHeader,
   writeRecordFields,
   writeRecordPrefix,
-} from '../../protocol/records.ts';
-import { VarintReader, VarintWriter, varintSize } from '../../protocol/recordVarints.ts';
+} from '../../formats/protocol/records.ts';
+import { VarintReader, VarintWriter, varintSize } from '../../formats/protocol/recordVarints.ts';
 import { hashKey, type PartitionerName } from './partitioner.ts';
 
 /** Each message has one row of numbers. `start` and `size` locate its key, value and headers. */

@@ -2,7 +2,7 @@
  * Chooses partitions like Kafka's Java producer. Keyed records use murmur2 by default. Records without a key
  * stick to one partition until a batch is full (KIP-480). The random source is injected.
  */
-import { type HashName, hashFunctions } from '../../diagnosis/keyHashes.ts';
+import { type HashName, hashFunctions } from '../../cluster/diagnosis/keyHashes.ts';
 
 /** Kafka's `batch.size`. After this many bytes, records without a key move to another partition. */
 const stickyBytes = 16_384;

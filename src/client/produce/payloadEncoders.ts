@@ -2,13 +2,18 @@
 import { isUtf8 } from 'node:buffer';
 import { fillPlaceholders } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import { type DataFormat, decodeWithFormat, encodeWithFormat } from '../../kafkaFile/formats.ts';
-import { truncateText } from '../../kafkaFile/syntax.ts';
-import { checksumFieldNames, exactFieldNames, isBase64, schemaFieldNames } from '../../messages/jsonLine.ts';
-import { LineError } from '../../messages/lineError.ts';
-import type { MessageToSend } from '../../messages/message.ts';
-import type { JsonMembers, ParsedMessage } from '../../messages/readJsonLine.ts';
-import { type RecordSide, readFrame } from '../../schema/wire.ts';
+import { type DataFormat, decodeWithFormat, encodeWithFormat } from '../../formats/kafkaFile/formats.ts';
+import { truncateText } from '../../formats/kafkaFile/syntax.ts';
+import {
+  checksumFieldNames,
+  exactFieldNames,
+  isBase64,
+  schemaFieldNames,
+} from '../../formats/messages/jsonLine.ts';
+import { LineError } from '../../formats/messages/lineError.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
+import type { JsonMembers, ParsedMessage } from '../../formats/messages/readJsonLine.ts';
+import { type RecordSide, readFrame } from '../../formats/schema/wire.ts';
 import type { TopicEncoder } from '../schemas/encoder.ts';
 
 export interface PayloadEncoder {

@@ -1,5 +1,5 @@
 /** Prepares the restoration of a registry's backup. Automatic topic creation would use the wrong settings. */
-import { describeSchemasTopic, schemasTopic } from '../../schema/schemasTopic.ts';
+import { describeSchemasTopic, schemasTopic } from '../../formats/schema/schemasTopic.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
 import type { PipelineOptions } from './publishStage.ts';

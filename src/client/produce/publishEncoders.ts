@@ -3,9 +3,9 @@
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import { type DataFormat, readFormat } from '../../kafkaFile/formats.ts';
-import { parseSchemaOrigin, type RequestedSchema } from '../../schema/origin.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+import { type DataFormat, readFormat } from '../../formats/kafkaFile/formats.ts';
+import { parseSchemaOrigin, type RequestedSchema } from '../../formats/schema/origin.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
 import { type LoadedEncoder, loadEncoder } from '../schemas/encoder.ts';
 import { findNearestChoices } from '../schemas/findNearestChoices.ts';
 import { RegistryError, type RegistryService } from '../schemas/registryService.ts';

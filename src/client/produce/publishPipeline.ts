@@ -3,7 +3,7 @@
  * encode, check against the topic, send, report. Its memory does not grow with the input. A file is validated
  * in one pass and sent in another. A stream is only sent.
  */
-import { LineError } from '../../messages/lineError.ts';
+import { LineError } from '../../formats/messages/lineError.ts';
 import { createStages } from './createStages.ts';
 import type { LineMessage } from './messageReader.ts';
 import { prepareSchemasTopic } from './prepareSchemasTopic.ts';

@@ -2,7 +2,7 @@
  * Publishes records in batches, one batch at a time, and counts exactly the records that the cluster
  * acknowledged.
  */
-import type { RecordToSend } from '../../messages/message.ts';
+import type { RecordToSend } from '../../formats/messages/message.ts';
 import type { ClusterService, ProduceOptions } from '../clusterService.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';

@@ -1,17 +1,17 @@
 /** Reads each row of a CSV table as one JSON value, and reports where the types come from. */
 import type { Localizer } from '../../base/localizer.ts';
-import { truncateText } from '../../kafkaFile/syntax.ts';
-import type { CellDoubt } from '../../messages/columnDoubts.ts';
-import { readCsvObjects } from '../../messages/csvObjects.ts';
+import { truncateText } from '../../formats/kafkaFile/syntax.ts';
+import type { CellDoubt } from '../../formats/messages/columnDoubts.ts';
+import { readCsvObjects } from '../../formats/messages/csvObjects.ts';
 import {
   chooseRowType,
   createTypedCellReader,
   type RowType,
   selectCommaColumns,
   type TypedTable,
-} from '../../messages/csvTypes.ts';
-import type { JsonItem } from '../../messages/jsonDocument.ts';
-import { printJson } from '../../schema/exactJson.ts';
+} from '../../formats/messages/csvTypes.ts';
+import type { JsonItem } from '../../formats/messages/jsonDocument.ts';
+import { printJson } from '../../formats/schema/exactJson.ts';
 import { formatFields } from './chooseLayout.ts';
 
 const maxDescribedDoubts = 5;

@@ -8,10 +8,10 @@
 
 import { monotonicNow } from '../../base/clock.ts';
 import { partitionKey } from '../../base/topicPartition.ts';
-import { zeroUuid } from '../../protocol/bytes.ts';
-import { errorCodes } from '../../protocol/errors.ts';
-import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
-import { produceApi } from '../../protocol/messages/produce.ts';
+import { zeroUuid } from '../../formats/protocol/bytes.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
+import { initProducerIdApi } from '../../formats/protocol/messages/initProducerId.ts';
+import { produceApi } from '../../formats/protocol/messages/produce.ts';
 import type { ProduceOptions } from '../clusterService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';

@@ -1,6 +1,6 @@
 /** Divides the messages of a send into rounds, and the messages of a round into one batch per partition. */
 
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { ProduceOptions } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';
 import { brokerError } from '../errors.ts';

@@ -1,8 +1,12 @@
 /** Finds the types of CSV columns: the topic's schema, or else the message types in the code. */
-import type { RowType } from '../../messages/csvTypes.ts';
-import type { DeclaredPayload, PayloadSchema, TopicPayloads } from '../../messages/shape/declaredPayload.ts';
-import { rankSources } from '../../messages/shape/listeners.ts';
-import { schemaKindNames } from '../../schema/schema.ts';
+import type { RowType } from '../../formats/messages/csvTypes.ts';
+import type {
+  DeclaredPayload,
+  PayloadSchema,
+  TopicPayloads,
+} from '../../formats/messages/shape/declaredPayload.ts';
+import { rankSources } from '../../formats/messages/shape/listeners.ts';
+import { schemaKindNames } from '../../formats/schema/schema.ts';
 import type { EncoderContext, TopicEncoder } from '../schemas/encoder.ts';
 import { loadTopicEncoders } from './topicEncoders.ts';
 

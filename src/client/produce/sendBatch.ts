@@ -2,7 +2,7 @@
  * A batch of records for one partition, with helpers to shrink it when a broker rejects it as
  * too large.
  */
-import type { CompressionCodec } from '../../protocol/compression.ts';
+import type { CompressionCodec } from '../../formats/protocol/compression.ts';
 import { type CompressionChoice, codecByChoice } from './batchCompression.ts';
 import type { PackedMessages } from './packedMessages.ts';
 

@@ -1,5 +1,5 @@
 /** Tracks which records of one send are acknowledged, and which others may have been written. */
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes } from '../../formats/protocol/errors.ts';
 import { findPartitionInfo } from '../connection/metadata.ts';
 import type { ClusterInfo, SentRecord } from '../model.ts';
 import type { PartitionBatch } from './sendBatch.ts';

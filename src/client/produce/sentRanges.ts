@@ -1,5 +1,5 @@
 /** Retains the offsets that one client has published, because only an Eddy cluster records publishers. */
-import { maxRangesPerPartition, type PublishedRange } from '../../protocol/publishedRange.ts';
+import { maxRangesPerPartition, type PublishedRange } from '../../formats/protocol/publishedRange.ts';
 import type { SentRecord } from '../model.ts';
 
 const maxTopics = 200;

@@ -2,10 +2,10 @@
 
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import { compareShape, minSampleSize, type ShapeWarning } from '../../messages/shape/compareShape.ts';
-import { selectTypeShape } from '../../messages/shape/selectTypeShape.ts';
-import type { TopicShape } from '../../messages/shape/topicShape.ts';
-import { type RecordSide, readFrame } from '../../schema/wire.ts';
+import { compareShape, minSampleSize, type ShapeWarning } from '../../formats/messages/shape/compareShape.ts';
+import { selectTypeShape } from '../../formats/messages/shape/selectTypeShape.ts';
+import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
+import { type RecordSide, readFrame } from '../../formats/schema/wire.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { createTopicDecoder } from '../formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../formats/loadTopicShape.ts';

@@ -1,9 +1,9 @@
 /** Looks up schemas in the registry of the cluster that receives an export. Results are cached. */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { DecodedPayload } from '../../messages/decoded.ts';
-import type { MessageToSend } from '../../messages/message.ts';
-import type { RecordSide, SchemaIdentifier } from '../../schema/wire.ts';
+import type { DecodedPayload } from '../../formats/messages/decoded.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
+import type { RecordSide, SchemaIdentifier } from '../../formats/schema/wire.ts';
 import { loadEncoder, type TopicEncoder } from '../schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../schemas/registryService.ts';
 import { SchemaDecoder } from '../schemas/schemaDecoder.ts';

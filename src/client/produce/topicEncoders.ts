@@ -1,7 +1,7 @@
 /** Finds the schema or format that a topic's keys and values use if the user selects none. */
-import { type DataFormat, readFormat } from '../../kafkaFile/formats.ts';
-import { parseSchemaOrigin } from '../../schema/origin.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+import { type DataFormat, readFormat } from '../../formats/kafkaFile/formats.ts';
+import { parseSchemaOrigin } from '../../formats/schema/origin.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../schemas/encoder.ts';
 import { findTopicChoice, type TopicChoices } from '../schemas/topicChoices.ts';
 import type { PayloadEncoder, PayloadEncoders } from './payloadEncoders.ts';

@@ -1,7 +1,7 @@
 /** Finds the messages that a topic would reject, so that a file is not published in part. */
 
-import { LineError } from '../../messages/lineError.ts';
-import type { MessageToSend } from '../../messages/message.ts';
+import { LineError } from '../../formats/messages/lineError.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { KafkaError } from '../errors.ts';
 import { type CompressionChoice, codecByChoice } from './batchCompression.ts';

@@ -7,9 +7,9 @@
 import { dirname } from 'node:path';
 import { monotonicNow } from '../../base/clock.ts';
 import { listFiles } from '../../base/listFiles.ts';
-import type { AnyTypeFinder } from '../../schema/protobuf/anyTypes.ts';
-import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
-import { type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
+import type { AnyTypeFinder } from '../../formats/schema/protobuf/anyTypes.ts';
+import type { ProtobufSchema } from '../../formats/schema/protobuf/protobuf.ts';
+import { type Schema, SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import { isProtobuf } from './frameBody.ts';
 import { loadReferences } from './loadReferences.ts';
 import {
@@ -71,7 +71,7 @@ export class AnyTypeSearch {
     this.#wasUsed = false;
     this.#expiresAtMs = Number.POSITIVE_INFINITY;
     const [{ createAnyTypeFinder }, files] = await Promise.all([
-      import('../../schema/kinds.ts'),
+      import('../../formats/schema/kinds.ts'),
       readProtoFiles(this.#scope),
       this.#readRegistry(),
     ]);

@@ -6,10 +6,15 @@
 
 import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
-import { parseJson, printJson } from '../../schema/exactJson.ts';
-import { formatNameByKind, type RequestedSchema } from '../../schema/origin.ts';
-import { type EncodeResult, type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
-import { confluentFrame, type RecordSide } from '../../schema/wire.ts';
+import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
+import { formatNameByKind, type RequestedSchema } from '../../formats/schema/origin.ts';
+import {
+  type EncodeResult,
+  type Schema,
+  SchemaError,
+  type SchemaSource,
+} from '../../formats/schema/schema.ts';
+import { confluentFrame, type RecordSide } from '../../formats/schema/wire.ts';
 import { AnyTypeSearch, importsAny } from './anyTypeSearch.ts';
 import { isProtobuf } from './frameBody.ts';
 import { lookUpSource } from './registerSource.ts';
@@ -203,7 +208,7 @@ async function createEncoder(
       ),
     );
   }
-  const { readSchema } = await import('../../schema/kinds.ts');
+  const { readSchema } = await import('../../formats/schema/kinds.ts');
   let schema = readSchema(source, message);
   if (importsAny(schema)) {
     await anyTypes.refresh();

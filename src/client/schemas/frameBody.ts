@@ -3,10 +3,10 @@
  * Protobuf, it also determines the message type.
  */
 import { inflateSync } from 'node:zlib';
-import { decodeUtf8 } from '../../messages/bytes.ts';
-import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
-import { type Schema, SchemaError } from '../../schema/schema.ts';
-import { readMessageIndexes, type SchemaFrame } from '../../schema/wire.ts';
+import { decodeUtf8 } from '../../formats/messages/bytes.ts';
+import type { ProtobufSchema } from '../../formats/schema/protobuf/protobuf.ts';
+import { type Schema, SchemaError } from '../../formats/schema/schema.ts';
+import { readMessageIndexes, type SchemaFrame } from '../../formats/schema/wire.ts';
 
 export interface FrameBody {
   readonly schema: Schema;

@@ -1,5 +1,5 @@
 /** Loads the transitive references of a schema from a registry. */
-import type { SchemaReference, SchemaSource } from '../../schema/schema.ts';
+import type { SchemaReference, SchemaSource } from '../../formats/schema/schema.ts';
 import {
   type RegisteredSchema,
   RegistryError,

@@ -3,7 +3,7 @@
  * with the same name, the subject of that reference is reused. Otherwise, the reference's name is used as its
  * subject, as in Confluent's serializers.
  */
-import { SchemaError, type SchemaReference, type SchemaSource } from '../../schema/schema.ts';
+import { SchemaError, type SchemaReference, type SchemaSource } from '../../formats/schema/schema.ts';
 import { findReferenced } from './loadReferences.ts';
 import type { NewSchema, RegistryService, SubjectReference, SubjectVersion } from './registryService.ts';
 import { contextPrefix, inheritContext } from './subjectContext.ts';
@@ -66,7 +66,7 @@ class Linker {
   }
 
   async link(subject: string, text: string): Promise<NewSchema & { readonly isComplete: boolean }> {
-    const { referencedNames, withoutAvroComments } = await import('../../schema/kinds.ts');
+    const { referencedNames, withoutAvroComments } = await import('../../formats/schema/kinds.ts');
     const { kind, references: all } = this.#source;
     const usedReferences = referencedNames(kind, text).flatMap(
       (name) => all.find((reference) => reference.name === name) ?? [],

@@ -4,7 +4,12 @@
  * depend on VS Code.
  */
 
-import { type Incompatibility, SchemaError, type SchemaSource, type TextRange } from '../../schema/schema.ts';
+import {
+  type Incompatibility,
+  SchemaError,
+  type SchemaSource,
+  type TextRange,
+} from '../../formats/schema/schema.ts';
 import { linkSource } from './registerSource.ts';
 import type { RegistryAdmin } from './registryService.ts';
 
@@ -60,7 +65,7 @@ async function checksBackward(registry: RegistryAdmin, subject: string): Promise
 }
 
 async function compare(reader: SchemaSource, writer: SchemaSource): Promise<readonly Incompatibility[]> {
-  const { findIncompatibilities } = await import('../../schema/kinds.ts');
+  const { findIncompatibilities } = await import('../../formats/schema/kinds.ts');
   try {
     return findIncompatibilities(reader, writer);
   } catch (error) {

@@ -2,8 +2,8 @@
  * A client for Confluent's schema registry REST API, which Karapace, Redpanda and Apicurio also implement.
  * Caching is left to the callers.
  */
-import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
-import type { SchemaIdentifier } from '../../schema/wire.ts';
+import type { SchemaKind, SchemaSource } from '../../formats/schema/schema.ts';
+import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
 import type { RegistryProfile } from '../model.ts';
 import { loadReferences } from './loadReferences.ts';
 import {

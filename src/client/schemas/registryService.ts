@@ -2,8 +2,8 @@
  * The interface to an embedded or remote schema registry, modelled on Confluent's REST API. Methods reject
  * with a `RegistryError`.
  */
-import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
-import type { SchemaIdentifier } from '../../schema/wire.ts';
+import type { SchemaKind, SchemaSource } from '../../formats/schema/schema.ts';
+import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
 
 export interface RegistryService {
   /** The URL without credentials, which is safe to show. */

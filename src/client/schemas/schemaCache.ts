@@ -7,9 +7,9 @@
 import { basename } from 'node:path';
 import { monotonicNow } from '../../base/clock.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { SchemaInfo } from '../../messages/decoded.ts';
-import type { Schema, SchemaSource } from '../../schema/schema.ts';
-import type { SchemaIdentifier } from '../../schema/wire.ts';
+import type { SchemaInfo } from '../../formats/messages/decoded.ts';
+import type { Schema, SchemaSource } from '../../formats/schema/schema.ts';
+import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
 import { type AnyTypeScope, AnyTypeSearch, importsAny } from './anyTypeSearch.ts';
 import {
   getLookupTimeoutMs,
@@ -265,7 +265,7 @@ export class SchemaCache {
     origin: Omit<SchemaInfo, 'kind'>,
     choice: SchemaChoice,
   ): Promise<KnownSchema> {
-    const { readSchema } = await import('../../schema/kinds.ts');
+    const { readSchema } = await import('../../formats/schema/kinds.ts');
     const schema = readSchema(source);
     const info = { kind: schema.kind, name: schema.name, ...origin };
     if (!importsAny(schema)) return { schema, info, source };

@@ -3,13 +3,13 @@
  * to. Decoding never throws. If it fails, the result contains the reason.
  */
 import { errorMessage } from '../../base/errors.ts';
-import { asBuffer, decodeUtf8 } from '../../messages/bytes.ts';
-import type { DecodedPayload } from '../../messages/decoded.ts';
-import type { ReceivedRecord } from '../../messages/message.ts';
-import { parseJson, printJson } from '../../schema/exactJson.ts';
-import type { SchemaOrigin } from '../../schema/origin.ts';
-import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
-import { type RecordSide, readFrame, type SchemaFrame } from '../../schema/wire.ts';
+import { asBuffer, decodeUtf8 } from '../../formats/messages/bytes.ts';
+import type { DecodedPayload } from '../../formats/messages/decoded.ts';
+import type { ReceivedRecord } from '../../formats/messages/message.ts';
+import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
+import type { SchemaOrigin } from '../../formats/schema/origin.ts';
+import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
+import { type RecordSide, readFrame, type SchemaFrame } from '../../formats/schema/wire.ts';
 import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
 import { type CacheOptions, SchemaCache, type SchemaLookup } from './schemaCache.ts';
 import { isTeamChoice, type SchemaChoice } from './topicChoices.ts';

@@ -8,10 +8,15 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 import { containsPath } from '../../base/containsPath.ts';
 import { decodeText } from '../../base/decodeText.ts';
 import { listFiles } from '../../base/listFiles.ts';
-import { avroIdlMessage } from '../../schema/avro/schemaJson.ts';
-import { getMember, parseJson, parseJsonWithComments } from '../../schema/exactJson.ts';
-import { stringValue } from '../../schema/jsonText.ts';
-import { SchemaError, type SchemaKind, type SchemaSource, schemaLimits } from '../../schema/schema.ts';
+import { avroIdlMessage } from '../../formats/schema/avro/schemaJson.ts';
+import { getMember, parseJson, parseJsonWithComments } from '../../formats/schema/exactJson.ts';
+import { stringValue } from '../../formats/schema/jsonText.ts';
+import {
+  SchemaError,
+  type SchemaKind,
+  type SchemaSource,
+  schemaLimits,
+} from '../../formats/schema/schema.ts';
 
 export interface SchemaFileOptions {
   /** Folders to search for imports, after the file's folder and its ancestors. */
@@ -26,7 +31,7 @@ export interface SchemaFileOptions {
 
 /** @throws {SchemaError} if a file cannot be read */
 export async function readSchemaFile(path: string, options: SchemaFileOptions = {}): Promise<SchemaSource> {
-  const { referencedNames } = await import('../../schema/kinds.ts');
+  const { referencedNames } = await import('../../formats/schema/kinds.ts');
   if (/\.(?:avdl|avpr)$/i.test(path)) {
     const reason = /l$/i.test(path) ? avroIdlMessage : avroProtocolMessage;
     throw new SchemaError(`Cannot read the schema file ${path}: ${reason}`);

@@ -1,8 +1,8 @@
 /** Derives names from a schema: its file name, its topic, and `.kafka` blocks that use it. */
 
 import { portableFileName } from '../../base/portableFileName.ts';
-import { writeSchemaFormat } from '../../kafkaFile/schemaFormat.ts';
-import type { SchemaKind } from '../../schema/schema.ts';
+import { writeSchemaFormat } from '../../formats/kafkaFile/schemaFormat.ts';
+import type { SchemaKind } from '../../formats/schema/schema.ts';
 import type { RegisteredSchema, SubjectVersion } from './registryService.ts';
 
 const extensions: Readonly<Record<SchemaKind, string>> = {

@@ -3,7 +3,7 @@
  * name. It does not depend on VS Code.
  */
 import { basename, relative } from 'node:path';
-import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
+import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import { RegistryError, type RegistryService } from './registryService.ts';
 import type { TopicChoices } from './topicChoices.ts';
 
@@ -70,7 +70,7 @@ export class SubjectSearch {
 
 /** Returns a name such as `AVRO:shop.Order`. */
 async function readTypeName(source: SchemaSource): Promise<string | undefined> {
-  const { readSchema } = await import('../../schema/kinds.ts');
+  const { readSchema } = await import('../../formats/schema/kinds.ts');
   try {
     const { kind, name } = readSchema(source);
     return name ? `${kind}:${name}` : undefined;

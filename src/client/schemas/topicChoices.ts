@@ -11,11 +11,16 @@ import { decodeText } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { matchesPattern } from '../../base/wildcard.ts';
-import { dropDuplicateKeys } from '../../schema/dropDuplicateKeys.ts';
-import { getMember, type JsonNode, parseJsonWithComments, toPlainValue } from '../../schema/exactJson.ts';
-import { problemAt } from '../../schema/jsonRules.ts';
-import type { SchemaOrigin } from '../../schema/origin.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+import { dropDuplicateKeys } from '../../formats/schema/dropDuplicateKeys.ts';
+import {
+  getMember,
+  type JsonNode,
+  parseJsonWithComments,
+  toPlainValue,
+} from '../../formats/schema/exactJson.ts';
+import { problemAt } from '../../formats/schema/jsonRules.ts';
+import type { SchemaOrigin } from '../../formats/schema/origin.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
 import { choiceRule, isFormat, topicChoicesRule } from './topicChoicesRule.ts';
 
 export const choicesPath = '.eddy/schemas.json';

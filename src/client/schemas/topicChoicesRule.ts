@@ -3,9 +3,9 @@
  * problems of this file are reported in English only.
  */
 
-import { parseReadFormat, readFormatNames } from '../../messages/formats/readFormats.ts';
-import { windowKinds } from '../../messages/formats/windowedKey.ts';
-import type { JsonNode } from '../../schema/exactJson.ts';
+import { parseReadFormat, readFormatNames } from '../../formats/messages/formats/readFormats.ts';
+import { windowKinds } from '../../formats/messages/formats/windowedKey.ts';
+import type { JsonNode } from '../../formats/schema/exactJson.ts';
 import {
   annotated,
   described,
@@ -16,7 +16,7 @@ import {
   oneOf,
   string,
   valueRule,
-} from '../../schema/jsonRules.ts';
+} from '../../formats/schema/jsonRules.ts';
 
 /**
  * A schema file is not accepted as the argument of a format. It belongs in `file`, where its path is checked.

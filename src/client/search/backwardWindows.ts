@@ -4,8 +4,8 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { partitionKey } from '../../base/topicPartition.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import { mergeByTime } from '../../messages/timeMerge.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { mergeByTime } from '../../formats/messages/timeMerge.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { copyRecord } from '../consume/copyRecord.ts';

@@ -4,9 +4,9 @@
  */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import type { StoredBatch, StoredRecord } from '../../messages/message.ts';
-import { type MergeItem, TimeMerge } from '../../messages/timeMerge.ts';
-import type { RecordFilter } from '../../protocol/records.ts';
+import type { StoredBatch, StoredRecord } from '../../formats/messages/message.ts';
+import { type MergeItem, TimeMerge } from '../../formats/messages/timeMerge.ts';
+import type { RecordFilter } from '../../formats/protocol/records.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { PartitionOffset } from '../model.ts';

@@ -3,16 +3,16 @@
  * the decoder detects formats and loads schemas during the search.
  */
 
-import { isReadableText } from '../../messages/bytes.ts';
-import { namesLogicalType, startsLikeConnectJson } from '../../messages/formats/connectJson.ts';
-import { decodeToJson, isPlainFormat } from '../../messages/formats/decodeToJson.ts';
-import { decodeKnownHeader, isKnownHeader } from '../../messages/formats/headers.ts';
-import type { RangeTest } from '../../messages/prefilter/jsonEscapes.ts';
-import { maxJsonBytes } from '../../messages/recordFields.ts';
-import { readInteger } from '../../messages/searchedForms.ts';
-import type { RecordBytesTest } from '../../protocol/records.ts';
-import { VarintReader } from '../../protocol/recordVarints.ts';
-import { findSchemaHeaderPrefix, mayStartFrame, type RecordSide } from '../../schema/wire.ts';
+import { isReadableText } from '../../formats/messages/bytes.ts';
+import { namesLogicalType, startsLikeConnectJson } from '../../formats/messages/formats/connectJson.ts';
+import { decodeToJson, isPlainFormat } from '../../formats/messages/formats/decodeToJson.ts';
+import { decodeKnownHeader, isKnownHeader } from '../../formats/messages/formats/headers.ts';
+import type { RangeTest } from '../../formats/messages/prefilter/jsonEscapes.ts';
+import { maxJsonBytes } from '../../formats/messages/recordFields.ts';
+import { readInteger } from '../../formats/messages/searchedForms.ts';
+import type { RecordBytesTest } from '../../formats/protocol/records.ts';
+import { VarintReader } from '../../formats/protocol/recordVarints.ts';
+import { findSchemaHeaderPrefix, mayStartFrame, type RecordSide } from '../../formats/schema/wire.ts';
 import type { FieldFormat } from '../formats/fieldFormat.ts';
 import type { RecordDecoder } from '../formats/recordDecoder.ts';
 import type { TextCondition } from './textCondition.ts';

@@ -3,16 +3,16 @@
  * match. If a format or schema can hide the searched text, the message remains a candidate.
  */
 
-import type { MessageFilter } from '../../messages/filter.ts';
-import { mayBeEscaped } from '../../messages/prefilter/jsonEscapes.ts';
+import type { MessageFilter } from '../../formats/messages/filter.ts';
+import { mayBeEscaped } from '../../formats/messages/prefilter/jsonEscapes.ts';
 import {
   findRequiredTexts,
   inAnyUnicodeForm,
   type TextAlternatives,
-} from '../../messages/prefilter/requiredTexts.ts';
-import { RecordError } from '../../protocol/recordBatch.ts';
-import type { RecordBytesTest, RecordFilter } from '../../protocol/records.ts';
-import { VarintReader } from '../../protocol/recordVarints.ts';
+} from '../../formats/messages/prefilter/requiredTexts.ts';
+import { RecordError } from '../../formats/protocol/recordBatch.ts';
+import type { RecordBytesTest, RecordFilter } from '../../formats/protocol/records.ts';
+import { VarintReader } from '../../formats/protocol/recordVarints.ts';
 import type { RecordDecoder } from '../formats/recordDecoder.ts';
 import { createConditionTest } from './createConditionTest.ts';
 import { TextCondition } from './textCondition.ts';

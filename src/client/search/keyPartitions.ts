@@ -1,7 +1,7 @@
 /** Predicts the partitions of a key. A producer can choose any other partition, too. */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import { hashKey, hashNames } from '../../diagnosis/keyHashes.ts';
+import { hashKey, hashNames } from '../../cluster/diagnosis/keyHashes.ts';
 
 /**
  * Returns the `firstPartitions` of a scan: the choices of Java's partitioner, and then those of the others.

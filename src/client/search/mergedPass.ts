@@ -2,8 +2,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import { RecordError } from '../../protocol/recordBatch.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { RecordError } from '../../formats/protocol/recordBatch.ts';
 import type { ClusterService, ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import { SkippedBatchError } from '../consume/skippedBatchError.ts';

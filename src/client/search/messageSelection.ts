@@ -4,12 +4,12 @@
  */
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import type { EvaluationFailure, FilterWarning } from '../../messages/evaluationFailure.ts';
-import type { MessageFilter, RecordTest } from '../../messages/filter.ts';
-import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
-import { findUnsearchedPart } from '../../messages/findUnsearchedPart.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import { convertEnvelope, hasKey } from '../../messages/searchedForms.ts';
+import type { EvaluationFailure, FilterWarning } from '../../formats/messages/evaluationFailure.ts';
+import type { MessageFilter, RecordTest } from '../../formats/messages/filter.ts';
+import { describeFilterWarning, FilterWarningCollector } from '../../formats/messages/filterWarnings.ts';
+import { findUnsearchedPart } from '../../formats/messages/findUnsearchedPart.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { convertEnvelope, hasKey } from '../../formats/messages/searchedForms.ts';
 import type { ReadScope } from '../consume/readPlan.ts';
 import { createPrefilter, type DecoderLookup } from './createPrefilter.ts';
 import type { ScanRequest } from './scanRequest.ts';

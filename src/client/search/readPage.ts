@@ -2,8 +2,8 @@
  * Reads one page of matching messages from the start or from the end of partition ranges. The result
  * contains the ranges for the next page.
  */
-import type { StoredRecord } from '../../messages/message.ts';
-import { mergeByTime } from '../../messages/timeMerge.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { mergeByTime } from '../../formats/messages/timeMerge.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { findNewestOffsets } from '../consume/newestOffsets.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';

@@ -4,8 +4,8 @@
  */
 
 import { toPartitionKey } from '../../base/topicPartition.ts';
-import { mergeSpans } from '../../diagnosis/history/spans.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import { mergeSpans } from '../../cluster/diagnosis/history/spans.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
 import { toPartitionSpans, toRanges } from '../consume/partitionSpans.ts';

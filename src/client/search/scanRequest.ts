@@ -1,8 +1,8 @@
 /** The input and the output of `scanRanges`. */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import type { StoredBatch, StoredRecord } from '../../messages/message.ts';
-import type { RecordFilter } from '../../protocol/records.ts';
+import type { StoredBatch, StoredRecord } from '../../formats/messages/message.ts';
+import type { RecordFilter } from '../../formats/protocol/records.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { KafkaError } from '../errors.ts';
 

@@ -1,8 +1,8 @@
 /** The limits, counters and failures of a scan, which all its passes share. */
 
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
-import type { StoredBatch, StoredRecord } from '../../messages/message.ts';
-import type { RecordFilter } from '../../protocol/records.ts';
+import type { StoredBatch, StoredRecord } from '../../formats/messages/message.ts';
+import type { RecordFilter } from '../../formats/protocol/records.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { ScanFailure, ScanProgress, ScanRequest, ScanResult } from './scanRequest.ts';
 

@@ -8,9 +8,9 @@ import {
   readBaseTimestamp,
   readLastOffset,
   readMaxTimestamp,
-} from '../../protocol/recordBatch.ts';
-import type { RecordFilter } from '../../protocol/records.ts';
-import { VarintReader } from '../../protocol/recordVarints.ts';
+} from '../../formats/protocol/recordBatch.ts';
+import type { RecordFilter } from '../../formats/protocol/records.ts';
+import { VarintReader } from '../../formats/protocol/recordVarints.ts';
 
 interface TimestampMark {
   readonly offset: number;

@@ -1,8 +1,12 @@
 /** One condition of a prefilter: a message must contain one of several texts. */
-import type { SearchedPart, TextAlternatives } from '../../messages/prefilter/requiredTexts.ts';
-import { findStoredText, fitsNumberOrTime, maySchemaGenerate } from '../../messages/prefilter/schemaTexts.ts';
-import { TextSearcher } from '../../messages/prefilter/textSearcher.ts';
-import type { SchemaSource } from '../../schema/schema.ts';
+import type { SearchedPart, TextAlternatives } from '../../formats/messages/prefilter/requiredTexts.ts';
+import {
+  findStoredText,
+  fitsNumberOrTime,
+  maySchemaGenerate,
+} from '../../formats/messages/prefilter/schemaTexts.ts';
+import { TextSearcher } from '../../formats/messages/prefilter/textSearcher.ts';
+import type { SchemaSource } from '../../formats/schema/schema.ts';
 
 export class TextCondition {
   /** Searches data that is not decoded. */

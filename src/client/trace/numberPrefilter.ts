@@ -2,11 +2,11 @@
  * Rejects the messages whose bytes cannot contain a traced number or hexadecimal ID, so that they need not be
  * decoded. It searches for each encoding of the value. A false positive costs only time.
  */
-import { asBuffer } from '../../messages/bytes.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import { ByteSearcher } from '../../messages/prefilter/byteSearcher.ts';
-import { JsonEscapes } from '../../messages/prefilter/jsonEscapes.ts';
-import type { RecordFilter } from '../../protocol/records.ts';
+import { asBuffer } from '../../formats/messages/bytes.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { ByteSearcher } from '../../formats/messages/prefilter/byteSearcher.ts';
+import { JsonEscapes } from '../../formats/messages/prefilter/jsonEscapes.ts';
+import type { RecordFilter } from '../../formats/protocol/records.ts';
 
 /** A shorter value occurs in most batches by chance. */
 const minSelectiveLength = 4;

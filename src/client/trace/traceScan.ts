@@ -1,7 +1,7 @@
 /** Runs the scanner for a trace, collects the steps, and accounts for every offset that it did not search. */
 import { forEachInSlices } from '../../base/slices.ts';
 import { partitionKey } from '../../base/topicPartition.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { KafkaError } from '../errors.ts';

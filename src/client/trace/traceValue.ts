@@ -2,7 +2,7 @@
  * Finds the messages that contain a value, in all topics of a cluster. The search starts with the newest
  * messages. `ValueMatcher` has the matching rules.
  */
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { RecordDecoder } from '../formats/recordDecoder.ts';
 import { planTrace } from './planTrace.ts';

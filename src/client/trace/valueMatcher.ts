@@ -8,13 +8,13 @@
 
 import { isObject } from '../../base/isObject.ts';
 import { isUuid } from '../../base/isUuid.ts';
-import { asBuffer, decodeUtf8 } from '../../messages/bytes.ts';
-import { decodedText, headerText } from '../../messages/decoded.ts';
-import { formatFieldPath } from '../../messages/fieldPath.ts';
-import { parseExactJson } from '../../messages/json.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import { convertEnvelope, hasKey, listUnicodeForms } from '../../messages/searchedForms.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+import { asBuffer, decodeUtf8 } from '../../formats/messages/bytes.ts';
+import { decodedText, headerText } from '../../formats/messages/decoded.ts';
+import { formatFieldPath } from '../../formats/messages/fieldPath.ts';
+import { parseExactJson } from '../../formats/messages/json.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { convertEnvelope, hasKey, listUnicodeForms } from '../../formats/messages/searchedForms.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
 import { IdentifierScope } from './identifierScope.ts';
 import { parseTraceId } from './traceContext.ts';
 import type { TraceRequest } from './traceValue.ts';

@@ -1,11 +1,11 @@
 /** The `cluster` tool: starts, describes and resets the embedded cluster. */
 import { z } from 'zod';
 import type { EddyControl } from '../../client/eddyControl.ts';
-import { formatFault } from '../../faults/faultSyntax.ts';
-import { getClusterVariables } from '../../project/clusterVariables.ts';
-import { describeIgnoredFiles } from '../../project/describeIgnoredFiles.ts';
-import { findEditorCluster } from '../../project/editorCluster.ts';
-import { resetCluster } from '../../project/resetCluster.ts';
+import { formatFault } from '../../formats/faults/faultSyntax.ts';
+import { getClusterVariables } from '../../services/project/clusterVariables.ts';
+import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
+import { findEditorCluster } from '../../services/project/editorCluster.ts';
+import { resetCluster } from '../../services/project/resetCluster.ts';
 import type { ClusterHandle, EmbeddedCluster, McpClusters } from '../mcpClusters.ts';
 import { defineTool } from '../tool.ts';
 

@@ -1,14 +1,15 @@
 /** The sample message in the description of a topic, in the form that the `publish` tool accepts. */
+
+import { readTimeoutMs } from '../../analysis/workspace/workspaceIndex.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
-import { getFolderIndex } from '../../lint/folderIndexes.ts';
-import { hasUnsafeInteger } from '../../messages/messagePreview.ts';
-import { RawJson } from '../../messages/rawJson.ts';
-import type { TopicPayloads } from '../../messages/shape/declaredPayload.ts';
-import { createTopicSample, usesSchema } from '../../run/topicSample.ts';
-import { readTimeoutMs } from '../../workspace/workspaceIndex.ts';
+import { hasUnsafeInteger } from '../../formats/messages/messagePreview.ts';
+import { RawJson } from '../../formats/messages/rawJson.ts';
+import type { TopicPayloads } from '../../formats/messages/shape/declaredPayload.ts';
+import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
+import { createTopicSample, usesSchema } from '../../services/run/topicSample.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { loadDecoders } from './messageSupport.ts';
 

@@ -8,12 +8,16 @@ import { groupsByTopic, listUnsubscribedTopics } from '../../client/groups/group
 import type { GroupDetail } from '../../client/model.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
-import { isSamePartition } from '../../diagnosis/clusterState.ts';
-import { describeNote } from '../../diagnosis/progress/describeProgress.ts';
-import { findIdleReason, type Progress, summarizeProgress } from '../../diagnosis/progress/groupProgress.ts';
-import { getFolderIndex } from '../../lint/folderIndexes.ts';
-import { findNearestConfig, toLintConfig } from '../../lint/namingConfig.ts';
-import { NameLinter } from '../../naming/nameLinter.ts';
+import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
+import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
+import {
+  findIdleReason,
+  type Progress,
+  summarizeProgress,
+} from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { NameLinter } from '../../formats/naming/nameLinter.ts';
+import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
+import { findNearestConfig, toLintConfig } from '../../services/lint/namingConfig.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { describeSample } from './describeSample.ts';

@@ -2,6 +2,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { locateFinding } from '../../analysis/workspace/model/locateFinding.ts';
+import { emptyModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
@@ -9,10 +11,8 @@ import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
-import { toPlainFinding } from '../../diagnosis/plainFinding.ts';
-import { checkServicesFile, getFolderIndex } from '../../lint/folderIndexes.ts';
-import { locateFinding } from '../../workspace/model/locateFinding.ts';
-import { emptyModel } from '../../workspace/model/workspaceModel.ts';
+import { toPlainFinding } from '../../cluster/diagnosis/plainFinding.ts';
+import { checkServicesFile, getFolderIndex } from '../../services/lint/folderIndexes.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 

@@ -1,9 +1,9 @@
 /** Returns a long field of a message in parts, for the `read` tool. */
 import { z } from 'zod';
-import { asBuffer } from '../../messages/bytes.ts';
-import { decodedText } from '../../messages/decoded.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import { maxPreviewTextLength, sliceText, toBytesData } from '../../messages/messagePreview.ts';
+import { asBuffer } from '../../formats/messages/bytes.ts';
+import { decodedText } from '../../formats/messages/decoded.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { maxPreviewTextLength, sliceText, toBytesData } from '../../formats/messages/messagePreview.ts';
 
 export const partArgument = z.strictObject({
   offset: z.int().min(0),

@@ -6,8 +6,8 @@ import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { compressionChoices } from '../../client/produce/batchCompression.ts';
 import { partitionerChoices } from '../../client/produce/sendSettings.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
-import { compileConditions } from '../../messages/conditions.ts';
-import { parseReadFormat } from '../../messages/formats/readFormats.ts';
+import { compileConditions } from '../../formats/messages/conditions.ts';
+import { parseReadFormat } from '../../formats/messages/formats/readFormats.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 
 export const filterExample = 'key == 13 && value.status == "PAID" && headers["source"] == "web"';

@@ -9,11 +9,11 @@ import { loadTopicEncoders } from '../../client/produce/topicEncoders.ts';
 import type { TopicEncoder } from '../../client/schemas/encoder.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
-import { exactFieldNames, isUncommitted } from '../../messages/jsonLine.ts';
-import { LineError } from '../../messages/lineError.ts';
-import { hasCutPart, hasUnsafeInteger, isCut } from '../../messages/messagePreview.ts';
-import { type ParsedMessage, readJsonText } from '../../messages/readJsonLine.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+import { exactFieldNames, isUncommitted } from '../../formats/messages/jsonLine.ts';
+import { LineError } from '../../formats/messages/lineError.ts';
+import { hasCutPart, hasUnsafeInteger, isCut } from '../../formats/messages/messagePreview.ts';
+import { type ParsedMessage, readJsonText } from '../../formats/messages/readJsonLine.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
 
 /** The other fields are validated later, so that the tool's schema stays short. */
 export const messageArgument = z.looseObject({

@@ -10,7 +10,7 @@ import { SendError } from '../../client/produce/sendError.ts';
 import { createSendSettings } from '../../client/produce/sendSettings.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
 import { suggestCompression } from '../../client/produce/topicLimits.ts';
-import { LineError } from '../../messages/lineError.ts';
+import { LineError } from '../../formats/messages/lineError.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { nameArgument, sendArguments, toArgumentNames } from './messageSupport.ts';
 import { encodeInput, messageArgument } from './publishInput.ts';

@@ -7,10 +7,10 @@ import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import { MessageSelection } from '../../client/search/messageSelection.ts';
 import { type Page, readPage } from '../../client/search/readPage.ts';
 import { countOffsets } from '../../client/search/scanState.ts';
-import { compileFilter, type RecordTest } from '../../messages/filter.ts';
-import { exactFieldNames } from '../../messages/jsonLine.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import { hasCutPart, previewMessage } from '../../messages/messagePreview.ts';
+import { compileFilter, type RecordTest } from '../../formats/messages/filter.ts';
+import { exactFieldNames } from '../../formats/messages/jsonLine.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { hasCutPart, previewMessage } from '../../formats/messages/messagePreview.ts';
 import { secretPlaceholder } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import {

@@ -3,10 +3,10 @@
 import { z } from 'zod';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { createSendSettings } from '../../client/produce/sendSettings.ts';
-import { resultText } from '../../run/outcome.ts';
-import { readRunInput } from '../../run/readRunInput.ts';
-import { connectBrokerControl } from '../../run/remoteBrokers.ts';
-import { runFile } from '../../run/runFile.ts';
+import { resultText } from '../../services/run/outcome.ts';
+import { readRunInput } from '../../services/run/readRunInput.ts';
+import { connectBrokerControl } from '../../services/run/remoteBrokers.ts';
+import { runFile } from '../../services/run/runFile.ts';
 import { rejectMaskedText } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { resolveWorkspacePath } from '../workspacePath.ts';

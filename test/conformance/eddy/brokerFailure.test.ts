@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startPracticeConsumer } from '../../../src/client/consume/practiceConsumer.ts';
-import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
+import { alterPartitionReassignmentsApi } from '../../../src/formats/protocol/messages/alterPartitionReassignments.ts';
 import { canStopBrokers, crashBrokers, killBroker, startBrokers } from '../cluster.ts';
 import { connectRaw } from '../raw/connection.ts';
 import { restoreCluster, restoreTimeoutMs } from '../restoreCluster.ts';

@@ -5,9 +5,9 @@
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
-import type { ClusterSnapshot } from '../../../src/clusters/live/clusterSnapshot.ts';
-import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import type { ClusterSnapshot } from '../../../src/services/clusters/live/clusterSnapshot.ts';
+import { LiveCluster } from '../../../src/services/clusters/live/liveCluster.ts';
 import {
   aliveBrokers,
   bootstrapServers,

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import type { PartitionInfo } from '../../../src/client/model.ts';
-import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
+import { alterPartitionReassignmentsApi } from '../../../src/formats/protocol/messages/alterPartitionReassignments.ts';
 import { isKafkaAtLeast, quorumVoters } from '../cluster.ts';
 import { connectTo } from '../raw/connection.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../support.ts';

@@ -1,7 +1,7 @@
 /** Listing and aborting open transactions with Eddy's client. */
 import assert from 'node:assert/strict';
-import { addPartitionsToTxnApi } from '../../../src/protocol/messages/addPartitionsToTxn.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
+import { addPartitionsToTxnApi } from '../../../src/formats/protocol/messages/addPartitionsToTxn.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
 import { isKafkaAtLeast } from '../cluster.ts';
 import { connectCoordinator } from '../raw/topics.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';

@@ -3,7 +3,7 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { ClusterService, ConsumeOptions, Consumption } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import type { ClusterProfile } from '../../../src/client/model.ts';
-import type { ReceivedRecord } from '../../../src/messages/message.ts';
+import type { ReceivedRecord } from '../../../src/formats/messages/message.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { type CleanUp, eventually, unique } from '../support.ts';
 

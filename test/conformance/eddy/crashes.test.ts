@@ -1,13 +1,13 @@
 /** Kills the cluster process repeatedly while clients write. No acknowledged record may be lost. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorCodes } from '../../../src/protocol/errors.ts';
-import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
-import { zeroUuid } from '../../../src/protocol/schema.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { alterPartitionReassignmentsApi } from '../../../src/formats/protocol/messages/alterPartitionReassignments.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
+import { zeroUuid } from '../../../src/formats/protocol/schema.ts';
 import { isEddy } from '../cluster.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
 import { fetchOne } from '../raw/fetching.ts';

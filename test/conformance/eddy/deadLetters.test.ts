@@ -3,12 +3,12 @@
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import type { RecordToSend, StoredRecord } from '../../../src/formats/messages/message.ts';
 import {
   type SendBackPlan,
   type SendBackResult,
   sendBack,
-} from '../../../src/dashboard/messages/sendBack.ts';
-import type { RecordToSend, StoredRecord } from '../../../src/messages/message.ts';
+} from '../../../src/views/dashboard/messages/sendBack.ts';
 import { cleanUp, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 

@@ -4,10 +4,10 @@
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
-import { MessagesReader } from '../../../src/dashboard/messages/messagesReader.ts';
-import type { MessagesFrom } from '../../../src/dashboard/messages/messagesRequests.ts';
-import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
-import type { StoredRecord } from '../../../src/messages/message.ts';
+import type { StoredRecord } from '../../../src/formats/messages/message.ts';
+import { MessagesReader } from '../../../src/views/dashboard/messages/messagesReader.ts';
+import type { MessagesFrom } from '../../../src/views/dashboard/messages/messagesRequests.ts';
+import { RecordStore } from '../../../src/views/dashboard/messages/recordStore.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient, text } from './clients.ts';
 

@@ -6,8 +6,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { type Admin, Kafka, logLevel } from 'kafkajs';
-import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
-import { defaultConvention } from '../../../src/naming/convention.ts';
+import { defaultConvention } from '../../../src/formats/naming/convention.ts';
+import { EmbeddedCluster } from '../../../src/services/clusters/embedded/embeddedCluster.ts';
 import { cleanUp, errorNames, eventually, expectFailure } from '../support.ts';
 import { PersistentCluster } from './persistentCluster.ts';
 
@@ -57,7 +57,7 @@ describe('a cluster that enforces the naming convention', () => {
   });
 
   it("changes or removes the convention while it runs in the extension's worker", async () => {
-    const file = join(import.meta.dirname, '../../../src/server/worker.ts');
+    const file = join(import.meta.dirname, '../../../src/cluster/server/worker.ts');
     const lines: string[] = [];
     const cluster = new EmbeddedCluster(
       () => new Worker(file),

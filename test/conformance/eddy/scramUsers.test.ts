@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import { Kafka, logLevel } from 'kafkajs';
-import { alterUserScramCredentialsApi } from '../../../src/protocol/messages/alterUserScramCredentials.ts';
-import { saslAuthenticateApi } from '../../../src/protocol/messages/saslAuthenticate.ts';
-import { saslHandshakeApi } from '../../../src/protocol/messages/saslHandshake.ts';
+import { alterUserScramCredentialsApi } from '../../../src/formats/protocol/messages/alterUserScramCredentials.ts';
+import { saslAuthenticateApi } from '../../../src/formats/protocol/messages/saslAuthenticate.ts';
+import { saslHandshakeApi } from '../../../src/formats/protocol/messages/saslHandshake.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
 import { cleanUp } from '../support.ts';
 import { PersistentCluster } from './persistentCluster.ts';

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
 import { Coordinator } from '../../../src/client/groups/coordinator.ts';
-import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
+import { shareGroupHeartbeatApi } from '../../../src/formats/protocol/messages/shareGroupHeartbeat.ts';
 import { isKafkaAtLeast } from '../cluster.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../support.ts';
 import { createTestTopic, openClient, profile } from './clients.ts';

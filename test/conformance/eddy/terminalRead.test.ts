@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { Kafka, logLevel } from 'kafkajs';
-import { hashKey } from '../../../src/diagnosis/keyHashes.ts';
+import { hashKey } from '../../../src/cluster/diagnosis/keyHashes.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';

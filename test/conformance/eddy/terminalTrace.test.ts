@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
-import type { RecordToSend } from '../../../src/messages/message.ts';
+import type { RecordToSend } from '../../../src/formats/messages/message.ts';
 import { waitForProcess } from '../deadline.ts';
 import { cleanUp } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';

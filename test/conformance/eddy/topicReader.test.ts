@@ -8,7 +8,7 @@ import type {
   Reading,
   ReadOptions,
 } from '../../../src/client/clusterService.ts';
-import type { StoredRecord } from '../../../src/messages/message.ts';
+import type { StoredRecord } from '../../../src/formats/messages/message.ts';
 import { connectProducer } from '../kafkajs/clients.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient, text } from './clients.ts';

@@ -3,7 +3,7 @@
  * consumers and producers.
  */
 import assert from 'node:assert/strict';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
 import {
   batchPositions,
   batchView,
@@ -13,8 +13,8 @@ import {
   readLastOffset,
   readProducerId,
   readRecordCount,
-} from '../../../src/protocol/recordBatch.ts';
-import { decodeRecords, encodeBatch, type NewBatch } from '../../../src/protocol/records.ts';
+} from '../../../src/formats/protocol/recordBatch.ts';
+import { decodeRecords, encodeBatch, type NewBatch } from '../../../src/formats/protocol/records.ts';
 import { connectRaw, type RawConnection } from '../raw/connection.ts';
 import { fetchOne } from '../raw/fetching.ts';
 import { connectLeader, describeTopic, produce, type RawTopic } from '../raw/topics.ts';

@@ -3,8 +3,8 @@
  * with their messages.
  */
 import assert from 'node:assert/strict';
-import { alterConfigsApi } from '../../../src/protocol/messages/alterConfigs.ts';
-import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
+import { alterConfigsApi } from '../../../src/formats/protocol/messages/alterConfigs.ts';
+import { incrementalAlterConfigsApi } from '../../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
 import { cleanUp, unique } from '../support.ts';
 import {
   alterConfigs,

@@ -4,9 +4,9 @@
  */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { encodeRequestFrame } from '../../../src/protocol/frames.ts';
-import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
+import { encodeRequestFrame } from '../../../src/formats/protocol/frames.ts';
+import { apiVersionsApi } from '../../../src/formats/protocol/messages/apiVersions.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
 import { bootstrapServers, captureLog, isEddy, residentBytes } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { connectRaw, type RawConnection, software } from './connection.ts';

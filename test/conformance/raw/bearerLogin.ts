@@ -4,10 +4,10 @@
  */
 import assert from 'node:assert/strict';
 import { signToken } from '../../../src/client/auth/signToken.ts';
-import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { saslAuthenticateApi } from '../../../src/protocol/messages/saslAuthenticate.ts';
-import { saslHandshakeApi } from '../../../src/protocol/messages/saslHandshake.ts';
+import { apiVersionsApi } from '../../../src/formats/protocol/messages/apiVersions.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
+import { saslAuthenticateApi } from '../../../src/formats/protocol/messages/saslAuthenticate.ts';
+import { saslHandshakeApi } from '../../../src/formats/protocol/messages/saslHandshake.ts';
 import type { CleanUp } from '../support.ts';
 import { connectTo, type RawConnection, software } from './connection.ts';
 

@@ -3,10 +3,10 @@
  * client that uses them still receives its subscriptions.
  */
 import assert from 'node:assert/strict';
-import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
-import { getTelemetrySubscriptionsApi } from '../../../src/protocol/messages/getTelemetrySubscriptions.ts';
-import { pushTelemetryApi } from '../../../src/protocol/messages/pushTelemetry.ts';
-import { zeroUuid } from '../../../src/protocol/schema.ts';
+import { apiVersionsApi } from '../../../src/formats/protocol/messages/apiVersions.ts';
+import { getTelemetrySubscriptionsApi } from '../../../src/formats/protocol/messages/getTelemetrySubscriptions.ts';
+import { pushTelemetryApi } from '../../../src/formats/protocol/messages/pushTelemetry.ts';
+import { zeroUuid } from '../../../src/formats/protocol/schema.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { alterConfigs, remove, set } from './configs.ts';
 import { connectRaw, software } from './connection.ts';

@@ -1,7 +1,7 @@
 /** Config changes take effect without a restart, while clients are connected. */
 import assert from 'node:assert/strict';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
-import { encodeBatch } from '../../../src/protocol/records.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
+import { encodeBatch } from '../../../src/formats/protocol/records.ts';
 import { isEddy } from '../cluster.ts';
 import { cleanUp, eventually } from '../support.ts';
 import { alterConfigs, brokerResource, type ConfigResource, remove, set, topicResource } from './configs.ts';

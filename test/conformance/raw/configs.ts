@@ -1,6 +1,6 @@
 /** Helpers for config requests. */
-import { describeConfigsApi } from '../../../src/protocol/messages/describeConfigs.ts';
-import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
+import { describeConfigsApi } from '../../../src/formats/protocol/messages/describeConfigs.ts';
+import { incrementalAlterConfigsApi } from '../../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
 import { eventually } from '../support.ts';
 import type { RawConnection } from './connection.ts';
 

@@ -6,9 +6,13 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { Reader } from '../../../src/protocol/bytes.ts';
-import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../../src/protocol/frames.ts';
-import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import { Reader } from '../../../src/formats/protocol/bytes.ts';
+import {
+  decodeResponseHeader,
+  encodeRequestFrame,
+  FrameReader,
+} from '../../../src/formats/protocol/frames.ts';
+import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { decodeResponse } from '../../apiCodecs.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { DeadlineError, withDeadline } from '../deadline.ts';

@@ -3,7 +3,7 @@
  * them. Kafka's results in these cases do not depend on member IDs or topic IDs.
  */
 import assert from 'node:assert/strict';
-import { consumerGroupDescribeApi } from '../../../src/protocol/messages/consumerGroupDescribe.ts';
+import { consumerGroupDescribeApi } from '../../../src/formats/protocol/messages/consumerGroupDescribe.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { ConsumerMember, type Subscription } from './consumerMember.ts';
 import { connectCoordinator, createRawTopic, describeTopic, type RawTopic } from './topics.ts';

@@ -1,8 +1,8 @@
 /** A member of a consumer group (KIP-848) that acknowledges every assignment with its next heartbeat. */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
-import type { Encodable } from '../../../src/protocol/schema.ts';
+import { consumerGroupHeartbeatApi } from '../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import type { Encodable } from '../../../src/formats/protocol/schema.ts';
 import type { RawConnection } from './connection.ts';
 import type { RawTopic } from './topics.ts';
 

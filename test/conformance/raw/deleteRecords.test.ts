@@ -1,7 +1,7 @@
 /** DeleteRecords with raw requests (KIP-107): the new log start offset, and the cases that are rejected. */
 import assert from 'node:assert/strict';
-import { deleteRecordsApi } from '../../../src/protocol/messages/deleteRecords.ts';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
+import { deleteRecordsApi } from '../../../src/formats/protocol/messages/deleteRecords.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 import { fetchOne } from './fetching.ts';

@@ -1,7 +1,7 @@
 /** DescribeTopicPartitions: pagination and the partition fields (KIP-966). */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { describeTopicPartitionsApi } from '../../../src/protocol/messages/describeTopicPartitions.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { describeTopicPartitionsApi } from '../../../src/formats/protocol/messages/describeTopicPartitions.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw } from './connection.ts';
 import { createRawTopic } from './topics.ts';

@@ -3,9 +3,9 @@
  * (KIP-227).
  */
 import assert from 'node:assert/strict';
-import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
+import { apiVersionsApi } from '../../../src/formats/protocol/messages/apiVersions.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw, connectTo, software } from './connection.ts';
 import { fetchOne, fetchRequest, fetchVersion } from './fetching.ts';

@@ -1,7 +1,7 @@
 /** Fetch helpers for the raw tests. They use version 12, the last one with topic names. */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
 import type { RawConnection } from './connection.ts';
 import type { RawTopic } from './topics.ts';
 

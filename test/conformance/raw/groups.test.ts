@@ -1,9 +1,9 @@
 /** Classic groups with raw requests: generations, rebalances, timeouts and errors. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
-import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
+import { describeGroupsApi } from '../../../src/formats/protocol/messages/describeGroups.ts';
+import { joinGroupApi } from '../../../src/formats/protocol/messages/joinGroup.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { createStableMember, RawMember } from './members.ts';
 import { createRawTopic } from './topics.ts';

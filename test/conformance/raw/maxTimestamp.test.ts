@@ -1,11 +1,11 @@
 /** The leader computes the maximum timestamp of a batch from its records. */
 import assert from 'node:assert/strict';
-import { codecs } from '../../../src/compression/codecs.ts';
-import { errorCodes } from '../../../src/protocol/errors.ts';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
-import { noTimestamp, readCrc, readMaxTimestamp } from '../../../src/protocol/recordBatch.ts';
-import { type BatchHeader, encodeBatch } from '../../../src/protocol/records.ts';
-import { withMaxTimestamp } from '../../unit/protocol/withMaxTimestamp.ts';
+import { codecs } from '../../../src/formats/compression/codecs.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
+import { noTimestamp, readCrc, readMaxTimestamp } from '../../../src/formats/protocol/recordBatch.ts';
+import { type BatchHeader, encodeBatch } from '../../../src/formats/protocol/records.ts';
+import { withMaxTimestamp } from '../../unit/formats/protocol/withMaxTimestamp.ts';
 import { cleanUp } from '../support.ts';
 import { fetchAll } from './fetching.ts';
 import { connectLeader, createRawTopic, produce, recordTimestamp } from './topics.ts';

@@ -1,10 +1,10 @@
 /** Members of a classic group that send raw requests, each on its own connection. */
-import { heartbeatApi } from '../../../src/protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
-import { leaveGroupApi } from '../../../src/protocol/messages/leaveGroup.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
-import type { Decoded } from '../../../src/protocol/schema.ts';
+import { heartbeatApi } from '../../../src/formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../../src/formats/protocol/messages/joinGroup.ts';
+import { leaveGroupApi } from '../../../src/formats/protocol/messages/leaveGroup.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { syncGroupApi } from '../../../src/formats/protocol/messages/syncGroup.ts';
+import type { Decoded } from '../../../src/formats/protocol/schema.ts';
 import { type CleanUp, unique } from '../support.ts';
 import type { PendingResponse } from './connection.ts';
 import { connectCoordinator, type RawTopic } from './topics.ts';

@@ -1,7 +1,7 @@
 /** Configs of groups, client metrics subscriptions and broker loggers. */
 import assert from 'node:assert/strict';
-import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
-import { listConfigResourcesApi } from '../../../src/protocol/messages/listConfigResources.ts';
+import { consumerGroupHeartbeatApi } from '../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { listConfigResourcesApi } from '../../../src/formats/protocol/messages/listConfigResources.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import {
   alterConfigs,

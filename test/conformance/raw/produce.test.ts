@@ -1,8 +1,8 @@
 /** Produce with raw requests: acks, leaders, corrupt batches and idempotence. */
 import assert from 'node:assert/strict';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { encodeBatch } from '../../../src/protocol/records.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import { encodeBatch } from '../../../src/formats/protocol/records.ts';
 import { captureLog, isEddy } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo, type RawConnection } from './connection.ts';

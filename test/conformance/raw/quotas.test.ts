@@ -1,11 +1,11 @@
 /** Quota enforcement. Responses contain the throttle time, and throttled fetches return no records. */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { alterClientQuotasApi } from '../../../src/protocol/messages/alterClientQuotas.ts';
-import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
-import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { alterClientQuotasApi } from '../../../src/formats/protocol/messages/alterClientQuotas.ts';
+import { createTopicsApi } from '../../../src/formats/protocol/messages/createTopics.ts';
+import { deleteTopicsApi } from '../../../src/formats/protocol/messages/deleteTopics.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, type RawConnection } from './connection.ts';
 import { fetchRequest, fetchVersion } from './fetching.ts';

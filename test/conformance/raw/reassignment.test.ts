@@ -1,10 +1,10 @@
 /** Partition reassignment and leader election in every version of their APIs (KIP-455, KIP-460). */
 import assert from 'node:assert/strict';
-import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
-import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
-import { describeTopicPartitionsApi } from '../../../src/protocol/messages/describeTopicPartitions.ts';
-import { electLeadersApi } from '../../../src/protocol/messages/electLeaders.ts';
-import { listPartitionReassignmentsApi } from '../../../src/protocol/messages/listPartitionReassignments.ts';
+import { alterPartitionReassignmentsApi } from '../../../src/formats/protocol/messages/alterPartitionReassignments.ts';
+import { createTopicsApi } from '../../../src/formats/protocol/messages/createTopics.ts';
+import { describeTopicPartitionsApi } from '../../../src/formats/protocol/messages/describeTopicPartitions.ts';
+import { electLeadersApi } from '../../../src/formats/protocol/messages/electLeaders.ts';
+import { listPartitionReassignmentsApi } from '../../../src/formats/protocol/messages/listPartitionReassignments.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo } from './connection.ts';
 import { fetchAll, fetchOne } from './fetching.ts';

@@ -1,7 +1,7 @@
 /** A Produce response names the invalid records of a batch, so that a producer fails only those (KIP-467). */
 import assert from 'node:assert/strict';
-import { errorByCode } from '../../../src/protocol/errors.ts';
-import { encodeBatch, type NewRecord } from '../../../src/protocol/records.ts';
+import { errorByCode } from '../../../src/formats/protocol/errors.ts';
+import { encodeBatch, type NewRecord } from '../../../src/formats/protocol/records.ts';
 import { cleanUp } from '../support.ts';
 import { connectLeader, createRawTopic, produce } from './topics.ts';
 

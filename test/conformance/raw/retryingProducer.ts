@@ -2,7 +2,7 @@
  * An idempotent producer that resends a batch to the current leader until all in-sync replicas have
  * acknowledged it, as the Java client does when a leader fails. It never drops or reorders records.
  */
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { type CleanUp, eventually } from '../support.ts';
 import { connectTo, type RawConnection } from './connection.ts';

@@ -1,6 +1,6 @@
 /** Share groups (KIP-932). Members acquire records for a limited time and acknowledge each one. */
 import assert from 'node:assert/strict';
-import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
+import { shareFetchApi } from '../../../src/formats/protocol/messages/shareFetch.ts';
 import { cleanUp, eventually } from '../support.ts';
 import { createShareGroup, ShareMember } from './shareMember.ts';
 import { batchOf, connectLeader, createRawTopic, produce } from './topics.ts';

@@ -4,10 +4,10 @@
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { mergeRuns } from '../../../src/broker/share/offsetRuns.ts';
-import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowledge.ts';
-import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
-import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
+import { mergeRuns } from '../../../src/cluster/broker/share/offsetRuns.ts';
+import { shareAcknowledgeApi } from '../../../src/formats/protocol/messages/shareAcknowledge.ts';
+import { shareFetchApi } from '../../../src/formats/protocol/messages/shareFetch.ts';
+import { shareGroupHeartbeatApi } from '../../../src/formats/protocol/messages/shareGroupHeartbeat.ts';
 import { type CleanUp, eventually, unique } from '../support.ts';
 import { alterConfigs, set } from './configs.ts';
 import type { RawConnection } from './connection.ts';

@@ -1,14 +1,14 @@
 /** Streams groups with raw requests (KIP-1071): internal topics, task assignment and errors. */
 import assert from 'node:assert/strict';
-import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
-import { deleteGroupsApi } from '../../../src/protocol/messages/deleteGroups.ts';
-import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
-import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
-import { listGroupsApi } from '../../../src/protocol/messages/listGroups.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { streamsGroupDescribeApi } from '../../../src/protocol/messages/streamsGroupDescribe.ts';
-import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
-import { streamsGroupTopologyDescriptionUpdateApi } from '../../../src/protocol/messages/streamsGroupTopologyDescriptionUpdate.ts';
+import { consumerGroupHeartbeatApi } from '../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { deleteGroupsApi } from '../../../src/formats/protocol/messages/deleteGroups.ts';
+import { describeGroupsApi } from '../../../src/formats/protocol/messages/describeGroups.ts';
+import { joinGroupApi } from '../../../src/formats/protocol/messages/joinGroup.ts';
+import { listGroupsApi } from '../../../src/formats/protocol/messages/listGroups.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { streamsGroupDescribeApi } from '../../../src/formats/protocol/messages/streamsGroupDescribe.ts';
+import { streamsGroupHeartbeatApi } from '../../../src/formats/protocol/messages/streamsGroupHeartbeat.ts';
+import { streamsGroupTopologyDescriptionUpdateApi } from '../../../src/formats/protocol/messages/streamsGroupTopologyDescriptionUpdate.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { StreamsMember, setUpWordCount } from './streamsMember.ts';
 import { createRawTopic, describeTopic } from './topics.ts';

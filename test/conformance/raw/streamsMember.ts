@@ -3,8 +3,8 @@
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
-import type { Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import { streamsGroupHeartbeatApi } from '../../../src/formats/protocol/messages/streamsGroupHeartbeat.ts';
+import type { Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { type CleanUp, eventually, unique } from '../support.ts';
 import { alterConfigs, set } from './configs.ts';
 import { connectRaw, type RawConnection } from './connection.ts';

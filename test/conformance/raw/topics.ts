@@ -1,12 +1,12 @@
 /** Helpers for the raw tests that create topics and batches, and find partition leaders and coordinators. */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { decodeRecords, encodeBatch, type NewBatch } from '../../../src/protocol/records.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { createTopicsApi } from '../../../src/formats/protocol/messages/createTopics.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import { decodeRecords, encodeBatch, type NewBatch } from '../../../src/formats/protocol/records.ts';
 import { type CleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 

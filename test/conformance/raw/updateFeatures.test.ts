@@ -3,10 +3,10 @@
  * (KIP-584, KIP-1022).
  */
 import assert from 'node:assert/strict';
-import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
-import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
-import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
-import { updateFeaturesApi } from '../../../src/protocol/messages/updateFeatures.ts';
+import { apiVersionsApi } from '../../../src/formats/protocol/messages/apiVersions.ts';
+import { consumerGroupHeartbeatApi } from '../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { streamsGroupHeartbeatApi } from '../../../src/formats/protocol/messages/streamsGroupHeartbeat.ts';
+import { updateFeaturesApi } from '../../../src/formats/protocol/messages/updateFeatures.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, type RawConnection, software } from './connection.ts';
 import { versionsOf } from './versions.ts';

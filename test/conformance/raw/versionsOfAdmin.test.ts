@@ -1,11 +1,11 @@
 /** Every version of the admin APIs for topics, partitions, configs and the cluster. */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { createPartitionsApi } from '../../../src/protocol/messages/createPartitions.ts';
-import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
-import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';
-import { describeClusterApi } from '../../../src/protocol/messages/describeCluster.ts';
-import { describeConfigsApi } from '../../../src/protocol/messages/describeConfigs.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { createPartitionsApi } from '../../../src/formats/protocol/messages/createPartitions.ts';
+import { createTopicsApi } from '../../../src/formats/protocol/messages/createTopics.ts';
+import { deleteTopicsApi } from '../../../src/formats/protocol/messages/deleteTopics.ts';
+import { describeClusterApi } from '../../../src/formats/protocol/messages/describeCluster.ts';
+import { describeConfigsApi } from '../../../src/formats/protocol/messages/describeConfigs.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw } from './connection.ts';

@@ -1,8 +1,8 @@
 /** Every version of the APIs that alter configs and list config resources. */
 import assert from 'node:assert/strict';
-import { alterConfigsApi } from '../../../src/protocol/messages/alterConfigs.ts';
-import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
-import { listConfigResourcesApi } from '../../../src/protocol/messages/listConfigResources.ts';
+import { alterConfigsApi } from '../../../src/formats/protocol/messages/alterConfigs.ts';
+import { incrementalAlterConfigsApi } from '../../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
+import { listConfigResourcesApi } from '../../../src/formats/protocol/messages/listConfigResources.ts';
 import { cleanUp, unique } from '../support.ts';
 import { brokerResource, set, topicResource, waitForConfig } from './configs.ts';
 import { connectRaw } from './connection.ts';

@@ -3,12 +3,12 @@
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { consumerGroupDescribeApi } from '../../../src/protocol/messages/consumerGroupDescribe.ts';
-import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
-import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
-import { listGroupsApi } from '../../../src/protocol/messages/listGroups.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
+import { consumerGroupDescribeApi } from '../../../src/formats/protocol/messages/consumerGroupDescribe.ts';
+import { consumerGroupHeartbeatApi } from '../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { describeGroupsApi } from '../../../src/formats/protocol/messages/describeGroups.ts';
+import { listGroupsApi } from '../../../src/formats/protocol/messages/listGroups.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectCoordinator, createRawTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';

@@ -3,12 +3,12 @@
  * completely and have the expected content.
  */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw } from './connection.ts';

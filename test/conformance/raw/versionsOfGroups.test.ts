@@ -3,18 +3,18 @@ import assert from 'node:assert/strict';
 import {
   consumerProtocolAssignment,
   consumerProtocolSubscription,
-} from '../../../src/protocol/messages/consumerProtocol.ts';
-import { deleteGroupsApi } from '../../../src/protocol/messages/deleteGroups.ts';
-import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { heartbeatApi } from '../../../src/protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
-import { leaveGroupApi } from '../../../src/protocol/messages/leaveGroup.ts';
-import { listGroupsApi } from '../../../src/protocol/messages/listGroups.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
-import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
-import { decodeMessage, encodeMessage } from '../../../src/protocol/schema.ts';
+} from '../../../src/formats/protocol/messages/consumerProtocol.ts';
+import { deleteGroupsApi } from '../../../src/formats/protocol/messages/deleteGroups.ts';
+import { describeGroupsApi } from '../../../src/formats/protocol/messages/describeGroups.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { heartbeatApi } from '../../../src/formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../../src/formats/protocol/messages/joinGroup.ts';
+import { leaveGroupApi } from '../../../src/formats/protocol/messages/leaveGroup.ts';
+import { listGroupsApi } from '../../../src/formats/protocol/messages/listGroups.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
+import { syncGroupApi } from '../../../src/formats/protocol/messages/syncGroup.ts';
+import { decodeMessage, encodeMessage } from '../../../src/formats/protocol/schema.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw } from './connection.ts';

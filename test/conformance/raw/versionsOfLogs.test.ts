@@ -3,12 +3,12 @@
  * AlterReplicaLogDirs and DescribeProducers.
  */
 import assert from 'node:assert/strict';
-import { alterReplicaLogDirsApi } from '../../../src/protocol/messages/alterReplicaLogDirs.ts';
-import { deleteRecordsApi } from '../../../src/protocol/messages/deleteRecords.ts';
-import { describeLogDirsApi } from '../../../src/protocol/messages/describeLogDirs.ts';
-import { describeProducersApi } from '../../../src/protocol/messages/describeProducers.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
+import { alterReplicaLogDirsApi } from '../../../src/formats/protocol/messages/alterReplicaLogDirs.ts';
+import { deleteRecordsApi } from '../../../src/formats/protocol/messages/deleteRecords.ts';
+import { describeLogDirsApi } from '../../../src/formats/protocol/messages/describeLogDirs.ts';
+import { describeProducersApi } from '../../../src/formats/protocol/messages/describeProducers.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 import { batchOf, connectLeader, createRawTopic, produce, type RawTopic, recordTimestamp } from './topics.ts';

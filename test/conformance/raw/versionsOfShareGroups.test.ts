@@ -3,22 +3,22 @@
  * types.
  */
 import assert from 'node:assert/strict';
-import { alterShareGroupOffsetsApi } from '../../../src/protocol/messages/alterShareGroupOffsets.ts';
-import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
-import { deleteGroupsApi } from '../../../src/protocol/messages/deleteGroups.ts';
-import { deleteShareGroupOffsetsApi } from '../../../src/protocol/messages/deleteShareGroupOffsets.ts';
-import { deleteShareGroupStateApi } from '../../../src/protocol/messages/deleteShareGroupState.ts';
-import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
-import { describeShareGroupOffsetsApi } from '../../../src/protocol/messages/describeShareGroupOffsets.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { initializeShareGroupStateApi } from '../../../src/protocol/messages/initializeShareGroupState.ts';
-import { listGroupsApi } from '../../../src/protocol/messages/listGroups.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { readShareGroupStateApi } from '../../../src/protocol/messages/readShareGroupState.ts';
-import { readShareGroupStateSummaryApi } from '../../../src/protocol/messages/readShareGroupStateSummary.ts';
-import { shareGroupDescribeApi } from '../../../src/protocol/messages/shareGroupDescribe.ts';
-import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
-import { writeShareGroupStateApi } from '../../../src/protocol/messages/writeShareGroupState.ts';
+import { alterShareGroupOffsetsApi } from '../../../src/formats/protocol/messages/alterShareGroupOffsets.ts';
+import { consumerGroupHeartbeatApi } from '../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { deleteGroupsApi } from '../../../src/formats/protocol/messages/deleteGroups.ts';
+import { deleteShareGroupOffsetsApi } from '../../../src/formats/protocol/messages/deleteShareGroupOffsets.ts';
+import { deleteShareGroupStateApi } from '../../../src/formats/protocol/messages/deleteShareGroupState.ts';
+import { describeGroupsApi } from '../../../src/formats/protocol/messages/describeGroups.ts';
+import { describeShareGroupOffsetsApi } from '../../../src/formats/protocol/messages/describeShareGroupOffsets.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { initializeShareGroupStateApi } from '../../../src/formats/protocol/messages/initializeShareGroupState.ts';
+import { listGroupsApi } from '../../../src/formats/protocol/messages/listGroups.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { readShareGroupStateApi } from '../../../src/formats/protocol/messages/readShareGroupState.ts';
+import { readShareGroupStateSummaryApi } from '../../../src/formats/protocol/messages/readShareGroupStateSummary.ts';
+import { shareGroupDescribeApi } from '../../../src/formats/protocol/messages/shareGroupDescribe.ts';
+import { shareGroupHeartbeatApi } from '../../../src/formats/protocol/messages/shareGroupHeartbeat.ts';
+import { writeShareGroupStateApi } from '../../../src/formats/protocol/messages/writeShareGroupState.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 import { RawMember } from './members.ts';

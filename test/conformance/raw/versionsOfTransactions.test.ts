@@ -3,15 +3,15 @@
  * describing transactions.
  */
 import assert from 'node:assert/strict';
-import { addOffsetsToTxnApi } from '../../../src/protocol/messages/addOffsetsToTxn.ts';
-import { addPartitionsToTxnApi } from '../../../src/protocol/messages/addPartitionsToTxn.ts';
-import { describeTransactionsApi } from '../../../src/protocol/messages/describeTransactions.ts';
-import { endTxnApi } from '../../../src/protocol/messages/endTxn.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import { listTransactionsApi } from '../../../src/protocol/messages/listTransactions.ts';
-import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
-import { txnOffsetCommitApi } from '../../../src/protocol/messages/txnOffsetCommit.ts';
-import { writeTxnMarkersApi } from '../../../src/protocol/messages/writeTxnMarkers.ts';
+import { addOffsetsToTxnApi } from '../../../src/formats/protocol/messages/addOffsetsToTxn.ts';
+import { addPartitionsToTxnApi } from '../../../src/formats/protocol/messages/addPartitionsToTxn.ts';
+import { describeTransactionsApi } from '../../../src/formats/protocol/messages/describeTransactions.ts';
+import { endTxnApi } from '../../../src/formats/protocol/messages/endTxn.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { listTransactionsApi } from '../../../src/formats/protocol/messages/listTransactions.ts';
+import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
+import { txnOffsetCommitApi } from '../../../src/formats/protocol/messages/txnOffsetCommit.ts';
+import { writeTxnMarkersApi } from '../../../src/formats/protocol/messages/writeTxnMarkers.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import type { RawConnection } from './connection.ts';
 import { connectCoordinator, connectLeader, createRawTopic } from './topics.ts';

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { readSmallFile } from '../../../src/base/readSmallFile.ts';
 import { readClientConfig } from '../../../src/cli/clientConfig.ts';
 import { readAwsProfiles } from '../../../src/client/auth/awsProfiles.ts';
-import { planPortMoves } from '../../../src/clusters/embedded/planPortMoves.ts';
-import { temporaryDirectory } from '../../unit/server/temporaryDirectory.ts';
+import { planPortMoves } from '../../../src/services/clusters/embedded/planPortMoves.ts';
+import { temporaryDirectory } from '../../unit/cluster/server/temporaryDirectory.ts';
 
 describe('a UTF-16 file from PowerShell', () => {
   const directory = temporaryDirectory();

@@ -14,7 +14,7 @@ import { promisify } from 'node:util';
 import { installProxyAgent, type ProxyOptions } from '../../../src/cli/proxy/proxyAgent.ts';
 import { toRequestOptions } from '../../../src/client/auth/requestOptions.ts';
 import { sendRegistryRequest } from '../../../src/client/schemas/registryHttp.ts';
-import { createCertificate } from '../../../src/connection/certificate.ts';
+import { createCertificate } from '../../../src/services/savedClusters/certificate.ts';
 
 /** 127.0.0.1 never uses a proxy. */
 const host = '127.0.0.2';

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ClusterSelection, resolveCluster, resolveRegistry } from '../../../src/cli/resolveCluster.ts';
-import { announceEditorCluster } from '../../../src/project/editorCluster.ts';
+import { announceEditorCluster } from '../../../src/services/project/editorCluster.ts';
 
 const project = { port: 29092 };
 const security = { sasl: { mechanism: 'PLAIN', username: 'admin', password: 'secret' } } as const;

@@ -6,8 +6,8 @@ import { ConnectReader } from '../../../src/client/diagnosis/connect/connectRead
 import { describeGaps } from '../../../src/client/diagnosis/describeGaps.ts';
 import { FindingsReader } from '../../../src/client/diagnosis/findingsReader.ts';
 import type { GroupDetail } from '../../../src/client/model.ts';
-import type { KafkaServer } from '../../../src/server/server.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import type { KafkaServer } from '../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import { asOtherKafka } from './asOtherKafka.ts';
 
 const workers: GroupDetail = {

@@ -5,12 +5,12 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
 import type { EddyControl } from '../../../src/client/eddyControl.ts';
 import type { ClusterProfile } from '../../../src/client/model.ts';
-import { errorCodes } from '../../../src/protocol/errors.ts';
-import { controlClientId, eddyControlApi } from '../../../src/protocol/messages/eddyControl.ts';
-import { handleClusterRequest } from '../../../src/server/clusterRequests.ts';
-import type { ClusterEvent, ListenerSecurity } from '../../../src/server/control.ts';
-import type { KafkaServer } from '../../../src/server/server.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import { handleClusterRequest } from '../../../src/cluster/server/clusterRequests.ts';
+import type { ClusterEvent, ListenerSecurity } from '../../../src/cluster/server/control.ts';
+import type { KafkaServer } from '../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { controlClientId, eddyControlApi } from '../../../src/formats/protocol/messages/eddyControl.ts';
 
 describe('EddyControl', () => {
   let server: KafkaServer;

@@ -4,12 +4,12 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { FindingsReader } from '../../../src/client/diagnosis/findingsReader.ts';
 import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
-import type { ClusterState } from '../../../src/diagnosis/clusterState.ts';
-import type { Rule } from '../../../src/diagnosis/rule.ts';
-import { ruleIds } from '../../../src/diagnosis/ruleIds.ts';
-import { rules } from '../../../src/diagnosis/ruleTable.ts';
-import type { KafkaServer } from '../../../src/server/server.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import type { ClusterState } from '../../../src/cluster/diagnosis/clusterState.ts';
+import type { Rule } from '../../../src/cluster/diagnosis/rule.ts';
+import { ruleIds } from '../../../src/cluster/diagnosis/ruleIds.ts';
+import { rules } from '../../../src/cluster/diagnosis/ruleTable.ts';
+import type { KafkaServer } from '../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import { asOtherKafka } from './asOtherKafka.ts';
 
 /** Creates a rule that always reports what `read` returns. */

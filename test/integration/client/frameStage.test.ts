@@ -4,10 +4,10 @@ import { englishLocalizer as l10n } from '../../../src/base/localizer.ts';
 import { PublishPipeline } from '../../../src/client/produce/publishPipeline.ts';
 import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
 import { noChoices } from '../../../src/client/schemas/topicChoices.ts';
-import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { runFile } from '../../../src/run/runFile.ts';
-import { createRunVariables } from '../../../src/run/variables.ts';
-import { countingFunctions } from '../../unit/kafkaFile/countingFunctions.ts';
+import { parseKafkaFile } from '../../../src/formats/kafkaFile/parse.ts';
+import { runFile } from '../../../src/services/run/runFile.ts';
+import { createRunVariables } from '../../../src/services/run/variables.ts';
+import { countingFunctions } from '../../unit/formats/kafkaFile/countingFunctions.ts';
 import { useFolderFixture } from '../cli/ui/folderFixture.ts';
 
 const topic = 'orders';

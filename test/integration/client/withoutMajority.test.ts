@@ -5,11 +5,11 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { SendCancellation } from '../../../src/client/produce/sendCancellation.ts';
 import type { SendError } from '../../../src/client/produce/sendError.ts';
-import { hasRunningMajority } from '../../../src/clusters/embedded/majority.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import type { KafkaServer } from '../../../src/server/server.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import type { KafkaServer } from '../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import { hasRunningMajority } from '../../../src/services/clusters/embedded/majority.ts';
 import { FakeBroker, handleApi } from '../../unit/client/fakeBroker.ts';
 import { useFakeClock } from '../../unit/fakeClock.ts';
 

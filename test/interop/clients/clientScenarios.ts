@@ -3,7 +3,7 @@
  * action and prints its results as `name=value` lines.
  */
 import assert from 'node:assert/strict';
-import { listGroupsApi } from '../../../src/protocol/messages/listGroups.ts';
+import { listGroupsApi } from '../../../src/formats/protocol/messages/listGroups.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { connectCoordinator } from '../../conformance/raw/topics.ts';
 import { type CleanUp, unique } from '../../conformance/support.ts';

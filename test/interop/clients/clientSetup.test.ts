@@ -8,15 +8,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Kafka } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
+import { KeyStore } from '../../../src/editor/security/keyStore.ts';
 import {
   createClientAccess,
   createEmbeddedSecurity,
   sanitizeSecuritySettings,
-} from '../../../src/clusters/embedded/embeddedSecurity.ts';
-import { toServerOptions } from '../../../src/clusters/embedded/serverOptions.ts';
-import { generateClientSetup, type SetupFormat, setupFormats } from '../../../src/connection/clientSetup.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
-import { KeyStore } from '../../../src/ui/security/keyStore.ts';
+} from '../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { toServerOptions } from '../../../src/services/clusters/embedded/serverOptions.ts';
+import {
+  generateClientSetup,
+  type SetupFormat,
+  setupFormats,
+} from '../../../src/services/savedClusters/clientSetup.ts';
 import { cleanUp } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
 import { pythonFolder, pythonWithClients } from '../pythonEnvironment.ts';

@@ -1,7 +1,7 @@
 /** Tests `kafka-streams-groups.sh`, which inspects and manages the groups of Kafka Streams applications. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { StreamsMember, setUpWordCount } from '../../conformance/raw/streamsMember.ts';
 import { batchOf, connectLeader, describeTopic, produce } from '../../conformance/raw/topics.ts';

@@ -4,11 +4,11 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFile
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
-import { needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
-import { explainFinding } from '../../../src/diagnosis/ruleTable.ts';
-import { mergeServerOptions } from '../../../src/project/mergeServerOptions.ts';
-import type { KafkaServer } from '../../../src/server/server.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import { needsAttention } from '../../../src/cluster/diagnosis/progress/needsAttention.ts';
+import { explainFinding } from '../../../src/cluster/diagnosis/ruleTable.ts';
+import type { KafkaServer } from '../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
+import { mergeServerOptions } from '../../../src/services/project/mergeServerOptions.ts';
 import { eventually } from '../../conformance/support.ts';
 import { run, splitLines } from '../clients/command.ts';
 import { ConnectWorker, workerTimeoutMs, workerTopics } from './connectWorker.ts';

@@ -7,7 +7,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorMessage } from '../../../src/base/errors.ts';
-import { overridePath } from '../../../src/project/compose/composeOverride.ts';
+import { overridePath } from '../../../src/services/project/compose/composeOverride.ts';
 import { eventually } from '../../conformance/support.ts';
 import { splitLines } from '../clients/command.ts';
 import { DockerEngine, standInImage } from './dockerEngine.ts';

@@ -7,10 +7,14 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorMessage } from '../../../src/base/errors.ts';
-import { type ClusterFile, clusterFilePath } from '../../../src/project/clusterFile.ts';
-import { listContainerPorts } from '../../../src/project/containerAccess.ts';
-import { type Forwarder, formatForwarderScript, formatHealthTest } from '../../../src/project/forwarder.ts';
-import { startupMarkerName } from '../../../src/project/startupMarker.ts';
+import { type ClusterFile, clusterFilePath } from '../../../src/services/project/clusterFile.ts';
+import { listContainerPorts } from '../../../src/services/project/containerAccess.ts';
+import {
+  type Forwarder,
+  formatForwarderScript,
+  formatHealthTest,
+} from '../../../src/services/project/forwarder.ts';
+import { startupMarkerName } from '../../../src/services/project/startupMarker.ts';
 import { eventually } from '../../conformance/support.ts';
 import { run, splitLines } from '../clients/command.ts';
 import { type BackgroundProcess, NetworkNamespace } from './networkNamespace.ts';

@@ -6,9 +6,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { GroupEvent } from '../../../src/server/control.ts';
-import type { KafkaServer } from '../../../src/server/server.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import type { GroupEvent } from '../../../src/cluster/server/control.ts';
+import type { KafkaServer } from '../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import { compileJava, javaFlags } from '../javaPrograms.ts';
 
 const topic = 'orders';

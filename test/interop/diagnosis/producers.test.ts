@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel, type Message, Partitioners } from 'kafkajs';
-import { confluentFrame } from '../../../src/schema/wire.ts';
+import { confluentFrame } from '../../../src/formats/schema/wire.ts';
 import { compileJava, javaFlags } from '../javaPrograms.ts';
 import { pythonWithClients } from '../pythonEnvironment.ts';
 import { type ProgramContext, type ProgramPair, testProgramPairs } from './programPairs.ts';

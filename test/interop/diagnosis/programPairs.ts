@@ -7,11 +7,11 @@ import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
-import { getFindingId } from '../../../src/diagnosis/diagnoser.ts';
-import type { Explanation, Finding } from '../../../src/diagnosis/rule.ts';
-import { explainFinding } from '../../../src/diagnosis/ruleTable.ts';
-import type { InitialTopic } from '../../../src/server/control.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import { getFindingId } from '../../../src/cluster/diagnosis/diagnoser.ts';
+import type { Explanation, Finding } from '../../../src/cluster/diagnosis/rule.ts';
+import { explainFinding } from '../../../src/cluster/diagnosis/ruleTable.ts';
+import type { InitialTopic } from '../../../src/cluster/server/control.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 
 /** The time within which a faulty program must be reported. */
 const observationMs = 30_000;

@@ -9,9 +9,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
-import { needsAttention } from '../../../src/diagnosis/progress/needsAttention.ts';
-import type { KafkaServer } from '../../../src/server/server.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import { needsAttention } from '../../../src/cluster/diagnosis/progress/needsAttention.ts';
+import type { KafkaServer } from '../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import { eventually } from '../../conformance/support.ts';
 
 export interface Service {

@@ -10,8 +10,8 @@ import fc from 'fast-check';
 import kafkajs from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
-import type { KafkaServer } from '../../../src/server/server.ts';
-import { startCluster } from '../../../src/server/startCluster.ts';
+import type { KafkaServer } from '../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import { eventually, unique } from '../../conformance/support.ts';
 import { asOtherKafka } from '../../integration/client/asOtherKafka.ts';
 

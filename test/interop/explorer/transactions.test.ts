@@ -3,9 +3,9 @@
  */
 import assert from 'node:assert/strict';
 import type { Transaction } from 'kafkajs';
-import { MessagesReader } from '../../../src/dashboard/messages/messagesReader.ts';
-import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
-import type { StoredRecord } from '../../../src/messages/message.ts';
+import type { StoredRecord } from '../../../src/formats/messages/message.ts';
+import { MessagesReader } from '../../../src/views/dashboard/messages/messagesReader.ts';
+import { RecordStore } from '../../../src/views/dashboard/messages/recordStore.ts';
 import { createTestTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';
 import { connectProducer } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';

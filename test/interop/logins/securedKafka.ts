@@ -14,7 +14,7 @@ import {
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
 import type { SaslOptions } from '../../../src/client/model.ts';
-import { alterUserScramCredentialsApi } from '../../../src/protocol/messages/alterUserScramCredentials.ts';
+import { alterUserScramCredentialsApi } from '../../../src/formats/protocol/messages/alterUserScramCredentials.ts';
 import type { CleanUp } from '../../conformance/support.ts';
 import { type ApacheKafka, startApacheKafka } from '../apacheKafka.ts';
 

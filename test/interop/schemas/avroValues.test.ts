@@ -1,9 +1,9 @@
 /** Checks that Eddy decodes values that fastavro wrote, and encodes them to the same bytes. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { readAvro } from '../../../src/schema/avro/avro.ts';
-import { parseJson, toPlainValue } from '../../../src/schema/exactJson.ts';
-import type { Schema } from '../../../src/schema/schema.ts';
+import { readAvro } from '../../../src/formats/schema/avro/avro.ts';
+import { parseJson, toPlainValue } from '../../../src/formats/schema/exactJson.ts';
+import type { Schema } from '../../../src/formats/schema/schema.ts';
 import { run, splitLines } from '../clients/command.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 

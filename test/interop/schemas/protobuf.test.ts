@@ -3,22 +3,22 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readLinkedFile } from '../../../src/schema/protobuf/files.ts';
+import { readLinkedFile } from '../../../src/formats/schema/protobuf/files.ts';
 import {
   type FileDescriptorProto,
   FileDescriptorProtoSchema,
   FileDescriptorSetSchema,
   fromBinary,
   toJson,
-} from '../../../src/schema/protobuf/library.ts';
-import { linkTypes } from '../../../src/schema/protobuf/link.ts';
-import { printProtoFile } from '../../../src/schema/protobuf/printFile.ts';
-import { readProtobuf } from '../../../src/schema/protobuf/protobuf.ts';
-import { readProtoFile } from '../../../src/schema/protobuf/readFile.ts';
-import { registryFiles } from '../../../src/schema/protobuf/registryFiles.ts';
-import { validateProtoFile } from '../../../src/schema/protobuf/validate.ts';
+} from '../../../src/formats/schema/protobuf/library.ts';
+import { linkTypes } from '../../../src/formats/schema/protobuf/link.ts';
+import { printProtoFile } from '../../../src/formats/schema/protobuf/printFile.ts';
+import { readProtobuf } from '../../../src/formats/schema/protobuf/protobuf.ts';
+import { readProtoFile } from '../../../src/formats/schema/protobuf/readFile.ts';
+import { registryFiles } from '../../../src/formats/schema/protobuf/registryFiles.ts';
+import { validateProtoFile } from '../../../src/formats/schema/protobuf/validate.ts';
 import { seededRandom } from '../../simulation/seededRandom.ts';
-import { allFieldTypesProto, randomBytes } from '../../unit/schema/protobuf/randomMessage.ts';
+import { allFieldTypesProto, randomBytes } from '../../unit/formats/schema/protobuf/randomMessage.ts';
 import { run, splitLines } from '../clients/command.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 

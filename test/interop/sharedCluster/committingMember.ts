@@ -3,8 +3,8 @@
  * see the difference.
  */
 import assert from 'node:assert/strict';
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
 import { joinGroup } from '../../bench/idleGroups.ts';
 import type { RawConnection } from '../../bench/rawConnection.ts';
 import { eventually } from '../../conformance/support.ts';

@@ -5,8 +5,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FrameReader } from '../../../src/protocol/frames.ts';
-import { allApis } from '../../../src/protocol/messages/all.ts';
+import { FrameReader } from '../../../src/formats/protocol/frames.ts';
+import { allApis } from '../../../src/formats/protocol/messages/all.ts';
 
 const host = '127.0.0.1';
 const lengthBytes = 4;

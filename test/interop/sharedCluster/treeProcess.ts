@@ -8,11 +8,11 @@ import { join } from 'node:path';
 import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
 import { resolveUiProfile } from '../../../src/cli/ui/connectProfile.ts';
 import { openFolderServices } from '../../../src/cli/ui/folderServices.ts';
-import { Activities } from '../../../src/clusters/live/activities.ts';
-import { LintThread } from '../../../src/host/lintThread.ts';
-import { TreeItemCollapsibleState, treeProviders, user, withStubs } from '../../unit/ui/fakeVscode.ts';
+import { Activities } from '../../../src/services/clusters/live/activities.ts';
+import { LintThread } from '../../../src/services/threads/lintThread.ts';
+import { TreeItemCollapsibleState, treeProviders, user, withStubs } from '../../unit/editor/fakeVscode.ts';
 
-const { Explorer } = await import('../../../src/ui/explorer/explorer.ts');
+const { Explorer } = await import('../../../src/editor/explorer/explorer.ts');
 const profile = await resolveUiProfile({ config: process.argv[2] });
 process.once('disconnect', () => process.exit());
 process.on('message', () => process.send?.(listRows()));

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { MetadataImage, topicResource } from '../../../src/broker/controller/metadataImage.ts';
-import { decodeMetadataRecord } from '../../../src/broker/controller/metadataRecord.ts';
-import { decodeSnapshot, snapshotTimestamp } from '../../../src/broker/quorum/snapshot.ts';
-import { TestCluster } from '../../unit/broker/testCluster.ts';
+import { MetadataImage, topicResource } from '../../../src/cluster/broker/controller/metadataImage.ts';
+import { decodeMetadataRecord } from '../../../src/cluster/broker/controller/metadataRecord.ts';
+import { decodeSnapshot, snapshotTimestamp } from '../../../src/cluster/broker/quorum/snapshot.ts';
+import { TestCluster } from '../../unit/cluster/broker/testCluster.ts';
 import { run, splitLines } from '../clients/command.ts';
 import { resolveJars } from '../mavenJars.ts';
 

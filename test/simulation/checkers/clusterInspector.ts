@@ -2,15 +2,15 @@
  * Gives the checkers a read-only view of a cluster: the logs on each node's disk, and the latest metadata
  * that any node has replayed. It does not rely on any decision of the cluster.
  */
-import type { Cluster } from '../../../src/broker/cluster.ts';
+import type { Cluster } from '../../../src/cluster/broker/cluster.ts';
 import {
   type MetadataImage,
   type PartitionRegistration,
   topicResource,
-} from '../../../src/broker/controller/metadataImage.ts';
-import type { Log } from '../../../src/broker/log/log.ts';
-import type { Partition } from '../../../src/broker/replica/partition.ts';
-import { readEndTransactionMarker } from '../../../src/protocol/controlRecords.ts';
+} from '../../../src/cluster/broker/controller/metadataImage.ts';
+import type { Log } from '../../../src/cluster/broker/log/log.ts';
+import type { Partition } from '../../../src/cluster/broker/replica/partition.ts';
+import { readEndTransactionMarker } from '../../../src/formats/protocol/controlRecords.ts';
 import {
   batchPositions,
   batchView,
@@ -18,8 +18,8 @@ import {
   isTransactional,
   readBaseSequence,
   readProducerId,
-} from '../../../src/protocol/recordBatch.ts';
-import { type DecodedRecord, decodeRecords } from '../../../src/protocol/records.ts';
+} from '../../../src/formats/protocol/recordBatch.ts';
+import { type DecodedRecord, decodeRecords } from '../../../src/formats/protocol/records.ts';
 import { PowerCutTracker } from './powerCutTracker.ts';
 
 export interface ReplicaId {

@@ -3,9 +3,9 @@
  * each key, or a newer one. At the end, all replicas must have the same value for each key, and the same
  * record at each offset that they share.
  */
-import type { Log } from '../../../src/broker/log/log.ts';
-import type { Partition } from '../../../src/broker/replica/partition.ts';
-import type { DecodedRecord } from '../../../src/protocol/records.ts';
+import type { Log } from '../../../src/cluster/broker/log/log.ts';
+import type { Partition } from '../../../src/cluster/broker/replica/partition.ts';
+import type { DecodedRecord } from '../../../src/formats/protocol/records.ts';
 import { type ClusterInspector, committedRecords, decodeText } from './clusterInspector.ts';
 import type { ReplicaObserver } from './replicaWatcher.ts';
 import { check } from './safetyViolation.ts';

@@ -3,7 +3,7 @@
  * one controller, and epochs never decrease. Every in-sync replica holds all records that any leader has
  * committed.
  */
-import type { Partition } from '../../../src/broker/replica/partition.ts';
+import type { Partition } from '../../../src/cluster/broker/replica/partition.ts';
 import type { ClusterInspector } from './clusterInspector.ts';
 import type { ReplicaObserver, ReplicaState } from './replicaWatcher.ts';
 import { check } from './safetyViolation.ts';

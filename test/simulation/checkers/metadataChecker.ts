@@ -7,7 +7,7 @@ import type {
   MetadataImage,
   PartitionRegistration,
   ResourceConfigs,
-} from '../../../src/broker/controller/metadataImage.ts';
+} from '../../../src/cluster/broker/controller/metadataImage.ts';
 import type { ClusterInspector } from './clusterInspector.ts';
 import { check } from './safetyViolation.ts';
 

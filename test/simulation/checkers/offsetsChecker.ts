@@ -2,7 +2,7 @@
  * Checks the progress of groups. Committed offsets never decrease, either in the log or in the responses of
  * the current coordinator, and all records before them were processed.
  */
-import { decodeClassicGroupRecord } from '../../../src/broker/group/records.ts';
+import { decodeClassicGroupRecord } from '../../../src/cluster/broker/group/records.ts';
 import { type ClusterInspector, committedRecords } from './clusterInspector.ts';
 import { check } from './safetyViolation.ts';
 

@@ -3,11 +3,11 @@
  * until it registers again, and the guarantees apply to it only from then on. A client can also receive an
  * acknowledgement after a replica has lost the records, so the lost ranges are recorded.
  */
-import type { Cluster } from '../../../src/broker/cluster.ts';
-import type { MetadataImage } from '../../../src/broker/controller/metadataImage.ts';
-import type { Disk } from '../../../src/broker/disk.ts';
-import type { Log } from '../../../src/broker/log/log.ts';
-import { batchPositions, readLastOffset } from '../../../src/protocol/recordBatch.ts';
+import type { Cluster } from '../../../src/cluster/broker/cluster.ts';
+import type { MetadataImage } from '../../../src/cluster/broker/controller/metadataImage.ts';
+import type { Disk } from '../../../src/cluster/broker/disk.ts';
+import type { Log } from '../../../src/cluster/broker/log/log.ts';
+import { batchPositions, readLastOffset } from '../../../src/formats/protocol/recordBatch.ts';
 import { check } from './safetyViolation.ts';
 
 interface LostRange {

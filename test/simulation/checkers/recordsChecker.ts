@@ -3,7 +3,7 @@
  * every in-sync replica. Records of an idempotent producer are never duplicated or reordered, and replicas
  * are byte-identical. `CompactionChecker` covers compacted topics.
  */
-import { batchPositions, readBaseOffset, readLastOffset } from '../../../src/protocol/recordBatch.ts';
+import { batchPositions, readBaseOffset, readLastOffset } from '../../../src/formats/protocol/recordBatch.ts';
 import type { ClusterInspector } from './clusterInspector.ts';
 import { dataRecords, decodeText } from './clusterInspector.ts';
 import type { DeletionTracker } from './deletionTracker.ts';

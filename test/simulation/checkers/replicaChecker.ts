@@ -3,14 +3,14 @@
  * an epoch, and all replicas have the same bytes below it. `CompactionChecker` covers the contents of
  * compacted logs.
  */
-import type { Log } from '../../../src/broker/log/log.ts';
-import type { Partition } from '../../../src/broker/replica/partition.ts';
+import type { Log } from '../../../src/cluster/broker/log/log.ts';
+import type { Partition } from '../../../src/cluster/broker/replica/partition.ts';
 import {
   batchPositions,
   batchView,
   readBaseOffset,
   readLastOffset,
-} from '../../../src/protocol/recordBatch.ts';
+} from '../../../src/formats/protocol/recordBatch.ts';
 import type { ClusterInspector } from './clusterInspector.ts';
 import { formatReplica } from './leadershipChecker.ts';
 import type { ReplicaObserver, ReplicaState } from './replicaWatcher.ts';

@@ -2,8 +2,8 @@
  * Reports which replicas have changed since the last poll. Most steps change at most one replica, so this
  * keeps it cheap to run the checkers after every step.
  */
-import type { Broker } from '../../../src/broker/broker.ts';
-import type { Partition, ReplicaRole } from '../../../src/broker/replica/partition.ts';
+import type { Broker } from '../../../src/cluster/broker/broker.ts';
+import type { Partition, ReplicaRole } from '../../../src/cluster/broker/replica/partition.ts';
 import type { ClusterInspector } from './clusterInspector.ts';
 
 /** The state of a replica at the last poll. */

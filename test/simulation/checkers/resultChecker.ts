@@ -2,7 +2,7 @@
  * Checks exactly-once processing. A `read_committed` consumer must see one result for each committed message
  * of the source topic, in order.
  */
-import type { Log } from '../../../src/broker/log/log.ts';
+import type { Log } from '../../../src/cluster/broker/log/log.ts';
 import { type ClusterInspector, committedRecords } from './clusterInspector.ts';
 import { check } from './safetyViolation.ts';
 

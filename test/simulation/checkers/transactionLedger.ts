@@ -2,7 +2,7 @@
  * Tracks the status of every transaction as the clients know it. The messages and offsets of an open or
  * aborted transaction must never be visible as committed.
  */
-import type { DecodedRecord } from '../../../src/protocol/records.ts';
+import type { DecodedRecord } from '../../../src/formats/protocol/records.ts';
 import { decodeText } from './clusterInspector.ts';
 import { check } from './safetyViolation.ts';
 

@@ -2,12 +2,12 @@
  * An admin client that creates, alters and deletes topics during faults. Every change that the controller
  * acknowledged must persist.
  */
-import { topicResource } from '../../../src/broker/controller/metadataImage.ts';
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
-import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';
-import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
-import { zeroUuid } from '../../../src/protocol/schema.ts';
+import { topicResource } from '../../../src/cluster/broker/controller/metadataImage.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { createTopicsApi } from '../../../src/formats/protocol/messages/createTopics.ts';
+import { deleteTopicsApi } from '../../../src/formats/protocol/messages/deleteTopics.ts';
+import { incrementalAlterConfigsApi } from '../../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
+import { zeroUuid } from '../../../src/formats/protocol/schema.ts';
 import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import { check } from '../checkers/safetyViolation.ts';
 import { backoffMs, type ClientHost, randomInt, schedule } from './clientHost.ts';

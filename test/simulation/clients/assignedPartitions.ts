@@ -2,10 +2,10 @@
  * Consumes a member's partitions during one generation: reads from the committed offsets and commits its
  * progress.
  */
-import { errorCodes } from '../../../src/protocol/errors.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
-import { type Decoded, zeroUuid } from '../../../src/protocol/schema.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
+import { type Decoded, zeroUuid } from '../../../src/formats/protocol/schema.ts';
 import { backoffMs, type ClientHost, requestTimeoutMs, schedule } from './clientHost.ts';
 import { MetadataCache } from './metadataCache.ts';
 import { PartitionReader } from './partitionReader.ts';

@@ -2,13 +2,13 @@
  * A member of a classic consumer group. It joins, computes or receives the assignment, sends heartbeats,
  * reads from the committed offsets and commits its progress. It rejoins whenever the coordinator requires it.
  */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { heartbeatApi } from '../../../src/protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
-import { leaveGroupApi } from '../../../src/protocol/messages/leaveGroup.ts';
-import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
-import type { Decoded } from '../../../src/protocol/schema.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { heartbeatApi } from '../../../src/formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../../src/formats/protocol/messages/joinGroup.ts';
+import { leaveGroupApi } from '../../../src/formats/protocol/messages/leaveGroup.ts';
+import { syncGroupApi } from '../../../src/formats/protocol/messages/syncGroup.ts';
+import type { Decoded } from '../../../src/formats/protocol/schema.ts';
 import { check } from '../checkers/safetyViolation.ts';
 import { type AssignedWork, readAndCommit, type WorkFactory } from './assignedPartitions.ts';
 import {

@@ -1,5 +1,5 @@
 /** The services that the simulation provides to its clients: time, randomness, connections and checkers. */
-import type { Timers } from '../../../src/broker/timers.ts';
+import type { Timers } from '../../../src/cluster/broker/timers.ts';
 import type { ReplicaId } from '../checkers/clusterInspector.ts';
 import type { CompactionChecker } from '../checkers/compactionChecker.ts';
 import type { OffsetsChecker } from '../checkers/offsetsChecker.ts';

@@ -2,9 +2,9 @@
  * Simulates client connections. Like TCP, they are ordered and lossless, but they can delay data, split it at
  * any byte, stall or break. Data always arrives asynchronously.
  */
-import type { Cluster } from '../../../src/broker/cluster.ts';
-import type { Connection } from '../../../src/broker/connection.ts';
-import type { Timers } from '../../../src/broker/timers.ts';
+import type { Cluster } from '../../../src/cluster/broker/cluster.ts';
+import type { Connection } from '../../../src/cluster/broker/connection.ts';
+import type { Timers } from '../../../src/cluster/broker/timers.ts';
 import { SafetyViolation } from '../checkers/safetyViolation.ts';
 
 export interface ClientNetworkOptions {

@@ -3,10 +3,15 @@
  * skips aborted ones.
  */
 import { createTransactionLookup } from '../../../src/client/consume/transactionReader.ts';
-import { errorCodes } from '../../../src/protocol/errors.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { batchPositions, batchView, isControl, readLastOffset } from '../../../src/protocol/recordBatch.ts';
-import { type DecodedRecord, decodeRecords } from '../../../src/protocol/records.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import {
+  batchPositions,
+  batchView,
+  isControl,
+  readLastOffset,
+} from '../../../src/formats/protocol/recordBatch.ts';
+import { type DecodedRecord, decodeRecords } from '../../../src/formats/protocol/records.ts';
 import { readTransactionNumber } from '../checkers/transactionLedger.ts';
 import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
 import { MetadataCache } from './metadataCache.ts';

@@ -2,7 +2,7 @@
  * Sends the heartbeats of a KIP-848 consumer, which subscribes to one topic and receives its assigned
  * partitions.
  */
-import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
+import { consumerGroupHeartbeatApi } from '../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
 import { requestTimeoutMs } from './clientHost.ts';
 import {
   type HeartbeatResult,

@@ -2,12 +2,12 @@
  * Encodes version 0 of the subscriptions and assignments that classic group members exchange through the
  * coordinator.
  */
-import { Reader } from '../../../src/protocol/bytes.ts';
+import { Reader } from '../../../src/formats/protocol/bytes.ts';
 import {
   consumerProtocolAssignment,
   consumerProtocolSubscription,
-} from '../../../src/protocol/messages/consumerProtocol.ts';
-import { encodeMessage } from '../../../src/protocol/schema.ts';
+} from '../../../src/formats/protocol/messages/consumerProtocol.ts';
+import { encodeMessage } from '../../../src/formats/protocol/schema.ts';
 
 const version = Buffer.from([0, 0]);
 

@@ -2,9 +2,9 @@
  * Sends requests to the coordinators of one group and one transactional ID. It finds each coordinator on
  * demand, and again after it has moved.
  */
-import { errorCodes } from '../../../src/protocol/errors.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
 import type { WireClient } from './wireClient.ts';
 

@@ -2,8 +2,8 @@
  * One client's cached metadata: leaders, leader epochs and topic IDs. A stale response never replaces a newer
  * leader epoch (KIP-320).
  */
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { zeroUuid } from '../../../src/protocol/schema.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
+import { zeroUuid } from '../../../src/formats/protocol/schema.ts';
 import { type ClientHost, randomInt, requestTimeoutMs } from './clientHost.ts';
 import type { WireClient } from './wireClient.ts';
 

@@ -2,8 +2,8 @@
  * A non-idempotent producer with acks=1. Its records can be lost, which makes replica logs diverge. The only
  * guarantee is that a record never changes once a consumer has read it.
  */
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { encodeBatch } from '../../../src/protocol/records.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import { encodeBatch } from '../../../src/formats/protocol/records.ts';
 import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
 import { MetadataCache } from './metadataCache.ts';
 import { WireClient } from './wireClient.ts';

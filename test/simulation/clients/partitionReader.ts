@@ -2,10 +2,10 @@
  * Reads one partition like a consumer: fetches from the leader, and follows leader changes. It checks that
  * offsets have no gaps and that every record read is committed.
  */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
-import type { Decoded } from '../../../src/protocol/schema.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffsets.ts';
+import type { Decoded } from '../../../src/formats/protocol/schema.ts';
 import { dataRecords, decodeText } from '../checkers/clusterInspector.ts';
 import { check } from '../checkers/safetyViolation.ts';
 import {

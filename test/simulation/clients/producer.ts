@@ -2,10 +2,10 @@
  * An idempotent producer with acks=all, modelled on Kafka's clients. It keeps a sequence per partition, has
  * several batches in flight, and retries each batch with the same sequence until it is acknowledged.
  */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { encodeBatch, type NewRecord } from '../../../src/protocol/records.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import { encodeBatch, type NewRecord } from '../../../src/formats/protocol/records.ts';
 import { check } from '../checkers/safetyViolation.ts';
 import {
   backoffMs,

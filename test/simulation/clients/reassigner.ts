@@ -2,8 +2,8 @@
  * A client that reassigns partitions, cancels reassignments and triggers preferred leader elections during
  * faults.
  */
-import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
-import { electLeadersApi } from '../../../src/protocol/messages/electLeaders.ts';
+import { alterPartitionReassignmentsApi } from '../../../src/formats/protocol/messages/alterPartitionReassignments.ts';
+import { electLeadersApi } from '../../../src/formats/protocol/messages/electLeaders.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { WireClient } from './wireClient.ts';
 

@@ -1,6 +1,6 @@
 /** Deletes a topic's records at random intervals, up to an offset that a client has already observed. */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { deleteRecordsApi } from '../../../src/protocol/messages/deleteRecords.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { deleteRecordsApi } from '../../../src/formats/protocol/messages/deleteRecords.ts';
 import { check } from '../checkers/safetyViolation.ts';
 import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
 import { MetadataCache } from './metadataCache.ts';

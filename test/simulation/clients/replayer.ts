@@ -2,10 +2,10 @@
  * Repeatedly reads a compacted partition from start to end, like a service that stores its state in a topic.
  * A replay is discarded if the leader changes, because the new leader may have removed a tombstone earlier.
  */
-import { errorCodes } from '../../../src/protocol/errors.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { batchPositions, readLastOffset } from '../../../src/protocol/recordBatch.ts';
-import type { DecodedRecord } from '../../../src/protocol/records.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import { batchPositions, readLastOffset } from '../../../src/formats/protocol/recordBatch.ts';
+import type { DecodedRecord } from '../../../src/formats/protocol/records.ts';
 import { dataRecords } from '../checkers/clusterInspector.ts';
 import { type CompactionChecker, type ReplayExpectation, toKeyState } from '../checkers/compactionChecker.ts';
 import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';

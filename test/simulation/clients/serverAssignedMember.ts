@@ -3,9 +3,9 @@
  * (KIP-1071). Heartbeat responses carry its assignment. It reads a partition until a response revokes it, and
  * confirms the revocation in the next heartbeat.
  */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
 import { check } from '../checkers/safetyViolation.ts';
 import { type AssignedWork, readAndCommit, type WorkFactory } from './assignedPartitions.ts';
 import {

@@ -2,8 +2,8 @@
  * A share group whose members join, leave and crash at random. It reads a topic from the start and must
  * process every record.
  */
-import { errorCodes } from '../../../src/protocol/errors.ts';
-import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { incrementalAlterConfigsApi } from '../../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
 import { check } from '../checkers/safetyViolation.ts';
 import { ShareChecker } from '../checkers/shareChecker.ts';
 import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';

@@ -3,13 +3,13 @@
  * It accepts most records and releases some, either in the next fetch or when it closes the session.
  * Occasionally it exceeds the lock duration.
  */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowledge.ts';
-import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
-import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
-import type { Decoded } from '../../../src/protocol/schema.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
+import { shareAcknowledgeApi } from '../../../src/formats/protocol/messages/shareAcknowledge.ts';
+import { shareFetchApi } from '../../../src/formats/protocol/messages/shareFetch.ts';
+import { shareGroupHeartbeatApi } from '../../../src/formats/protocol/messages/shareGroupHeartbeat.ts';
+import type { Decoded } from '../../../src/formats/protocol/schema.ts';
 import { dataRecords, decodeText } from '../checkers/clusterInspector.ts';
 import type { ShareChecker } from '../checkers/shareChecker.ts';
 import {

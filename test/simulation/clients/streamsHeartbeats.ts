@@ -3,8 +3,8 @@
  * partition. The thread receives active and standby tasks, and owns each until it reports otherwise. Like
  * Kafka's clients, it omits unchanged fields.
  */
-import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
-import type { Decoded } from '../../../src/protocol/schema.ts';
+import { streamsGroupHeartbeatApi } from '../../../src/formats/protocol/messages/streamsGroupHeartbeat.ts';
+import type { Decoded } from '../../../src/formats/protocol/schema.ts';
 import { requestTimeoutMs } from './clientHost.ts';
 import {
   type HeartbeatResult,

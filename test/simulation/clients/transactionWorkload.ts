@@ -3,7 +3,7 @@
  * pipeline processes each topic's committed messages: one with processors that take over a transactional ID,
  * the other with group members.
  */
-import { zeroUuid } from '../../../src/protocol/schema.ts';
+import { zeroUuid } from '../../../src/formats/protocol/schema.ts';
 import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import { TransactionChecker } from '../checkers/transactionChecker.ts';
 import type { FaultProfile } from '../faultProfiles.ts';

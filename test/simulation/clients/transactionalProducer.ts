@@ -2,17 +2,17 @@
  * A transactional producer that also commits a group's offsets. The seed decides whether it uses transaction
  * version 2 or the earlier protocol.
  */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { addOffsetsToTxnApi } from '../../../src/protocol/messages/addOffsetsToTxn.ts';
-import { addPartitionsToTxnApi } from '../../../src/protocol/messages/addPartitionsToTxn.ts';
-import { endTxnApi } from '../../../src/protocol/messages/endTxn.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { txnOffsetCommitApi } from '../../../src/protocol/messages/txnOffsetCommit.ts';
-import { encodeBatch } from '../../../src/protocol/records.ts';
-import { type Decoded, zeroUuid } from '../../../src/protocol/schema.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { addOffsetsToTxnApi } from '../../../src/formats/protocol/messages/addOffsetsToTxn.ts';
+import { addPartitionsToTxnApi } from '../../../src/formats/protocol/messages/addPartitionsToTxn.ts';
+import { endTxnApi } from '../../../src/formats/protocol/messages/endTxn.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import { txnOffsetCommitApi } from '../../../src/formats/protocol/messages/txnOffsetCommit.ts';
+import { encodeBatch } from '../../../src/formats/protocol/records.ts';
+import { type Decoded, zeroUuid } from '../../../src/formats/protocol/schema.ts';
 import { type ClientHost, randomInt, requestTimeoutMs } from './clientHost.ts';
 import {
   CoordinatorClient,

@@ -2,15 +2,19 @@
  * The protocol layer of all simulated clients. It encodes requests in API versions chosen by the seed, uses
  * one connection per node, and matches responses by correlation ID. It does not interpret them.
  */
-import type { Timer } from '../../../src/broker/timers.ts';
-import { Reader } from '../../../src/protocol/bytes.ts';
-import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../../src/protocol/frames.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import type { Timer } from '../../../src/cluster/broker/timers.ts';
+import { Reader } from '../../../src/formats/protocol/bytes.ts';
+import {
+  decodeResponseHeader,
+  encodeRequestFrame,
+  FrameReader,
+} from '../../../src/formats/protocol/frames.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { SafetyViolation } from '../checkers/safetyViolation.ts';
 import type { ClientNetwork, ClientSocket } from './clientNetwork.ts';
 

@@ -6,13 +6,13 @@ import type { Mutation } from './installMutation.ts';
 export const consumerGroupMutations: readonly Mutation[] = [
   {
     name: 'coordinator assigns a partition before its previous owner has revoked it',
-    file: 'broker/group/consumer/reconcile.ts',
+    file: 'cluster/broker/group/consumer/reconcile.ts',
     find: 'const free = missing.filter(isFree);',
     replace: 'const free = missing;',
   },
   {
     name: 'member of a KIP-848 group keeps its partitions after its session expires',
-    file: 'broker/group/memberTimers.ts',
+    file: 'cluster/broker/group/memberTimers.ts',
     find: "this.fence(shard, groupId, memberId, 'sessionTimeout'),",
     replace: '{},',
   },
@@ -21,19 +21,19 @@ export const consumerGroupMutations: readonly Mutation[] = [
 export const streamsGroupMutations: readonly Mutation[] = [
   {
     name: 'coordinator assigns a streams task before its previous owner has revoked it',
-    file: 'broker/group/streams/reconcile.ts',
+    file: 'cluster/broker/group/streams/reconcile.ts',
     find: 'const free = missing.filter((task) => canAssignActive(member, task, target));',
     replace: 'const free = missing;',
   },
   {
     name: 'stream thread keeps its tasks after its session expires',
-    file: 'broker/group/memberTimers.ts',
+    file: 'cluster/broker/group/memberTimers.ts',
     find: "this.fence(shard, groupId, memberId, 'sessionTimeout'),",
     replace: '{},',
   },
   {
     name: 'removed stream thread can commit offsets',
-    file: 'broker/group/offsetChecks.ts',
+    file: 'cluster/broker/group/offsetChecks.ts',
     find: 'if (member === undefined) return () => errorCodes.UNKNOWN_MEMBER_ID;',
     replace: 'if (member === undefined) return () => errorCodes.NONE;',
   },
@@ -42,13 +42,13 @@ export const streamsGroupMutations: readonly Mutation[] = [
 export const shareGroupMutations: readonly Mutation[] = [
   {
     name: 'share member acquires records that are already acquired or accepted',
-    file: 'broker/share/sharePartition.ts',
+    file: 'cluster/broker/share/sharePartition.ts',
     find: 'if (!isAvailable(run)) return run;',
     replace: '',
   },
   {
     name: 'new leader forgets which records a share group has accepted',
-    file: 'broker/share/sharePartition.ts',
+    file: 'cluster/broker/share/sharePartition.ts',
     find: 'state: deliveryState,\n      firstBatchSize',
     replace: 'state: deliveryStates.available,\n      firstBatchSize',
   },

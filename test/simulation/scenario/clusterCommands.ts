@@ -1,9 +1,9 @@
 /** Scenario commands for nodes, the network, time and metadata. */
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { errorByCode } from '../../../src/protocol/errors.ts';
-import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
-import { describeQuorumApi } from '../../../src/protocol/messages/describeQuorum.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { errorByCode } from '../../../src/formats/protocol/errors.ts';
+import { createTopicsApi } from '../../../src/formats/protocol/messages/createTopics.ts';
+import { describeQuorumApi } from '../../../src/formats/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
 import { formatIsr, formatLeader } from './eventRecorder.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { parseDuration, parsePartition, type ScenarioCommand } from './transcript.ts';

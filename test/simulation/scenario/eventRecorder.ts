@@ -5,8 +5,8 @@
 import type {
   BrokerRegistration,
   PartitionRegistration,
-} from '../../../src/broker/controller/metadataImage.ts';
-import type { Partition } from '../../../src/broker/replica/partition.ts';
+} from '../../../src/cluster/broker/controller/metadataImage.ts';
+import type { Partition } from '../../../src/cluster/broker/replica/partition.ts';
 import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import type { ReplicaObserver, ReplicaState } from '../checkers/replicaWatcher.ts';
 

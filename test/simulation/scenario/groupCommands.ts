@@ -1,12 +1,12 @@
 /** Scenario commands for classic consumer groups: join, heartbeat, commit and describe. */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { heartbeatApi } from '../../../src/protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
-import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
-import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { describeGroupsApi } from '../../../src/formats/protocol/messages/describeGroups.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { heartbeatApi } from '../../../src/formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../../src/formats/protocol/messages/joinGroup.ts';
+import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
+import { syncGroupApi } from '../../../src/formats/protocol/messages/syncGroup.ts';
 import { decodeAssignment, encodeAssignment, encodeSubscription } from '../clients/consumerProtocol.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { parseDuration, parsePartition } from './transcript.ts';

@@ -1,13 +1,13 @@
 /** Scenario commands for consumer processes, which keep their own connections until they exit. */
-import type { TopicPartitions } from '../../../src/broker/group/consumer/partitions.ts';
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
-import { heartbeatApi } from '../../../src/protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
-import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
-import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
-import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
-import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import type { TopicPartitions } from '../../../src/cluster/broker/group/consumer/partitions.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { consumerGroupHeartbeatApi } from '../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { heartbeatApi } from '../../../src/formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../../src/formats/protocol/messages/joinGroup.ts';
+import { shareGroupHeartbeatApi } from '../../../src/formats/protocol/messages/shareGroupHeartbeat.ts';
+import { streamsGroupHeartbeatApi } from '../../../src/formats/protocol/messages/streamsGroupHeartbeat.ts';
+import { syncGroupApi } from '../../../src/formats/protocol/messages/syncGroup.ts';
+import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { encodeSubscription } from '../clients/consumerProtocol.ts';
 import { WireClient } from '../clients/wireClient.ts';
 import { findCoordinator } from './groupCommands.ts';

@@ -1,13 +1,13 @@
 /** Scenario commands that produce records, fetch them and print each replica's log. */
-import { parseFault } from '../../../src/faults/faultSyntax.ts';
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { batchPositions, batchView, readLeaderEpoch } from '../../../src/protocol/recordBatch.ts';
-import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
-import type { Decoded } from '../../../src/protocol/schema.ts';
-import { withMaxTimestamp } from '../../unit/protocol/withMaxTimestamp.ts';
+import { parseFault } from '../../../src/formats/faults/faultSyntax.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { produceApi } from '../../../src/formats/protocol/messages/produce.ts';
+import { batchPositions, batchView, readLeaderEpoch } from '../../../src/formats/protocol/recordBatch.ts';
+import { decodeRecords, encodeBatch } from '../../../src/formats/protocol/records.ts';
+import type { Decoded } from '../../../src/formats/protocol/schema.ts';
+import { withMaxTimestamp } from '../../unit/formats/protocol/withMaxTimestamp.ts';
 import { dataRecords, decodeText } from '../checkers/clusterInspector.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { startMs } from './scenarioCluster.ts';

@@ -2,11 +2,11 @@
  * The cluster of a scenario, in simulated time. Every message takes one millisecond, the timeouts are Kafka's
  * defaults, and a client can send requests to any node. All changes are recorded as events.
  */
-import { Cluster } from '../../../src/broker/cluster.ts';
-import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
-import type { Partition } from '../../../src/broker/replica/partition.ts';
-import { Timers } from '../../../src/broker/timers.ts';
-import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import { Cluster } from '../../../src/cluster/broker/cluster.ts';
+import { BrokerConfigs } from '../../../src/cluster/broker/config/configs.ts';
+import type { Partition } from '../../../src/cluster/broker/replica/partition.ts';
+import { Timers } from '../../../src/cluster/broker/timers.ts';
+import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { ClusterInspector } from '../checkers/clusterInspector.ts';
 import { LeadershipChecker } from '../checkers/leadershipChecker.ts';
 import { ReplicaChecker } from '../checkers/replicaChecker.ts';

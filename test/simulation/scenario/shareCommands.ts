@@ -1,9 +1,9 @@
 /** Scenario commands for share groups, whose members acquire and acknowledge records. */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { describeShareGroupOffsetsApi } from '../../../src/protocol/messages/describeShareGroupOffsets.ts';
-import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowledge.ts';
-import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
-import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { describeShareGroupOffsetsApi } from '../../../src/formats/protocol/messages/describeShareGroupOffsets.ts';
+import { shareAcknowledgeApi } from '../../../src/formats/protocol/messages/shareAcknowledge.ts';
+import { shareFetchApi } from '../../../src/formats/protocol/messages/shareFetch.ts';
+import { shareGroupHeartbeatApi } from '../../../src/formats/protocol/messages/shareGroupHeartbeat.ts';
 import { findCoordinator } from './groupCommands.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { parsePartition } from './transcript.ts';

@@ -1,8 +1,8 @@
 /** Scenario commands for the threads of a Kafka Streams application that counts words. */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { streamsGroupDescribeApi } from '../../../src/protocol/messages/streamsGroupDescribe.ts';
-import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
-import type { Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { streamsGroupDescribeApi } from '../../../src/formats/protocol/messages/streamsGroupDescribe.ts';
+import { streamsGroupHeartbeatApi } from '../../../src/formats/protocol/messages/streamsGroupHeartbeat.ts';
+import type { Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { findCoordinator } from './groupCommands.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 

@@ -1,10 +1,10 @@
 /** Scenario commands for transactional producers in a cluster of one node. Their timeout is 60 seconds. */
-import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
-import { addOffsetsToTxnApi } from '../../../src/protocol/messages/addOffsetsToTxn.ts';
-import { endTxnApi } from '../../../src/protocol/messages/endTxn.ts';
-import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
-import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
-import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
+import { addOffsetsToTxnApi } from '../../../src/formats/protocol/messages/addOffsetsToTxn.ts';
+import { endTxnApi } from '../../../src/formats/protocol/messages/endTxn.ts';
+import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
+import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { WireClient } from '../clients/wireClient.ts';
 import { findCoordinator } from './groupCommands.ts';
 import type { RunCommand, Scenario } from './scenario.ts';

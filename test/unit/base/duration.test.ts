@@ -1,9 +1,9 @@
 /** Every place that accepts a duration uses the same syntax, with its own limits. */
 import assert from 'node:assert/strict';
 import { parseReadPosition } from '../../../src/client/consume/readPosition.ts';
-import { readDuration, readStep } from '../../../src/kafkaFile/steps.ts';
-import { readInterval } from '../../../src/kafkaFile/values.ts';
-import { parseClockAdvance } from '../../../src/server/duration.ts';
+import { parseClockAdvance } from '../../../src/cluster/server/duration.ts';
+import { readDuration, readStep } from '../../../src/formats/kafkaFile/steps.ts';
+import { readInterval } from '../../../src/formats/kafkaFile/values.ts';
 import { parseTime } from '../../../webview/messages/timeFormat.ts';
 
 const now = 1_800_000_000_000;

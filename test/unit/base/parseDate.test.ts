@@ -1,8 +1,8 @@
 /** Tests that no input turns an impossible date into a day of the next month. */
 import assert from 'node:assert/strict';
 import { parseDate } from '../../../src/base/parseDate.ts';
-import { readTimestamp } from '../../../src/kafkaFile/values.ts';
-import { readJsonText } from '../../../src/messages/readJsonLine.ts';
+import { readTimestamp } from '../../../src/formats/kafkaFile/values.ts';
+import { readJsonText } from '../../../src/formats/messages/readJsonLine.ts';
 import { parseTime } from '../../../webview/messages/timeFormat.ts';
 
 describe('impossible dates', () => {

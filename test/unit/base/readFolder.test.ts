@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { Dirent, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mock } from 'node:test';
+import { walkFiles } from '../../../src/analysis/workspace/files/walk.ts';
 import { readFolder } from '../../../src/base/readFolder.ts';
-import { walkFiles } from '../../../src/workspace/files/walk.ts';
-import { temporaryDirectory } from '../server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../cluster/server/temporaryDirectory.ts';
 
 describe('a folder in OneDrive', () => {
   const directory = temporaryDirectory();

@@ -4,8 +4,8 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../src/base/errors.ts';
 import { readClientConfig } from '../../../src/cli/clientConfig.ts';
-import { fixture } from '../connection/keyStore/support.ts';
-import { temporaryDirectory } from '../server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../cluster/server/temporaryDirectory.ts';
+import { fixture } from '../services/savedClusters/keyStore/support.ts';
 
 describe('readClientConfig', () => {
   const directory = temporaryDirectory();

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { HistoryLookup } from '../../../src/cli/historyLookup.ts';
 import { formatHistorySuffix, writeJsonWithHistory } from '../../../src/cli/historyText.ts';
 import { localError } from '../../../src/client/errors.ts';
-import type { MessageHistory } from '../../../src/diagnosis/history/messageHistory.ts';
-import { isMessageLine } from '../../../src/messages/jsonLine.ts';
-import { record } from '../dashboard/messages/recordFixtures.ts';
+import type { MessageHistory } from '../../../src/cluster/diagnosis/history/messageHistory.ts';
+import { isMessageLine } from '../../../src/formats/messages/jsonLine.ts';
 import { useFakeClock } from '../fakeClock.ts';
+import { record } from '../views/dashboard/messages/recordFixtures.ts';
 
 const history: MessageHistory = {
   publisher: 'shop\t1',

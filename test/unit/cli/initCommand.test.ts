@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { initFolder } from '../../../src/cli/initCommand.ts';
-import { checkOverride } from '../../../src/project/compose/checkOverride.ts';
-import { writeProjectFiles } from '../../../src/project/compose/initProject.ts';
-import { loadClusterFile } from '../../../src/project/loadClusterFile.ts';
-import { parseClusterFile } from '../../../src/project/parseClusterFile.ts';
-import { oneBroker, useTemporaryProjects } from '../project/compose/temporaryProject.ts';
+import { checkOverride } from '../../../src/services/project/compose/checkOverride.ts';
+import { writeProjectFiles } from '../../../src/services/project/compose/initProject.ts';
+import { loadClusterFile } from '../../../src/services/project/loadClusterFile.ts';
+import { parseClusterFile } from '../../../src/services/project/parseClusterFile.ts';
+import { oneBroker, useTemporaryProjects } from '../services/project/compose/temporaryProject.ts';
 
 describe('eddy init', () => {
   const createProject = useTemporaryProjects();

@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
+import { emptyModel } from '../../../src/analysis/workspace/model/workspaceModel.ts';
 import { initFolder } from '../../../src/cli/initCommand.ts';
-import { parseClusterFile } from '../../../src/project/parseClusterFile.ts';
-import { emptyModel } from '../../../src/workspace/model/workspaceModel.ts';
-import { oneBroker, useTemporaryProjects } from '../project/compose/temporaryProject.ts';
-import { declareTopic } from '../workspace/declareTopic.ts';
+import { parseClusterFile } from '../../../src/services/project/parseClusterFile.ts';
+import { declareTopic } from '../analysis/workspace/declareTopic.ts';
+import { oneBroker, useTemporaryProjects } from '../services/project/compose/temporaryProject.ts';
 
 const withApp = `${oneBroker}  app: { image: shop }\n`;
 const reply = (text: string) => ({ input: new PassThrough().end(text), output: new PassThrough() });

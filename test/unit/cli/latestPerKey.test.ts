@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { LatestPerKey } from '../../../src/cli/latestPerKey.ts';
 import { SplitKeys } from '../../../src/cli/splitKeys.ts';
-import { offsetsOf, record } from '../dashboard/messages/recordFixtures.ts';
+import { offsetsOf, record } from '../views/dashboard/messages/recordFixtures.ts';
 
 describe('LatestPerKey', () => {
   it('counts only the retained messages against its limit', () => {

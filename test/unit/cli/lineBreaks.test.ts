@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { printError } from '../../../src/cli/output.ts';
-import { parseFault } from '../../../src/faults/faultSyntax.ts';
-import type { StatusResponse } from '../../../src/server/control.ts';
-import { formatStatus } from '../../../src/server/formatStatus.ts';
+import type { StatusResponse } from '../../../src/cluster/server/control.ts';
+import { formatStatus } from '../../../src/cluster/server/formatStatus.ts';
+import { parseFault } from '../../../src/formats/faults/faultSyntax.ts';
 
 describe('line breaks in output', () => {
   it("keeps a fault's scope on the line of its broker", () => {

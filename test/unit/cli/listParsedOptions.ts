@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { mock } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import util, { type ParseArgsConfig } from 'node:util';
-import { runLint } from '../../../src/lint/runLint.ts';
+import { runLint } from '../../../src/services/lint/runLint.ts';
 
 type Command = (args: readonly string[]) => Promise<unknown>;
 

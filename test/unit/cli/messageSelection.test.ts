@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { parseReadArguments } from '../../../src/cli/readArguments.ts';
 import { MessageSelection } from '../../../src/client/search/messageSelection.ts';
-import { codecs } from '../../../src/compression/codecs.ts';
-import type { StoredRecord } from '../../../src/messages/message.ts';
-import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
-import { record as createRecord, offsetsOf } from '../dashboard/messages/recordFixtures.ts';
+import { codecs } from '../../../src/formats/compression/codecs.ts';
+import type { StoredRecord } from '../../../src/formats/messages/message.ts';
+import { decodeRecords, encodeBatch } from '../../../src/formats/protocol/records.ts';
+import { record as createRecord, offsetsOf } from '../views/dashboard/messages/recordFixtures.ts';
 
 function select(...args: readonly string[]): MessageSelection {
   return new MessageSelection(parseReadArguments(['orders', ...args], 0));

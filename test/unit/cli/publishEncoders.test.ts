@@ -4,7 +4,7 @@ import { loadPublishEncoders } from '../../../src/client/produce/publishEncoders
 import { RegistryError, type RegistryService } from '../../../src/client/schemas/registryService.ts';
 import { readInput } from '../client/produce/readInput.ts';
 import { listedRegistry, orderSchema } from '../client/schemas/listedRegistry.ts';
-import { useTemporaryProjects } from '../project/compose/temporaryProject.ts';
+import { useTemporaryProjects } from '../services/project/compose/temporaryProject.ts';
 
 const valueOptions = { 'no-schema-id': false, 'value-schema': 'orders-value' };
 const keyAndValueOptions = { ...valueOptions, 'key-schema': 'orders-key' };

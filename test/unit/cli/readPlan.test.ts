@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import type { ReadArguments } from '../../../src/cli/readArguments.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { planRead } from '../../../src/client/consume/readPlan.ts';
-import { FakeCluster } from '../dashboard/fakeCluster.ts';
-import { record } from '../dashboard/messages/recordFixtures.ts';
+import { FakeCluster } from '../views/dashboard/fakeCluster.ts';
+import { record } from '../views/dashboard/messages/recordFixtures.ts';
 
 describe('planRead', () => {
   let cluster: FakeCluster;

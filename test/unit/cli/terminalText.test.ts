@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { displayWidth, truncateToWidth } from '../../../src/base/textWidth.ts';
 import { createTextFormatter } from '../../../src/cli/messageText.ts';
 import { formatTable } from '../../../src/cli/table.ts';
-import type { StoredRecord } from '../../../src/messages/message.ts';
+import type { StoredRecord } from '../../../src/formats/messages/message.ts';
 
 const screen = { columns: 60, isColoured: false };
 

@@ -2,11 +2,15 @@
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { Reader } from '../../../src/protocol/bytes.ts';
-import { decodeRequestHeader, encodeResponseFrame, FrameReader } from '../../../src/protocol/frames.ts';
-import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
+import { Reader } from '../../../src/formats/protocol/bytes.ts';
+import {
+  decodeRequestHeader,
+  encodeResponseFrame,
+  FrameReader,
+} from '../../../src/formats/protocol/frames.ts';
+import { apiVersionsApi } from '../../../src/formats/protocol/messages/apiVersions.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
+import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 
 export interface ApiHandler {
   readonly api: Api;

@@ -1,10 +1,10 @@
 /** Tests fetch fairness when a response has room for only a few of the requested partitions. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
-import { zeroUuid } from '../../../src/protocol/bytes.ts';
-import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { encodeBatch } from '../../../src/protocol/records.ts';
+import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
+import { fetchApi } from '../../../src/formats/protocol/messages/fetch.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
+import { encodeBatch } from '../../../src/formats/protocol/records.ts';
 import { FakeBroker, handleApi } from './fakeBroker.ts';
 
 const partitions = 40;

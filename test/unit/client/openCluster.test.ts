@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { awaitTopic } from '../../../src/client/consume/awaitTopic.ts';
 import type { ClusterInfo } from '../../../src/client/model.ts';
 import { OpenCluster } from '../../../src/client/openCluster.ts';
-import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
+import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
 import { useFakeClock } from '../fakeClock.ts';
 import { FakeBroker, handleApi } from './fakeBroker.ts';
 

@@ -1,8 +1,8 @@
 /** Tests listing open transactions on brokers that have no duration filter or no ListTransactions API. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
-import { describeTransactionsApi } from '../../../src/protocol/messages/describeTransactions.ts';
-import { listTransactionsApi } from '../../../src/protocol/messages/listTransactions.ts';
+import { describeTransactionsApi } from '../../../src/formats/protocol/messages/describeTransactions.ts';
+import { listTransactionsApi } from '../../../src/formats/protocol/messages/listTransactions.ts';
 import { type ApiHandler, FakeBroker, handleApi } from './fakeBroker.ts';
 
 describe('describeOpenTransactions on older brokers', () => {

@@ -4,7 +4,7 @@ import type {
   DashboardUpdate,
   Draft,
   MessagesState,
-} from '../../../src/dashboard/dashboardProtocol.ts';
+} from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { connect, openView } from '../../../webview/actions.ts';
 import * as groups from '../../../webview/groups/groupsActions.ts';
 import * as records from '../../../webview/messages/messagesActions.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { exampleGroup } from '../../../src/dashboard/groups/practicePool.ts';
-import { learnGroup } from '../../../src/learn/lesson.ts';
+import { exampleGroup } from '../../../src/views/dashboard/groups/practicePool.ts';
+import { learnGroup } from '../../../src/views/learn/lesson.ts';
 import { isPracticeGroup } from '../../../webview/groups/practiceVisibility.ts';
 
 describe('practice consumer bar in the Groups view', () => {

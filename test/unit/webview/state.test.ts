@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { GroupTopicSnapshot, LagPoint } from '../../../src/dashboard/dashboardProtocol.ts';
+import type { GroupTopicSnapshot, LagPoint } from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { Announcer } from '../../../webview/announcer.ts';
 import * as groups from '../../../webview/groups/groupsState.ts';
 import { parseHostMessage } from '../../../webview/host.ts';

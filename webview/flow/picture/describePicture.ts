@@ -1,6 +1,10 @@
 /** The texts of the nodes and arrows. The picture shows a short text, and the tooltip has all facts. */
 
 import * as l10n from '@vscode/l10n';
+import {
+  describeNotableStatus,
+  explainUnsubscribed,
+} from '../../../src/cluster/diagnosis/progress/describeProgress.ts';
 import type {
   FlowEdge,
   FlowNode,
@@ -9,11 +13,7 @@ import type {
   ServiceMatch,
   ServiceNode,
   TopicNode,
-} from '../../../src/dashboard/dashboardProtocol.ts';
-import {
-  describeNotableStatus,
-  explainUnsubscribed,
-} from '../../../src/diagnosis/progress/describeProgress.ts';
+} from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { describeProcessState } from '../../describeProcessState.ts';
 import { numbers } from '../../state.ts';
 import { describeMissingService } from '../describeScan.ts';

@@ -1,5 +1,5 @@
 /** The focusable items of the picture, the keys that move between them, and their neighbours. */
-import type { FlowEdge, FlowNode } from '../../../src/dashboard/dashboardProtocol.ts';
+import type { FlowEdge, FlowNode } from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { type FlowLayout, nodeHeight, type Point } from './flowLayout.ts';
 import type { PictureGraph } from './pictureGraph.ts';
 

@@ -1,5 +1,5 @@
 /** Limits the graph to a size that can be drawn, and extracts its structure for the layout. */
-import type { FlowEdge, FlowGraph, FlowNode } from '../../../src/dashboard/dashboardProtocol.ts';
+import type { FlowEdge, FlowGraph, FlowNode } from '../../../src/views/dashboard/dashboardProtocol.ts';
 import type { LayoutEdge, LayoutRequest } from './flowLayout.ts';
 import { splitName } from './splitName.ts';
 

@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { classMap } from 'lit-html/directives/class-map.js';
-import type { FlowEdge, FlowNode, ServiceNode } from '../../../src/dashboard/dashboardProtocol.ts';
+import type { FlowEdge, FlowNode, ServiceNode } from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../../icons.ts';
 import { inlineStyle } from '../../inlineStyle.ts';
 import { numbers } from '../../state.ts';

@@ -1,6 +1,6 @@
 /** Reads one status topic of Kafka Connect incrementally. */
-import type { ConnectorState } from '../../../diagnosis/connect/connectState.ts';
-import { ConnectStore } from '../../../diagnosis/connect/connectStore.ts';
+import type { ConnectorState } from '../../../cluster/diagnosis/connect/connectState.ts';
+import { ConnectStore } from '../../../cluster/diagnosis/connect/connectStore.ts';
 import type { ClusterService } from '../../clusterService.ts';
 import type { BoundedRange } from '../../consume/readRanges.ts';
 import type { PartitionOffsets, TopicInfo } from '../../model.ts';

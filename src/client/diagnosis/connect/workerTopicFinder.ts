@@ -3,9 +3,13 @@
  * content decides. The config topic contains passwords, so no sample is retained.
  */
 import { hasElapsed } from '../../../base/clock.ts';
-import { type ConnectRecord, parseStatusKey, readKeyText } from '../../../diagnosis/connect/connectRecord.ts';
-import type { ConnectTopicRole } from '../../../diagnosis/connect/connectState.ts';
-import { findRoleByRecord } from '../../../diagnosis/connect/topicRole.ts';
+import {
+  type ConnectRecord,
+  parseStatusKey,
+  readKeyText,
+} from '../../../cluster/diagnosis/connect/connectRecord.ts';
+import type { ConnectTopicRole } from '../../../cluster/diagnosis/connect/connectState.ts';
+import { findRoleByRecord } from '../../../cluster/diagnosis/connect/topicRole.ts';
 import type { ClusterService } from '../../clusterService.ts';
 import { unlessForbidden } from '../../errors.ts';
 import type { PartitionOffsets, TopicInfo } from '../../model.ts';

@@ -3,13 +3,13 @@ import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
-import { createActions } from '../../../../src/dashboard/createActions.ts';
-import type { Subject } from '../../../../src/diagnosis/rule.ts';
-import { consumerGroupHeartbeatApi } from '../../../../src/protocol/messages/consumerGroupHeartbeat.ts';
-import { heartbeatApi } from '../../../../src/protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../../../src/protocol/messages/joinGroup.ts';
+import type { Subject } from '../../../../src/cluster/diagnosis/rule.ts';
+import { consumerGroupHeartbeatApi } from '../../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { heartbeatApi } from '../../../../src/formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../../../src/formats/protocol/messages/joinGroup.ts';
+import { createActions } from '../../../../src/views/dashboard/createActions.ts';
 import { eventually } from '../../../conformance/support.ts';
-import { ScriptedHost, type UserInput } from '../../../unit/dashboard/host/scriptedHost.ts';
+import { ScriptedHost, type UserInput } from '../../../unit/views/dashboard/host/scriptedHost.ts';
 import { onOtherMachine, useFolderFixture } from './folderFixture.ts';
 
 describe("the dashboard's actions without an editor", () => {

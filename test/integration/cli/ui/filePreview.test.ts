@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { KafkaError } from '../../../../src/client/errors.ts';
-import { createActions } from '../../../../src/dashboard/createActions.ts';
-import type { RecordToSend } from '../../../../src/messages/message.ts';
+import type { RecordToSend } from '../../../../src/formats/messages/message.ts';
+import { createActions } from '../../../../src/views/dashboard/createActions.ts';
 import { eventually } from '../../../conformance/support.ts';
-import { ScriptedHost } from '../../../unit/dashboard/host/scriptedHost.ts';
+import { ScriptedHost } from '../../../unit/views/dashboard/host/scriptedHost.ts';
 import { useFolderFixture } from './folderFixture.ts';
 
 /** Sending a file with this name fails. */

@@ -2,21 +2,21 @@
 import assert from 'node:assert/strict';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
+import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
+import type { FolderScanner } from '../../../../src/analysis/workspace/workspaceIndex.ts';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { type FolderServicesOptions, openFolderServices } from '../../../../src/cli/ui/folderServices.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { ClusterProfile } from '../../../../src/client/model.ts';
-import { createDashboardSession } from '../../../../src/dashboard/createDashboardSession.ts';
-import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
-import type { DashboardHost, PickEntry } from '../../../../src/dashboard/host/dashboardHost.ts';
-import type { ServerOptions } from '../../../../src/server/control.ts';
-import { startCluster } from '../../../../src/server/startCluster.ts';
-import { FolderScan } from '../../../../src/workspace/folderScan.ts';
-import type { FolderScanner } from '../../../../src/workspace/workspaceIndex.ts';
+import type { ServerOptions } from '../../../../src/cluster/server/control.ts';
+import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
+import { createDashboardSession } from '../../../../src/views/dashboard/createDashboardSession.ts';
+import type { DashboardUpdate } from '../../../../src/views/dashboard/dashboardProtocol.ts';
+import type { DashboardHost, PickEntry } from '../../../../src/views/dashboard/host/dashboardHost.ts';
 import { cleanUp } from '../../../conformance/support.ts';
-import { installedGrammars } from '../../../unit/lint/installedGrammars.ts';
-import { TestFolder } from '../../../unit/lint/testFolder.ts';
+import { installedGrammars } from '../../../unit/services/lint/installedGrammars.ts';
+import { TestFolder } from '../../../unit/services/lint/testFolder.ts';
 
 /** Starts a cluster that reports another host name, like one behind a tunnel. */
 export async function onOtherMachine<Result>(start: () => Promise<Result>): Promise<Result> {

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import type { DashboardProject } from '../../../../src/dashboard/dashboardInputs.ts';
-import type { FolderScanner } from '../../../../src/workspace/workspaceIndex.ts';
+import type { FolderScanner } from '../../../../src/analysis/workspace/workspaceIndex.ts';
+import type { DashboardProject } from '../../../../src/views/dashboard/dashboardInputs.ts';
 import { eventually } from '../../../conformance/support.ts';
-import { producerSource } from '../../../unit/lint/testFolder.ts';
+import { producerSource } from '../../../unit/services/lint/testFolder.ts';
 import { useFolderFixture } from './folderFixture.ts';
 
 const springService = {

@@ -1,8 +1,8 @@
 /** Tests the work that `LiveFlow` does while no view is open. */
 import assert from 'node:assert/strict';
-import { LiveFlow } from '../../../../src/dashboard/flow/liveFlow.ts';
+import { LiveFlow } from '../../../../src/views/dashboard/flow/liveFlow.ts';
 import { eventually } from '../../../conformance/support.ts';
-import { FakeFlowCode } from '../../../unit/dashboard/flow/fakeFlowCode.ts';
+import { FakeFlowCode } from '../../../unit/views/dashboard/flow/fakeFlowCode.ts';
 import { useFolderFixture } from './folderFixture.ts';
 
 describe('LiveFlow', () => {

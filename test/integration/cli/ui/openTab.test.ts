@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { openTab } from '../../../../src/cli/ui/openTab.ts';
-import { DashboardSession } from '../../../../src/dashboard/dashboardSession.ts';
+import { DashboardSession } from '../../../../src/views/dashboard/dashboardSession.ts';
 import { useFakeClock } from '../../../unit/fakeClock.ts';
 import { useFolderFixture } from './folderFixture.ts';
 

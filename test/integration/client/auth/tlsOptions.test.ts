@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { promisify } from 'node:util';
-import { fixture } from '../../../unit/connection/keyStore/support.ts';
+import { fixture } from '../../../unit/services/savedClusters/keyStore/support.ts';
 
 const source = (path: string): string =>
   JSON.stringify(import.meta.resolve(`../../../../src/client/${path}`));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { setImmediate as settle } from 'node:timers/promises';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { BrowserHost } from '../../../../src/cli/ui/browserHost.ts';
-import type { BrowserUpdate, CallResult } from '../../../../src/dashboard/host/browserProtocol.ts';
+import type { BrowserUpdate, CallResult } from '../../../../src/views/dashboard/host/browserProtocol.ts';
 
 /** Creates a host, and the functions with which a test plays its page. */
 function createPage() {

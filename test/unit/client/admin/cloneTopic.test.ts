@@ -1,7 +1,7 @@
 /** Tests how the records of a cloned topic are split into produce requests. */
 import assert from 'node:assert/strict';
 import { splitIntoChunks } from '../../../../src/client/admin/cloneTopic.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 
 function chunkSizes(records: readonly number[], limit: number): readonly (readonly number[])[] {
   const stored = records.map((size) => ({ size }) as StoredRecord);

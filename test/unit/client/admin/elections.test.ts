@@ -1,9 +1,9 @@
 /** Tests preferred leader election with every version of ElectLeaders. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
-import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { electLeadersApi } from '../../../../src/protocol/messages/electLeaders.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
+import { electLeadersApi } from '../../../../src/formats/protocol/messages/electLeaders.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 describe('electPreferredLeaders', () => {

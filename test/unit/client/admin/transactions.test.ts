@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { ReadOptions } from '../../../../src/client/clusterService.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { encodeEndTransactionMarker } from '../../../../src/protocol/controlRecords.ts';
-import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
-import { listOffsetsApi } from '../../../../src/protocol/messages/listOffsets.ts';
-import { writeBaseOffset } from '../../../../src/protocol/recordBatch.ts';
-import { encodeBatch } from '../../../../src/protocol/records.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { encodeEndTransactionMarker } from '../../../../src/formats/protocol/controlRecords.ts';
+import { fetchApi } from '../../../../src/formats/protocol/messages/fetch.ts';
+import { listOffsetsApi } from '../../../../src/formats/protocol/messages/listOffsets.ts';
+import { writeBaseOffset } from '../../../../src/formats/protocol/recordBatch.ts';
+import { encodeBatch } from '../../../../src/formats/protocol/records.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 const abortedProducer = { id: 7, epoch: 0 };

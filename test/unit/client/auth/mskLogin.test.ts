@@ -8,11 +8,11 @@ import { createIamPayload, parseMskRegion } from '../../../../src/client/auth/ms
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import type { ClusterProfile, IamOptions } from '../../../../src/client/model.ts';
 import { probeConnection } from '../../../../src/client/probeConnection.ts';
-import { formatFinding } from '../../../../src/connection/formatFinding.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
-import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
-import { l10n } from '../../sidebar/support.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
+import { saslAuthenticateApi } from '../../../../src/formats/protocol/messages/saslAuthenticate.ts';
+import { saslHandshakeApi } from '../../../../src/formats/protocol/messages/saslHandshake.ts';
+import { formatFinding } from '../../../../src/services/savedClusters/formatFinding.ts';
+import { l10n } from '../../views/sidebar/support.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 const keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY' };

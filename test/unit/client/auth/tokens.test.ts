@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
-import { zeroUuid } from '../../../../src/protocol/bytes.ts';
-import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
-import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
-import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
-import { encodeBatch } from '../../../../src/protocol/records.ts';
+import { zeroUuid } from '../../../../src/formats/protocol/bytes.ts';
+import { fetchApi } from '../../../../src/formats/protocol/messages/fetch.ts';
+import { saslAuthenticateApi } from '../../../../src/formats/protocol/messages/saslAuthenticate.ts';
+import { saslHandshakeApi } from '../../../../src/formats/protocol/messages/saslHandshake.ts';
+import { encodeBatch } from '../../../../src/formats/protocol/records.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 /** A token that has already expired, so that each connection requests a new one. */

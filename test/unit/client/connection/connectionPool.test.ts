@@ -3,16 +3,16 @@ import assert from 'node:assert/strict';
 import { type AddressInfo, createServer } from 'node:net';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
-import { zeroUuid } from '../../../../src/protocol/bytes.ts';
-import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
-import { listGroupsApi } from '../../../../src/protocol/messages/listGroups.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { offsetFetchApi } from '../../../../src/protocol/messages/offsetFetch.ts';
-import { produceApi } from '../../../../src/protocol/messages/produce.ts';
-import { shareGroupDescribeApi } from '../../../../src/protocol/messages/shareGroupDescribe.ts';
-import { streamsGroupDescribeApi } from '../../../../src/protocol/messages/streamsGroupDescribe.ts';
-import { decodeRecords } from '../../../../src/protocol/records.ts';
+import { zeroUuid } from '../../../../src/formats/protocol/bytes.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
+import { describeQuorumApi } from '../../../../src/formats/protocol/messages/describeQuorum.ts';
+import { listGroupsApi } from '../../../../src/formats/protocol/messages/listGroups.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
+import { offsetFetchApi } from '../../../../src/formats/protocol/messages/offsetFetch.ts';
+import { produceApi } from '../../../../src/formats/protocol/messages/produce.ts';
+import { shareGroupDescribeApi } from '../../../../src/formats/protocol/messages/shareGroupDescribe.ts';
+import { streamsGroupDescribeApi } from '../../../../src/formats/protocol/messages/streamsGroupDescribe.ts';
+import { decodeRecords } from '../../../../src/formats/protocol/records.ts';
 import { type ApiHandler, FakeBroker, handleApi } from '../fakeBroker.ts';
 
 describe('broker connection', () => {

@@ -1,8 +1,8 @@
 /** Tests how the client tracks the controller when brokers stop. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
-import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import { describeQuorumApi } from '../../../../src/formats/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
 import { type ApiHandler, FakeBroker, handleApi } from '../fakeBroker.ts';
 
 describe('controller tracking', () => {

@@ -7,9 +7,9 @@ import { mock } from 'node:test';
 import { fetchToken } from '../../../../src/client/auth/tokenEndpoint.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { sendRegistryRequest } from '../../../../src/client/schemas/registryHttp.ts';
-import { initProducerIdApi } from '../../../../src/protocol/messages/initProducerId.ts';
-import { produceApi } from '../../../../src/protocol/messages/produce.ts';
-import { decodeRecords } from '../../../../src/protocol/records.ts';
+import { initProducerIdApi } from '../../../../src/formats/protocol/messages/initProducerId.ts';
+import { produceApi } from '../../../../src/formats/protocol/messages/produce.ts';
+import { decodeRecords } from '../../../../src/formats/protocol/records.ts';
 import { cleanUp, eventually } from '../../../conformance/support.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 

@@ -4,8 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { MajorityWatch } from '../../../../src/client/connection/majorityWatch.ts';
 import { describeCluster } from '../../../../src/client/connection/metadata.ts';
-import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import { describeQuorumApi } from '../../../../src/formats/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 const eddyClusterId = 'EddyOEVBNTcwNTJENDM2Qg';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { countRequest, getNetworkUsage } from '../../../../src/client/connection/networkUsage.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { produceApi } from '../../../../src/protocol/messages/produce.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
+import { produceApi } from '../../../../src/formats/protocol/messages/produce.ts';
 
 describe('network usage', () => {
   it('separates published messages from the traffic of polls', () => {

@@ -4,10 +4,10 @@ import { ConnectionPool } from '../../../../src/client/connection/connectionPool
 import { localError } from '../../../../src/client/errors.ts';
 import type { SaslOptions } from '../../../../src/client/model.ts';
 import { probeConnection } from '../../../../src/client/probeConnection.ts';
-import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
-import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
+import { saslAuthenticateApi } from '../../../../src/formats/protocol/messages/saslAuthenticate.ts';
+import { saslHandshakeApi } from '../../../../src/formats/protocol/messages/saslHandshake.ts';
 import { cleanUp } from '../../../conformance/support.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';

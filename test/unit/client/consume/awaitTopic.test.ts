@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { awaitTopic } from '../../../../src/client/consume/awaitTopic.ts';
-import { FakeCluster } from '../../dashboard/fakeCluster.ts';
 import { useFakeClock } from '../../fakeClock.ts';
+import { FakeCluster } from '../../views/dashboard/fakeCluster.ts';
 
 describe('awaitTopic', () => {
   const clock = useFakeClock();

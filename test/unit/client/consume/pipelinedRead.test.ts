@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { ReadHandlers, ReadOptions } from '../../../../src/client/clusterService.ts';
-import { codecs } from '../../../../src/compression/codecs.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { zeroUuid } from '../../../../src/protocol/bytes.ts';
-import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { type BatchHeader, encodeBatch } from '../../../../src/protocol/records.ts';
+import { codecs } from '../../../../src/formats/compression/codecs.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { zeroUuid } from '../../../../src/formats/protocol/bytes.ts';
+import { fetchApi } from '../../../../src/formats/protocol/messages/fetch.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
+import { type BatchHeader, encodeBatch } from '../../../../src/formats/protocol/records.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 

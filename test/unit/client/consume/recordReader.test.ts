@@ -1,10 +1,10 @@
 /** Tests which records are read from fetched batches, and how the position advances. */
 import assert from 'node:assert/strict';
 import { readFetchedRecords } from '../../../../src/client/consume/recordReader.ts';
-import { codecs } from '../../../../src/compression/codecs.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { controlRecordType, encodeControlKey } from '../../../../src/protocol/controlRecords.ts';
-import { encodeBatch, type NewBatch } from '../../../../src/protocol/records.ts';
+import { codecs } from '../../../../src/formats/compression/codecs.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { controlRecordType, encodeControlKey } from '../../../../src/formats/protocol/controlRecords.ts';
+import { encodeBatch, type NewBatch } from '../../../../src/formats/protocol/records.ts';
 
 const allDeltas = [0, 1, 2, 3, 4];
 

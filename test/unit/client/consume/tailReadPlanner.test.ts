@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { TailReadPlanner } from '../../../../src/client/consume/tailReadPlanner.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { byAge } from '../../../../src/messages/recordList.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { byAge } from '../../../../src/formats/messages/recordList.ts';
 import { scaleRuns } from '../../../shortRun.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 
 interface Log {
   readonly records: readonly StoredRecord[];

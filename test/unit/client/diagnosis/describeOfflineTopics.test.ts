@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describeOfflineTopics } from '../../../../src/client/diagnosis/describeOfflineTopics.ts';
-import { createSnapshot, orders } from '../../sidebar/support.ts';
+import { createSnapshot, orders } from '../../views/sidebar/support.ts';
 
 describe('describeOfflineTopics', () => {
   it('names a topic only while its leader is down', () => {

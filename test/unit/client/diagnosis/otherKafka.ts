@@ -3,7 +3,7 @@ import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { ProgressReader } from '../../../../src/client/diagnosis/progressReader.ts';
 import { localError } from '../../../../src/client/errors.ts';
 import type { GroupDetail } from '../../../../src/client/model.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 
 export const orders = { topic: 'orders', partition: 0 };
 

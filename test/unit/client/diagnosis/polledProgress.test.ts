@@ -1,9 +1,12 @@
 /** Tests which groups of a shared cluster need attention, and which requests that decision costs. */
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
-import { describeNote } from '../../../../src/diagnosis/progress/describeProgress.ts';
-import { compareProgress, type GroupProgress } from '../../../../src/diagnosis/progress/groupProgress.ts';
-import { needsAttention } from '../../../../src/diagnosis/progress/needsAttention.ts';
+import { describeNote } from '../../../../src/cluster/diagnosis/progress/describeProgress.ts';
+import {
+  compareProgress,
+  type GroupProgress,
+} from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { needsAttention } from '../../../../src/cluster/diagnosis/progress/needsAttention.ts';
 import { OtherKafka } from './otherKafka.ts';
 
 function createKafka(changes: Partial<OtherKafka> = {}): OtherKafka {

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
-import { writeRecords } from '../../../../src/dashboard/messages/exportRecords.ts';
-import { toRecordDetail, toRecordRow } from '../../../../src/dashboard/messages/recordViews.ts';
-import { writeJsonLine } from '../../../../src/messages/jsonLine.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { toProducerText } from '../../../../src/messages/producerForm.ts';
-import type { RecordSide } from '../../../../src/schema/wire.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { writeJsonLine } from '../../../../src/formats/messages/jsonLine.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { toProducerText } from '../../../../src/formats/messages/producerForm.ts';
+import type { RecordSide } from '../../../../src/formats/schema/wire.ts';
+import { writeRecords } from '../../../../src/views/dashboard/messages/exportRecords.ts';
+import { toRecordDetail, toRecordRow } from '../../../../src/views/dashboard/messages/recordViews.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { avroOrder, bytes, FakeRegistry, orderJson, protoOrder } from '../schemas/orders.ts';
 
 /** 2023-11-14T22:13:20Z, and one minute later. */

@@ -1,9 +1,9 @@
 /** Tests the decoding of internal topics. The hex records were written by the named Kafka release. */
 import assert from 'node:assert/strict';
 import { decodeInternalRecord, type InternalFormat } from '../../../../src/client/formats/internalTopics.ts';
-import { groupMetadataValue } from '../../../../src/protocol/messages/groupMetadataRecord.ts';
-import * as streamsRecords from '../../../../src/protocol/messages/streamsGroupRecords.ts';
-import { encodePrefixed } from '../../../../src/protocol/prefixedMessage.ts';
+import { groupMetadataValue } from '../../../../src/formats/protocol/messages/groupMetadataRecord.ts';
+import * as streamsRecords from '../../../../src/formats/protocol/messages/streamsGroupRecords.ts';
+import { encodePrefixed } from '../../../../src/formats/protocol/prefixedMessage.ts';
 
 const offsetKey = '0001 0007636c6173736963 000174 00000002';
 const offsetValue = '0003 0000000000000002 00000000 0000 000001a2b1219893';

@@ -3,14 +3,14 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
-import { formatForClipboard } from '../../../../src/dashboard/messages/recordActions.ts';
-import { compileFilter, type MessageFilter } from '../../../../src/messages/filter.ts';
-import { writeJsonLine } from '../../../../src/messages/jsonLine.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { toProducerText } from '../../../../src/messages/producerForm.ts';
-import { readJsonText } from '../../../../src/messages/readJsonLine.ts';
-import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { compileFilter, type MessageFilter } from '../../../../src/formats/messages/filter.ts';
+import { writeJsonLine } from '../../../../src/formats/messages/jsonLine.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { toProducerText } from '../../../../src/formats/messages/producerForm.ts';
+import { readJsonText } from '../../../../src/formats/messages/readJsonLine.ts';
+import { encodeBatch } from '../../../../src/formats/protocol/records.ts';
+import { formatForClipboard } from '../../../../src/views/dashboard/messages/recordActions.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 
 const batchHeaderBytes = 61;
 

@@ -7,8 +7,8 @@ import { deflateSync } from 'node:zlib';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { noDecodingChoice, RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import type { SchemaChoice, TopicChoice } from '../../../../src/client/schemas/topicChoices.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import {
   avroOrder,
   avroText,

@@ -2,7 +2,7 @@
 import type { ReadHandlers, Reading, ReadOptions } from '../../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../../src/client/errors.ts';
 import type { GroupDetail, PartitionOffset } from '../../../../src/client/model.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 
 export const topic = 'orders';
 

@@ -1,10 +1,10 @@
 /** Tests group lag against a fake broker, including deleted records and commits beyond the log end. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
-import { describeGroupsApi } from '../../../../src/protocol/messages/describeGroups.ts';
-import { listGroupsApi } from '../../../../src/protocol/messages/listGroups.ts';
-import { listOffsetsApi } from '../../../../src/protocol/messages/listOffsets.ts';
-import { offsetFetchApi } from '../../../../src/protocol/messages/offsetFetch.ts';
+import { describeGroupsApi } from '../../../../src/formats/protocol/messages/describeGroups.ts';
+import { listGroupsApi } from '../../../../src/formats/protocol/messages/listGroups.ts';
+import { listOffsetsApi } from '../../../../src/formats/protocol/messages/listOffsets.ts';
+import { offsetFetchApi } from '../../../../src/formats/protocol/messages/offsetFetch.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 const earliest = -2;

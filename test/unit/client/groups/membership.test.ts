@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { Membership } from '../../../../src/client/groups/membership.ts';
-import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { findCoordinatorApi } from '../../../../src/protocol/messages/findCoordinator.ts';
-import { heartbeatApi } from '../../../../src/protocol/messages/heartbeat.ts';
-import { joinGroupApi } from '../../../../src/protocol/messages/joinGroup.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
+import { findCoordinatorApi } from '../../../../src/formats/protocol/messages/findCoordinator.ts';
+import { heartbeatApi } from '../../../../src/formats/protocol/messages/heartbeat.ts';
+import { joinGroupApi } from '../../../../src/formats/protocol/messages/joinGroup.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 

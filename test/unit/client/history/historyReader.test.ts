@@ -4,8 +4,8 @@ import { KafkaError } from '../../../../src/client/errors.ts';
 import { HistoryReader } from '../../../../src/client/history/historyReader.ts';
 import { listUncommittedRanges } from '../../../../src/client/history/uncommittedRanges.ts';
 import type { GroupDetail } from '../../../../src/client/model.ts';
-import { maxHistoryOffsets } from '../../../../src/diagnosis/history/messageHistory.ts';
-import type { ClusterRequest, ClusterResponse } from '../../../../src/server/control.ts';
+import { maxHistoryOffsets } from '../../../../src/cluster/diagnosis/history/messageHistory.ts';
+import type { ClusterRequest, ClusterResponse } from '../../../../src/cluster/server/control.ts';
 import { FakeGroupService, topic } from '../groups/fakeGroupService.ts';
 
 const createGroup = (fields: Partial<FakeGroupService> = {}): GroupDetail =>

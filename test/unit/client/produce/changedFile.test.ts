@@ -4,7 +4,7 @@ import { localError } from '../../../../src/client/errors.ts';
 import { describeOutcomes } from '../../../../src/client/produce/describeOutcomes.ts';
 import { MessageFile } from '../../../../src/client/produce/messageFile.ts';
 import { PublishPipeline } from '../../../../src/client/produce/publishPipeline.ts';
-import { LineError } from '../../../../src/messages/lineError.ts';
+import { LineError } from '../../../../src/formats/messages/lineError.ts';
 
 /** The length is a power of two, so that a change can start exactly at the end of a chunk. */
 const line = `{"a":"${'x'.repeat(1_015)}"}\n`;

@@ -10,16 +10,16 @@ import { partitionForKey } from '../../../../src/client/produce/partitioner.ts';
 import { RecordSender } from '../../../../src/client/produce/recordSender.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
 import type { SendProgress } from '../../../../src/client/produce/sendProgress.ts';
-import type { MessageToSend } from '../../../../src/messages/message.ts';
-import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { initProducerIdApi } from '../../../../src/protocol/messages/initProducerId.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import type { MessageToSend } from '../../../../src/formats/messages/message.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
+import { initProducerIdApi } from '../../../../src/formats/protocol/messages/initProducerId.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
 import {
   readBaseSequence,
   readCompressionCodec,
   readProducerId,
   readRecordCount,
-} from '../../../../src/protocol/recordBatch.ts';
+} from '../../../../src/formats/protocol/recordBatch.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 
 type Outcome = keyof typeof errorCodes | 'NETWORK';

@@ -5,9 +5,9 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { MessageFile } from '../../../../src/client/produce/messageFile.ts';
 import { loadTopicEncoders } from '../../../../src/client/produce/topicEncoders.ts';
 import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
-import { type ExportFormat, writeRecords } from '../../../../src/dashboard/messages/exportRecords.ts';
-import type { MessageToSend, StoredRecord } from '../../../../src/messages/message.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import type { MessageToSend, StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { type ExportFormat, writeRecords } from '../../../../src/views/dashboard/messages/exportRecords.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { listedRegistry } from '../schemas/listedRegistry.ts';
 import { readInput } from './readInput.ts';
 

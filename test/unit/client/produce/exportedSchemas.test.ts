@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import type { SchemaTarget } from '../../../../src/client/produce/exportedSchemas.ts';
 import { loadPublishEncoders } from '../../../../src/client/produce/publishEncoders.ts';
 import { RegistryError, type RegistryService } from '../../../../src/client/schemas/registryService.ts';
-import type { SchemaInfo } from '../../../../src/messages/decoded.ts';
-import { writeJsonLine } from '../../../../src/messages/jsonLine.ts';
+import type { SchemaInfo } from '../../../../src/formats/messages/decoded.ts';
+import { writeJsonLine } from '../../../../src/formats/messages/jsonLine.ts';
 import { listedRegistry } from '../schemas/listedRegistry.ts';
 import { readInput } from './readInput.ts';
 

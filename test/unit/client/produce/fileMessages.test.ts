@@ -5,7 +5,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { localError } from '../../../../src/client/errors.ts';
 import { formatPreviewRows, sendMessages } from '../../../../src/client/produce/fileMessages.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
-import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
+import type { MessageToSend, RecordToSend } from '../../../../src/formats/messages/message.ts';
 
 const message = (value: string | null, parts: Partial<MessageToSend> = {}): MessageToSend => ({
   value: value === null ? null : Buffer.from(value),

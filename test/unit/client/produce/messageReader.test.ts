@@ -8,9 +8,9 @@ import {
   type MessageReaderOptions,
   readMessageBatches,
 } from '../../../../src/client/produce/messageReader.ts';
-import { csvHeader } from '../../../../src/messages/csvRow.ts';
-import { splitJsonLines } from '../../../../src/messages/jsonDocument.ts';
-import { FileSyntaxError } from '../../../../src/messages/lineError.ts';
+import { csvHeader } from '../../../../src/formats/messages/csvRow.ts';
+import { splitJsonLines } from '../../../../src/formats/messages/jsonDocument.ts';
+import { FileSyntaxError } from '../../../../src/formats/messages/lineError.ts';
 import { type Input, readInput } from './readInput.ts';
 
 /** Formats each message as `line key=value`, followed by the error if there is one. */

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { PackedMessages } from '../../../../src/client/produce/packedMessages.ts';
 import { hashKey } from '../../../../src/client/produce/partitioner.ts';
-import { encodeBatch } from '../../../../src/protocol/records.ts';
+import { encodeBatch } from '../../../../src/formats/protocol/records.ts';
 
 const nowMs = 1_790_000_000_000;
 const bytes = fc.uint8Array({ maxLength: 200, size: 'max' });

@@ -1,7 +1,7 @@
 /** Tests that keys map to the same partitions as in Kafka's clients, and sticky partitioning. */
 import assert from 'node:assert/strict';
 import { partitionForKey, StickyPartition } from '../../../../src/client/produce/partitioner.ts';
-import { murmur2 } from '../../../../src/protocol/murmur2.ts';
+import { murmur2 } from '../../../../src/formats/protocol/murmur2.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 

@@ -1,7 +1,7 @@
 /** Tests when repeated publishing sends and when it stops. */
 import assert from 'node:assert/strict';
 import { PublishSchedule } from '../../../../src/client/produce/publishSchedule.ts';
-import type { PublishResult } from '../../../../src/dashboard/dashboardProtocol.ts';
+import type { PublishResult } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 
 const sent: PublishResult = {
   id: 'x',

@@ -4,7 +4,7 @@ import { localError } from '../../../../src/client/errors.ts';
 import type { SentRecord } from '../../../../src/client/model.ts';
 import { Publisher } from '../../../../src/client/produce/publisher.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
-import type { RecordToSend } from '../../../../src/messages/message.ts';
+import type { RecordToSend } from '../../../../src/formats/messages/message.ts';
 
 const result: SentRecord = { topic: 'orders', partition: 0, offset: 0, inSync: 3, replicas: 3 };
 

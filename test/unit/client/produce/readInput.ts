@@ -6,7 +6,7 @@ import {
   type MessageReaderOptions,
   readMessageBatches,
 } from '../../../../src/client/produce/messageReader.ts';
-import { LineError } from '../../../../src/messages/lineError.ts';
+import { LineError } from '../../../../src/formats/messages/lineError.ts';
 
 export type Input = string | Buffer | readonly (string | Buffer)[];
 

@@ -6,9 +6,9 @@ import { runInNewContext } from 'node:vm';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { PackedMessages } from '../../../../src/client/produce/packedMessages.ts';
 import { RecordSender } from '../../../../src/client/produce/recordSender.ts';
-import type { MessageToSend } from '../../../../src/messages/message.ts';
-import { produceApi } from '../../../../src/protocol/messages/produce.ts';
-import { readRecordCount } from '../../../../src/protocol/recordBatch.ts';
+import type { MessageToSend } from '../../../../src/formats/messages/message.ts';
+import { produceApi } from '../../../../src/formats/protocol/messages/produce.ts';
+import { readRecordCount } from '../../../../src/formats/protocol/recordBatch.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 describe('RecordSender', () => {

@@ -4,7 +4,7 @@ import type { ClusterInfo, NewTopic } from '../../../../src/client/model.ts';
 import { prepareSchemasTopic } from '../../../../src/client/produce/prepareSchemasTopic.ts';
 import type { PipelineOptions } from '../../../../src/client/produce/publishStage.ts';
 import { createRetryHeaderStage } from '../../../../src/client/produce/retryHeaderStage.ts';
-import { checkFrameStyles } from '../../../../src/messages/shape/frameStyle.ts';
+import { checkFrameStyles } from '../../../../src/formats/messages/shape/frameStyle.ts';
 import { readInput } from './readInput.ts';
 
 describe('publishing an export', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { SentRanges } from '../../../../src/client/produce/sentRanges.ts';
-import { maxRangesPerPartition } from '../../../../src/protocol/publishedRange.ts';
+import { maxRangesPerPartition } from '../../../../src/formats/protocol/publishedRange.ts';
 
 describe('SentRanges', () => {
   it('joins consecutive offsets, skips unknown ones, and forgets a deleted topic', () => {

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { createShapeWarner } from '../../../../src/client/produce/shapeWarner.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { listedRegistry } from '../schemas/listedRegistry.ts';
 
 async function listWarnings(

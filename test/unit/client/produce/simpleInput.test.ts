@@ -4,9 +4,9 @@ import { parseOverrides } from '../../../../src/cli/publishOverrides.ts';
 import type { MessageReaderOptions } from '../../../../src/client/produce/messageReader.ts';
 import type { PayloadEncoders } from '../../../../src/client/produce/payloadEncoders.ts';
 import { toCodeRowType } from '../../../../src/client/produce/rowTypes.ts';
-import type { MessageOverrides } from '../../../../src/messages/messageOverrides.ts';
-import { readSchema } from '../../../../src/schema/kinds.ts';
-import type { SchemaKind } from '../../../../src/schema/schema.ts';
+import type { MessageOverrides } from '../../../../src/formats/messages/messageOverrides.ts';
+import { readSchema } from '../../../../src/formats/schema/kinds.ts';
+import type { SchemaKind } from '../../../../src/formats/schema/schema.ts';
 import { type Input, readInput } from './readInput.ts';
 
 /** Formats each message as `key=value header:value`, followed by the error if there is one. */

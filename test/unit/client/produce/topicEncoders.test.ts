@@ -5,7 +5,7 @@ import { encodeTexts } from '../../../../src/client/produce/payloadEncoders.ts';
 import { loadTopicEncoders } from '../../../../src/client/produce/topicEncoders.ts';
 import { RegistryError, type RegistryService } from '../../../../src/client/schemas/registryService.ts';
 import { noChoices, type SchemaChoiceEntry } from '../../../../src/client/schemas/topicChoices.ts';
-import type { MessageToSend } from '../../../../src/messages/message.ts';
+import type { MessageToSend } from '../../../../src/formats/messages/message.ts';
 import { listedRegistry } from '../schemas/listedRegistry.ts';
 import { readInput } from './readInput.ts';
 

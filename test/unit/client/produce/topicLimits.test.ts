@@ -6,8 +6,8 @@ import {
   suggestCompression,
   type TopicLimits,
 } from '../../../../src/client/produce/topicLimits.ts';
-import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { encodeBatch } from '../../../../src/protocol/records.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
+import { encodeBatch } from '../../../../src/formats/protocol/records.ts';
 
 const noLimits: TopicLimits = {
   maxMessageBytes: Infinity,

@@ -7,10 +7,10 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { withApicurioId } from '../../../../src/cli/withApicurioId.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { SchemaDecoder } from '../../../../src/client/schemas/schemaDecoder.ts';
-import { importCluster } from '../../../../src/connection/import/clientProperties.ts';
-import { importRegistry } from '../../../../src/connection/import/importRegistry.ts';
-import { listDecodingWarnings } from '../../../../src/messages/decoded.ts';
-import type { RecordHeader } from '../../../../src/schema/wire.ts';
+import { listDecodingWarnings } from '../../../../src/formats/messages/decoded.ts';
+import type { RecordHeader } from '../../../../src/formats/schema/wire.ts';
+import { importCluster } from '../../../../src/services/savedClusters/import/clientProperties.ts';
+import { importRegistry } from '../../../../src/services/savedClusters/import/importRegistry.ts';
 
 const avro = (name: string, type = 'int'): string =>
   JSON.stringify({ type: 'record', name: name.toUpperCase(), fields: [{ name, type }] });

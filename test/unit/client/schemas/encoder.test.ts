@@ -6,7 +6,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { type EncoderContext, loadEncoder } from '../../../../src/client/schemas/encoder.ts';
 import { RegistryError } from '../../../../src/client/schemas/registryService.ts';
 import { noChoices, parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
-import { parseSchemaFormat } from '../../../../src/kafkaFile/schemaUses.ts';
+import { parseSchemaFormat } from '../../../../src/formats/kafkaFile/schemaUses.ts';
 import { listedRegistry, orderSchema } from './listedRegistry.ts';
 
 describe('loadEncoder', () => {

@@ -4,9 +4,9 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { loadEncoder } from '../../../../src/client/schemas/encoder.ts';
 import { extractFrameBody } from '../../../../src/client/schemas/frameBody.ts';
 import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
-import { readSchema } from '../../../../src/schema/kinds.ts';
-import { parseSchemaOrigin } from '../../../../src/schema/origin.ts';
-import { type RecordHeader, readFrame } from '../../../../src/schema/wire.ts';
+import { readSchema } from '../../../../src/formats/schema/kinds.ts';
+import { parseSchemaOrigin } from '../../../../src/formats/schema/origin.ts';
+import { type RecordHeader, readFrame } from '../../../../src/formats/schema/wire.ts';
 import { listedRegistry } from './listedRegistry.ts';
 
 const source = (text: string) => ({ kind: 'AVRO' as const, text, references: [] });

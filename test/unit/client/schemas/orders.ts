@@ -8,7 +8,7 @@ import {
   type RegistryFailure,
   type SubjectVersion,
 } from '../../../../src/client/schemas/registryService.ts';
-import type { SchemaIdentifier } from '../../../../src/schema/wire.ts';
+import type { SchemaIdentifier } from '../../../../src/formats/schema/wire.ts';
 
 export const avroText =
   '{"type":"record","name":"shop.Order","fields":[{"name":"id","type":"long"},{"name":"name","type":"string"}]}';

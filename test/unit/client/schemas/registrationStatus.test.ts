@@ -13,11 +13,11 @@ import { getRegistrationStatus } from '../../../../src/client/schemas/registrati
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { chosenSubjects, SubjectSearch } from '../../../../src/client/schemas/subjectSearch.ts';
 import { parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
-import type { RegistryApiError } from '../../../../src/registry/registryApiError.ts';
-import { RegistryStore } from '../../../../src/registry/registryStore.ts';
-import { handleRegistryRequest } from '../../../../src/registry/routes.ts';
-import * as kinds from '../../../../src/schema/kinds.ts';
-import type { SchemaReference, SchemaSource } from '../../../../src/schema/schema.ts';
+import type { RegistryApiError } from '../../../../src/cluster/registry/registryApiError.ts';
+import { RegistryStore } from '../../../../src/cluster/registry/registryStore.ts';
+import { handleRegistryRequest } from '../../../../src/cluster/registry/routes.ts';
+import * as kinds from '../../../../src/formats/schema/kinds.ts';
+import type { SchemaReference, SchemaSource } from '../../../../src/formats/schema/schema.ts';
 
 function record(
   name: string,

@@ -8,7 +8,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
-import { createCertificate } from '../../../../src/connection/certificate.ts';
+import { createCertificate } from '../../../../src/services/savedClusters/certificate.ts';
 
 const schema = { kind: 'AVRO', text: '"int"', references: [] } as const;
 const stored = { subject: 's', version: 2, id: 7, schema: schema.text };

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readSchemaFile, type SchemaFileOptions } from '../../../../src/client/schemas/schemaFile.ts';
-import { parseSchemaOrigin } from '../../../../src/schema/origin.ts';
+import { parseSchemaOrigin } from '../../../../src/formats/schema/origin.ts';
 
 describe('readSchemaFile', () => {
   let folder: string;

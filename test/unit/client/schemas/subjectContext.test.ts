@@ -5,7 +5,7 @@ import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { linkSource } from '../../../../src/client/schemas/registerSource.ts';
 import type { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { SchemaCache } from '../../../../src/client/schemas/schemaCache.ts';
-import { record as createMessage } from '../../dashboard/messages/recordFixtures.ts';
+import { record as createMessage } from '../../views/dashboard/messages/recordFixtures.ts';
 import { ContextRegistry, type StoredSchema } from './contextRegistry.ts';
 
 /** Returns a record with one field for each referenced type. */

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import type { ScanRequest } from '../../../../src/client/search/scanRequest.ts';
 import { countOffsets } from '../../../../src/client/search/scanState.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
 import { useFakeClock } from '../../fakeClock.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { formatPositions, formatRanges, type ReadScript, range, runScan, serve } from './scriptedScan.ts';
 
 const order = 'newestFirst';

@@ -4,8 +4,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { readFetchedRecords } from '../../../../src/client/consume/recordReader.ts';
 import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
 import type { ScanRequest } from '../../../../src/client/search/scanRequest.ts';
-import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { encodeBatch } from '../../../../src/formats/protocol/records.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { formatPositions, formatRanges, type ReadScript, range, runScan, serve } from './scriptedScan.ts';
 
 const prefilter = createPrefilter({ filters: [], key: 'match' }, () => undefined);

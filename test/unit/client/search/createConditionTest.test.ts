@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { type DecoderOptions, RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
-import { codecs } from '../../../../src/compression/codecs.ts';
-import type { MessageFilter } from '../../../../src/messages/filter.ts';
-import { batchHeaderSize } from '../../../../src/protocol/recordBatch.ts';
-import { decodeRecords, encodeBatch, type NewRecord } from '../../../../src/protocol/records.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { codecs } from '../../../../src/formats/compression/codecs.ts';
+import type { MessageFilter } from '../../../../src/formats/messages/filter.ts';
+import { batchHeaderSize } from '../../../../src/formats/protocol/recordBatch.ts';
+import { decodeRecords, encodeBatch, type NewRecord } from '../../../../src/formats/protocol/records.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { avroOrder, bytes, FakeRegistry } from '../schemas/orders.ts';
 
 type Data = string | Buffer;

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { SubjectVersion } from '../../../../src/client/schemas/registryService.ts';
-import { encodeWithFormat, readFormat } from '../../../../src/kafkaFile/formats.ts';
-import { readSchema } from '../../../../src/schema/kinds.ts';
-import { confluentFrame, type SchemaIdentifier } from '../../../../src/schema/wire.ts';
+import { encodeWithFormat, readFormat } from '../../../../src/formats/kafkaFile/formats.ts';
+import { readSchema } from '../../../../src/formats/schema/kinds.ts';
+import { confluentFrame, type SchemaIdentifier } from '../../../../src/formats/schema/wire.ts';
 import { FakeRegistry } from '../schemas/orders.ts';
 
 export interface Parcel {

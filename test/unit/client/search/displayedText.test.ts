@@ -8,17 +8,17 @@ import { createPrefilter } from '../../../../src/client/search/createPrefilter.t
 import { MessageSelection } from '../../../../src/client/search/messageSelection.ts';
 import { TraceSelector } from '../../../../src/client/trace/traceSelector.ts';
 import { ValueMatcher } from '../../../../src/client/trace/valueMatcher.ts';
-import { codecs } from '../../../../src/compression/codecs.ts';
-import { ActiveFilter } from '../../../../src/dashboard/messages/activeFilter.ts';
-import { createFieldExpression } from '../../../../src/dashboard/messages/fieldExpressions.ts';
-import { findFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
-import { decodedText } from '../../../../src/messages/decoded.ts';
-import { compileFilter } from '../../../../src/messages/filter.ts';
-import { parseExactJson } from '../../../../src/messages/json.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { maxJsonBytes } from '../../../../src/messages/recordFields.ts';
-import { decodeRecords, encodeBatch, type RecordFilter } from '../../../../src/protocol/records.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { codecs } from '../../../../src/formats/compression/codecs.ts';
+import { decodedText } from '../../../../src/formats/messages/decoded.ts';
+import { compileFilter } from '../../../../src/formats/messages/filter.ts';
+import { parseExactJson } from '../../../../src/formats/messages/json.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { maxJsonBytes } from '../../../../src/formats/messages/recordFields.ts';
+import { decodeRecords, encodeBatch, type RecordFilter } from '../../../../src/formats/protocol/records.ts';
+import { ActiveFilter } from '../../../../src/views/dashboard/messages/activeFilter.ts';
+import { createFieldExpression } from '../../../../src/views/dashboard/messages/fieldExpressions.ts';
+import { findFields } from '../../../../src/views/dashboard/messages/trace/traceFields.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { bytes } from '../schemas/orders.ts';
 import { parcels, storedForms, TierRegistry, toEnvelope } from './displayedMessages.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { ClusterService, ReadHandlers } from '../../../../src/client/clusterService.ts';
 import { localError } from '../../../../src/client/errors.ts';
 import { scanRanges } from '../../../../src/client/search/scanRanges.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 
 describe('a merged pass', () => {
   it('fails if its reading is closed before the end', async () => {

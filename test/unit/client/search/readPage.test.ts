@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { type Page, type PageRequest, readPage } from '../../../../src/client/search/readPage.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { createRead, formatRanges, range, serve } from './scriptedScan.ts';
 
 /** The timestamps 0 to 6 alternate between two partitions. The even offsets are gaps. */

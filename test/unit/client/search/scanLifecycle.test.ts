@@ -4,10 +4,10 @@ import { getEventListeners } from 'node:events';
 import { mock } from 'node:test';
 import { brokerError, localError } from '../../../../src/client/errors.ts';
 import type { ScanRequest } from '../../../../src/client/search/scanRequest.ts';
-import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { RecordError } from '../../../../src/protocol/recordBatch.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
+import { RecordError } from '../../../../src/formats/protocol/recordBatch.ts';
 import { useFakeClock } from '../../fakeClock.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { formatPositions, formatRanges, range, runScan, serve } from './scriptedScan.ts';
 
 const ranges = [range(0, 0, 9)];

@@ -6,11 +6,11 @@ import { localError } from '../../../../src/client/errors.ts';
 import { scanRanges } from '../../../../src/client/search/scanRanges.ts';
 import type { ScanRequest, ScanResult } from '../../../../src/client/search/scanRequest.ts';
 import { countOffsets } from '../../../../src/client/search/scanState.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { zeroUuid } from '../../../../src/protocol/bytes.ts';
-import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
-import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { encodeBatch, type RecordFilter } from '../../../../src/protocol/records.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { zeroUuid } from '../../../../src/formats/protocol/bytes.ts';
+import { fetchApi } from '../../../../src/formats/protocol/messages/fetch.ts';
+import { metadataApi } from '../../../../src/formats/protocol/messages/metadata.ts';
+import { encodeBatch, type RecordFilter } from '../../../../src/formats/protocol/records.ts';
 import { seededRandom } from '../../../simulation/seededRandom.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 

@@ -4,7 +4,7 @@ import type { ClusterService, ReadHandlers, ReadOptions } from '../../../../src/
 import type { BoundedRange } from '../../../../src/client/consume/readRanges.ts';
 import { scanRanges } from '../../../../src/client/search/scanRanges.ts';
 import type { ScanRequest, ScanResult } from '../../../../src/client/search/scanRequest.ts';
-import type { StoredRecord } from '../../../../src/messages/message.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 
 export interface ScriptedReading extends Required<ReadHandlers> {
   readonly options: ReadOptions;

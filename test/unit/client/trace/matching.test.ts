@@ -9,9 +9,9 @@ import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { TracePrefilter } from '../../../../src/client/trace/tracePrefilter.ts';
 import type { TraceRequest } from '../../../../src/client/trace/traceValue.ts';
 import { ValueMatcher } from '../../../../src/client/trace/valueMatcher.ts';
-import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { VarintWriter, varintSize } from '../../../../src/protocol/recordVarints.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { encodeBatch } from '../../../../src/formats/protocol/records.ts';
+import { VarintWriter, varintSize } from '../../../../src/formats/protocol/recordVarints.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { avroOrder, bytes, FakeRegistry, protoOrder } from '../schemas/orders.ts';
 
 type Message = NonNullable<Parameters<typeof record>[1]> & { readonly keyFormat?: string };

@@ -1,7 +1,7 @@
 /** Tests the order of the steps of a trace. */
 import assert from 'node:assert/strict';
 import { sortSteps } from '../../../../src/client/trace/sortSteps.ts';
-import { record } from '../../dashboard/messages/recordFixtures.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 
 describe('sortSteps', () => {
   it('puts the result of a join after the input whose timestamp it has copied', () => {

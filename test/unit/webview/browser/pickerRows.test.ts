@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { PickCall, PickRow } from '../../../../src/dashboard/host/browserProtocol.ts';
+import type { PickCall, PickRow } from '../../../../src/views/dashboard/host/browserProtocol.ts';
 import { filterRows } from '../../../../webview/browser/pickerRows.ts';
 
 function row(label: string, fields: Partial<PickRow> = {}): PickRow {

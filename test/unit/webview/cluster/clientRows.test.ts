@@ -1,7 +1,7 @@
 /** Tests the filter and the totals of the table of clients. */
 import assert from 'node:assert/strict';
 import { filterClients, summarizePublishing } from '../../../../webview/cluster/clientRows.ts';
-import { createClient, createWrites } from '../../diagnosis/fakeClients.ts';
+import { createClient, createWrites } from '../../cluster/diagnosis/fakeClients.ts';
 
 describe('table of clients', () => {
   it("finds clients by topic, and hides Eddy's own clients by default", () => {

@@ -1,8 +1,8 @@
 /** Tests how the timeline groups events by cause, and how it describes them. */
 import assert from 'node:assert/strict';
-import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
-import type { ClusterEvent } from '../../../../src/dashboard/dashboardProtocol.ts';
-import { buildGroupTimeline } from '../../../../src/dashboard/groups/groupTimeline.ts';
+import { ClusterEvents } from '../../../../src/services/clusters/embedded/clusterEvents.ts';
+import type { ClusterEvent } from '../../../../src/views/dashboard/dashboardProtocol.ts';
+import { buildGroupTimeline } from '../../../../src/views/dashboard/groups/groupTimeline.ts';
 import { describeEvent } from '../../../../webview/cluster/describeEvent.ts';
 import { groupEventsByCause } from '../../../../webview/cluster/eventBlocks.ts';
 import { findEventTarget } from '../../../../webview/cluster/eventTarget.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { FlowGraph, FlowProblem } from '../../../../src/flow/flowGraph.ts';
+import type { FlowGraph, FlowProblem } from '../../../../src/services/flow/flowGraph.ts';
 import {
   describeFlow,
   describeForAnnouncement,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { ServiceNode } from '../../../../src/flow/flowGraph.ts';
+import type { ServiceNode } from '../../../../src/services/flow/flowGraph.ts';
 import { describeService } from '../../../../webview/flow/describeService.ts';
 import { service } from './picture/graphs.ts';
 

@@ -1,6 +1,6 @@
 /** Tests the cells of the Topics table. */
 import assert from 'node:assert/strict';
-import type { TopicFacts } from '../../../../src/flow/flowGraph.ts';
+import type { TopicFacts } from '../../../../src/services/flow/flowGraph.ts';
 import { describeTopicFacts } from '../../../../webview/flow/describeTopicFacts.ts';
 import { NumberFormatter } from '../../../../webview/format.ts';
 

@@ -1,12 +1,12 @@
 /** Tests the picture, the headline and the tables of a shared cluster. */
 import assert from 'node:assert/strict';
-import { buildFlowGraph } from '../../../../src/flow/buildFlowGraph.ts';
-import type { FlowGroup } from '../../../../src/flow/flowInput.ts';
+import { buildFlowGraph } from '../../../../src/services/flow/buildFlowGraph.ts';
+import type { FlowGroup } from '../../../../src/services/flow/flowInput.ts';
 import { describeFlow } from '../../../../webview/flow/describeFlow.ts';
 import { listTopicRows } from '../../../../webview/flow/flowRows.ts';
 import { narrowToFocus } from '../../../../webview/flow/narrowToFocus.ts';
 import { NumberFormatter } from '../../../../webview/format.ts';
-import { createGroup, createInput } from '../../flow/flowSamples.ts';
+import { createGroup, createInput } from '../../services/flow/flowSamples.ts';
 
 const focus = {
   isNarrowed: true,

@@ -1,10 +1,10 @@
 /** Tests what Flow shows of a library whose users are unknown. */
 import assert from 'node:assert/strict';
-import { buildFlowGraph } from '../../../../src/flow/buildFlowGraph.ts';
-import type { FlowGraph } from '../../../../src/flow/flowGraph.ts';
-import type { FlowInput } from '../../../../src/flow/flowInput.ts';
+import { buildFlowGraph } from '../../../../src/services/flow/buildFlowGraph.ts';
+import type { FlowGraph } from '../../../../src/services/flow/flowGraph.ts';
+import type { FlowInput } from '../../../../src/services/flow/flowInput.ts';
 import { omitInferredEdges } from '../../../../webview/flow/omitInferredEdges.ts';
-import { createGroup, createInput, findService, listEdges } from '../../flow/flowSamples.ts';
+import { createGroup, createInput, findService, listEdges } from '../../services/flow/flowSamples.ts';
 
 /** All uses of the service `till` are inferred. */
 function show(input: FlowInput): FlowGraph {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { FlowGraph } from '../../../../src/flow/flowGraph.ts';
+import type { FlowGraph } from '../../../../src/services/flow/flowGraph.ts';
 import {
   chooseVisibleNodes,
   maxVisibleNodes,

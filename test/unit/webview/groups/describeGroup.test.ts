@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { GroupTopicSnapshot, PartitionRow } from '../../../../src/dashboard/dashboardProtocol.ts';
+import type { GroupTopicSnapshot, PartitionRow } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import { formatLagCount, NumberFormatter } from '../../../../webview/format.ts';
 import { describeGroup, explainLag, showsCheckMark } from '../../../../webview/groups/describeGroup.ts';
 import { sampleGroupTopicSnapshot } from '../fixtures/sampleData.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { ConsumerRow } from '../../../../src/dashboard/dashboardProtocol.ts';
+import type { ConsumerRow } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import { buildLinks, getRowHeight, splitConsumers } from '../../../../webview/groups/links.ts';
 import { buildSparklinePath } from '../../../../webview/groups/sparkline.ts';
 

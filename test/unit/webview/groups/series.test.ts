@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { LagPoint } from '../../../../src/dashboard/dashboardProtocol.ts';
+import type { LagPoint } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import {
   findNearestPoint,
   selectDrawnPartitions,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as l10n from '@vscode/l10n';
-import type { PracticeRow } from '../../../../src/dashboard/dashboardProtocol.ts';
+import type { PracticeRow } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import { groupPracticeFailures } from '../../../../webview/practice/failures.ts';
 
 const protocolError = { name: 'INCONSISTENT_GROUP_PROTOCOL', message: 'No protocol in common.' };

@@ -1,4 +1,9 @@
-import type { FlowEdge, FlowNode, FlowReading, TopicNode } from '../../../../../src/flow/flowGraph.ts';
+import type {
+  FlowEdge,
+  FlowNode,
+  FlowReading,
+  TopicNode,
+} from '../../../../../src/services/flow/flowGraph.ts';
 import type { FlowLayout } from '../../../../../webview/flow/picture/flowLayout.ts';
 import { layOutFlow } from '../../../../../webview/flow/picture/layOutFlow.ts';
 import { type PictureGraph, toLayoutRequest } from '../../../../../webview/flow/picture/pictureGraph.ts';

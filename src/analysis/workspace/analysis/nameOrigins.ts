@@ -1,0 +1,98 @@
+/**
+ * Reads the files that show where the topic names of a folder come from: manifests, Spring configuration and
+ * connectors.
+ */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join, posix, resolve } from 'node:path';
+import { readSmallFileSync } from '../../../base/readSmallFile.ts';
+import { findConnectorRules, mayDefineConnector } from '../../../formats/naming/derivedNames.ts';
+import { asLiteralName, readManifestName } from '../../scan/declaredNames.ts';
+import { getValue } from '../model/fact.ts';
+import { isManifest } from '../model/services.ts';
+import type { NameOrigins } from '../model/topicOrigins.ts';
+import type { BuildFiles } from '../modules/buildFiles.ts';
+import { readServiceSettings } from '../settings/readServiceSettings.ts';
+import { SettingsFiles } from '../settings/settingsFiles.ts';
+
+export type { NameOrigins };
+
+const maxFileBytes = 256 * 1024;
+const resources = 'src/main/resources';
+const springConfigPattern = /\/(?:application|bootstrap)\.(?:properties|ya?ml)$/;
+
+/** `paths` are relative to `folder`. Files that cannot be read are skipped. */
+export function readNameOrigins(folder: string, build: BuildFiles, paths: readonly string[]): NameOrigins {
+  const modules = [...build.projects].map((project) => {
+    const read = (name: string): string => build.read(posix.join(project, name));
+    return [project, readDeclaredNames(join(folder, project), read)] as const;
+  });
+  // If the folder contains several modules, use its name as a project name, even if it has no build manifest
+  // and is not a Git repository.
+  const rootNames = [
+    ...findRootNames(resolve(folder)),
+    ...(build.projects.size > 1 ? [basename(resolve(folder))] : []),
+  ];
+  return {
+    serviceNames: { ...Object.fromEntries(modules), '.': rootNames },
+    connectorRules: paths
+      .filter(mayDefineConnector)
+      .flatMap((path) => findConnectorRules(path, readText(join(folder, path)))),
+  };
+}
+
+/**
+ * Returns the names of the module that contains the folder, followed by the names of its parent modules in
+ * the repository.
+ */
+function findRootNames(folder: string): readonly string[] {
+  const ancestors = [folder];
+  for (let current = folder; !isRepository(current); current = dirname(current)) {
+    if (dirname(current) === current) return readModuleNames(folder);
+    ancestors.push(dirname(current));
+  }
+  return ancestors.flatMap(readModuleNames);
+}
+
+function readModuleNames(folder: string): readonly string[] {
+  const isModule = isRepository(folder) || listFileNames(folder).some(isManifest);
+  return isModule ? [...readDeclaredNames(folder), basename(folder)] : [];
+}
+
+function isRepository(folder: string): boolean {
+  return existsSync(join(folder, '.git'));
+}
+
+function readDeclaredNames(
+  module: string,
+  read = (name: string) => readText(join(module, name)),
+): readonly string[] {
+  return [
+    asLiteralName(readApplicationName(module)),
+    ...listFileNames(module)
+      .filter(isManifest)
+      .map((name) => readManifestName(name, () => read(name))),
+  ].filter((name) => name !== undefined);
+}
+
+/** The module can be above the scanned folder, so the scan's settings do not cover it. */
+function readApplicationName(module: string): string | undefined {
+  const read = (path: string): string => readText(join(module, path));
+  const paths = listFileNames(join(module, resources)).map((name) => `${resources}/${name}`);
+  if (!paths.some((path) => springConfigPattern.test(path) && /application(?:\.name|:)/.test(read(path))))
+    return undefined;
+  return getValue(readServiceSettings(new SettingsFiles(paths, read), '.').get('spring.application.name'));
+}
+
+function listFileNames(folder: string): readonly string[] {
+  try {
+    return existsSync(folder) ? readdirSync(folder).sort() : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Returns '' for a file that is too large or cannot be read. */
+export function readText(file: string): string {
+  return readSmallFileSync(file, maxFileBytes);
+}

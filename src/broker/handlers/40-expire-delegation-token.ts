@@ -1,8 +1,0 @@
-/** ExpireDelegationToken: always fails, because delegation tokens are not supported. */
-import { expireDelegationTokenApi } from '../../protocol/messages/expireDelegationToken.ts';
-import { delegationTokenHandler } from './delegationTokenHandler.ts';
-
-export const expireDelegationToken = delegationTokenHandler({
-  api: expireDelegationTokenApi,
-  failed: (_request, errorCode) => ({ errorCode, expiryTimestampMs: -1 }),
-});

@@ -1,0 +1,134 @@
+/**
+ * Reads the groups and logs of a running cluster directly. It sends no request, so it needs no permission and
+ * is not affected by injected faults. It never modifies the cluster.
+ */
+import type { Compression } from '../../formats/protocol/compression.ts';
+import {
+  isControl,
+  isTransactional,
+  readLastOffset,
+  readProducerId,
+} from '../../formats/protocol/recordBatch.ts';
+import { type DecodedRecord, decodeRecords } from '../../formats/protocol/records.ts';
+import type { Broker } from './broker.ts';
+import type { Cluster } from './cluster.ts';
+import type { GroupSnapshot, NamedPartition } from './group/groupSnapshot.ts';
+import { isInternalTopic } from './internalTopics.ts';
+import type { Log } from './log/log.ts';
+import type { Partition } from './replica/partition.ts';
+
+interface OpenTransaction {
+  readonly transactionalId: string;
+  readonly startedAt: number;
+  readonly partitions: readonly NamedPartition[];
+}
+
+export class ClusterInspector {
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Omits the groups whose coordinator is down or still loading. */
+  listGroups(): readonly GroupSnapshot[] {
+    const shards = this.#listBrokers().flatMap(({ groups }) => [...groups.shards()]);
+    // An isolated broker can still have a shard that has moved to another broker.
+    const groups = shards.flatMap((shard) => shard.snapshotGroups());
+    return [...new Map(groups.map((group) => [group.groupId, group])).values()];
+  }
+
+  /** Omits Kafka's internal topics. */
+  listTopics(): readonly { readonly name: string; readonly id: string; readonly partitionCount: number }[] {
+    return [...(this.#listBrokers().at(-1)?.image.topicsByName.values() ?? [])]
+      .filter(({ name }) => !isInternalTopic(name))
+      .map(({ name, id, partitions }) => ({ name, id, partitionCount: partitions.length }));
+  }
+
+  get hasAuthorizer(): boolean {
+    return this.#listBrokers().some(({ authorizer }) => authorizer !== undefined);
+  }
+
+  countPartitions(topic: string): number {
+    return this.#listBrokers().at(-1)?.image.topicsByName.get(topic)?.partitions.length ?? 0;
+  }
+
+  findTopicName(topicId: string): string | undefined {
+    for (const nodeId of this.#cluster.nodeIds) {
+      const topic = this.#cluster.broker(nodeId)?.image.topicsById.get(topicId);
+      if (topic !== undefined) return topic.name;
+    }
+    return undefined;
+  }
+
+  listOpenTransactions(): readonly OpenTransaction[] {
+    return this.#listBrokers()
+      .flatMap(({ transactions }) => [...transactions.shards()].flatMap((shard) => [...shard.transactions]))
+      .filter(({ state }) => state === 'Ongoing')
+      .map(({ transactionalId, startedAt, partitions }) => ({
+        transactionalId,
+        startedAt,
+        partitions: [...partitions].flatMap(([topic, indexes]) =>
+          Array.from(indexes, (partition) => ({ topic, partition })),
+        ),
+      }));
+  }
+
+  /** Returns the replica that leads the partition, or undefined if no running broker leads it. */
+  findLeader({ topic, partition }: NamedPartition): Partition | undefined {
+    for (const { image, replicas } of this.#listBrokers().toReversed()) {
+      const replica = replicas.find(image.topicsByName.get(topic)?.id ?? '', partition);
+      if (replica?.role === 'leader') return replica;
+    }
+    return undefined;
+  }
+
+  /** Returns a number that changes when these topics' leaders or readable messages change. */
+  hashLogPositions(topics: readonly string[]): number {
+    let hash = 0;
+    for (const { image, replicas } of this.#listBrokers()) {
+      const topicIds = topics.map((topic) => image.topicsByName.get(topic)?.id ?? '');
+      for (const replica of replicas.ofTopics(topicIds)) {
+        if (replica.role !== 'leader') continue;
+        const { log, highWatermark, lastStableOffset } = replica;
+        hash = (hash * 31 + log.logStartOffset + highWatermark + lastStableOffset + 1) | 0;
+        hash = (hash * 31 + log.sizeBytes) | 0;
+      }
+    }
+    return hash;
+  }
+
+  /** Returns the running brokers. The one with the newest metadata is last. */
+  #listBrokers(): readonly Broker[] {
+    return this.#cluster.nodeIds
+      .flatMap((nodeId) => this.#cluster.broker(nodeId) ?? [])
+      .sort((a, b) => a.image.offset - b.image.offset);
+  }
+}
+
+/** Returns false for a transaction marker, and for a batch of an aborted transaction. */
+export function isMessageBatch({ producers }: Log, bytes: Buffer, position: number): boolean {
+  if (!isTransactional(bytes, position)) return true;
+  if (isControl(bytes, position)) return false;
+  const lastOffset = readLastOffset(bytes, position);
+  return !producers
+    .abortedTransactions(lastOffset, lastOffset + 1)
+    .some(({ producerId }) => producerId === readProducerId(bytes, position));
+}
+
+/**
+ * Yields the records that a `read_committed` consumer receives, from the start of the batch with `offset`.
+ * @throws RecordError if a batch is malformed
+ */
+export function* readCommittedRecords(
+  { log, lastStableOffset }: Partition,
+  offset: number,
+  compression: Compression,
+): Generator<DecodedRecord> {
+  for (let next = Math.max(offset, log.logStartOffset); next < lastStableOffset; ) {
+    const [batch] = log.read(next, 1, lastStableOffset, true).records;
+    if (batch === undefined) return;
+    if (isMessageBatch(log, batch, 0)) yield* decodeRecords(batch, compression);
+    next = readLastOffset(batch, 0) + 1;
+  }
+}

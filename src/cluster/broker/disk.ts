@@ -1,0 +1,241 @@
+/**
+ * The state of a node that survives a crash: its logs, its quorum vote and its checkpoints. The state is held
+ * in memory, and is also written to files if there is a `Storage`. A restarted node gets either the same
+ * `Disk` or one that was recovered from the files.
+ */
+import type { Compression } from '../../formats/protocol/compression.ts';
+import { Log } from './log/log.ts';
+import { defaultLogConfig, type LogConfig } from './log/logConfig.ts';
+import type { LogFiles } from './log/logFiles.ts';
+import { LogHost } from './log/logHost.ts';
+import type { LogMemory } from './log/logMemory.ts';
+import { partitionKey } from './partitionKey.ts';
+import type { ElectionState } from './quorum/quorumState.ts';
+import type { Snapshot } from './quorum/snapshot.ts';
+import { SnapshotStore } from './quorum/snapshotStore.ts';
+import type { OffsetCheckpointEntry } from './storage/checkpointFile.ts';
+import type { LogRecoveryResult } from './storage/logRecovery.ts';
+import { NodeDirectory, type PartitionName } from './storage/nodeDirectory.ts';
+import type { Storage } from './storage/storage.ts';
+
+interface StoredLog extends PartitionName {
+  readonly log: Log;
+  readonly files: LogFiles | undefined;
+  highWatermark: number;
+}
+
+export interface DiskOptions {
+  /** Decompresses batches when a topic's configuration requires it. */
+  readonly compression?: Compression | undefined;
+  /** Tracks the memory used by the logs of all nodes in this process. */
+  readonly memory?: LogMemory;
+  /** Returns a number in [0, 1), for `segment.jitter.ms`. */
+  readonly random?: () => number;
+  /** If omitted, the disk exists only in memory. */
+  readonly files?: DiskFiles;
+}
+
+/** The location of a disk's files, and the state recovered from them. */
+interface DiskFiles {
+  /**
+   * The path of the node's directory. Undefined if the disk has stopped using the files and now exists only
+   * in memory.
+   */
+  readonly path: string | undefined;
+  readonly storage: Storage;
+  /** The voters of the metadata quorum. They are stored together with this node's vote. */
+  readonly voters: readonly number[];
+  readonly recovered?: RecoveredDisk;
+}
+
+interface RecoveredDisk {
+  readonly metadataLog: LogRecoveryResult;
+  readonly metadataSnapshots: readonly Snapshot[];
+  readonly quorumState: ElectionState | undefined;
+  readonly cleanShutdownEpoch: number | undefined;
+  /** The log start offset checkpoint. It lists only logs that start in the middle of a segment. */
+  readonly logStarts: readonly OffsetCheckpointEntry[];
+  /** The names of all entries in the node's directory. */
+  readonly names: Iterable<string>;
+}
+
+export interface RecoveredPartition extends PartitionName {
+  readonly log: LogRecoveryResult;
+  readonly highWatermark: number;
+}
+
+export class Disk {
+  /** The log of `__cluster_metadata`, partition 0. */
+  readonly metadataLog: Log;
+  /** The snapshots of the metadata log. */
+  readonly metadataSnapshots: SnapshotStore;
+  readonly #path: string | undefined;
+  readonly #logHost: LogHost;
+  readonly #directory: NodeDirectory | undefined;
+  readonly #metadataFiles: LogFiles | undefined;
+  readonly #logs = new Map<string, StoredLog>();
+  #quorumState: ElectionState | undefined;
+  #cleanShutdownEpoch: number | undefined;
+
+  constructor(options: DiskOptions) {
+    const { files } = options;
+    const recovered = files?.recovered;
+    this.#path = files?.path;
+    this.#logHost = new LogHost(options);
+    if (files?.path !== undefined)
+      this.#directory = new NodeDirectory(files.storage, files.voters, recovered);
+    this.#metadataFiles = this.#directory?.metadataLog(recovered?.metadataLog.emptySegment);
+    const configs = { ...defaultLogConfig, retentionMs: -1 };
+    this.metadataLog = this.#openLog(configs, this.#metadataFiles, recovered?.metadataLog);
+    this.metadataSnapshots = new SnapshotStore(recovered?.metadataSnapshots, this.#directory);
+    this.#quorumState = recovered?.quorumState;
+    this.#cleanShutdownEpoch = recovered?.cleanShutdownEpoch;
+  }
+
+  /** Adds a log that was recovered from files. */
+  restoreLog({ topic, topicId, partition, log, highWatermark }: RecoveredPartition): void {
+    const name = { topic, topicId, partition };
+    this.#addLog(name, this.#directory?.openPartition(name, log.emptySegment), log, highWatermark);
+  }
+
+  /** The path of the log directory, or undefined for an in-memory disk. */
+  get path(): string | undefined {
+    return this.#path;
+  }
+
+  get quorumState(): ElectionState | undefined {
+    return this.#quorumState;
+  }
+
+  saveQuorumState(state: ElectionState): void {
+    this.#quorumState = state;
+    this.#directory?.saveQuorumState(state);
+  }
+
+  /**
+   * The broker epoch at the last clean shutdown, or undefined after a crash. Kafka stores it in
+   * `.kafka_cleanshutdown`.
+   */
+  get cleanShutdownEpoch(): number | undefined {
+    return this.#cleanShutdownEpoch;
+  }
+
+  saveCleanShutdown(brokerEpoch: number | undefined): void {
+    if (brokerEpoch === this.#cleanShutdownEpoch) return;
+    this.#cleanShutdownEpoch = brokerEpoch;
+    this.#directory?.saveCleanShutdown(brokerEpoch);
+  }
+
+  /** Opens the log of a partition, and creates it if it does not exist. */
+  openLog(
+    topic: { readonly id: string; readonly name: string },
+    partition: number,
+    configs: LogConfig,
+  ): Readonly<StoredLog> {
+    const name = { topic: topic.name, topicId: topic.id, partition };
+    const existing = this.#logs.get(toLogKey(name));
+    existing?.log.updateConfigs(configs);
+    return existing ?? this.#addLog(name, this.#directory?.createPartition(name), undefined, 0, configs);
+  }
+
+  /** Returns the log of a partition if this disk has it, even while the node is down. */
+  log(topicId: string, partition: number): Log | undefined {
+    return this.#logs.get(toLogKey({ topicId, partition }))?.log;
+  }
+
+  deleteLog(topicId: string, partition: number): void {
+    const key = toLogKey({ topicId, partition });
+    const stored = this.#logs.get(key);
+    if (stored === undefined) return;
+    this.#logs.delete(key);
+    stored.log.delete();
+    this.#directory?.removePartition(stored);
+  }
+
+  /**
+   * Unloads the logs of partitions that are not assigned to this node. Their directories are renamed instead
+   * of deleted, because a topic can be missing from the metadata even though it was never deleted.
+   * @returns the renamed directories
+   */
+  moveStrayLogs(isAssigned: (name: PartitionName) => boolean): readonly string[] {
+    const directories: string[] = [];
+    for (const [key, stored] of [...this.#logs]) {
+      if (isAssigned(stored)) continue;
+      this.#logs.delete(key);
+      stored.log.delete();
+      if (this.#directory !== undefined) directories.push(this.#directory.moveToStray(stored));
+    }
+    return directories;
+  }
+
+  /**
+   * Stores a high watermark for the next start. `writeHighWatermarks` writes the stored values to the
+   * checkpoint file.
+   */
+  saveHighWatermark(topicId: string, partition: number, highWatermark: number): void {
+    const stored = this.#logs.get(toLogKey({ topicId, partition }));
+    if (stored !== undefined) stored.highWatermark = highWatermark;
+  }
+
+  /** Writes Kafka's `replication-offset-checkpoint` file. */
+  writeHighWatermarks(): void {
+    if (this.#directory === undefined) return;
+    const entries = Array.from(this.#logs.values(), ({ topic, partition, highWatermark }) => ({
+      topic,
+      partition,
+      offset: highWatermark,
+    }));
+    this.#directory.saveHighWatermarks(entries);
+  }
+
+  /** Writes the remaining files that Kafka expects in a log directory after a clean shutdown. */
+  close(): void {
+    this.writeHighWatermarks();
+    for (const { log, files } of [
+      { log: this.metadataLog, files: this.#metadataFiles },
+      ...this.#logs.values(),
+    ]) {
+      const active = log.segments.at(-1);
+      if (active !== undefined) files?.closed(active);
+    }
+  }
+
+  /** Yields the logs of all partitions, except the metadata log. */
+  *logs(): IterableIterator<Log> {
+    for (const stored of this.#logs.values()) yield stored.log;
+  }
+
+  /** The stored logs with their partition names. */
+  get partitions(): Iterable<Readonly<StoredLog>> {
+    return this.#logs.values();
+  }
+
+  #addLog(
+    name: PartitionName,
+    files: LogFiles | undefined,
+    recovered: LogRecoveryResult | undefined,
+    highWatermark: number,
+    configs = defaultLogConfig,
+  ): StoredLog {
+    const { topic, topicId, partition } = name;
+    const log = this.#openLog(configs, files, recovered);
+    // List the fields explicitly. An object created by spreading uses more memory, and there can be thousands
+    // of logs.
+    const stored = { topic, topicId, partition, log, files, highWatermark };
+    this.#logs.set(toLogKey(name), stored);
+    return stored;
+  }
+
+  #openLog(configs: LogConfig, files: LogFiles | undefined, recovered: LogRecoveryResult | undefined): Log {
+    return new Log({
+      configs,
+      host: this.#logHost,
+      ...(files === undefined ? {} : { files }),
+      ...(recovered === undefined ? {} : { recovered, startOffset: recovered.logStartOffset }),
+    });
+  }
+}
+
+function toLogKey({ topicId, partition }: Pick<PartitionName, 'topicId' | 'partition'>): string {
+  return partitionKey(topicId, partition);
+}

@@ -1,0 +1,44 @@
+/** DeleteTopics: handled by the active controller. v6 also accepts topic IDs (KIP-516). */
+import { zeroUuid } from '../../../formats/protocol/bytes.ts';
+import { errorByCode } from '../../../formats/protocol/errors.ts';
+import { deleteTopicsApi } from '../../../formats/protocol/messages/deleteTopics.ts';
+import type { Decoded } from '../../../formats/protocol/schema.ts';
+import { deleteTopics as decide } from '../controller/topicChanges.ts';
+import { aclOn, clusterAcl, type RequiredAcl } from '../security/requiredAcls.ts';
+import { controllerHandler } from './controllerHandler.ts';
+
+export const deleteTopics = controllerHandler({
+  api: deleteTopicsApi,
+  acls: {
+    items: [
+      { requestField: 'topicNames', responseField: 'responses', required: requiredAclToDelete },
+      {
+        requestField: 'topics',
+        responseField: 'responses',
+        required: (topic, resolveTopicName) => {
+          const name = topic.topicId === zeroUuid ? topic.name : resolveTopicName(topic.topicId);
+          return name === undefined || name === null ? undefined : requiredAclToDelete(name);
+        },
+      },
+    ],
+  },
+  forClients: true,
+  strictQuotaVersion: 5,
+  decide,
+  failed(request, errorCode) {
+    const errorMessage = errorByCode(errorCode).message;
+    return { responses: requestedTopics(request).map((topic) => ({ ...topic, errorCode, errorMessage })) };
+  },
+  failedWithoutController: (request, errorCode) => ({
+    responses: requestedTopics(request).map((topic) => ({ ...topic, errorCode })),
+  }),
+});
+
+function requiredAclToDelete(name: string): RequiredAcl {
+  return [...aclOn('topic', 'delete', name), ...clusterAcl('delete')];
+}
+
+/** Lists the topics of a request in any version. Before v6, a request contains only names. */
+function requestedTopics({ topicNames, topics }: Decoded<typeof deleteTopicsApi.request>) {
+  return [...topicNames.map((name) => ({ name, topicId: zeroUuid })), ...topics];
+}

@@ -1,0 +1,57 @@
+/**
+ * DescribeLogDirs: returns the sizes of this node's logs. Each node has one log directory. The reported
+ * capacity of the directory (KIP-827) is the memory limit that all nodes share, even if the logs are also
+ * written to files.
+ */
+import { errorCodes } from '../../../formats/protocol/errors.ts';
+import { describeLogDirsApi } from '../../../formats/protocol/messages/describeLogDirs.ts';
+import type { Encodable } from '../../../formats/protocol/schema.ts';
+import type { Broker } from '../broker.ts';
+import type { Partition } from '../replica/partition.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
+import { handler } from './handler.ts';
+
+type Directory = Encodable<typeof describeLogDirsApi.response>['results'][number];
+
+export const describeLogDirs = handler({
+  api: describeLogDirsApi,
+  acls: { request: () => [clusterAcl('describe')] },
+  handle(broker, request, _context, respond) {
+    const requested =
+      request.topics === null
+        ? undefined
+        : new Set(
+            request.topics.flatMap(({ topic, partitions }) => partitions.map((index) => `${topic}-${index}`)),
+          );
+    const partitions = [...broker.replicas.all()].filter(
+      ({ topic, index }) => requested === undefined || requested.has(`${topic.name}-${index}`),
+    );
+    respond({ errorCode: errorCodes.NONE, results: [describeDirectory(broker, partitions)] });
+  },
+  failed: (_request, errorCode) => ({ errorCode, results: [] }),
+});
+
+function describeDirectory(broker: Broker, partitions: readonly Partition[]): Directory {
+  const { limitBytes, heldBytes } = broker.memoryLimit.usage;
+  const isLimited = limitBytes < Number.POSITIVE_INFINITY;
+  const byTopic = new Map<string, Partition[]>();
+  for (const partition of partitions) {
+    const { name } = partition.topic;
+    byTopic.set(name, [...(byTopic.get(name) ?? []), partition]);
+  }
+  return {
+    errorCode: errorCodes.NONE,
+    logDir: broker.logDir,
+    topics: Array.from(byTopic, ([name, replicas]) => ({
+      name,
+      partitions: replicas.map(({ index, log, highWatermark }) => ({
+        partitionIndex: index,
+        partitionSize: log.sizeBytes,
+        offsetLag: Math.max(0, highWatermark - log.logEndOffset),
+        isFutureKey: false,
+      })),
+    })),
+    totalBytes: isLimited ? limitBytes : -1,
+    usableBytes: isLimited ? Math.max(0, limitBytes - heldBytes) : -1,
+  };
+}

@@ -1,0 +1,164 @@
+/**
+ * One round of compaction of one log (Kafka's Cleaner). It finds the last offset of each key in the dirty
+ * range, which is the part of the log that is not compacted yet. Then it rewrites the inactive segments
+ * without the older records of those keys.
+ *
+ * The work is split into small steps so that a large log does not block the broker. Between steps, the log is
+ * consistent and can be read and appended to. A truncation of the log ends the round.
+ */
+import { isControl, readBaseOffset, readLastOffset } from '../../../formats/protocol/recordBatch.ts';
+import { ChunkWriter } from './chunkWriter.ts';
+import type { CleanableRange } from './cleanableRange.ts';
+import { type CleaningRules, cleanBatch, tryDecodeRecords } from './cleanBatch.ts';
+import { CleanedTransactionMetadata } from './cleanedTransactionMetadata.ts';
+import type { Log } from './log.ts';
+import { LogMemory } from './logMemory.ts';
+import { OffsetMap } from './offsetMap.ts';
+import { Segment } from './segment.ts';
+
+/** The number of bytes read per step. A step takes a few milliseconds, similar to a produce request. */
+const stepBytes = 256 * 1024;
+/** Limits the offset map to about 100 MB, like Kafka's. A dirty range with more keys takes several rounds. */
+const defaultMaxKeys = 1_000_000;
+/** Offsets in a segment are stored as 32-bit values relative to its base offset. */
+const maxRelativeOffset = 0x7fffffff;
+
+export class CleaningRound {
+  readonly #log: Log;
+  readonly #range: CleanableRange;
+  readonly #now: number;
+  readonly #initialTruncationCount: number;
+  readonly #work: Generator<void, void, void>;
+  readonly #maxKeys: number;
+  #bytesLeft = stepBytes;
+
+  constructor(log: Log, range: CleanableRange, now: number, limits = { maxKeys: defaultMaxKeys }) {
+    this.#log = log;
+    this.#range = range;
+    this.#now = now;
+    this.#maxKeys = limits.maxKeys;
+    this.#initialTruncationCount = log.truncationCount;
+    this.#work = this.#clean();
+  }
+
+  /** Runs one step. Returns true if more work remains. */
+  step(): boolean {
+    const { configs, truncationCount } = this.#log;
+    if (!configs.cleanupPolicy.includes('compact') || truncationCount !== this.#initialTruncationCount)
+      return false;
+    return this.#work.next().done !== true;
+  }
+
+  *#clean(): Generator<void, void, void> {
+    const log = this.#log;
+    const lastOffsets = yield* this.#buildOffsetMap();
+    const endOffset = lastOffsets.latestOffset + 1;
+    const { upperBound } = this.#range;
+    const rules: CleaningRules = {
+      lastOffsets,
+      now: this.#now,
+      deleteRetentionMs: log.configs.deleteRetentionMs,
+      compression: log.host.compression,
+      upperBound,
+      isLastOfProducer: (batch) => log.producers.isLastOfProducer(batch, 0, upperBound),
+      isFirstOfEpoch: (batch) => log.epochs.changesAt(readBaseOffset(batch, 0)),
+    };
+    const transactions = new CleanedTransactionMetadata(log.producers.abortedTransactions(0, upperBound));
+    const segments = log.segments.filter(({ baseOffset }) => baseOffset < Math.min(endOffset, upperBound));
+    for (const group of groupSegments(segments, log.configs.segmentBytes)) {
+      const cleaned = yield* this.#cleanGroup(group, transactions, rules);
+      if (cleaned !== undefined && !log.replaceSegments(group, cleaned, transactions.retainedAborts)) return;
+    }
+    log.advanceFirstDirtyOffset(endOffset);
+  }
+
+  /** Maps each key in the dirty range to its last offset. Stops early if the map is full. */
+  *#buildOffsetMap(): Generator<void, OffsetMap, void> {
+    const { firstDirtyOffset, upperBound } = this.#range;
+    const { host, producers } = this.#log;
+    const map = new OffsetMap(this.#maxKeys);
+    const transactions = new CleanedTransactionMetadata(
+      producers.abortedTransactions(firstDirtyOffset, upperBound),
+    );
+    const dirty = this.#log.segments.filter(
+      ({ baseOffset, nextOffset }) => nextOffset > firstDirtyOffset && baseOffset < upperBound,
+    );
+    for (const [index, segment] of dirty.entries()) {
+      for (
+        let location = segment.find(firstDirtyOffset);
+        !segment.isEnd(location);
+        location = segment.next(location)
+      ) {
+        const batch = segment.batch(location);
+        const isAborted = transactions.onBatchRead(batch);
+        if (!isAborted && !isControl(batch, 0)) {
+          for (const { key, offset } of tryDecodeRecords(batch, host.compression) ?? []) {
+            if (key !== null && offset >= firstDirtyOffset && !map.put(key, offset)) return map;
+          }
+        }
+        map.latestOffset = readLastOffset(batch, 0);
+        if (this.#consumeStepBudget(batch.length)) yield;
+      }
+      map.latestOffset = (dirty[index + 1]?.baseOffset ?? upperBound) - 1;
+    }
+    return map;
+  }
+
+  /**
+   * Merges a group of segments into one cleaned segment. Returns undefined if the group has only one segment
+   * and nothing in it changes. The replicas can then continue to use the same buffers for that segment.
+   */
+  *#cleanGroup(
+    group: readonly Segment[],
+    transactions: CleanedTransactionMetadata,
+    rules: CleaningRules,
+  ): Generator<void, Segment | undefined, void> {
+    const [first] = group;
+    const last = group.at(-1);
+    if (first === undefined || last === undefined) return undefined;
+    // Track the new segment's memory separately, because the round can be cancelled at any step. The memory
+    // counts as log memory only after the segment is added to the log.
+    const scratchMemory = new LogMemory();
+    const chunks = new ChunkWriter(scratchMemory);
+    const cleaned = new Segment(first.baseOffset, first.createdMs, scratchMemory);
+    let isChanged = group.length > 1;
+    for (const segment of group) {
+      for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
+        const batch = segment.batch(location);
+        const cleanedBatch = cleanBatch(batch, transactions.onBatchRead(batch), rules);
+        if (cleanedBatch !== batch) isChanged = true;
+        // Always copy the batch, because a view of it would prevent the whole old chunk from being freed.
+        if (cleanedBatch !== undefined) cleaned.append(chunks.copy(cleanedBatch, 0, cleanedBatch.length), 0);
+        if (this.#consumeStepBudget(batch.length)) yield;
+      }
+    }
+    cleaned.nextOffset = last.nextOffset;
+    cleaned.lastModifiedMs = last.lastModifiedMs;
+    return isChanged ? cleaned : undefined;
+  }
+
+  #consumeStepBudget(bytes: number): boolean {
+    this.#bytesLeft -= bytes;
+    if (this.#bytesLeft > 0) return false;
+    this.#bytesLeft = stepBytes;
+    return true;
+  }
+}
+
+/** Groups adjacent segments that fit into one, so that small segments do not accumulate. */
+function groupSegments(segments: readonly Segment[], segmentBytes: number): readonly (readonly Segment[])[] {
+  const groups: Segment[][] = [];
+  let bytes = 0;
+  for (const segment of segments) {
+    const group = groups.at(-1);
+    const offsetsFit = segment.nextOffset - 1 - (group?.[0]?.baseOffset ?? 0) <= maxRelativeOffset;
+    if (group !== undefined && bytes + segment.sizeBytes <= segmentBytes && offsetsFit) {
+      group.push(segment);
+      bytes += segment.sizeBytes;
+    } else {
+      groups.push([segment]);
+      bytes = segment.sizeBytes;
+    }
+  }
+  return groups;
+}

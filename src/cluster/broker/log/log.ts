@@ -1,0 +1,417 @@
+/**
+ * One replica's log of a partition: append, read, truncation and retention. Batches are stored as the
+ * producer sent them, except for baseOffset, leaderEpoch and a wrong maxTimestamp. `Partition` manages the
+ * high watermark and replication.
+ */
+import { errorCodes } from '../../../formats/protocol/errors.ts';
+import {
+  batchView,
+  hasBatchAt,
+  noTimestamp,
+  readBaseOffset,
+  readBatchSize,
+  readLastOffsetDelta,
+  readLeaderEpoch,
+  readMaxTimestamp,
+} from '../../../formats/protocol/recordBatch.ts';
+import { assert } from '../assert.ts';
+import type { AbortedTransaction } from './abortedTransactions.ts';
+import { type AppendResult, duplicateAppend, rejectedAppend } from './appendResult.ts';
+import { ChunkWriter } from './chunkWriter.ts';
+import { LeaderEpochCache } from './leaderEpochCache.ts';
+import type { LogConfig } from './logConfig.ts';
+import type { LogFiles } from './logFiles.ts';
+import { LogHost } from './logHost.ts';
+import type { LogOptions } from './logOptions.ts';
+import { setMaxTimestamp } from './maxTimestamp.ts';
+import { findMaxTimestamp, findTimestamp, type TimestampedOffset } from './offsetSearch.ts';
+import { ProducerState } from './producerState.ts';
+import { countExpiredSegments } from './retention.ts';
+import { rollJitterMs, shouldRoll } from './rolling.ts';
+import { Segment } from './segment.ts';
+import { stampBatch } from './stampBatch.ts';
+import { type AppendOrigin, validateRecords } from './validateRecords.ts';
+
+export interface LogReadResult {
+  /** Views of the log's memory, with adjacent batches merged. They stay valid after any change to the log. */
+  readonly records: readonly Buffer[];
+  readonly bytes: number;
+  /** The offset at which the next read continues. */
+  readonly nextOffset: number;
+}
+
+export class Log {
+  readonly epochs: LeaderEpochCache;
+  readonly host: LogHost;
+  #configs: LogConfig;
+  #files: LogFiles | undefined;
+  /**
+   * `#producers` and `#chunks` are created on first use, because a cluster can have many partitions and most
+   * of them stay empty.
+   */
+  #producers: ProducerState | undefined;
+  #chunks: ChunkWriter | undefined;
+  /** Oldest first; the last one is active. The array is never mutated, so all empty logs can share one. */
+  #segments: readonly Segment[];
+  #logStartOffset: number;
+  #logEndOffset: number;
+  #sizeBytes = 0;
+  #firstDirtyOffset: number;
+  #truncationCount = 0;
+
+  constructor(options: LogOptions) {
+    const { configs, startOffset = 0, host = new LogHost(), files, recovered } = options;
+    this.host = host;
+    this.#configs = configs;
+    this.#logStartOffset = startOffset;
+    this.#logEndOffset = recovered?.logEndOffset ?? startOffset;
+    this.#firstDirtyOffset = startOffset;
+    this.#files = files;
+    const onEpochsChanged = files && (() => this.#files?.epochsChanged(this.epochs.entries));
+    this.epochs = new LeaderEpochCache(recovered?.epochs, onEpochsChanged);
+    this.#segments = recovered?.segments ?? noSegments;
+    this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
+    if (this.#segments.length > 0) this.producers.rebuild(this.#segments, this.#logStartOffset);
+  }
+
+  get producers(): ProducerState {
+    this.#producers ??= new ProducerState();
+    return this.#producers;
+  }
+
+  /** The first readable offset. After DeleteRecords, it can be inside a batch. */
+  get logStartOffset(): number {
+    return this.#logStartOffset;
+  }
+
+  /** The offset of the next appended record. */
+  get logEndOffset(): number {
+    return this.#logEndOffset;
+  }
+
+  get sizeBytes(): number {
+    return this.#sizeBytes;
+  }
+
+  /** The offset at which compaction resumes (Kafka's cleaner-offset-checkpoint). */
+  get firstDirtyOffset(): number {
+    return this.#firstDirtyOffset;
+  }
+
+  /** Increases with every truncation, so that callers can detect that their view of the log is stale. */
+  get truncationCount(): number {
+    return this.#truncationCount;
+  }
+
+  get configs(): LogConfig {
+    return this.#configs;
+  }
+
+  /** The segments, oldest first. */
+  get segments(): readonly Segment[] {
+    return this.#segments;
+  }
+
+  /** Applies new configs, starting with the next operation. */
+  updateConfigs(configs: LogConfig): void {
+    this.#configs = configs;
+  }
+
+  /**
+   * Validates the batches in `records`, assigns offsets and appends copies. Either all batches are appended
+   * or none. The caller's buffer is neither retained nor modified.
+   * @param now the current time in milliseconds
+   */
+  appendAsLeader(records: Buffer, leaderEpoch: number, now: number, origin: AppendOrigin): AppendResult {
+    this.host.advanceTime(now);
+    const context = { config: this.#configs, origin, now, compression: this.host.compression };
+    const validated = validateRecords(records, context);
+    if (!Array.isArray(validated)) return rejectedAppend(validated);
+    for (let position = 0; hasBatchAt(records, position); position += readBatchSize(records, position)) {
+      const checkResult = this.producers.check(records, position, origin);
+      if (checkResult?.kind === 'reject') return rejectedAppend(checkResult.rejection);
+      if (checkResult?.kind === 'duplicate') return duplicateAppend(checkResult.original);
+    }
+    const { messageTimestampType: timestampType } = this.#configs;
+    const firstOffset = this.#logEndOffset;
+    const sizeBefore = this.#sizeBytes;
+    this.#chunks ??= new ChunkWriter(this.host.memory);
+    let maxTimestamp = noTimestamp;
+    let position = 0;
+    for (const batchMaxTimestamp of validated) {
+      const batch = this.#chunks.copy(records, position, readBatchSize(records, position));
+      position += batch.length;
+      setMaxTimestamp(batch, 0, batchMaxTimestamp);
+      stampBatch(batch, { baseOffset: this.#logEndOffset, leaderEpoch, now, timestampType });
+      this.#append(batch, 0);
+      maxTimestamp = Math.max(maxTimestamp, readMaxTimestamp(batch, 0));
+    }
+    return {
+      error: errorCodes.NONE,
+      firstOffset,
+      lastOffset: this.#logEndOffset - 1,
+      logAppendTime: timestampType === 'LogAppendTime' ? now : noTimestamp,
+      duplicate: false,
+      bytes: this.#sizeBytes - sizeBefore,
+      maxTimestamp,
+    };
+  }
+
+  /**
+   * Appends the leader's batches unchanged and without copying, so that replicas in one process use the same
+   * buffers. The batches must start at or after the log end offset. Only an empty log accepts a batch that
+   * starts earlier, because DeleteRecords can move the log start offset into the middle of a batch.
+   */
+  appendAsFollower(batches: readonly Buffer[]): void {
+    for (const view of batches) {
+      for (let position = 0; hasBatchAt(view, position); position += readBatchSize(view, position)) {
+        this.#append(view, position);
+      }
+    }
+  }
+
+  /**
+   * Reads whole batches, starting with the one that contains `offset`. Returns no records if `offset` is
+   * outside [logStartOffset, logEndOffset). The caller must then report OFFSET_OUT_OF_RANGE.
+   * @param upperBound the first offset that must not be read: the high watermark, last stable offset or log
+   * end offset
+   * @param minOneBatch if true, the first batch is returned even if it exceeds `maxBytes` (KIP-74)
+   */
+  read(offset: number, maxBytes: number, upperBound: number, minOneBatch: boolean): LogReadResult {
+    const records: Buffer[] = [];
+    let bytes = 0;
+    let nextOffset = offset;
+    if (offset < this.#logStartOffset || offset >= this.#logEndOffset) return { records, bytes, nextOffset };
+    for (let index = this.#segmentIndex(offset); index < this.#segments.length; index++) {
+      const segment = this.#segments[index];
+      if (segment === undefined) break;
+      const read = segment.read(
+        nextOffset,
+        maxBytes - bytes,
+        upperBound,
+        minOneBatch && bytes === 0,
+        records,
+      );
+      bytes += read.bytes;
+      if (read.bytes > 0) nextOffset = read.nextOffset;
+      if (!read.reachedEnd) return { records, bytes, nextOffset };
+    }
+    // Continue at the log end offset, because compaction may have removed all records between the last batch
+    // and the log end.
+    return { records, bytes, nextOffset: this.#logEndOffset };
+  }
+
+  /**
+   * Removes the batch that contains `offset` and all later ones, and rolls back the epoch cache and producer
+   * state. Existing views stay valid, because the removed bytes are never overwritten.
+   */
+  truncateTo(offset: number): void {
+    if (offset >= this.#logEndOffset) {
+      // A leader that wrote no records still has an entry for its epoch. The next leader does not know that
+      // epoch, so remove it.
+      this.epochs.truncateFromEnd(this.#logEndOffset);
+      return;
+    }
+    if (offset <= this.#logStartOffset) {
+      this.truncateFullyAndStartAt(offset);
+      return;
+    }
+    const index = this.#segmentIndex(offset);
+    const last = this.#segments[index];
+    last?.truncateTo(offset);
+    this.#removeSegmentsFrom(last?.sizeBytes === 0 ? index : index + 1);
+    if (last !== undefined && last.sizeBytes > 0) this.#files?.truncated(last);
+    else this.#files?.emptied(offset);
+    this.#logEndOffset = offset;
+    this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
+    this.#firstDirtyOffset = Math.min(this.#firstDirtyOffset, offset);
+    this.#truncationCount += 1;
+    this.epochs.truncateFromEnd(offset);
+    this.producers.rebuild(this.#segments, this.#logStartOffset);
+  }
+
+  /** Empties the log and restarts it at `offset`. */
+  truncateFullyAndStartAt(offset: number): void {
+    this.#removeSegmentsFrom(0);
+    this.#sizeBytes = 0;
+    this.#logStartOffset = offset;
+    this.#logEndOffset = offset;
+    this.#firstDirtyOffset = offset;
+    this.#truncationCount += 1;
+    this.#chunks?.release();
+    this.epochs.clear();
+    this.#producers?.clear();
+    this.#files?.startMoved(offset, this.#segments);
+    this.#files?.emptied(offset);
+  }
+
+  /** Releases the memory of a deleted log. The caller removes the files. */
+  delete(): void {
+    this.#files = undefined;
+    this.truncateFullyAndStartAt(this.#logEndOffset);
+  }
+
+  /**
+   * Advances the log start offset and removes the segments before it. Used by DeleteRecords, retention and
+   * followers. Never moves the offset back.
+   */
+  advanceLogStartOffset(offset: number): void {
+    if (offset <= this.#logStartOffset) return;
+    if (offset > this.#logEndOffset) {
+      this.truncateFullyAndStartAt(offset);
+      return;
+    }
+    this.#logStartOffset = offset;
+    this.#firstDirtyOffset = Math.max(this.#firstDirtyOffset, offset);
+    let droppedCount = 0;
+    while ((this.#segments[droppedCount]?.nextOffset ?? Number.POSITIVE_INFINITY) <= offset) droppedCount++;
+    const dropped = this.#segments.slice(0, droppedCount);
+    this.#segments = this.#segments.slice(droppedCount);
+    if (this.#segments.length === 0) {
+      this.#chunks?.release();
+      if (dropped.length > 0) this.#files?.emptied(this.#logEndOffset);
+    }
+    for (const segment of dropped) {
+      this.#sizeBytes -= segment.sizeBytes;
+      segment.release();
+      this.#files?.removed(segment);
+    }
+    this.#files?.startMoved(offset, this.#segments);
+    this.epochs.truncateFromStart(offset);
+    this.#producers?.onLogStartOffset(offset);
+  }
+
+  /**
+   * Replaces adjacent segments with one compacted segment that has the same base offset. Offsets, epochs and
+   * existing views are not affected.
+   * @param aborted the aborted transactions that still have records. All other aborted transactions that
+   * ended in these segments are removed from the transaction index.
+   * @returns false, without changing anything, if the segments are no longer in the log
+   */
+  replaceSegments(
+    replaced: readonly Segment[],
+    cleaned: Segment,
+    aborted: ReadonlySet<AbortedTransaction>,
+  ): boolean {
+    const first = replaced[0] === undefined ? -1 : this.#segments.indexOf(replaced[0]);
+    const areAllPresent = replaced.every((segment, index) => this.#segments[first + index] === segment);
+    if (first < 0 || !areAllPresent) return false;
+    const next = this.#segments[first + replaced.length];
+    assert(next !== undefined, 'The active segment is never replaced');
+    this.#segments = this.#segments.toSpliced(first, replaced.length, cleaned);
+    cleaned.transferTo(this.host.memory);
+    for (const segment of replaced) segment.release();
+    this.#files?.replaced(replaced, cleaned);
+    this.#sizeBytes += replaced.reduce((sum, segment) => sum - segment.sizeBytes, cleaned.sizeBytes);
+    this.producers.retainAborted(cleaned.baseOffset, next.baseOffset, aborted);
+    return true;
+  }
+
+  /** Records that the log is compacted up to `offset`. */
+  advanceFirstDirtyOffset(offset: number): void {
+    this.#firstDirtyOffset = Math.max(this.#firstDirtyOffset, offset);
+  }
+
+  /**
+   * Removes the segments below the high watermark that exceed retention.ms or retention.bytes, and expires
+   * idle producers. Returns the number of bytes freed.
+   */
+  enforceRetention(now: number, highWatermark: number): number {
+    this.host.advanceTime(now);
+    const sizeBefore = this.#sizeBytes;
+    const expiredCount = countExpiredSegments(this.#segments, this.#configs, now, highWatermark);
+    const last = this.#segments[expiredCount - 1];
+    if (last !== undefined) this.advanceLogStartOffset(last.nextOffset);
+    this.#producers?.removeReplicated(highWatermark);
+    this.#producers?.removeExpired(now, this.#configs.producerIdExpirationMs);
+    return sizeBefore - this.#sizeBytes;
+  }
+
+  /**
+   * Returns the first record at or after `timestamp`, for ListOffsets. Returns undefined if there is none
+   * below `upperBound`.
+   */
+  offsetForTimestamp(timestamp: number, upperBound: number): TimestampedOffset | undefined {
+    const match = findTimestamp(this.#segments, timestamp, this.#logStartOffset, this.host.compression);
+    return match !== undefined && match.offset < upperBound ? match : undefined;
+  }
+
+  /**
+   * Returns the first record with the largest timestamp (KIP-734), or undefined if it is not below
+   * `upperBound`.
+   */
+  maxTimestampOffset(upperBound: number): TimestampedOffset | undefined {
+    const match = findMaxTimestamp(this.#segments, this.#logStartOffset, this.host.compression);
+    return match !== undefined && match.offset < upperBound ? match : undefined;
+  }
+
+  /**
+   * Returns the offset up to which read_committed consumers can read. It is the lower of the high watermark
+   * and the first unstable offset.
+   */
+  lastStableOffset(highWatermark: number): number {
+    const unstable = this.#producers?.firstUnstableOffset(highWatermark) ?? highWatermark;
+    return Math.min(highWatermark, Math.max(unstable, this.#logStartOffset));
+  }
+
+  #append(view: Buffer, position: number): void {
+    const baseOffset = readBaseOffset(view, position);
+    const nextOffset = baseOffset + readLastOffsetDelta(view, position) + 1;
+    const isFirst = this.#segments.length === 0;
+    assert(
+      baseOffset >= this.#logEndOffset || (isFirst && nextOffset > this.#logEndOffset),
+      'Batches are appended at or after the log end',
+    );
+    const leaderEpoch = readLeaderEpoch(view, position);
+    if (leaderEpoch >= 0) this.epochs.assign(leaderEpoch, Math.max(baseOffset, this.#logStartOffset));
+    const segment = this.#activeSegment(view, position, baseOffset);
+    if (baseOffset < this.#logStartOffset) this.#files?.startMoved(this.#logStartOffset, this.#segments);
+    segment.append(view, position);
+    this.#files?.appended(segment, batchView(view, position));
+    this.#sizeBytes += readBatchSize(view, position);
+    this.#logEndOffset = nextOffset;
+    this.producers.update(view, position);
+  }
+
+  #activeSegment(view: Buffer, position: number, baseOffset: number): Segment {
+    const { now, memory, random } = this.host;
+    const active = this.#segments.at(-1);
+    if (active !== undefined && !shouldRoll(active, view, position, this.#configs, now)) {
+      active.lastModifiedMs = now;
+      return active;
+    }
+    if (active !== undefined) this.#files?.closed(active);
+    // The first segment starts at the end offset of the empty log, even if compaction left a gap there.
+    const segmentBaseOffset = active === undefined ? Math.min(baseOffset, this.#logEndOffset) : baseOffset;
+    const segment = new Segment(segmentBaseOffset, now, memory, rollJitterMs(this.#configs, random));
+    this.#segments = this.#segments.concat(segment);
+    return segment;
+  }
+
+  /**
+   * Removes the segments from index `first` on. The newest is removed first, so that a crash cannot leave a
+   * gap between the segment files.
+   */
+  #removeSegmentsFrom(first: number): void {
+    const removed = this.#segments.slice(first).toReversed();
+    this.#segments = this.#segments.slice(0, first);
+    for (const segment of removed) {
+      segment.release();
+      this.#files?.removed(segment);
+    }
+  }
+
+  /** Returns the index of the last segment that starts at or before `offset`. */
+  #segmentIndex(offset: number): number {
+    let low = 0;
+    let high = this.#segments.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.#segments[middle]?.baseOffset ?? 0) <= offset) low = middle + 1;
+      else high = middle;
+    }
+    return Math.max(0, low - 1);
+  }
+}
+
+const noSegments: readonly Segment[] = [];

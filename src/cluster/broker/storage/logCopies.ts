@@ -1,0 +1,71 @@
+/**
+ * Reads other brokers' copies of a log, in order to repair the local one. A batch is identified by its offset
+ * and leader epoch, because a leader writes each offset only once in its epoch.
+ */
+import {
+  batchView,
+  hasSameContent,
+  readBaseOffset,
+  readLastOffset,
+  readLeaderEpoch,
+} from '../../../formats/protocol/recordBatch.ts';
+import { type LogPosition, validBatchPositions } from './batchScanning.ts';
+import { listBaseOffsets, segmentName } from './segmentFiles.ts';
+import type { StoredFiles } from './storage.ts';
+
+/** Returns true if the log has this leader epoch at this offset. */
+export type EpochMatcher = (offset: number, epoch: number) => boolean;
+
+export class LogCopies {
+  readonly #copies: readonly StoredFiles[];
+
+  /** @param copies the files of each copy, by name */
+  constructor(copies: readonly StoredFiles[] = []) {
+    this.#copies = copies;
+  }
+
+  /**
+   * Returns the valid batches that any copy has in [from, to), in order and without duplicates.
+   * @param isLogStart true if the log starts at `from`; a batch that contains this offset is then included
+   */
+  between(from: number, to: number, matchesEpoch: EpochMatcher, isLogStart: boolean): readonly Buffer[] {
+    const batches = this.#copies.flatMap((files) => [...batchesBetween(files, from, to)]);
+    const sorted = batches
+      .filter((batch) => matchesEpoch(readLastOffset(batch, 0), readLeaderEpoch(batch, 0)))
+      .sort((a, b) => readBaseOffset(a, 0) - readBaseOffset(b, 0));
+    let next = from;
+    return sorted.filter((batch) => {
+      const isNew = readBaseOffset(batch, 0) >= next || (isLogStart && next === from);
+      if (isNew) next = readLastOffset(batch, 0) + 1;
+      return isNew;
+    });
+  }
+
+  /**
+   * Searches the other brokers' copies for batches that have the same content as `batch` and start at or
+   * after `from`. Returns their offsets and epochs.
+   */
+  findPositions(batch: Buffer, from: number): readonly LogPosition[] {
+    return this.#copies
+      .flatMap((files) => [...batchesBetween(files, from, Number.POSITIVE_INFINITY)])
+      .filter((other) => readBaseOffset(other, 0) >= from && hasSameContent(batch, other))
+      .map((other) => ({ nextOffset: readBaseOffset(other, 0), epoch: readLeaderEpoch(other, 0) }));
+  }
+}
+
+/** Yields the valid batches whose last offset is in [from, to). */
+function* batchesBetween(files: StoredFiles, from: number, to: number): Generator<Buffer> {
+  const bases = listBaseOffsets(files);
+  const first = Math.max(
+    0,
+    bases.findLastIndex((base) => base <= from),
+  );
+  for (const base of bases.slice(first)) {
+    if (base >= to) return;
+    const bytes = files.get(`${segmentName(base)}.log`)?.bytes ?? Buffer.alloc(0);
+    for (const position of validBatchPositions(bytes)) {
+      const last = readLastOffset(bytes, position);
+      if (last >= from && last < to) yield batchView(bytes, position);
+    }
+  }
+}

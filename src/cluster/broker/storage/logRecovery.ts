@@ -1,0 +1,126 @@
+/**
+ * Recovers a log from its files and repairs them. Every batch is verified, and an incomplete batch at the end
+ * is truncated. A damaged range earlier in the log is repaired from other brokers' copies. If no copy has the
+ * range, it becomes a gap. The batches after it are always retained. (Kafka's LogLoader instead truncates at
+ * the damage and fetches the rest from the leader.)
+ */
+import type { Compression } from '../../../formats/protocol/compression.ts';
+import type { EpochEntry } from '../log/leaderEpochCache.ts';
+import { LogMemory } from '../log/logMemory.ts';
+import type { RecoveredLog } from '../log/logOptions.ts';
+import type { Segment } from '../log/segment.ts';
+import { decodeEpochCheckpoint, encodeEpochCheckpoint } from './checkpointFile.ts';
+import { recoverEpochs } from './epochRecovery.ts';
+import { LogCopies } from './logCopies.ts';
+import { LogRepair, type RepairSummary } from './logRepair.ts';
+import { epochCheckpointName } from './partitionDirectory.ts';
+import { buildSegmentIndexes, segmentName } from './segmentFiles.ts';
+import { SegmentRecovery } from './segmentRecovery.ts';
+import type { Storage, StoredFiles } from './storage.ts';
+
+/** A recovered log and the repairs that it needed. */
+export interface LogRecoveryResult extends RecoveredLog {
+  readonly logStartOffset: number;
+  /** The base offset of the empty segment at the end of the log, if any. */
+  readonly emptySegment: number | undefined;
+  /** The number of bytes truncated from the end. */
+  readonly tornBytes: number;
+  /**
+   * If the last records are damaged or lost, the end offset that the log had before. 0 if they are intact.
+   */
+  readonly formerEndOffset: number;
+  readonly repairs: RepairSummary;
+}
+
+/** Information about a log from outside its directory. */
+export interface LogRecoveryContext {
+  /** The log's entry in the log start offset checkpoint, or 0. */
+  readonly checkpointedStart?: number;
+  /** Tracks the memory of the recovered segments. */
+  readonly memory?: LogMemory;
+  /** Decompresses the batches that were stored without a maximum timestamp. */
+  readonly compression?: Compression | undefined;
+  /** The copies of this log on other brokers. */
+  readonly copies?: LogCopies;
+  /** In a compacted log, a gap does not imply lost data. */
+  readonly isCompacted?: boolean;
+}
+
+/**
+ * Recovers the log in the directory `path`.
+ * @param files the files in the directory, by name
+ * @param storage receives the repairs
+ */
+export function recoverLog(
+  path: string,
+  files: StoredFiles,
+  storage: Storage,
+  context: LogRecoveryContext = {},
+): LogRecoveryResult {
+  const { memory = new LogMemory(), isCompacted = false } = context;
+  const checkpoint = decodeEpochCheckpoint(files.get(epochCheckpointName)?.bytes) ?? [];
+  const repair = new LogRepair(context.copies ?? new LogCopies(), checkpoint, context.compression);
+  const firstEpochOffset = checkpoint[0]?.startOffset ?? Number.POSITIVE_INFINITY;
+  // DeleteRecords updates both the log start offset checkpoint and the leader epoch checkpoint. If they
+  // disagree, one is damaged. Use the lower offset, so that no records are hidden.
+  const checkpointedStart = Math.min(context.checkpointedStart ?? 0, firstEpochOffset);
+  const recovery = new SegmentRecovery(files, memory, repair, firstEpochOffset, isCompacted);
+  recovery.writeRepairs(path, storage);
+  const { segments, emptySegment, tornBytes } = recovery;
+  const firstOffset = segments[0]?.baseOffset ?? emptySegment ?? 0;
+  const endOffset = Math.max(segments.at(-1)?.nextOffset ?? 0, emptySegment ?? 0);
+  // The checkpointed start offset can be past the log end if the last records were lost in a power failure.
+  // The checkpoint is then ignored, so records that DeleteRecords removed become readable again.
+  const isStartPastEnd = checkpointedStart > endOffset && segments.length > 0;
+  const logStartOffset = isStartPastEnd ? firstOffset : Math.max(firstOffset, checkpointedStart);
+  const logEndOffset = Math.max(endOffset, logStartOffset);
+  restoreIndexes(path, files, segments, repair, storage);
+  const epochs = recoverEpochs(checkpoint, segments);
+  epochs.truncateFromEnd(logEndOffset);
+  epochs.truncateFromStart(logStartOffset);
+  rewriteEpochCheckpoint(path, files, epochs.entries, storage);
+  return {
+    segments,
+    emptySegment,
+    tornBytes,
+    repairs: repair.summary,
+    logStartOffset,
+    logEndOffset,
+    formerEndOffset: recovery.formerEndOffset,
+    epochs: epochs.entries,
+  };
+}
+
+/**
+ * Removes truncated epochs from the checkpoint file. Otherwise, records of an older epoch could be appended
+ * at offsets that the file assigns to a truncated epoch. At the next start, the log would appear to diverge
+ * and would lose committed records.
+ */
+function rewriteEpochCheckpoint(
+  path: string,
+  files: StoredFiles,
+  entries: readonly EpochEntry[],
+  storage: Storage,
+): void {
+  const bytes = encodeEpochCheckpoint(entries);
+  const stored = files.get(epochCheckpointName)?.bytes ?? encodeEpochCheckpoint([]);
+  if (!stored.equals(bytes)) storage.replace(`${path}/${epochCheckpointName}`, bytes);
+}
+
+/** Rewrites the missing or outdated indexes of all inactive segments. */
+function restoreIndexes(
+  path: string,
+  files: StoredFiles,
+  segments: readonly Segment[],
+  repair: LogRepair,
+  storage: Storage,
+): void {
+  for (const segment of segments.slice(0, -1)) {
+    const name = segmentName(segment.baseOffset);
+    const { index, timeIndex } = buildSegmentIndexes(segment);
+    const isUnchanged = (suffix: string, bytes: Buffer): boolean =>
+      !repair.isModified(segment) && files.get(`${name}.${suffix}`)?.bytes.equals(bytes) === true;
+    if (!isUnchanged('index', index)) storage.replace(`${path}/${name}.index`, index);
+    if (!isUnchanged('timeindex', timeIndex)) storage.replace(`${path}/${name}.timeindex`, timeIndex);
+  }
+}

@@ -1,0 +1,49 @@
+/** The links between a failed message and the copies that an application has published, as JSON data. */
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+
+/**
+ * The evidence for an inferred link. `position`: the dead letter has a partition and an offset, but no topic.
+ * `value`: it has no position, and one earlier message has the same value.
+ */
+export type LinkEvidence = 'position' | 'value';
+
+interface OriginalLink extends TopicPartition {
+  readonly offset: number;
+  readonly isDeleted: boolean;
+  readonly inferredFrom?: LinkEvidence | undefined;
+}
+
+export interface DeadLetterLink extends TopicPartition {
+  readonly offset: number;
+  /** `unknown` if the topic can be a retry topic or a dead-letter topic. */
+  readonly kind: 'deadLetter' | 'retry' | 'unknown';
+  /** The group that failed, if a header names it. */
+  readonly group: string | undefined;
+  /** The exception, as one line. It is untrusted text from a header. A cluster with ACLs omits it. */
+  readonly reason: string | undefined;
+  readonly inferredFrom?: LinkEvidence | undefined;
+}
+
+/** Only an Eddy cluster reports the links. */
+export interface DeadLetterLinks {
+  /** The copies of this message, dead letters first. A message with a copy is exceptional. */
+  readonly deadLetters?: readonly DeadLetterLink[] | undefined;
+  /** True if a limit was reached or a partition is unreadable, so `deadLetters` may lack a copy. */
+  readonly hasDeadLetterGap?: boolean | undefined;
+  /** The message of which this one is a copy. */
+  readonly original?: OriginalLink | undefined;
+  /** Set instead of `original` if several of the searched messages match this dead letter. */
+  readonly possibleOriginalCount?: number | undefined;
+  /** A dead letter of this message or of an identical one. It does not make the message exceptional. */
+  readonly possibleDeadLetter?: (TopicPartition & { readonly offset: number }) | undefined;
+}
+
+/** The newest message of a dead-letter topic. */
+export interface LatestDeadLetter {
+  readonly topic: string;
+  /** The original topics that the headers of the last messages name, sorted. */
+  readonly owners?: readonly string[];
+  readonly timestamp: number;
+  /** Undefined if no known header contains it. */
+  readonly reason: string | undefined;
+}

@@ -1,0 +1,234 @@
+/**
+ * Decides which messages of a fetch response count as delivered again, and why. After a handover, all of them
+ * count. After a seek, only the first one and those that the group had committed do, because the consumer has
+ * probably not processed the others. After an orderly handover, a repeat is no evidence of a duplicate.
+ */
+
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
+import { classifyRelease, type Release } from './classifyRelease.ts';
+import type { DeliveryLog, Repeat, RepeatKind } from './deliveryLog.ts';
+import { type Claim, explainHandover } from './handovers.ts';
+import type { RepeatReason } from './messageHistory.ts';
+import type { Reader } from './reader.ts';
+import { Seek } from './seek.ts';
+import { findSpan } from './spans.ts';
+
+/** Returns the first offset from `offset` that is not a marker, aborted or compacted. */
+export type MessageFinder = (partition: TopicPartition, offset: number) => number;
+
+/** Offsets that count as repeated when they arrive. They can take several responses. */
+interface ExpectedRepeat {
+  start: number;
+  readonly end: number;
+  readonly reason: RepeatReason;
+  readonly kind: RepeatKind;
+}
+
+const maxOtherCommitters = 8;
+
+export class DeliveryRecorder {
+  readonly log: DeliveryLog;
+  /** The group, or the ID of a connection whose group is not known. */
+  readonly owner: string | number;
+  /** The reader of the latest fetch. */
+  reader: Reader | undefined;
+  activeAt = 0;
+  /** True after its removal from the history. */
+  isRemoved = false;
+  /** The offset of the latest commit request, if that is an offset reset. The coordinator can reject it. */
+  #requestedReset: number | undefined;
+  /** The offset of a consumer's commit that has not taken effect. It has handled the earlier messages. */
+  #handledUntil = 0;
+  #committedAt = Number.NEGATIVE_INFINITY;
+  readonly #partition: TopicPartition;
+  readonly #findMessage: MessageFinder;
+  /** The reader of the latest delivery, and its claim. */
+  #receiver: Reader | undefined;
+  #claim: Claim | undefined;
+  #nextClaim: Claim | undefined;
+  #seek: Seek | undefined;
+  #expected: readonly ExpectedRepeat[] = [];
+  /** The highest commit since the consumer last moved back. */
+  #passedUntil = 0;
+  #wasRewound = false;
+  /** The client IDs that have committed without being the reader. Once it is full, any client may have. */
+  #otherCommitterIds: readonly string[] = [];
+
+  constructor(
+    log: DeliveryLog,
+    owner: string | number,
+    partition: TopicPartition,
+    findMessage: MessageFinder,
+  ) {
+    this.log = log;
+    this.owner = owner;
+    this.#partition = partition;
+    this.#findMessage = findMessage;
+  }
+
+  /** True if the latest member that had the partition is no longer in the group. */
+  get isAbandoned(): boolean {
+    return (this.#nextClaim ?? this.#claim)?.member?.removal !== undefined;
+  }
+
+  /** True if the latest delivery went to a member of the group. */
+  get isReadByMember(): boolean {
+    return this.#claim?.member !== undefined;
+  }
+
+  /** The repeats of the message to which the consumer has last moved back. */
+  get currentRepeat(): Repeat | undefined {
+    return this.#seek && findSpan(this.log.repeats, this.#seek.offset);
+  }
+
+  mayHaveCommitted(clientId: string): boolean {
+    return this.#otherCommitterIds.length >= maxOtherCommitters || this.#otherCommitterIds.includes(clientId);
+  }
+
+  addCommitRequest(clientId: string, offset: number, isReset: boolean): void {
+    this.#requestedReset = isReset ? offset : undefined;
+    if (!isReset) this.#handledUntil = offset;
+    if (clientId === this.reader?.client.clientId || this.mayHaveCommitted(clientId)) return;
+    this.#otherCommitterIds = this.#otherCommitterIds.concat(clientId);
+  }
+
+  addClaim(claim: Claim): void {
+    // Monitoring tools read offsets too.
+    if (claim.member !== undefined || this.#nextClaim?.member === undefined || this.isAbandoned)
+      this.#nextClaim = claim;
+    this.log.committed ??= claim.offset;
+    this.log.origin = Math.min(this.log.origin, claim.offset ?? this.log.origin);
+  }
+
+  addCommit(offset: number | undefined, at: number): void {
+    const next = offset ?? 0;
+    const previous = this.log.committed ?? 0;
+    const isReset = next === this.#requestedReset;
+    // A reset that only undoes a backward reset skips nothing.
+    if (isReset) this.log.addSkip(Math.max(previous, this.#passedUntil), next);
+    else this.log.removeSkips(previous, next);
+    if (isReset && next < previous) this.log.startReplay(next);
+    this.#requestedReset = undefined;
+    this.#handledUntil = 0;
+    this.#committedAt = at;
+    this.#wasRewound ||= next < previous;
+    this.#passedUntil = Math.max(this.#passedUntil, next);
+    if (this.#seek !== undefined && next > this.#seek.offset) this.#seek.finish();
+    this.log.addCommit(offset, at);
+    this.activeAt = at;
+  }
+
+  addFetch(offset: number): void {
+    this.log.origin = Math.min(this.log.origin, offset);
+    this.#seek?.addFetch(offset);
+    // After its offsets were deleted, a group can start after the messages that it has received.
+    const startsWithoutCommit = this.log.committed === undefined && this.#nextClaim !== undefined;
+    if (startsWithoutCommit && this.log.isAwaited(offset)) this.log.awaitedFrom = offset;
+  }
+
+  /** Call it before the reader is updated. Returns the seek, if its message has counted as repeated. */
+  addDelivery(reader: Reader, until: number, at: number): Seek | undefined {
+    const from = reader.fetchOffset;
+    const hasMovedBack = from < (reader.delivery?.until ?? 0);
+    const previousClaim = this.#claim;
+    const handover = this.#takeClaim(reader, hasMovedBack) ?? this.#checkReconnect(reader);
+    let seek: Seek | undefined;
+    if (handover !== undefined)
+      this.#addHandover(from, handover, this.#classifyRelease(previousClaim, reader, at));
+    else if (hasMovedBack) seek = this.#addSeek(from, until, at);
+    this.#countExpected(from, until, at);
+    this.log.addDelivery(from, until, at);
+    this.#receiver = reader;
+    // A fetch that was already waiting can complete after an offset reset.
+    if (from <= (this.log.committed ?? from)) this.#wasRewound = false;
+    this.activeAt = at;
+    return seek;
+  }
+
+  #takeClaim(reader: Reader, hasMovedBack: boolean): RepeatReason | undefined {
+    const [previous, next] = [this.#claim, this.#nextClaim];
+    if (next?.clientId !== reader.client.clientId) return undefined;
+    const isContinuing = reader === this.#receiver && !hasMovedBack;
+    // The previous owner can still be fetching.
+    if (isContinuing && reader.fetchOffset !== next.offset) return undefined;
+    this.#claim = next;
+    this.#nextClaim = undefined;
+    return explainHandover(previous, next, this.#receiver?.connection.closedAt);
+  }
+
+  /** A response can be lost with its connection. Only the next fetch proves that it has arrived. */
+  #checkReconnect({ fetchOffset }: Reader): RepeatReason | undefined {
+    const previous = this.#receiver;
+    return previous?.connection.isClosed && fetchOffset < previous.fetchOffset ? 'unknown' : undefined;
+  }
+
+  #classifyRelease(previousClaim: Claim | undefined, reader: Reader, at: number): Release {
+    // Without a new claim, the consumer has moved back after a lost connection.
+    if (this.#receiver === undefined || previousClaim === this.#claim) return 'interrupted';
+    return classifyRelease({
+      previous: { connection: this.#receiver.connection, member: previousClaim?.member },
+      next: { connection: reader.connection, member: this.#claim?.member },
+      committedAt: this.#committedAt,
+      at,
+    });
+  }
+
+  #addHandover(from: number, reason: RepeatReason, release: Release): void {
+    const seek = this.#seek;
+    if (this.#wasRewound) this.log.startReplay(from);
+    // KafkaJS restarts its consumer after the last retry. It has not reached the later messages.
+    const isFailing = seek?.isFailing === true && seek.offset >= Math.max(from, this.#passedUntil);
+    const end = isFailing ? seek.offset + 1 : this.log.end;
+    const clamp = (offset: number): number => Math.max(from, Math.min(offset, end));
+    const handledUntil = clamp(release === 'interrupted' ? end : this.#handledUntil);
+    let attemptedUntil = handledUntil;
+    if (isFailing) attemptedUntil = end;
+    else if (release === 'stopped' && handledUntil < end)
+      attemptedUntil = clamp(this.#findMessage(this.#partition, handledUntil) + 1);
+    this.#expected = [
+      { start: from, end: handledUntil, reason, kind: 'interrupted' },
+      { start: handledUntil, end: attemptedUntil, reason, kind: 'attempt' },
+      { start: attemptedUntil, end, reason, kind: 'refetch' },
+    ];
+    this.#handledUntil = 0;
+    this.#passedUntil = 0;
+    seek?.finish();
+    if (!isFailing) this.#seek = undefined;
+  }
+
+  #addSeek(from: number, until: number, at: number): Seek | undefined {
+    const previous = this.#seek;
+    const offset =
+      previous?.fetchOffset === from ? previous.offset : this.#findMessage(this.#partition, from);
+    const seek = previous?.offset === offset ? previous : new Seek(this.log, from, offset);
+    if (seek !== previous) previous?.finish();
+    const passedUntil = this.#passedUntil;
+    this.#passedUntil = 0;
+    this.#seek = seek;
+    seek.addDelivery(until);
+    if (offset >= until || (offset >= passedUntil && this.#isBehind(previous, offset))) return undefined;
+    const reason = isRetryName(this.#partition.topic) ? 'backoff' : 'seek';
+    this.log.addRepeat({ start: offset, end: offset + 1 }, reason, at);
+    if (passedUntil > offset + 1)
+      this.#expected = [{ start: offset + 1, end: passedUntil, reason, kind: 'replay' }];
+    seek.count++;
+    return seek;
+  }
+
+  /** A consumer that gives up on a message seeks to the next one, which it has not processed yet. */
+  #isBehind(retried: Seek | undefined, offset: number): boolean {
+    if (!retried?.count || offset <= retried.offset || offset >= retried.until) return false;
+    return offset === this.#findMessage(this.#partition, retried.offset + 1);
+  }
+
+  #countExpected(from: number, until: number, at: number): void {
+    if (this.#expected.length === 0) return;
+    for (const expected of this.#expected) {
+      const range = { start: Math.max(from, expected.start), end: Math.min(until, expected.end) };
+      this.log.addRepeat(range, expected.reason, at, expected.kind);
+      expected.start = Math.max(expected.start, until);
+    }
+    this.#expected = this.#expected.filter(({ start, end }) => start < end);
+  }
+}

@@ -1,0 +1,361 @@
+/** Turns the status and the fact of a group's progress into text. */
+
+import { roundedAgeText } from '../../../base/duration.ts';
+import type { Localizer } from '../../../base/localizer.ts';
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { formatPartition } from '../clusterState.ts';
+import { addFailureDoubt, describeSharedRepeat } from '../history/describeDelivery.ts';
+import type { ProgressLocalizer } from '../progressLocalizer.ts';
+import {
+  type DepartureFact,
+  findIdleReason,
+  type GroupProgress,
+  isTimeout,
+  type PauseFact,
+  type PlainFactType,
+  type Progress,
+  type ProgressFact,
+  type ProgressStatus,
+  type Redelivery,
+} from './groupProgress.ts';
+
+const maxListedNames = 3;
+
+type StatusAndFact = Pick<Progress, 'status' | 'fact'>;
+
+/** Returns a few words for a row or a lens. */
+export function describeStatus(progress: StatusAndFact, l10n: Localizer): string {
+  return describeNotableStatus(progress, l10n) ?? getStatusName(progress.status, l10n);
+}
+
+/** Like `describeStatus`, but returns undefined for a group that is simply reading or caught up. */
+export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Localizer): string | undefined {
+  if (fact?.type === 'unsubscribed') return l10n.t('not subscribed');
+  if (fact?.type === 'paused') return l10n.t('paused in debugger');
+  if (fact?.type === 'held' || fact?.type === 'possiblyPaused') return l10n.t('possibly paused');
+  if (fact?.type === 'rejoinedAfterPause') return l10n.t('rejoined after a pause');
+  if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
+  if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
+  if (fact?.type === 'noLeader') return l10n.t('no leader');
+  if (fact?.type === 'lagGrowing') return l10n.t('falling behind');
+  if (fact?.type === 'redeliveredAndCommitted')
+    return isTimeout(fact.reason)
+      ? l10n.t('received again after a timeout')
+      : l10n.t('committed after retries');
+  return fact?.type === 'redelivered' ? l10n.t('received again') : undefined;
+}
+
+function getStatusName(status: ProgressStatus, l10n: Localizer): string {
+  switch (status) {
+    case 'caught-up':
+      return l10n.t('caught up');
+    case 'reading':
+      return l10n.t('reading');
+    case 'retrying':
+      return l10n.t('retrying');
+    case 'not-committing':
+      return l10n.t('not committing');
+    case 'waiting-for-transaction':
+      return l10n.t('waiting for a transaction');
+    case 'unassigned':
+      return l10n.t('unassigned');
+    case 'rebalancing':
+      return l10n.t('rebalancing');
+    case 'stopped':
+      return l10n.t('stopped');
+  }
+}
+
+/** Returns the note of a group or a partition. A group's note names the partition that it is about. */
+export function describeNote(
+  { fact, subject }: Pick<GroupProgress, 'fact'> & Partial<Pick<GroupProgress, 'subject'>>,
+  l10n: ProgressLocalizer,
+): string | undefined {
+  if (fact === undefined) return undefined;
+  const sentence = describeFact(fact, l10n);
+  return subject === undefined ? sentence : `${formatPartition(subject)}: ${sentence}`;
+}
+
+function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
+  switch (fact.type) {
+    case 'received':
+      return describeReceipt(fact, l10n);
+    case 'departed':
+      return describeDeparture(fact, l10n) + describeClientLimits(fact.settings ?? [], l10n);
+    case 'paused':
+    case 'held':
+    case 'possiblyPaused':
+    case 'rejoinedAfterPause':
+      return describePause(fact, l10n) + describeClientLimits(fact.settings, l10n);
+    case 'notReceived':
+    case 'notCommitted':
+      return describeWait(fact, l10n);
+    case 'oldMessage':
+      return l10n.t(
+        'Has not committed offset {0}, whose timestamp is {1} old.',
+        fact.offset,
+        roundedAgeText(fact.ageMs, l10n),
+      );
+    case 'publishing':
+      return l10n.t('Has not committed yet, but its application published at {0}.', l10n.time(fact.at));
+    case 'lagGrowing':
+      return l10n.t('Commits, but its lag has been growing since {0} or longer.', l10n.time(fact.at));
+    case 'redelivered':
+    case 'redeliveredAndCommitted':
+      return describeRedelivery(fact, l10n);
+    case 'backoff':
+      return l10n.t(
+        'Received offset {0} at {1}. A wait is normal on a retry topic.',
+        fact.offset,
+        l10n.time(fact.at),
+      );
+    case 'transaction':
+      return describeTransaction(fact.transactionalId, l10n.time(fact.at), l10n);
+    case 'startedLate':
+      return l10n.t(
+        'Started at offset {0}. Earlier messages that it has not received: {1}.',
+        fact.offset,
+        l10n.count(fact.count),
+      );
+    case 'skippedAhead':
+      return l10n.t(
+        'Started at offset {0} instead of the committed offset {1}. Skipped messages: {2}.',
+        fact.offset,
+        fact.committed,
+        l10n.count(fact.count),
+      );
+    case 'beyondEnd':
+      return l10n.t('Has committed offset {0}, but the partition ends at {1}.', fact.committed, fact.end);
+    case 'noOwner':
+    case 'notConnected':
+    case 'notReconnected':
+    case 'noLeader':
+    case 'notFetching':
+    case 'unknownStart':
+    case 'severalCommitters':
+      return describePlainFact(fact.type, l10n);
+    default:
+      return describeMembers(fact, l10n);
+  }
+}
+
+function describeWait(
+  { type, offset, at }: Extract<ProgressFact, { type: 'notReceived' | 'notCommitted' }>,
+  l10n: ProgressLocalizer,
+): string {
+  return type === 'notReceived'
+    ? l10n.t('Has not fetched offset {0}, which has waited since {1}.', offset, l10n.time(at))
+    : l10n.t('Has not committed offset {0}, which has waited since {1} or longer.', offset, l10n.time(at));
+}
+
+function describePause({ type, at }: PauseFact, l10n: ProgressLocalizer): string {
+  const time = l10n.time(at);
+  switch (type) {
+    case 'paused':
+      return l10n.t('Has sent no heartbeat since {0}. Eddy keeps it in the group while you debug.', time);
+    case 'held':
+      return l10n.t(
+        'Has sent no heartbeat since {0}, so it is paused or blocked. Eddy keeps it in the group because of --hold-paused-clients.',
+        time,
+      );
+    case 'possiblyPaused':
+      return l10n.t(
+        'May be paused in the debugger. It sends heartbeats, but a message has waited since {0}.',
+        time,
+      );
+    case 'rejoinedAfterPause':
+      return l10n.t('Left the group at {0} after a pause, so it may have processed messages twice.', time);
+  }
+}
+
+function describeClientLimits(settings: readonly string[], l10n: Localizer): string {
+  if (settings.length === 0) return '';
+  return ` ${l10n.t('This client leaves by itself after a long pause. To prevent that, raise {0}.', listNames(settings))}`;
+}
+
+function describeReceipt(
+  { offset, at, hasCommitted, isSilent }: Extract<ProgressFact, { type: 'received' }>,
+  l10n: ProgressLocalizer,
+): string {
+  const receipt = hasCommitted
+    ? l10n.t('Received offset {0} at {1}, and has not committed it.', offset, l10n.time(at))
+    : l10n.t('Received offset {0} at {1}, and has committed nothing.', offset, l10n.time(at));
+  return isSilent ? `${receipt} ${l10n.t('It is connected, but sends no heartbeats.')}` : receipt;
+}
+
+function describeDeparture(
+  { cause, at, offset, lastCommitted }: DepartureFact,
+  l10n: ProgressLocalizer,
+): string {
+  const time = l10n.time(at);
+  const departure =
+    lastCommitted === undefined
+      ? describeCause(cause, time, l10n)
+      : l10n.t(
+          'Left the group at {0}, just after receiving offset {1}, which it committed.',
+          time,
+          lastCommitted.offset,
+        );
+  if (offset === undefined) return departure;
+  if (cause === 'left-uncommitted')
+    return l10n.t('Left just after receiving offset {0}, without committing. It left at {1}.', offset, time);
+  const receipt = l10n.t('It had received offset {0}, and did not commit it.', offset);
+  return `${departure} ${receipt}`;
+}
+
+function describeCause(cause: DepartureFact['cause'], time: string, l10n: Localizer): string {
+  switch (cause) {
+    case 'left':
+    case 'left-uncommitted':
+      return l10n.t('Left the group at {0}.', time);
+    case 'disconnected':
+      return l10n.t('Disconnected without leaving the group. Its last heartbeat was at {0}.', time);
+    case 'session-timeout':
+      return l10n.t(
+        'Stayed connected, but was silent until its session timed out. Its last heartbeat was at {0}.',
+        time,
+      );
+    case 'poll-timeout':
+      return l10n.t('Left at {0}, because it exceeded max.poll.interval.ms.', time);
+    case 'rebalance-timeout':
+      return l10n.t('Was removed at {0}, because it did not complete a rebalance in time.', time);
+    case 'removed':
+      return l10n.t('Was removed from the group at {0} by another client.', time);
+  }
+}
+
+function describeRedelivery(
+  fact: Extract<ProgressFact, { type: `redelivered${string}` }>,
+  l10n: ProgressLocalizer,
+): string {
+  const { type, offset, count, isShared, others = [] } = fact;
+  const repeat =
+    type === 'redelivered'
+      ? l10n.t(
+          'Received offset {0} repeatedly ({1} times), and has not committed it.',
+          offset,
+          l10n.count(count),
+        )
+      : describePassedRepeat(fact, l10n);
+  const doubt = isShared ? ` ${describeSharedRepeat(l10n)}` : '';
+  return repeat + doubt + describeOtherRetries(others, l10n);
+}
+
+function describeOtherRetries(
+  others: readonly (TopicPartition & Pick<Redelivery, 'offset' | 'isShared'>)[],
+  l10n: Localizer,
+): string {
+  const names = others.map((message) =>
+    addFailureDoubt(`${formatPartition(message)}@${message.offset}`, message, l10n),
+  );
+  return names.length === 0 ? '' : ` ${l10n.t('Also committed after retries: {0}.', listNames(names))}`;
+}
+
+function describePassedRepeat({ offset, count, reason }: Redelivery, l10n: ProgressLocalizer): string {
+  if (reason === 'sessionTimeout')
+    return l10n.t(
+      'Received offset {0} again after a session timeout, so it may have processed it twice.',
+      offset,
+    );
+  if (reason === 'pollTimeout')
+    return l10n.t(
+      'Received offset {0} again after exceeding max.poll.interval.ms, so it may have processed it twice.',
+      offset,
+    );
+  return l10n.t(
+    'Received offset {0} repeatedly ({1} times), then committed past it.',
+    offset,
+    l10n.count(count),
+  );
+}
+
+function describePlainFact(type: PlainFactType, l10n: Localizer): string {
+  switch (type) {
+    case 'noOwner':
+      return l10n.t('No member of the group reads this partition.');
+    case 'notConnected':
+      return l10n.t('Was a member before the cluster started, and has not connected since.');
+    case 'notReconnected':
+      return l10n.t('Has not reconnected yet after a broker closed its connection.');
+    case 'noLeader':
+      return l10n.t('The partition has no leader, so its lag is unknown.');
+    case 'notFetching':
+      return l10n.t('Has neither fetched nor committed, so its lag is unknown.');
+    case 'unknownStart':
+      return l10n.t('Has committed nothing, and Kafka does not report where a consumer reads.');
+    case 'severalCommitters':
+      return l10n.t('Several consumers read and commit this partition without joining the group.');
+  }
+}
+
+type MemberFact = Extract<
+  ProgressFact,
+  {
+    type:
+      | 'sharedClientId'
+      | 'disconnected'
+      | 'silent'
+      | 'unsubscribed'
+      | 'noMembers'
+      | 'rebalancing'
+      | 'noPartitions'
+      | 'idleMembers';
+  }
+>;
+
+function describeMembers(fact: MemberFact, l10n: ProgressLocalizer): string {
+  switch (fact.type) {
+    case 'sharedClientId':
+      return l10n.t(
+        'Has committed nothing, and its start is unknown because several groups use the client ID {0}.',
+        fact.clientId,
+      );
+    case 'disconnected':
+      return describeCause(fact.type, l10n.time(fact.at), l10n);
+    case 'silent':
+      return l10n.t('Is connected, but has sent no heartbeat since {0}.', l10n.time(fact.at));
+    case 'unsubscribed':
+      return l10n.t(
+        "No member subscribes to {0}. Its old offsets do not count in the group's lag.",
+        fact.topic,
+      );
+    case 'noMembers':
+      return fact.at === undefined
+        ? l10n.t('Has no members.')
+        : l10n.t('Its last member left at {0}.', l10n.time(fact.at));
+    case 'rebalancing':
+      if (fact.member === undefined) return l10n.t('Has been rebalancing since {0}.', l10n.time(fact.at));
+      return fact.isDisconnected
+        ? l10n.t(
+            'Has been rebalancing since {0}, and waits for {1}, which has disconnected without leaving. Its session timeout ends the wait.',
+            l10n.time(fact.at),
+            fact.member,
+          )
+        : l10n.t('Has been rebalancing since {0}, and waits for {1}.', l10n.time(fact.at), fact.member);
+    case 'noPartitions':
+      return fact.topics.length === 0
+        ? l10n.t('Its members have no partitions.')
+        : l10n.t('Subscribes to {0}, but its members have no partitions.', listNames(fact.topics));
+    case 'idleMembers':
+      return l10n.t('Members without a partition: {0} of {1}.', fact.count, fact.memberCount);
+  }
+}
+
+function describeTransaction(transactionalId: string | undefined, time: string, l10n: Localizer): string {
+  return transactionalId === undefined
+    ? l10n.t('Waits for a transaction that has been open since {0} or longer.', time)
+    : l10n.t('Waits for the transaction of {0}, which has been open since {1}.', transactionalId, time);
+}
+
+function listNames(names: readonly string[]): string {
+  return `${names.slice(0, maxListedNames).join(', ')}${names.length > maxListedNames ? ', …' : ''}`;
+}
+
+/** The explanation that Flow, lenses and hovers show for a listener without a subscription. */
+export function explainUnsubscribed(service: string, topic: string, l10n: Localizer): string {
+  return l10n.t(
+    '{0} is running, but has not subscribed to {1}. Unless the listener starts on demand or assigns its own partitions, check that the running version creates it. In Spring, its class must be a bean.',
+    service,
+    topic,
+  );
+}

@@ -1,0 +1,362 @@
+/** The progress of a consumer group, as JSON data. Every front end formats it, and none judges it again. */
+
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { RepeatReason } from '../history/messageHistory.ts';
+
+/** The statuses, from the one that needs the most attention to the one that needs none. */
+export const progressStatuses = [
+  'retrying',
+  'not-committing',
+  'stopped',
+  'rebalancing',
+  'unassigned',
+  'waiting-for-transaction',
+  'reading',
+  'caught-up',
+] as const;
+
+export type ProgressStatus = (typeof progressStatuses)[number];
+
+/** A message that a group has received several times. */
+export interface Redelivery {
+  readonly offset: number;
+  readonly count: number;
+  /** The time of the latest delivery. */
+  readonly at: number;
+  /** The reason for the latest delivery. Older versions of Eddy omit it. */
+  readonly reason?: RepeatReason | undefined;
+  /** True if a message in another partition can be the failing one. */
+  readonly isShared?: true | undefined;
+}
+
+export function isTimeout(reason: RepeatReason | undefined): boolean {
+  return reason === 'sessionTimeout' || reason === 'pollTimeout';
+}
+
+export interface Skip {
+  readonly committed: number;
+  /** The offset at which the consumer started. */
+  readonly offset: number;
+  readonly count: number;
+  readonly at: number;
+}
+
+/** The end of a membership. */
+export interface DepartureFact {
+  readonly type: 'departed';
+  /**
+   * - `left-uncommitted`: it left just after it had received `offset`, and there is evidence of a failure.
+   * - `disconnected`: it closed its connection without leaving, as a killed process does.
+   * - `session-timeout`: it stayed connected without heartbeats, as a frozen process does.
+   * - `removed`: another client removed it.
+   */
+  readonly cause:
+    | 'left'
+    | 'left-uncommitted'
+    | 'disconnected'
+    | 'session-timeout'
+    | 'poll-timeout'
+    | 'rebalance-timeout'
+    | 'removed';
+  /** For `disconnected` and `session-timeout`, the time of the last heartbeat. */
+  readonly at: number;
+  /** The oldest message that the member had received and not committed. */
+  readonly offset?: number | undefined;
+  /** The last message that the member committed, if it left `elapsedMs` after receiving it. */
+  readonly lastCommitted?: { readonly offset: number; readonly elapsedMs: number } | undefined;
+  /** Set if the client left during a pause. See `PauseFact`. */
+  readonly settings?: readonly string[];
+}
+
+/**
+ * - `paused`: the member has been silent since `at`, and the brokers wait for it.
+ * - `held`: the same with `--hold-paused-clients`, where no debugger is known to be paused.
+ * - `possiblyPaused`: a debugger may be paused, and a member with heartbeats has not committed since `at`.
+ * - `rejoinedAfterPause`: the client ended its membership at `at`, although the brokers waited.
+ */
+export interface PauseFact {
+  readonly type: 'paused' | 'held' | 'possiblyPaused' | 'rejoinedAfterPause';
+  readonly at: number;
+  /** The timeouts that the client enforces itself, in the terms of its library. */
+  readonly settings: readonly string[];
+}
+
+/**
+ * One observation about a group. It names no cause. `describeFact` turns it into a sentence. `at` is in
+ * milliseconds since the epoch.
+ */
+export type ProgressFact =
+  | {
+      readonly type: 'received';
+      readonly offset: number;
+      readonly at: number;
+      readonly hasCommitted: boolean;
+      /** True if the consumer is also `silent`. */
+      readonly isSilent?: boolean;
+    }
+  /** The message has been waiting since `at`, and the consumer has not fetched it. */
+  | { readonly type: 'notReceived'; readonly offset: number; readonly at: number }
+  /**
+   * The message has been waiting since `at` or longer. It is unknown whether the consumer has received it.
+   */
+  | { readonly type: 'notCommitted'; readonly offset: number; readonly at: number }
+  /** The next message has an old timestamp, but the group has not been observed for long enough. */
+  | { readonly type: 'oldMessage'; readonly offset: number; readonly ageMs: number }
+  /** The commit is overdue, but the consumer's application has published at `at`. */
+  | { readonly type: 'publishing'; readonly at: number }
+  /** The consumer commits, but has been falling behind since `at` or longer. */
+  | { readonly type: 'lagGrowing'; readonly at: number }
+  /** `others` are further messages that the group has retried and then committed. */
+  | ({
+      readonly type: 'redelivered' | 'redeliveredAndCommitted';
+      readonly others?: readonly (TopicPartition & Pick<Redelivery, 'offset' | 'isShared'>)[];
+    } & Redelivery)
+  /** The consumer has received a message of a retry topic, where it normally waits until that is due. */
+  | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
+  | { readonly type: 'transaction'; readonly transactionalId: string | undefined; readonly at: number }
+  /** A consumer without a commit has started after `count` messages. */
+  | { readonly type: 'startedLate'; readonly offset: number; readonly count: number }
+  /** A consumer has started after the commit, so the group has never received `count` messages. */
+  | ({ readonly type: 'skippedAhead' } & Skip)
+  | { readonly type: 'beyondEnd'; readonly committed: number; readonly end: number }
+  /** Consumers of several groups have this client ID, and their fetches cannot be distinguished. */
+  | { readonly type: 'sharedClientId'; readonly clientId: string }
+  /** The consumer has closed its connections without leaving. `at` is its last heartbeat. */
+  | {
+      readonly type: 'disconnected';
+      readonly at: number;
+      /** True if this is how the client shuts down, and it has committed all that it received. */
+      readonly isOrderly?: true;
+    }
+  /** The member is connected, but sends neither heartbeats nor fetches. `at` is its last heartbeat. */
+  | { readonly type: 'silent'; readonly at: number }
+  | DepartureFact
+  | PauseFact
+  /** The group has an offset in this topic, but its members read only other topics. */
+  | { readonly type: 'unsubscribed'; readonly topic: string }
+  /** `at` is the time at which the last member left, if it was observed. */
+  | { readonly type: 'noMembers'; readonly at: number | undefined }
+  /** `member` names a member for which the rebalance waits. */
+  | {
+      readonly type: 'rebalancing';
+      readonly at: number;
+      readonly member?: string | undefined;
+      readonly isDisconnected?: boolean;
+    }
+  | { readonly type: 'noPartitions'; readonly topics: readonly string[] }
+  | { readonly type: 'idleMembers'; readonly count: number; readonly memberCount: number }
+  | { readonly type: PlainFactType };
+
+/**
+ * `notConnected`: the owner was restored from a stored cluster, and has sent no request since.
+ * `notReconnected`: a broker has closed the owner's connection, and the owner has sent no request since.
+ * `unknownStart`: the group has no commit, and the cluster does not report fetches.
+ */
+export type PlainFactType =
+  | 'noOwner'
+  | 'notConnected'
+  | 'notReconnected'
+  | 'noLeader'
+  | 'notFetching'
+  | 'unknownStart'
+  | 'severalCommitters';
+
+/** The progress in one partition, in one topic, or in all topics of a group. */
+export interface Progress {
+  readonly status: ProgressStatus;
+  /** True if the group is known to be fine. Only then does a view show a check mark. */
+  readonly isFine: boolean;
+  /**
+   * The number of messages that the group has yet to commit. Transaction markers, aborted messages and
+   * compacted offsets do not count. Without a commit, it counts from where the consumer started. Undefined if
+   * it is unknown.
+   */
+  readonly waiting: number | undefined;
+  /** True if `waiting` includes offsets that were not read, or omits partitions. */
+  readonly isApproximate: boolean;
+  /** The age of the oldest waiting message, according to its timestamp. */
+  readonly oldestAgeMs: number | undefined;
+  readonly fact: ProgressFact | undefined;
+}
+
+export interface PartitionProgress extends Progress, TopicPartition {
+  /** The offset after the messages that the consumer has fetched. Only an Eddy cluster reports it. */
+  readonly position: number | undefined;
+  /** The offset of the oldest waiting message, if it is known. */
+  readonly next: number | undefined;
+  /** The offset from which `waiting` counts: the commit, or the start of a consumer without one. */
+  readonly from: number | undefined;
+  /** True if a member of the group has the partition. */
+  readonly isOwned: boolean;
+  /** The latest messages that the group has received several times, oldest first. */
+  readonly redeliveries: readonly Redelivery[];
+}
+
+export interface GroupProgress extends Progress {
+  readonly groupId: string;
+  /** The partition that `fact` describes. Undefined if it describes the whole group. */
+  readonly subject: TopicPartition | undefined;
+  readonly partitions: readonly PartitionProgress[];
+}
+
+/** Returns true for the old offsets of a topic that the group no longer reads. */
+export function isUnsubscribed(progress: Pick<Progress, 'fact'> | undefined): boolean {
+  return progress?.fact?.type === 'unsubscribed';
+}
+
+export function isPaused(progress: Pick<Progress, 'fact'> | undefined): boolean {
+  const type = progress?.fact?.type;
+  return type === 'paused' || type === 'held' || type === 'possiblyPaused';
+}
+
+/** Returns true if a member has departed, and it was neither an orderly stop nor a requested removal. */
+export function isAbruptDeparture(fact: ProgressFact | undefined): boolean {
+  return fact?.type === 'departed' && fact.cause !== 'left' && fact.cause !== 'removed';
+}
+
+/** Returns the `reason` field of JSON output, which explains why no consumer is reading. */
+export function findIdleReason(
+  fact: ProgressFact | undefined,
+): DepartureFact['cause'] | 'paused' | 'silent' | 'unsubscribed' | undefined {
+  switch (fact?.type) {
+    case 'departed':
+      return fact.cause;
+    case 'noMembers':
+      return fact.at === undefined ? undefined : 'left';
+    case 'received':
+      return fact.isSilent ? 'silent' : undefined;
+    case 'held':
+      return 'paused';
+    case 'disconnected':
+    case 'paused':
+    case 'silent':
+    case 'unsubscribed':
+      return fact.type;
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * Returns the progress of some of a group's partitions, such as those of one topic. Old offsets count only if
+ * there are no other partitions.
+ */
+export function summarizeProgress(
+  all: readonly PartitionProgress[],
+): Omit<GroupProgress, 'groupId' | 'partitions'> {
+  const current = all.filter((partition) => !isUnsubscribed(partition));
+  const partitions = current.length > 0 ? current : all;
+  const counts = partitions.flatMap(({ waiting }) => waiting ?? []);
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  // A partial sum is a useful lower bound, unless it is 0.
+  const isKnown = total > 0 || (counts.length > 0 && counts.length === partitions.length);
+  const ages = partitions.flatMap(({ oldestAgeMs }) => oldestAgeMs ?? []);
+  // A partition without an owner does not matter while nothing waits there.
+  const relevant = partitions.filter(({ status, waiting }) => status !== 'unassigned' || waiting !== 0);
+  const sorted = (relevant.length > 0 ? relevant : partitions).toSorted(compareProgress);
+  const [worst] = sorted;
+  const noted = worst?.status === 'reading' ? findNotedPartition(sorted) : worst;
+  const isAboutGroup = noted?.fact === undefined || isGroupFact(noted.fact);
+  return {
+    status: worst?.status ?? 'unassigned',
+    isFine: relevant.length > 0 && relevant.every(({ isFine }) => isFine),
+    waiting: isKnown ? total : undefined,
+    isApproximate: counts.length < partitions.length || partitions.some(({ isApproximate }) => isApproximate),
+    oldestAgeMs: ages.length === 0 ? undefined : ages.reduce((oldest, age) => Math.max(oldest, age)),
+    fact: noted && addOtherRetries(noted, partitions),
+    subject: isAboutGroup ? undefined : { topic: noted.topic, partition: noted.partition },
+  };
+}
+
+function addOtherRetries(
+  { fact }: PartitionProgress,
+  partitions: readonly PartitionProgress[],
+): ProgressFact | undefined {
+  if (fact?.type !== 'redeliveredAndCommitted') return fact;
+  const others = partitions.flatMap(({ topic, partition, redeliveries, from = 0, fact: own }) =>
+    redeliveries
+      .filter(({ offset }) => offset < from && (own !== fact || offset !== fact.offset))
+      .map(({ offset, isShared }) => ({ topic, partition, offset, isShared })),
+  );
+  return others.length === 0 ? fact : { ...fact, others };
+}
+
+const ordinaryWaitTypes: ReadonlySet<ProgressFact['type'] | undefined> = new Set([
+  'received',
+  'backoff',
+  'publishing',
+  'notReconnected',
+]);
+
+/** Normal reading in one partition must not hide a retry or a skip in a partition that has caught up. */
+function findNotedPartition(sorted: readonly PartitionProgress[]): PartitionProgress | undefined {
+  const noted = sorted.filter(({ fact }) => fact !== undefined);
+  const unusual = noted.find(({ isFine, fact }) => !isFine && !ordinaryWaitTypes.has(fact?.type));
+  return noted.find(({ fact }) => fact?.type === 'noLeader') ?? unusual ?? noted[0];
+}
+
+/** Sorts the progress that needs the most attention first. */
+export function compareProgress(a: Progress, b: Progress): number {
+  return (
+    rankStatus(a) - rankStatus(b) ||
+    Number(a.isFine) - Number(b.isFine) ||
+    Number(a.fact === undefined) - Number(b.fact === undefined) ||
+    rankDeparture(b.fact) - rankDeparture(a.fact) ||
+    getLeaveDelayMs(a.fact) - getLeaveDelayMs(b.fact) ||
+    // A consumer that is stuck in one partition stops fetching the others.
+    Number(isNotFetching(a.fact)) - Number(isNotFetching(b.fact)) ||
+    getStallAgeMs(b) - getStallAgeMs(a) ||
+    (b.waiting ?? 0) - (a.waiting ?? 0)
+  );
+}
+
+function rankStatus({ status, fact }: Progress): number {
+  if (fact?.type === 'lagGrowing') return progressStatuses.indexOf('stopped') - 0.5;
+  return progressStatuses.indexOf(status);
+}
+
+/** Until its commit interval is known, a healthy group differs from a stuck one only by newer messages. */
+function getStallAgeMs({ fact, oldestAgeMs = 0 }: Progress): number {
+  return fact?.type === 'notCommitted' ? oldestAgeMs : 0;
+}
+
+/** An abrupt departure ranks highest, especially in the partition whose message the member had received. */
+function rankDeparture(fact: ProgressFact | undefined): number {
+  if (fact?.type === 'disconnected' && fact.isOrderly) return -1;
+  if (fact?.type !== 'departed') return 0;
+  return 2 * Number(isAbruptDeparture(fact)) + Number(namesMessage(fact));
+}
+
+function getLeaveDelayMs(fact: ProgressFact | undefined): number {
+  const message = fact?.type === 'departed' ? fact.lastCommitted : undefined;
+  return message?.elapsedMs ?? Number.MAX_SAFE_INTEGER;
+}
+
+export function namesMessage({ offset, lastCommitted }: DepartureFact): boolean {
+  return offset !== undefined || lastCommitted !== undefined;
+}
+
+function isNotFetching(fact: ProgressFact | undefined): boolean {
+  return fact?.type === 'notReceived' || fact?.type === 'silent';
+}
+
+function isGroupFact(fact: ProgressFact): boolean {
+  return fact.type === 'departed' ? !namesMessage(fact) : groupFactTypes.has(fact.type);
+}
+
+const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
+  'noMembers',
+  'silent',
+  'paused',
+  'held',
+  'possiblyPaused',
+  'rejoinedAfterPause',
+  'unsubscribed',
+  'rebalancing',
+  'noPartitions',
+  'disconnected',
+  'notConnected',
+  'notReconnected',
+  'publishing',
+  'sharedClientId',
+]);

@@ -1,0 +1,246 @@
+/** Decides the status of a group in one partition, and selects the fact that explains it. */
+
+import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
+import { type GroupState, isSamePartition } from '../clusterState.ts';
+import { parseConnectClientId } from '../connect/parseConnectClientId.ts';
+import { findSkip } from './findSkip.ts';
+import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
+import { findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
+import type { Measurement, PartitionView } from './measurePartition.ts';
+import { minLoopRestarts } from './partitionHistory.ts';
+
+export type Verdict = Pick<Progress, 'status' | 'isFine' | 'fact'>;
+
+/** Three times the default commit interval of clients. */
+export const maxCommitDelayMs = 15_000;
+/** Kafka Streams commits every 30 s by default. */
+const maxStreamsCommitDelayMs = 40_000;
+/** A sink of Kafka Connect commits every 60 s by default (`offset.flush.interval.ms`). */
+const maxSinkCommitDelayMs = 75_000;
+/** Covers a group that commits once per minute, and the delay of the polls. */
+const maxUnknownIntervalMs = 75_000;
+/** The time by which a wait on an Eddy cluster may exceed the learned interval. */
+const learnedMarginMs = 30_000;
+/** Shorter waits for a transaction are normal. */
+const minBlockedMs = 10_000;
+/** A consumer that has not received a message again for this long is no longer retrying it. */
+const maxRetryAgeMs = 20_000;
+/** The time for which a group's note reports messages that it may have lost. */
+export const lossNoteMs = 5 * 60_000;
+/** A message that waits longer on a retry topic is overdue. */
+const maxBackoffMs = 5 * 60_000;
+/** The default of `max.poll.interval.ms`, which limits the processing of one batch. */
+const maxBatchMs = 5 * 60_000;
+/** A few offsets that were not read can be transaction markers, which many clients never commit. */
+const maxMarkerOffsets = 10;
+
+/** Judges a partition that has a running consumer. */
+export function judgePartition(view: PartitionView, measurement: Measurement): Verdict {
+  const { range, waiting } = measurement;
+  if (range === undefined) return judgeOfflinePartition(view);
+  if (waiting === undefined)
+    return { status: 'reading', isFine: false, fact: explainUnknown(view, measurement) };
+  const trouble = waiting.count > 0 ? checkCommits(view, measurement) : checkTransaction(view);
+  const skip = findSkip(view, measurement);
+  const skipFact = skip && ({ type: 'skippedAhead', ...skip } as const);
+  if (trouble?.fact?.type === 'notReceived') return { ...trouble, fact: skipFact ?? trouble.fact };
+  if (trouble !== undefined) return trouble;
+  const { source, group, history } = view;
+  const status = waiting.count === 0 && range.lastStable >= range.end ? 'caught-up' : 'reading';
+  const passed = findPassedRepeat(view, measurement);
+  if (passed !== undefined)
+    return { status, isFine: false, fact: { type: 'redeliveredAndCommitted', ...passed } };
+  if (skipFact !== undefined && source.now - skipFact.at <= lossNoteMs)
+    return { status, isFine: false, fact: skipFact };
+  if (group.members.length === 0 && history.commits.hasSeveralCommitters(source.now))
+    return { status, isFine: false, fact: { type: 'severalCommitters' } };
+  if (waiting.count > 0) return judgeBacklog(view, measurement);
+  return { status, isFine: true, fact: findLateStart(view, measurement) };
+}
+
+/** Judges waiting messages whose commit is not overdue. */
+function judgeBacklog(view: PartitionView, measurement: Measurement): Verdict {
+  const { advancedAt, trend } = view.history;
+  const status = 'reading';
+  if (trend?.growingSince !== undefined)
+    return { status, isFine: false, fact: { type: 'lagGrowing', at: trend.growingSince } };
+  if (advancedAt !== undefined && view.source.now - advancedAt <= getAllowedDelayMs(view))
+    return { status, isFine: true, fact: findLateStart(view, measurement) };
+  return {
+    status,
+    isFine: false,
+    fact: findDelivery(view, measurement) ?? findOldMessage(view, measurement),
+  };
+}
+
+/** A timestamp does not prove a stall, but it is the only evidence that a single poll has. */
+function findOldMessage(view: PartitionView, { waiting }: Measurement): ProgressFact | undefined {
+  const first = waiting?.first;
+  if (view.source.reportsFetches || first === undefined || first.timestamp < 0) return undefined;
+  const ageMs = view.source.now - first.timestamp;
+  return ageMs < getAllowedDelayMs(view) ? undefined : { type: 'oldMessage', offset: first.offset, ageMs };
+}
+
+/** A commit that was overdue before the outage is still overdue. The outage itself does not count. */
+function judgeOfflinePartition(view: PartitionView): Verdict {
+  const { wait, committed = 0 } = view.history;
+  const isWaiting = wait !== undefined && committed <= wait.from && view.group.kind !== 'share';
+  const isOverdue = isWaiting && isCommitOverdue(view);
+  return { status: isOverdue ? 'not-committing' : 'reading', isFine: false, fact: { type: 'noLeader' } };
+}
+
+/** The consumer may have dropped a retried message, or processed one twice after a timeout. */
+function findPassedRepeat(
+  { source, history, readers }: PartitionView,
+  { redeliveries }: Measurement,
+): Redelivery | undefined {
+  return [findTimeoutRepeat(readers, history.takeover?.at), ...redeliveries].findLast(
+    (repeat) =>
+      repeat !== undefined &&
+      repeat.offset < (history.committed ?? 0) &&
+      source.now - repeat.at <= lossNoteMs,
+  );
+}
+
+interface GroupClients {
+  readonly kind: GroupState['kind'] | undefined;
+  readonly members: readonly { readonly clientId: string }[];
+}
+
+/** With the classic protocol, only the client IDs identify Kafka Streams. */
+export function isStreamsApplication({ kind, members }: GroupClients): boolean {
+  return kind === 'streams' || members.some(({ clientId }) => clientId.includes('-StreamThread-'));
+}
+
+/** The group ID does not identify a sink, because a connector can override it. */
+export function isConnectSink({ members }: Pick<GroupClients, 'members'>): boolean {
+  return members.some(({ clientId }) => parseConnectClientId(clientId)?.kind === 'consumer');
+}
+
+/** Returns the time after which a commit is overdue with the default settings of the group's clients. */
+export function getMaxCommitDelayMs(group: GroupClients): number {
+  if (isConnectSink(group)) return maxSinkCommitDelayMs;
+  return isStreamsApplication(group) ? maxStreamsCommitDelayMs : maxCommitDelayMs;
+}
+
+/** Returns the time after which a group without a commit is `not-committing`. */
+export function getAllowedDelayMs({ source, group, commitInterval }: PartitionView): number {
+  const defaultMs = getMaxCommitDelayMs(group);
+  if (commitInterval === undefined) return defaultMs;
+  if (!source.reportsFetches) return Math.max(defaultMs, 2 * commitInterval.durationMs);
+  // An Eddy cluster observes whole waits, so the default applies until it has proved too short.
+  const { repeatedDurationMs } = commitInterval;
+  return repeatedDurationMs < defaultMs ? defaultMs : repeatedDurationMs + learnedMarginMs;
+}
+
+function isCommitOverdue(view: PartitionView): boolean {
+  return (view.history.wait?.ownedMs ?? 0) >= getAllowedDelayMs(view);
+}
+
+/** During the first polls, a group that commits rarely differs from a stuck one only by newer messages. */
+function mayCommitRarely({ source, history, commitInterval }: PartitionView): boolean {
+  const { now, firstPolledAt } = source;
+  if (firstPolledAt === undefined || commitInterval?.isKnown) return false;
+  const { since = now, messageAgeMs } = history.wait ?? {};
+  if (since - firstPolledAt >= maxUnknownIntervalMs) return false;
+  // Without a timestamp or an observed commit, the wait can have any length.
+  if (messageAgeMs === undefined && history.advancedAt === undefined) return false;
+  return Math.max(messageAgeMs ?? 0, now - since) < maxUnknownIntervalMs;
+}
+
+/** Returns true if the offsets and members justify reading the waiting messages of a polled cluster. */
+export function isSuspectedStall(view: PartitionView): boolean {
+  return isCommitOverdue(view) || (view.history.wait?.restarts ?? 0) > 0;
+}
+
+/** A share group commits no offsets, and the broker limits the deliveries of a message. */
+function checkCommits(view: PartitionView, measurement: Measurement): Verdict | undefined {
+  const { source, group, history } = view;
+  const { wait } = history;
+  if (wait === undefined || group.kind === 'share') return undefined;
+  const isOverdue = isCommitOverdue(view);
+  const retry = measurement.redeliveries.findLast(({ offset }) => offset >= wait.from);
+  // A healthy group has the same committed offset as a failing one until its next commit.
+  if (retry !== undefined && (isOverdue || !measurement.isAmbiguous)) {
+    const fact = { type: 'redelivered', ...retry } as const;
+    if (source.now - retry.at <= maxRetryAgeMs) return { status: 'retrying', isFine: false, fact };
+    return { status: isOverdue ? 'not-committing' : 'reading', isFine: false, fact };
+  }
+  const { first, count = 0 } = measurement.waiting ?? {};
+  if (first === undefined && (source.reportsFetches || count <= maxMarkerOffsets)) return undefined;
+  const offset = first?.offset ?? wait.from;
+  if (wait.receivedAt !== undefined && wait.ownedMs < maxBackoffMs && isRetryName(history.topic))
+    return { status: 'reading', isFine: false, fact: { type: 'backoff', offset, at: wait.receivedAt } };
+  if (!isOverdue || mayCommitRarely(view)) return undefined;
+  const publishedAt = findResultTime(view);
+  if (publishedAt !== undefined)
+    return { status: 'reading', isFine: false, fact: { type: 'publishing', at: publishedAt } };
+  const type = source.reportsFetches && !measurement.isAmbiguous ? 'notReceived' : 'notCommitted';
+  const fact = findDelivery(view, measurement) ?? { type, offset, at: wait.since };
+  return { status: 'not-committing', isFine: false, fact };
+}
+
+/**
+ * Returns the time of the latest result if the consumer appears to work through a batch. An application can
+ * also publish for other reasons, so its output excuses only the time that the waiting messages can take.
+ */
+function findResultTime(view: PartitionView): number | undefined {
+  const { source, history, owner, outputs } = view;
+  if (owner === undefined || outputs === undefined || history.wait === undefined) return undefined;
+  const { ownedMs, peakGroupLag = 0, restarts } = history.wait;
+  if (restarts >= minLoopRestarts) return undefined;
+  if (ownedMs >= Math.min(maxBatchMs, peakGroupLag * maxCommitDelayMs)) return undefined;
+  const at = outputs.getLatestTime(owner);
+  return source.now - at < getAllowedDelayMs(view) ? at : undefined;
+}
+
+function checkTransaction({ source, history }: PartitionView): Verdict | undefined {
+  if (history.blocked === undefined) return undefined;
+  const [oldest] = source.openTransactions
+    .filter(({ partitions }) => partitions.some((partition) => isSamePartition(partition, history)))
+    .sort((a, b) => a.startedAt - b.startedAt);
+  const at = oldest?.startedAt ?? history.blocked.since;
+  const readsUncommitted = (history.committed ?? 0) > history.blocked.offset;
+  if (readsUncommitted || source.now - at < minBlockedMs) return undefined;
+  const fact = { type: 'transaction', transactionalId: oldest?.transactionalId, at } as const;
+  return { status: 'waiting-for-transaction', isFine: false, fact };
+}
+
+function findDelivery(
+  { history }: PartitionView,
+  { waiting, isAmbiguous }: Measurement,
+): ProgressFact | undefined {
+  const at = history.wait?.receivedAt;
+  const offset = waiting?.first?.offset;
+  if (at === undefined || offset === undefined || isAmbiguous) return undefined;
+  return { type: 'received', offset, at, hasCommitted: history.committed !== undefined };
+}
+
+function findLateStart(
+  { source, history, readers }: PartitionView,
+  { range, from }: Measurement,
+): ProgressFact | undefined {
+  if (
+    history.committed !== undefined ||
+    !source.reportsFetches ||
+    range === undefined ||
+    from === undefined ||
+    from <= range.start
+  )
+    return undefined;
+  let count = 0;
+  // The group can have received messages before its offsets were deleted.
+  for (const { start, end } of listUnreceived(readers, { start: range.start, end: from }))
+    count += source.countMessages(history, start).count - source.countMessages(history, end).count;
+  return count > 0 ? { type: 'startedLate', offset: from, count } : undefined;
+}
+
+function explainUnknown(
+  { source, history }: PartitionView,
+  { range, isAmbiguous }: Measurement,
+): ProgressFact {
+  const { committed, consumer } = history;
+  if (committed !== undefined && range !== undefined) return { type: 'beyondEnd', committed, end: range.end };
+  if (isAmbiguous && consumer !== undefined) return { type: 'sharedClientId', clientId: consumer.clientId };
+  return { type: source.reportsFetches ? 'notFetching' : 'unknownStart' };
+}

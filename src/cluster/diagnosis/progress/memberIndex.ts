@@ -1,0 +1,302 @@
+/** Tracks the heartbeats of members, how they departed, and their evictions. */
+import { BoundedMap } from '../../../base/boundedMap.ts';
+import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import type { ClientFamily } from '../clientFamily.ts';
+import type {
+  ClientActivity,
+  Disconnected,
+  LeaveSent,
+  MemberActive,
+  MemberRemoved,
+  ObservedClient,
+} from '../events.ts';
+import { isPollTimeout } from '../history/handovers.ts';
+import { DebuggerPauses, getOverlapMs, type Period, resumeGraceMs } from './debuggerPauses.ts';
+import type { DepartureFact } from './groupProgress.ts';
+
+export interface Departure extends Pick<DepartureFact, 'cause' | 'at'> {
+  /** The time at which the membership ended. */
+  readonly endedAt: number;
+}
+
+/** The evictions of one consumer, which is identified by its connection to the coordinator. */
+export interface Evictions {
+  readonly groupId: string;
+  readonly client: ObservedClient;
+  readonly topic: string | undefined;
+  readonly count: number;
+  readonly cause: 'pollInterval' | 'sessionTimeout';
+  readonly at: number;
+  /** The time between the last two evictions, or from connecting to the first one. */
+  readonly periodMs: number;
+}
+
+/** A client has ended its membership during a pause, because of a timeout that it enforces itself. */
+type PauseExit = Pick<Evictions, 'cause' | 'at'>;
+
+interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client'> {
+  readonly connectedAt: number;
+  activeAt: number;
+  removedAt?: number;
+  isClosedByBroker?: boolean;
+  /** One of the topics that were assigned to it. */
+  topic?: string;
+  /** It counts as an eviction if the same connection becomes active again. */
+  removal?: MemberRemoved | undefined;
+  evictions?: Evictions;
+  /** The latest silence that the brokers have waited for, including the grace period. */
+  pause?: Period;
+  pauseExit?: PauseExit;
+}
+
+const maxConsumers = 5_000;
+/** Members send a heartbeat every 3 s, or every 5 s with the consumer protocol. */
+const maxHeartbeatAgeMs = 7_000;
+/** KafkaJS sends a heartbeat only between fetches and messages, so shorter gaps are normal. */
+const minSilenceMs = 10_000;
+/** A consumer that resubscribes returns immediately. An evicted one first finishes its messages. */
+const minAbsenceMs = 500;
+/** These clients send heartbeats during processing, so a session timeout means that the process stopped. */
+const backgroundHeartbeatFamilies: readonly ClientFamily[] = ['java', 'librdkafka', 'go'];
+
+export class MemberIndex {
+  readonly pauses = new DebuggerPauses();
+  readonly #byConnection = new BoundedMap<number, Consumer>(maxConsumers);
+  readonly #byMemberId = new BoundedMap<string, Consumer>(maxConsumers);
+  /** The latest departure of each member. With the consumer protocol, a member returns with the same ID. */
+  readonly #departures = new BoundedMap<string, Departure>(maxConsumers);
+
+  observe(activity: ClientActivity): void {
+    if (activity.type === 'memberActive') this.#addActivity(activity);
+    else if (activity.type === 'holdChanged') this.pauses.observe(activity);
+    else if (activity.type === 'leaveSent') this.#addLeave(activity);
+    else if (activity.type === 'disconnected') this.#addDisconnect(activity);
+    else if (activity.type === 'offsetRead') {
+      const consumer = this.#byConnection.get(activity.client.connectionId);
+      if (consumer !== undefined) consumer.topic = activity.topic;
+    } else if (activity.type === 'memberRemoved') this.#addRemoval(activity);
+  }
+
+  /**
+   * Returns the departure of a member that is no longer in its group. The coordinator reports no timeout
+   * during a rebalance, so the first call records it from the state of the member's connection.
+   */
+  resolveDeparture(memberId: string, now: number): Departure | undefined {
+    const consumer = this.#byMemberId.get(memberId);
+    const isUnreported = consumer !== undefined && !this.#departures.has(memberId);
+    if (isUnreported && (this.hasLeft(memberId) || this.isSilent(memberId, now)))
+      this.#addLoss(consumer, now);
+    return this.#departures.get(memberId);
+  }
+
+  /** Returns the member's departure if its latest request was to leave. */
+  findLeave(memberId: string): Departure | undefined {
+    const departure = this.#departures.get(memberId);
+    if (departure?.cause !== 'left') return undefined;
+    return departure.at >= (this.#byMemberId.get(memberId)?.activeAt ?? 0) ? departure : undefined;
+  }
+
+  /** Returns true if the member had left its group before the given time. */
+  hadLeft(memberId: string, at: number): boolean {
+    return (this.findLeave(memberId)?.at ?? at) < at;
+  }
+
+  /** Returns the time of the member's last request if it has missed several heartbeats since. */
+  findSilenceStart(memberId: string, now: number): number | undefined {
+    const activeAt = this.#byMemberId.get(memberId)?.activeAt ?? now;
+    return now - activeAt > minSilenceMs ? activeAt : undefined;
+  }
+
+  /** Returns true if the member's connection already served the group at the given time. */
+  wasConnected(memberId: string, at: number): boolean {
+    return (this.#byMemberId.get(memberId)?.connectedAt ?? Number.POSITIVE_INFINITY) <= at;
+  }
+
+  /** Returns the member that uses this connection to the group's coordinator. */
+  findMemberId({ connectionId }: ObservedClient, groupId: string): string | undefined {
+    const consumer = this.#byConnection.get(connectionId);
+    return consumer?.groupId === groupId ? consumer.memberId : undefined;
+  }
+
+  /** Returns true if the member was removed or has disconnected. */
+  hasLeft(memberId: string): boolean {
+    const consumer = this.#byMemberId.get(memberId);
+    if (consumer === undefined) return false;
+    return (
+      (consumer.removedAt ?? 0) >= consumer.activeAt || !this.#byConnection.has(consumer.client.connectionId)
+    );
+  }
+
+  /** Returns true if the member has sent no request since the cluster started. A full index cannot know. */
+  isUnseen(memberId: string): boolean {
+    return !this.#byMemberId.has(memberId) && this.#byMemberId.size < maxConsumers;
+  }
+
+  /** Returns true if the member has stopped sending heartbeats, as it does at a breakpoint. */
+  isSilent(memberId: string, now: number): boolean {
+    return now - (this.#byMemberId.get(memberId)?.activeAt ?? now) > maxHeartbeatAgeMs;
+  }
+
+  /** Returns true if the member is connected, and sends heartbeats. */
+  isRunning(memberId: string, now: number): boolean {
+    return this.#byMemberId.has(memberId) && !this.hasLeft(memberId) && !this.isSilent(memberId, now);
+  }
+
+  /** Returns true if the member has disconnected, and was already silent at the given time. */
+  hadStopped(memberId: string, at: number): boolean {
+    const connectionId = this.#byMemberId.get(memberId)?.client.connectionId;
+    return connectionId !== undefined && !this.#byConnection.has(connectionId) && this.isSilent(memberId, at);
+  }
+
+  /** Returns true if a broker has closed the member's connection, and the member has not returned yet. */
+  awaitsReconnect(memberId: string): boolean {
+    return this.#byMemberId.get(memberId)?.isClosedByBroker === true;
+  }
+
+  /** Returns the time of the member's last request if it has disconnected and stayed silent since. */
+  findStopTime(memberId: string, now: number): number | undefined {
+    if (this.awaitsReconnect(memberId)) return undefined;
+    return this.hadStopped(memberId, now) ? this.#byMemberId.get(memberId)?.activeAt : undefined;
+  }
+
+  /** Returns the evictions of connected consumers, unless the next one is overdue. */
+  listEvictions(now: number): readonly Evictions[] {
+    return [...this.#byConnection.values()]
+      .flatMap(({ evictions }) => evictions ?? [])
+      .filter(({ at, periodMs }) => now - at <= 3 * periodMs + maxHeartbeatAgeMs);
+  }
+
+  /** Returns the time of the member's last request if it is silent, and the brokers wait for it. */
+  findPauseStart(memberId: string, now: number): number | undefined {
+    if (this.pauses.mode !== 'always' && !this.pauses.includes(now)) return undefined;
+    const from = this.#findHoldable(memberId)?.activeAt;
+    if (from === undefined || this.hasLeft(memberId) || !this.isSilent(memberId, now)) return undefined;
+    if (this.pauses.mode === 'always') return from;
+    // A pause does not explain a silence that was already reported before it.
+    return this.pauses.getRunningMs({ from, until: now }) > minSilenceMs ? undefined : from;
+  }
+
+  /** Returns the part of a period that the member may have spent in a debugger. The period ends now. */
+  getPausedMs(memberId: string, period: Period): number {
+    const consumer = this.#findHoldable(memberId);
+    if (consumer === undefined) return 0;
+    const pause = this.#findPause(consumer, period.until);
+    return Math.max(this.pauses.getPausedMs(period), pause === undefined ? 0 : getOverlapMs(pause, period));
+  }
+
+  findPauseExit(memberId: string): PauseExit | undefined {
+    return this.#findHoldable(memberId)?.pauseExit;
+  }
+
+  /** The brokers hold only connected members, and no practice consumers. */
+  #findHoldable(memberId: string): Consumer | undefined {
+    const consumer = this.#byMemberId.get(memberId);
+    if (consumer === undefined || isPracticeClientId(consumer.client.clientId)) return undefined;
+    return this.#byConnection.has(consumer.client.connectionId) ? consumer : undefined;
+  }
+
+  /** Returns the consumer's current or latest silence that the brokers have waited for. */
+  #findPause(consumer: Consumer, now: number): Period | undefined {
+    const from = this.findPauseStart(consumer.memberId, now);
+    return from === undefined ? consumer.pause : { from, until: now + resumeGraceMs };
+  }
+
+  /** Records the end of a silence. Returns true if the consumer has just resumed. */
+  #resume(consumer: Consumer, at: number): boolean {
+    const pause = this.#findPause(consumer, at);
+    if (pause === undefined) return false;
+    consumer.pause = pause;
+    return at < pause.until;
+  }
+
+  #addDisconnect({ client, isClosedByBroker = false }: Disconnected): void {
+    const consumer = this.#byConnection.get(client.connectionId);
+    if (consumer !== undefined) consumer.isClosedByBroker = isClosedByBroker;
+    this.#byConnection.delete(client.connectionId);
+  }
+
+  #addLeave({ at, client, memberId, clientReason }: LeaveSent): void {
+    const consumer = this.#byMemberId.get(memberId);
+    if (consumer === undefined) return;
+    const cause = client.clientId === consumer.client.clientId ? getLeaveCause(clientReason) : 'removed';
+    this.#departures.set(memberId, { cause, at, endedAt: at });
+  }
+
+  #addRemoval(removal: MemberRemoved): void {
+    const consumer = this.#byMemberId.get(removal.memberId);
+    if (consumer === undefined) return;
+    const wasPaused = this.#resume(consumer, removal.at) || this.pauses.includes(removal.at);
+    consumer.removedAt = removal.at;
+    this.#addDeparture(consumer, removal);
+    // The brokers wait for a connected member, so librdkafka has timed out its own session.
+    if (wasPaused && removal.cause === 'sessionTimeout' && consumer.client.family === 'librdkafka')
+      consumer.pauseExit = { cause: 'sessionTimeout', at: removal.at };
+    if (!canBeEviction(removal, consumer)) return;
+    if (wasPaused && removal.cause === 'left') consumer.pauseExit = { cause: 'pollInterval', at: removal.at };
+    else if (removal.clientReason) addEviction(consumer, removal);
+    else consumer.removal = removal;
+  }
+
+  #addDeparture(consumer: Consumer, { at, cause, clientReason }: MemberRemoved): void {
+    const { memberId, activeAt } = consumer;
+    const isRecorded = (this.#departures.get(memberId)?.endedAt ?? -1) >= activeAt;
+    if (isRecorded) return;
+    const isConnected = this.#byConnection.has(consumer.client.connectionId);
+    const times = { at, endedAt: at };
+    if (cause === 'left') this.#departures.set(memberId, { cause: getLeaveCause(clientReason), ...times });
+    else if (cause === 'sessionTimeout' || !isConnected) this.#addLoss(consumer, at);
+    else this.#departures.set(memberId, { cause: 'rebalance-timeout', ...times });
+  }
+
+  #addLoss({ memberId, client, activeAt }: Consumer, endedAt: number): void {
+    const cause = this.#byConnection.has(client.connectionId) ? 'session-timeout' : 'disconnected';
+    this.#departures.set(memberId, { cause, at: activeAt, endedAt });
+  }
+
+  #addActivity({ at, client, groupId, memberId }: MemberActive): void {
+    const previous = this.#byConnection.get(client.connectionId);
+    const isKnown = previous?.groupId === groupId && previous.memberId === memberId;
+    if (previous !== undefined) this.#resume(previous, at);
+    const inherited = previous?.groupId === groupId ? previous : { connectedAt: at };
+    const consumer: Consumer = isKnown ? previous : { ...inherited, client, groupId, memberId, activeAt: at };
+    // A member can use several connections. The one with its latest request represents it.
+    if (this.#byMemberId.get(memberId) !== consumer || !isKnown) {
+      this.#byConnection.set(client.connectionId, consumer);
+      this.#byMemberId.set(memberId, consumer);
+      // With the consumer protocol, a removal names the member with its client ID as a prefix.
+      if (!memberId.startsWith(client.clientId))
+        this.#byMemberId.set(`${client.clientId}-${memberId}`, consumer);
+    }
+    const { removal } = consumer;
+    const isResubscription = removal?.cause === 'left' && at - removal.at < minAbsenceMs;
+    if (removal !== undefined && !isResubscription) addEviction(consumer, removal);
+    consumer.removal = undefined;
+    consumer.activeAt = at;
+  }
+}
+
+function getLeaveCause(clientReason: string | undefined): Departure['cause'] {
+  return isPollTimeout(clientReason) ? 'poll-timeout' : 'left';
+}
+
+function canBeEviction({ at, cause, clientReason }: MemberRemoved, { client, activeAt }: Consumer): boolean {
+  if (clientReason) return isPollTimeout(clientReason);
+  // KafkaJS and the Go clients have no poll interval, so they leave only on purpose.
+  if (cause === 'left') return client.family !== 'kafkajs' && client.family !== 'go';
+  if (!backgroundHeartbeatFamilies.includes(client.family)) return true;
+  // After a pause or a sleep, a client can send a last request just before it abandons its session.
+  return cause !== 'sessionTimeout' && at - activeAt <= maxHeartbeatAgeMs / 2;
+}
+
+function addEviction(consumer: Consumer, { at, cause }: MemberRemoved): void {
+  const { groupId, client, topic, evictions, connectedAt } = consumer;
+  consumer.evictions = {
+    groupId,
+    client,
+    topic,
+    count: (evictions?.count ?? 0) + 1,
+    cause: cause === 'sessionTimeout' ? cause : 'pollInterval',
+    at,
+    periodMs: at - (evictions?.at ?? connectedAt),
+  };
+}

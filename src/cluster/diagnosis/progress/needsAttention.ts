@@ -1,0 +1,49 @@
+/** Decides which progress the views mark with a warning, and which message they link to. */
+
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import {
+  compareProgress,
+  findIdleReason,
+  type GroupProgress,
+  isAbruptDeparture,
+  isPaused,
+  isUnsubscribed,
+  type Progress,
+} from './groupProgress.ts';
+
+/**
+ * Returns true if the views show a warning. A group that was stopped, is rebalancing or is about to commit is
+ * not known to be fine either, but these states are part of normal work.
+ */
+export function needsAttention(
+  progress: Pick<Progress, 'status' | 'isFine' | 'fact' | 'waiting'> | undefined,
+): boolean {
+  if (progress === undefined || progress.isFine || isUnsubscribed(progress) || isPaused(progress))
+    return false;
+  const { status, fact, waiting } = progress;
+  // Many applications end without leaving. After the session timeout, that matters if messages may wait.
+  if (fact?.type === 'departed' && fact.cause === 'disconnected') return waiting !== 0;
+  if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
+  if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing' || fact?.type === 'rejoinedAfterPause')
+    return true;
+  if (status === 'stopped') return fact?.type === 'disconnected' && !fact.isOrderly;
+  if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
+  if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;
+  return status !== 'rebalancing';
+}
+
+/**
+ * Returns the next message in the partition that needs the most attention, or the message that the group has
+ * retried and then committed. Returns undefined for a group that works normally.
+ */
+export function findNotableMessage(
+  progress: Omit<GroupProgress, 'groupId'> | undefined,
+): (TopicPartition & { readonly offset: number }) | undefined {
+  if (progress === undefined || !(needsAttention(progress) || progress.status === 'stopped'))
+    return undefined;
+  for (const { topic, partition, isFine, fact, next } of progress.partitions.toSorted(compareProgress)) {
+    const offset = fact?.type === 'redeliveredAndCommitted' ? fact.offset : next;
+    if (!isFine && !isUnsubscribed({ fact }) && offset !== undefined) return { topic, partition, offset };
+  }
+  return undefined;
+}

@@ -1,0 +1,118 @@
+/** The owners and commits of one group in one partition, and how long its next message has waited. */
+
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { MemberState } from '../clusterState.ts';
+import { CommitHistory } from './commitHistory.ts';
+import type { LagTrend } from './lagTrend.ts';
+
+export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
+
+/** The wait of one message for its commit. */
+export interface Wait {
+  /** The offset from which messages are waiting. */
+  readonly from: number;
+  readonly since: number;
+  /** The members at `since`. A rolling deployment replaces them, so their departure is not a restart. */
+  readonly initialMembers: readonly MemberState[];
+  /**
+   * The time during which the partition had a running owner. It starts again with a new owner, except in a
+   * series of restarts, because a consumer that crashes often leaves and joins again.
+   */
+  ownedMs: number;
+  /** The time of the previous update, if the partition had an owner then. */
+  ownedAt: number | undefined;
+  /** The time that the consumer may have spent in a debugger. It is not part of `ownedMs`. */
+  pausedMs: number;
+  updatedAt: number;
+  /** The time of the message's first delivery. */
+  receivedAt?: number | undefined;
+  /** The age of the message at the latest update, according to its timestamp. */
+  messageAgeMs?: number | undefined;
+  /** True if the consumer has retried a message during the wait. */
+  wasRetried?: boolean;
+  /** The highest lag of the whole group during the wait. */
+  peakGroupLag?: number;
+  /** The number of later members that received the partition and left. */
+  restarts: number;
+  restartedAt?: number | undefined;
+}
+
+/** Fewer restarts without a commit are not a crash loop. */
+export const minLoopRestarts = 2;
+
+export class PartitionHistory implements TopicPartition {
+  readonly groupId: string;
+  readonly topic: string;
+  readonly partition: number;
+  readonly commits = new CommitHistory();
+  committed: number | undefined;
+  /** The time at which the commit was last seen to advance. */
+  advancedAt: number | undefined;
+  previousAdvancedAt: number | undefined;
+  /** The time at which the commit was last seen to move back. Earlier deliveries are not retries. */
+  rewoundAt = 0;
+  /** The current owner, or the previous one. */
+  consumer: Consumer | undefined;
+  /** The client ID of the latest consumer that has assigned the partition to itself. */
+  manualClientId: string | undefined;
+  /** The latest request for the offset from an application that is not a member. */
+  nonMemberRead: { readonly clientId: string; readonly at: number } | undefined;
+  /** The time of the latest commit that did not come from a member's connection, such as an offset reset. */
+  nonMemberCommitAt = 0;
+  /** The latest member that has read the partition's offset, and the time of its first request. */
+  takeover: { readonly memberId: string; readonly at: number } | undefined;
+  /** The time since which every update has seen an owner. */
+  ownedSince: number | undefined;
+  /** The time since which no update has seen an owner or a rebalance. */
+  unownedSince: number | undefined;
+  /** The latest owner that has left the group and was replaced. */
+  previousConsumer: Consumer | undefined;
+  /**
+   * The partition's end when it first had an owner. A consumer without a commit has started there or before.
+   */
+  firstEnd: number | undefined;
+  wait: Wait | undefined;
+  /** Only for a cluster that does not report fetches. */
+  trend: LagTrend | undefined;
+  /** The last stable offset while it is below the end, and since when it has been there. */
+  blocked: { readonly offset: number; readonly since: number } | undefined;
+
+  constructor(groupId: string, { topic, partition }: TopicPartition, committed: number | undefined) {
+    this.groupId = groupId;
+    this.topic = topic;
+    this.partition = partition;
+    this.committed = committed;
+  }
+
+  setCommitted(committed: number | undefined, now: number): void {
+    if (committed === this.committed) return;
+    const hasAdvanced = (committed ?? -1) > (this.committed ?? -1);
+    this.previousAdvancedAt = hasAdvanced ? this.advancedAt : undefined;
+    this.advancedAt = hasAdvanced ? now : undefined;
+    if (!hasAdvanced) {
+      this.rewoundAt = now;
+      this.trend = undefined;
+    }
+    this.committed = committed;
+    this.wait = undefined;
+  }
+
+  /** @param hasLeft returns true if a member is no longer in the group */
+  setConsumer(consumer: Consumer, at: number, hasLeft: (memberId: string) => boolean): void {
+    const previous = this.consumer;
+    this.consumer = consumer;
+    if (previous === undefined || previous.memberId === consumer.memberId) return;
+    this.ownedSince = undefined;
+    const isReplacement = hasLeft(previous.memberId);
+    if (isReplacement) this.previousConsumer = previous;
+    const { wait } = this;
+    if (wait === undefined) return;
+    if (isReplacement && !wait.initialMembers.some(({ memberId }) => memberId === previous.memberId)) {
+      wait.restarts++;
+      wait.restartedAt = at;
+    }
+    if (isReplacement && wait.restarts >= minLoopRestarts) return;
+    wait.ownedMs = 0;
+    wait.ownedAt = undefined;
+  }
+}

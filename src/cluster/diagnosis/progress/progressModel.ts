@@ -1,0 +1,374 @@
+/**
+ * The one model of how consumer groups are doing. An Eddy cluster runs it with the activity of its clients.
+ * For another cluster, Eddy's client runs it on polled offsets, and it then knows no positions or deliveries.
+ */
+
+import { BoundedMap } from '../../../base/boundedMap.ts';
+import { addTo } from '../../../base/multimap.ts';
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import {
+  formatPartition,
+  type GroupState,
+  listSubscribedTopics,
+  type MemberState,
+  type ProgressSource,
+} from '../clusterState.ts';
+import { ConnectionIndex } from '../connections/connectionIndex.ts';
+import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
+import { DeliveryHistory } from '../history/deliveryHistory.ts';
+import { isElectionGroup } from '../isElectionGroup.ts';
+import { CommitInterval } from './commitInterval.ts';
+import {
+  type GroupProgress,
+  isUnsubscribed,
+  type PartitionProgress,
+  summarizeProgress,
+} from './groupProgress.ts';
+import { isOwnChangelog } from './isOwnChangelog.ts';
+import { judgeIdleGroup, judgeMembers } from './judgeMembers.ts';
+import type { Verdict } from './judgePartition.ts';
+import { judgePause } from './judgePause.ts';
+import { findManualConsumer, hasManualConsumer } from './manualConsumer.ts';
+import { type Measurement, measurePartition, type PartitionView } from './measurePartition.ts';
+import { type Departure, MemberIndex } from './memberIndex.ts';
+import { findCurrentTopics, type Membership } from './membership.ts';
+import { OutputIndex } from './outputIndex.ts';
+import { PartitionHistory } from './partitionHistory.ts';
+import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
+
+/** A partition in which a message waits for a group, with the observations behind its progress. */
+export interface WaitingPartition extends PartitionView {
+  readonly measurement: Measurement;
+}
+
+/** The result of an update. */
+export interface ConsumerState extends Pick<ProgressModel, 'members' | 'readers'> {
+  readonly groups: readonly GroupProgress[];
+  readonly waitingPartitions: readonly WaitingPartition[];
+}
+
+interface GroupHistory {
+  readonly partitions: Map<string, PartitionHistory>;
+  readonly commitInterval: CommitInterval;
+  rebalancingSince?: number | undefined;
+  emptySince?: number | undefined;
+  /** The member that has sent the latest request. */
+  lastMemberId?: string | undefined;
+  /** The client ID of the latest commit, which identifies a consumer that assigns its partitions itself. */
+  committerId?: string;
+}
+
+const maxGroups = 20_000;
+const rebalancingStates: ReadonlySet<string> = new Set([
+  'PreparingRebalance',
+  'CompletingRebalance',
+  'Assigning',
+  'Reconciling',
+]);
+
+/** Returns true for the rebalancing states of all group protocols. */
+export function isRebalancing(state: string): boolean {
+  return rebalancingStates.has(state);
+}
+
+export class ProgressModel {
+  readonly connections = new ConnectionIndex();
+  readonly members = new MemberIndex();
+  readonly readers: ReaderIndex;
+  readonly deliveries: DeliveryHistory;
+  readonly #outputs = new OutputIndex(this.connections);
+  readonly #groups = new BoundedMap<string, GroupHistory>(maxGroups);
+
+  constructor(deliveries = new DeliveryHistory(), listOwners: OwnerLister = () => []) {
+    this.deliveries = deliveries;
+    this.readers = new ReaderIndex(this.connections, deliveries, listOwners);
+  }
+
+  observe(activity: ClientActivity): void {
+    this.connections.observe(activity);
+    this.deliveries.observe(activity);
+    this.members.observe(activity);
+    if (activity.type === 'offsetRead') {
+      this.#addOffsetRead(activity);
+      return;
+    }
+    this.readers.observe(activity);
+    if (activity.type === 'memberActive' || activity.type === 'leaveSent')
+      this.#getGroup(activity.groupId).lastMemberId = activity.memberId;
+    else if (activity.type === 'batchSent') this.#outputs.add(activity);
+    else if (activity.type === 'commitSent') this.#addCommit(activity);
+    else if (activity.type === 'topicDeleted') {
+      for (const { partitions } of this.#groups.values())
+        for (const [key, { topic }] of partitions) if (topic === activity.topic) partitions.delete(key);
+    }
+  }
+
+  /** Measures the given groups, except election groups. The history of other groups is retained. */
+  update(source: ProgressSource, groups: readonly GroupState[]): ConsumerState {
+    const waitingPartitions: WaitingPartition[] = [];
+    const progress = groups
+      .filter((group) => !isElectionGroup(group))
+      .map((group) => this.#updateGroup(source, group, waitingPartitions));
+    return { groups: progress, waitingPartitions, members: this.members, readers: this.readers };
+  }
+
+  /** Returns true if a member has read the partition, and no update has found its topic unsubscribed. */
+  expectsConsumer(groupId: string, partition: TopicPartition): boolean {
+    return this.#groups.get(groupId)?.partitions.get(formatPartition(partition))?.consumer !== undefined;
+  }
+
+  /** Forgets the groups that no longer exist. */
+  retain(groupIds: ReadonlySet<string>): void {
+    for (const groupId of this.#groups.keys()) if (!groupIds.has(groupId)) this.#groups.delete(groupId);
+  }
+
+  /** Starts all waits again, because the clock has jumped or the cluster was disturbed. */
+  restartWaits(): void {
+    for (const { partitions } of this.#groups.values())
+      for (const history of partitions.values()) history.wait = undefined;
+  }
+
+  /** Excludes the time between the last update and the next one from all waits. */
+  suspendWaits(): void {
+    for (const { partitions } of this.#groups.values())
+      for (const { wait } of partitions.values()) if (wait !== undefined) wait.ownedAt = undefined;
+  }
+
+  #addCommit(activity: CommitSent): void {
+    const { at, client, groupId, offset } = activity;
+    const group = this.#getGroup(groupId);
+    if (client.family !== 'eddy') group.committerId = client.clientId;
+    const committer = client.family === 'eddy' ? undefined : client.connectionId;
+    const history = group.partitions.get(formatPartition(activity));
+    if (history === undefined) return;
+    history.commits.add(offset, at, committer);
+    if (this.members.findMemberId(client, groupId) === undefined) history.nonMemberCommitAt = at;
+  }
+
+  /** A consumer that crashes immediately can join and leave between two updates. */
+  #addOffsetRead(activity: OffsetRead): void {
+    const { at, client, groupId, offset } = activity;
+    const memberId = this.members.findMemberId(client, groupId);
+    // Eddy's views read the offsets of all groups.
+    const isView = client.family === 'eddy' && this.connections.findMemberGroup(client.clientId) !== groupId;
+    if (memberId === undefined && isView) return;
+    this.readers.observe(activity);
+    this.deliveries.addOffsetRead(activity, memberId);
+    if (memberId === undefined) {
+      const known = this.#groups.get(groupId)?.partitions.get(formatPartition(activity));
+      if (known !== undefined) known.nonMemberRead = { clientId: client.clientId, at };
+      return;
+    }
+    const history = this.#getPartition(groupId, activity, offset);
+    history.setCommitted(offset, at);
+    history.commits.add(offset, at);
+    if (history.takeover?.memberId !== memberId) history.takeover = { memberId, at };
+    const consumer = { memberId, clientId: client.clientId, family: client.family };
+    history.setConsumer(consumer, at, (previousId) => this.members.hasLeft(previousId));
+  }
+
+  #updateGroup(
+    source: ProgressSource,
+    group: GroupState,
+    waitingPartitions: WaitingPartition[],
+  ): GroupProgress {
+    const { groupId, members } = group;
+    const history = this.#getGroup(groupId);
+    // Static members that have left keep their group in the state Reconciling (KIP-848).
+    const haveAllLeft =
+      members.length > 0 && members.every(({ memberId }) => this.members.findLeave(memberId) !== undefined);
+    history.rebalancingSince =
+      isRebalancing(group.state) && !haveAllLeft ? (history.rebalancingSince ?? source.now) : undefined;
+    history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
+    this.#adoptManualConsumers(source, history);
+    learnCommitInterval(history, group, source.now);
+    const views = this.#listViews(source, group);
+    const membership: Membership = {
+      group,
+      index: this.members,
+      now: source.now,
+      rebalancingSince: history.rebalancingSince,
+      lastDeparture: this.#findLastDeparture(history, source.now),
+      topics: views.every(({ owner }) => owner !== undefined) ? undefined : findCurrentTopics(group),
+      advancedAt: views.reduce((latest, view) => Math.max(latest, view.history.advancedAt ?? 0), 0),
+      isManual: members.length === 0 && views.some(hasManualConsumer),
+    };
+    const partitions = [...views, ...listUnreadViews(source, group, views)].flatMap((view) => {
+      const measurement = measurePartition(view, this.members);
+      const verdict = judgePause(membership, view, judgeMembers(membership, view, measurement));
+      if (verdict.status === 'retrying' && view.history.wait !== undefined)
+        view.history.wait.wasRetried = true;
+      if (isUnsubscribed(verdict)) {
+        view.history.consumer = undefined;
+        if (view.history.committed === undefined) return [];
+      } else if (view.history.wait !== undefined) waitingPartitions.push({ measurement, ...view });
+      return toPartitionProgress(view, measurement, verdict);
+    });
+    const progress = { groupId, ...summarizeProgress(partitions), partitions };
+    for (const view of views) {
+      const { wait } = view.history;
+      if (wait !== undefined) wait.peakGroupLag = Math.max(wait.peakGroupLag ?? 0, progress.waiting ?? 0);
+    }
+    const idleCount = members.filter(({ assignment }) => assignment.length === 0).length;
+    if (partitions.length === 0 || (members.length > 0 && idleCount === members.length))
+      return { ...progress, ...judgeIdleGroup(membership), subject: undefined };
+    if (idleCount === 0 || progress.fact !== undefined) return progress;
+    return { ...progress, fact: { type: 'idleMembers', count: idleCount, memberCount: members.length } };
+  }
+
+  #findLastDeparture({ emptySince, lastMemberId }: GroupHistory, now: number): Departure | undefined {
+    if (emptySince === undefined || lastMemberId === undefined) return undefined;
+    return this.members.resolveDeparture(lastMemberId, now);
+  }
+
+  /** Replaces the former members of an empty group with the consumers that assign partitions themselves. */
+  #adoptManualConsumers(source: ProgressSource, group: GroupHistory): void {
+    const { emptySince, committerId } = group;
+    if (emptySince === undefined) return;
+    const endedAt = this.#findLastDeparture(group, source.now)?.endedAt ?? 0;
+    for (const history of group.partitions.values()) {
+      const manual = findManualConsumer(source, this.readers, history, { emptySince, endedAt, committerId });
+      if (manual === undefined) continue;
+      history.consumer = undefined;
+      history.manualClientId = manual.clientId;
+      group.lastMemberId = undefined;
+    }
+  }
+
+  /** Returns the partitions that have an owner or a commit, and those that have lost their owner. */
+  #listViews(source: ProgressSource, group: GroupState): readonly PartitionView[] {
+    const { groupId, members, state } = group;
+    const { partitions, committerId, commitInterval } = this.#getGroup(groupId);
+    const offsets = new Map(group.offsets.map((item) => [formatPartition(item), item]));
+    const owners = new Map<string, MemberState>();
+    for (const item of group.offsets) this.#getPartition(groupId, item, item.offset);
+    for (const member of members) {
+      for (const partition of member.assignment) {
+        owners.set(formatPartition(partition), member);
+        this.#getPartition(groupId, partition, undefined);
+      }
+    }
+    const hasLeft = (memberId: string): boolean => !members.some((member) => member.memberId === memberId);
+    const isSettled = members.length > 0 && !isRebalancing(state);
+    const views: PartitionView[] = [];
+    for (const [key, history] of partitions) {
+      const [owner, offset] = [owners.get(key), offsets.get(key)];
+      // A consumer that has left without a commit still has messages waiting, unless its offsets were
+      // deleted.
+      const isAbandoned =
+        (!isSettled || history.consumer !== undefined) &&
+        owner === undefined &&
+        history.committed === undefined &&
+        source.getRange(history) !== undefined;
+      if (
+        (owner === undefined && offset === undefined && !isAbandoned) ||
+        isOwnChangelog(group, history.topic)
+      ) {
+        partitions.delete(key);
+        continue;
+      }
+      history.setCommitted(offset?.offset, source.now);
+      commitInterval.isKnown ||= history.previousAdvancedAt !== undefined;
+      if (history.commits.isEmpty) history.commits.add(history.committed, source.now);
+      // During a rebalance, the state can still list the assignment of the previous generation.
+      if (owner !== undefined && (isSettled || history.consumer === undefined))
+        history.setConsumer(owner, source.now, hasLeft);
+      history.ownedSince = owner && (history.ownedSince ?? source.now);
+      history.unownedSince = isSettled && !owner ? (history.unownedSince ?? source.now) : undefined;
+      const clientId = history.consumer?.clientId ?? history.manualClientId ?? committerId;
+      const readers = clientId === undefined ? [] : this.readers.list(history, clientId, groupId);
+      views.push({
+        source,
+        group,
+        history,
+        owner,
+        readers,
+        reportedLag: offset?.lag,
+        commitInterval,
+        outputs: this.#outputs,
+      });
+    }
+    return views;
+  }
+
+  #getGroup(groupId: string): GroupHistory {
+    return this.#groups.getOrCreate(groupId, () => ({
+      partitions: new Map(),
+      commitInterval: new CommitInterval(),
+    }));
+  }
+
+  #getPartition(groupId: string, partition: TopicPartition, committed: number | undefined): PartitionHistory {
+    const { partitions } = this.#getGroup(groupId);
+    const key = formatPartition(partition);
+    const history = partitions.get(key) ?? new PartitionHistory(groupId, partition, committed);
+    partitions.set(key, history);
+    return history;
+  }
+}
+
+/** A wait that has ended after a restart or an offset reset does not show the interval. */
+function learnCommitInterval(history: GroupHistory, { members, offsets }: GroupState, now: number): void {
+  const memberIds = new Set(members.map(({ memberId }) => memberId));
+  for (const item of offsets) {
+    const { wait, consumer } = history.partitions.get(formatPartition(item)) ?? {};
+    if (wait === undefined || consumer === undefined || item.offset <= wait.from) continue;
+    const wasMember = wait.initialMembers.some(({ memberId }) => memberId === consumer.memberId);
+    if (wasMember && memberIds.has(consumer.memberId)) history.commitInterval.add(wait, now);
+  }
+}
+
+/**
+ * Returns the partitions of the group's topics that `views` omits, unless they are known to be empty. They
+ * have neither an owner nor a commit, so their lag depends on the `auto.offset.reset` of a future owner.
+ */
+function listUnreadViews(
+  source: ProgressSource,
+  group: GroupState,
+  views: readonly PartitionView[],
+): readonly PartitionView[] {
+  const listedByTopic = new Map<string, number[]>();
+  for (const { history } of views) addTo(listedByTopic, history.topic, history.partition);
+  const unread: PartitionView[] = [];
+  for (const topic of listExpectedTopics(group, views)) {
+    const listed = new Set(listedByTopic.get(topic));
+    const count = source.countPartitions(topic);
+    for (let partition = 0; partition < count; partition++) {
+      if (listed.has(partition)) continue;
+      const range = source.getRange({ topic, partition });
+      if (range !== undefined && range.end <= range.start) continue;
+      const history = new PartitionHistory(group.groupId, { topic, partition }, undefined);
+      unread.push({ source, group, history, owner: undefined, readers: [], reportedLag: undefined });
+    }
+  }
+  return unread;
+}
+
+/** Returns the topics of which the group should read every partition. */
+function listExpectedTopics(group: GroupState, views: readonly PartitionView[]): Iterable<string> {
+  if (isRebalancing(group.state)) return [];
+  if (group.members.length > 0)
+    return listSubscribedTopics(group).filter((topic) => !isOwnChangelog(group, topic));
+  return views.some(hasManualConsumer) ? [] : new Set(views.map(({ history }) => history.topic));
+}
+
+function toPartitionProgress(
+  { source, history, owner }: PartitionView,
+  { waiting, position, from, redeliveries }: Measurement,
+  verdict: Verdict,
+): PartitionProgress {
+  const timestamp = waiting?.first?.timestamp ?? -1;
+  return {
+    topic: history.topic,
+    partition: history.partition,
+    ...verdict,
+    waiting: waiting?.count,
+    isApproximate: waiting?.isApproximate ?? false,
+    oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),
+    position,
+    next: waiting?.first?.offset,
+    from,
+    isOwned: owner !== undefined,
+    redeliveries,
+  };
+}

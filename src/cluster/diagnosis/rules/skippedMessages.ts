@@ -1,0 +1,130 @@
+/**
+ * Reports a new group that has started at the end of a topic with messages, and has received nothing since. A
+ * broker cannot see whether that is intended. A generated group ID or a topic with new messages suggests it.
+ */
+import { BoundedMap } from '../../../base/boundedMap.ts';
+import type { Localizer } from '../../../base/localizer.ts';
+import { type ClusterState, formatPartition, type GroupState } from '../clusterState.ts';
+import type { Consumers } from '../consumers/stalls.ts';
+import type { ClientActivity } from '../events.ts';
+import { findLibraryTerm } from '../libraryTerms.ts';
+import type { Check, Problem, Rule, Subject } from '../rule.ts';
+
+interface Evidence {
+  /** An upper bound, because compaction and transactions leave gaps in the offsets. */
+  readonly skippedCount: number;
+}
+
+/** The start of a consumer in a partition for which its group had no committed offset. */
+interface Start {
+  readonly groupId: string;
+  readonly at: number;
+  /** The lowest fetched offset. A fetch names no group, and several groups can use one client ID. */
+  offset: number;
+  /** 0 if the skipped offsets contain no message, such as after an aborted transaction. Otherwise 1. */
+  firstMessageCount?: number | undefined;
+}
+
+const minWaitMs = 10_000;
+const maxStarts = 10_000;
+const maxGroupsPerClientId = 10;
+/** Contains a UUID, a timestamp or a random suffix, as in `console-consumer-41234`. */
+const generatedGroupId = /[\da-f]{8}-[\da-f]{4}|\d{5}|^console-consumer-|^_confluent|[-_.][\da-f]{8,}$/i;
+/** The old messages of a reply topic belong to earlier requests. NestJS names it `TOPIC.reply`. */
+const replyTopic = /[._-]repl(?:y|ies)$/i;
+
+export const skippedMessages: Rule<Evidence> = {
+  id: 'skipped-messages',
+  description: 'A new group starts at the end of a topic and skips its messages.',
+  severity: 'warning',
+  needsActivity: true,
+  createCheck: () => new SkippedMessagesCheck(),
+  explain: ({ subject, evidence }, l10n) => ({
+    label: l10n.t('skipped existing messages'),
+    message: l10n.t(
+      'Group {0} had no committed offsets and started at the end of {1}. It has received no message. Skipped messages: up to {2}.',
+      subject.groupId ?? '',
+      subject.topic ?? '',
+      evidence.skippedCount,
+    ),
+    fix: `${describeSetting(subject, l10n)} ${l10n.t('If the group has committed offsets by now, also reset them or use a new group ID.')}`,
+  }),
+};
+
+class SkippedMessagesCheck implements Check<Evidence> {
+  /** By partition and client ID. */
+  readonly #starts = new BoundedMap<string, readonly Start[]>(maxStarts);
+
+  observe(activity: ClientActivity): void {
+    if (activity.type === 'offsetRead' && activity.offset === undefined) {
+      const { groupId, at, client } = activity;
+      if (generatedGroupId.test(groupId) || replyTopic.test(activity.topic)) return;
+      const key = `${formatPartition(activity)} ${client.clientId}`;
+      const others = (this.#starts.get(key) ?? []).filter((start) => start.groupId !== groupId);
+      const start = { groupId, at, offset: Number.POSITIVE_INFINITY };
+      this.#starts.set(key, [...others, start].slice(-maxGroupsPerClientId));
+    } else if (activity.type === 'fetched' && this.#starts.size > 0) {
+      for (const start of this.#starts.get(`${formatPartition(activity)} ${activity.client.clientId}`) ?? [])
+        start.offset = Math.min(start.offset, activity.offset);
+    }
+  }
+
+  evaluate(state: ClusterState, consumers: Consumers): readonly Problem<Evidence>[] {
+    if (this.#starts.size === 0) return [];
+    return state.groups.flatMap((group) => {
+      const { groupId, members } = group;
+      const topics = new Set(members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)));
+      return [...topics].flatMap((topic) => {
+        const skippedCount = this.#countSkipped(state, consumers, group, topic);
+        if (skippedCount === 0) return [];
+        const { clientId, family } =
+          members.find(({ assignment }) => assignment.some((item) => item.topic === topic)) ?? {};
+        const subject = { role: 'consumer', groupId, topic, clientId, family } as const;
+        return { key: `${groupId} ${topic}`, subject, evidence: { skippedCount } };
+      });
+    });
+  }
+
+  /** Returns 0 unless the group is still waiting at its start offset in every partition of the topic. */
+  #countSkipped(
+    state: ClusterState,
+    { readers }: Consumers,
+    { groupId, members, offsets }: GroupState,
+    topic: string,
+  ): number {
+    let count = 0;
+    for (const { clientId, assignment } of members) {
+      for (const partition of assignment.filter((item) => item.topic === topic)) {
+        const name = formatPartition(partition);
+        const start = this.#starts.get(`${name} ${clientId}`)?.find((item) => item.groupId === groupId);
+        const range = state.getRange(partition);
+        if (start === undefined || range === undefined || state.now - start.at < minWaitMs) return 0;
+        const committed = offsets.find((item) => formatPartition(item) === name)?.offset ?? start.offset;
+        if (start.offset !== range.end || committed < start.offset) return 0;
+        // Quix Streams and Faust request their offsets again after they have read, before their first commit.
+        const hasRead = readers
+          .list(partition, clientId, groupId)
+          .some(({ connection, firstOffset }) => !connection.isClosed && firstOffset < range.end);
+        if (hasRead) return 0;
+        start.firstMessageCount ??= state.readMessages(partition, range.start, 1)?.length;
+        if (start.firstMessageCount === 1) count += range.end - range.start;
+      }
+    }
+    return count;
+  }
+}
+
+function describeSetting(subject: Subject, l10n: Localizer): string {
+  const setting = findLibraryTerm('earliest', subject);
+  if (setting !== undefined) return l10n.t('Start at the oldest offset with {0}.', setting);
+  switch (subject.family) {
+    case 'java':
+      return l10n.t(
+        'Set auto.offset.reset to earliest (in Spring: spring.kafka.consumer.auto-offset-reset).',
+      );
+    case 'kafkajs':
+      return l10n.t('Subscribe with fromBeginning: true.');
+    default:
+      return l10n.t('Set auto.offset.reset to earliest.');
+  }
+}

@@ -1,0 +1,233 @@
+/** Handles the control messages from the main thread, and sends one response to each. */
+
+import { errorStack } from '../../base/errors.ts';
+import { type SaveSummary, writeSaveSummary } from '../../base/saveSummary.ts';
+import { schemasTopic } from '../../formats/schema/schemasTopic.ts';
+import { handleClusterRequest } from './clusterRequests.ts';
+import type { ControlEvent, ControlMessage, ServerOptions } from './control.ts';
+import { convertSavedData } from './convertSavedData.ts';
+import { EventBatcher } from './eventBatcher.ts';
+import { type InitialDisks, type LogFunction, MemoryFileStore } from './memoryFileStore.ts';
+import { NamingGuard } from './namingGuard.ts';
+import { PortUnavailableError } from './portUnavailableError.ts';
+import { prepareRestore } from './prepareRestore.ts';
+import type { KafkaServer } from './server.ts';
+import { startCluster } from './startCluster.ts';
+import { isDisturbed } from './status.ts';
+import { StorageError } from './storageError.ts';
+
+const notRunningReason = 'The cluster is not running.';
+
+export class ClusterWorker {
+  readonly #post: (event: ControlEvent) => void;
+  readonly #log: LogFunction = (message, loss) => this.#post({ type: 'log', message, ...(loss && { loss }) });
+  readonly #batcher = new EventBatcher((events, requests) =>
+    this.#post({ type: 'activity', events, requests }),
+  );
+  readonly #namingGuard = new NamingGuard(this.#log);
+  #server: KafkaServer | undefined;
+  #startOptions: ServerOptions | undefined;
+  #isTracing = false;
+  #isDebuggerPaused = false;
+  /** Set while an in-memory cluster holds the lock of its memory file. */
+  #memoryStore: MemoryFileStore | undefined;
+  /** Serializes requests, so that a stop waits for the preceding start. */
+  #lastRequest: Promise<unknown> = Promise.resolve();
+
+  constructor(post: (event: ControlEvent) => void) {
+    this.#post = post;
+  }
+
+  receive(message: ControlMessage): void {
+    void this.#enqueue(async () =>
+      this.#post(await this.#handle(message).catch((error) => toFailedEvent(message.id, error))),
+    );
+  }
+
+  #enqueue<Result>(action: () => Promise<Result>): Promise<Result> {
+    const result = this.#lastRequest.then(action);
+    // The caller handles the error.
+    this.#lastRequest = result.catch(() => {});
+    return result;
+  }
+
+  async #handle(message: ControlMessage): Promise<ControlEvent> {
+    const { id } = message;
+    switch (message.type) {
+      case 'start': {
+        if (this.#server !== undefined) return badRequest(id, 'The cluster is already running.');
+        const { listening: brokers, nodes, schemaRegistry } = await this.#start(message.options);
+        const isRestored = this.#memoryStore?.disks !== undefined;
+        return { type: 'listening', id, brokers, nodes, schemaRegistry, isRestored };
+      }
+      case 'stop':
+        await (message.save ? this.#stopAndSave() : this.#stopAndDiscard());
+        return { type: 'done', id };
+      case 'saveAllAndStop':
+        await this.#saveAllAndStop();
+        return { type: 'done', id };
+      case 'convertData':
+        return { type: 'converted', id, clusterId: await convertSavedData(message.conversion, this.#log) };
+      case 'enforceNaming':
+        this.#namingGuard.enforce(message.policy);
+        return { type: 'done', id };
+      case 'traceRequests':
+        this.#requireServer().traceRequests(message.on);
+        this.#isTracing = message.on;
+        return { type: 'done', id };
+      case 'holdPausedClients':
+        this.#requireServer().setHold(message.on ? 'debugger' : 'off');
+        this.#isDebuggerPaused = message.on;
+        return { type: 'done', id };
+      case 'saveSnapshot':
+        this.#requireServer().saveSnapshot(message.path);
+        return { type: 'done', id };
+      case 'restoreSnapshot':
+        await this.#restoreSnapshot(message.path);
+        return { type: 'done', id };
+      case 'listGroupTopics': {
+        const topics = this.#requireServer().monitor.groups.listTopics(message.groupId);
+        return { type: 'groupTopics', id, topics };
+      }
+      default: {
+        const { id: _, ...request } = message;
+        return { ...(await handleClusterRequest(this.#requireServer(), request, this.#batcher)), id };
+      }
+    }
+  }
+
+  async #start(options: ServerOptions): Promise<KafkaServer> {
+    this.#namingGuard.enforce(options.naming);
+    const nodeIds = options.ports.map((_, index) => index + 1);
+    if (options.memoryFile !== undefined)
+      this.#memoryStore = await MemoryFileStore.open(options.memoryFile, nodeIds, this.#log);
+    try {
+      this.#server = await this.#startServer(options, this.#memoryStore?.disks);
+    } catch (error) {
+      await this.#takeMemoryStore()?.close();
+      throw error;
+    }
+    this.#startOptions = options;
+    this.#isDebuggerPaused = false;
+    if (this.#memoryStore?.isPinned === false) this.#memoryStore.deleteFile();
+    if (options.storage !== undefined) writeSaveSummary(options.storage.directory, undefined);
+    return this.#server;
+  }
+
+  /** Saves as much as possible in the time that a closing window has. */
+  async #stopAndSave(): Promise<void> {
+    const server = this.#server;
+    if (server === undefined) return;
+    const summary = summarize(server, 'close');
+    const storage = this.#startOptions?.storage;
+    if (storage !== undefined) writeSaveSummary(storage.directory, summary);
+    this.#server = undefined;
+    const closedCluster = await server.close();
+    await this.#takeMemoryStore()?.close(closedCluster, { summary });
+  }
+
+  async #stopAndDiscard(): Promise<void> {
+    this.#memoryStore?.deleteFile();
+    await this.#close();
+  }
+
+  /** The ports close in the same turn of the event loop as the save, so no later write is acknowledged. */
+  async #saveAllAndStop(): Promise<void> {
+    const server = this.#requireServer();
+    const summary = summarize(server, 'stop');
+    const storage = this.#startOptions?.storage;
+    if (storage !== undefined) writeSaveSummary(storage.directory, summary);
+    else if (this.#memoryStore !== undefined)
+      this.#memoryStore.saveAll((path) => server.saveSnapshot(path), summary);
+    else throw new StorageError('EIO', 'The workspace storage was not available when the cluster started.');
+    // The data is safe now, and an error response would mean that the cluster is still running.
+    await this.#close().catch((error) => this.#log(`the cluster did not stop cleanly: ${errorStack(error)}`));
+  }
+
+  async #close(): Promise<void> {
+    const server = this.#server;
+    this.#server = undefined;
+    await server?.close();
+    await this.#takeMemoryStore()?.close();
+  }
+
+  async #restoreSnapshot(path: string): Promise<void> {
+    const server = this.#server;
+    if (server === undefined || this.#startOptions === undefined) throw new RangeError(notRunningReason);
+    const { options, disks } = await prepareRestore(path, server, this.#startOptions, this.#log);
+    try {
+      await server.close();
+      this.#server = await this.#startServer(options, disks);
+      this.#server.traceRequests(this.#isTracing);
+      if (this.#isDebuggerPaused) this.#server.setHold('debugger');
+    } catch (error) {
+      this.#server = undefined;
+      this.#reportFailure(error);
+      throw error;
+    }
+  }
+
+  #startServer(options: ServerOptions, disks: InitialDisks | undefined): Promise<KafkaServer> {
+    const batcher = this.#batcher;
+    return startCluster(options, {
+      disks,
+      createTopicPolicy: (name) => this.#namingGuard.validate(name),
+      onFailure: (error) => this.#reportFailure(error),
+      log: this.#log,
+      event: (event) => batcher.addEvent(event),
+      applyChange: (request) =>
+        this.#enqueue(() => handleClusterRequest(this.#requireServer(), request, batcher)),
+      onRequestCompleted: (trace) => batcher.addRequest(trace),
+      memoryChanged: (memory) => this.#post({ type: 'memory', memory }),
+    });
+  }
+
+  /** Notifies the host that the cluster has stopped. */
+  #reportFailure(error: unknown): void {
+    void this.#takeMemoryStore()?.close();
+    this.#post(toFailedEvent(undefined, error));
+  }
+
+  /** The caller closes the store. No later request can then change the saved file. */
+  #takeMemoryStore(): MemoryFileStore | undefined {
+    const store = this.#memoryStore;
+    this.#memoryStore = undefined;
+    return store;
+  }
+
+  #requireServer(): KafkaServer {
+    if (this.#server === undefined) throw new RangeError(notRunningReason);
+    return this.#server;
+  }
+}
+
+function summarize(server: KafkaServer, cause: SaveSummary['cause']): SaveSummary {
+  const savedAtMs = Date.now();
+  // The counts would omit the partitions that have no leader.
+  if (!server.isReady || isDisturbed(server.nodes, undefined)) return { savedAtMs, cause };
+  const partitions = server.monitor.groups
+    .countMessages(undefined)
+    .filter(({ topic }) => topic !== schemasTopic);
+  const topics = new Set(partitions.map(({ topic }) => topic)).size;
+  const messages = partitions.reduce((sum, { count }) => sum + count, 0);
+  return { savedAtMs, cause, counts: { topics, messages } };
+}
+
+function toFailedEvent(id: number | undefined, error: unknown): ControlEvent {
+  const idField = id === undefined ? {} : { id };
+  if (error instanceof PortUnavailableError) {
+    const { port, denial, message: reason } = error;
+    return { type: 'failed', ...idField, code: denial ? 'EACCES' : 'EADDRINUSE', port, denial, reason };
+  }
+  if (error instanceof StorageError) {
+    const { message: reason, storedBrokerCount } = error;
+    return { type: 'failed', ...idField, code: 'STORAGE', reason, storedBrokerCount };
+  }
+  if (error instanceof RangeError && id !== undefined) return badRequest(id, error.message);
+  const reason = errorStack(error);
+  return { type: 'failed', ...idField, code: 'INTERNAL', reason };
+}
+
+function badRequest(id: number, reason: string): ControlEvent {
+  return { type: 'failed', id, code: 'BAD_REQUEST', reason };
+}

@@ -1,0 +1,297 @@
+/**
+ * Links dead letters and retried messages to their originals. It reads the new part of each log on request,
+ * so producing costs nothing extra, and the links survive a restart of the cluster.
+ */
+
+import { addTo } from '../../../base/multimap.ts';
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { codecs } from '../../../formats/compression/codecs.ts';
+import { hasRetryHeaders } from '../../../formats/messages/deadLetter.ts';
+import { withEnvelopeHeaders } from '../../../formats/messages/failureEnvelope.ts';
+import {
+  type FailureOrigin,
+  readFailedGroup,
+  readFailureOrigin,
+  readFailureReason,
+} from '../../../formats/messages/readFailure.ts';
+import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
+import { RecordError, readBaseOffset, readBaseTimestamp } from '../../../formats/protocol/recordBatch.ts';
+import { type DecodedRecord, decodeRecords } from '../../../formats/protocol/records.ts';
+import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
+import type { Log } from '../../broker/log/log.ts';
+import type { Partition } from '../../broker/replica/partition.ts';
+import { formatPartition } from '../../diagnosis/clusterState.ts';
+import type { DeadLetterLink, DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
+import type { MessagePosition } from '../control.ts';
+import { type Origin, OriginalFinder } from './originalFinder.ts';
+
+interface Letter {
+  readonly link: DeadLetterLink;
+  readonly original: MessagePosition;
+  /** The original's timestamp is at most this. A later message at its position is in a recreated topic. */
+  readonly maxTimestamp: number;
+  /** True after such a message was found, which needs decoding. */
+  isReplaced?: boolean;
+  /** Set if several messages, including `original`, match equally well. None of them is linked. */
+  readonly possibleOriginals: readonly FailureOrigin[] | undefined;
+}
+
+interface Scan {
+  readonly log: WeakRef<Log>;
+  readonly truncationCount: number;
+  letters: Letter[];
+  /** True if the name or an earlier message shows that the partition contains failed messages. */
+  hasFailures: boolean;
+  until: number;
+  /** The messages below this offset may have links that are not in `letters`. */
+  completeFrom: number;
+}
+
+/** Valid until the cluster changes. */
+export interface DeadLetterView {
+  readonly hasGap: boolean;
+  findLinks(position: MessagePosition): DeadLetterLinks;
+  /** Returns the offsets of the messages that have a copy, in ascending order. */
+  listOriginals(partition: TopicPartition): readonly number[];
+}
+
+export const maxDeadLetters = 5_000;
+/** A letter with more text counts as several, so that the index stays below 5 MiB. */
+const charactersPerLetter = 300;
+const possibleOriginalsPerLetter = 10;
+const maxLinksPerMessage = 10;
+/** The scan runs on the brokers' thread. The next request continues it. */
+const maxBytesPerRequest = 64 * 1024 * 1024;
+const minBytesPerMessage = 2 * 1024;
+const maxClockSkewMs = 1_000;
+
+export class DeadLetterIndex {
+  readonly #inspector: ClusterInspector;
+  #scans = new Map<string, Scan>();
+  #remainingBytes = 0;
+
+  constructor(inspector: ClusterInspector) {
+    this.#inspector = inspector;
+  }
+
+  read(): DeadLetterView {
+    const hasGap = !this.#scanAll();
+    const copies = new Map<string, Map<number, Letter[]>>();
+    const all = [...this.#scans.values()].flatMap(({ letters }) => letters);
+    const possibleCopies = indexPossibleCopies(all);
+    for (const letter of all) {
+      if (letter.possibleOriginals !== undefined) continue;
+      const name = formatPartition(letter.original);
+      const byOffset = copies.get(name) ?? new Map<number, Letter[]>();
+      copies.set(name, byOffset);
+      addTo(byOffset, letter.original.offset, letter);
+    }
+    const hasOriginal = (letter: Letter): boolean => !this.#isOriginalDeleted(letter);
+    // The request needs no permission to read the topic, so it must not reveal the text of a header.
+    const hidden = this.#inspector.hasAuthorizer ? { group: undefined, reason: undefined } : {};
+    return {
+      hasGap,
+      findLinks: (position) => {
+        const name = formatPartition(position);
+        const links = (copies.get(name)?.get(position.offset) ?? [])
+          .filter(hasOriginal)
+          .map(({ link }) => ({ ...link, ...hidden }));
+        links.sort((a, b) => Number(b.kind === 'deadLetter') - Number(a.kind === 'deadLetter'));
+        const own = this.#scans.get(name)?.letters.find(({ link }) => link.offset === position.offset);
+        const linked = own?.possibleOriginals === undefined ? own : undefined;
+        const possible = possibleCopies.get(`${name} ${position.offset}`);
+        const copy = possible && hasOriginal(possible) ? possible.link : undefined;
+        return {
+          deadLetters: links.length === 0 ? undefined : links.slice(0, maxLinksPerMessage),
+          hasDeadLetterGap: hasGap || undefined,
+          possibleOriginalCount: own?.possibleOriginals?.length,
+          possibleDeadLetter: copy && { topic: copy.topic, partition: copy.partition, offset: copy.offset },
+          original: linked && {
+            ...linked.original,
+            isDeleted: !hasOriginal(linked),
+            inferredFrom: linked.link.inferredFrom,
+          },
+        };
+      },
+      listOriginals: (partition) =>
+        [...(copies.get(formatPartition(partition)) ?? [])]
+          .filter(([, letters]) => letters.some(hasOriginal))
+          .map(([offset]) => offset)
+          .sort((a, b) => a - b),
+    };
+  }
+
+  /** Returns true if no link is known to be missing. */
+  #scanAll(): boolean {
+    const previous = this.#scans;
+    this.#scans = new Map();
+    this.#remainingBytes = maxBytesPerRequest;
+    const finder = new OriginalFinder(this.#inspector);
+    let isComplete = true;
+    for (const { name: topic, partitionCount } of this.#inspector.listTopics()) {
+      const hasFailureName = isDeadLetterName(topic) || isRetryName(topic);
+      for (let partition = 0; partition < partitionCount; partition++) {
+        const name = formatPartition({ topic, partition });
+        const leader = this.#inspector.findLeader({ topic, partition });
+        const known = previous.get(name);
+        // The links of an offline partition stay.
+        if (leader === undefined && known !== undefined) this.#scans.set(name, known);
+        if (leader === undefined && (hasFailureName || known?.hasFailures)) isComplete = false;
+        if (leader === undefined || leader.lastStableOffset === 0) continue;
+        const scan = resumeScan(known, leader);
+        scan.hasFailures ||= hasFailureName;
+        this.#scans.set(name, scan);
+        this.#scan(scan, leader, { topic, partition }, finder);
+        isComplete &&=
+          scan.until >= leader.lastStableOffset && scan.completeFrom <= leader.log.logStartOffset;
+      }
+    }
+    return !this.#evict() && isComplete;
+  }
+
+  /** In a topic with an ordinary name, only the first new message is read, unless it has failure headers. */
+  #scan(scan: Scan, leader: Partition, partition: TopicPartition, finder: OriginalFinder): void {
+    const end = leader.lastStableOffset;
+    if (scan.until >= end || this.#remainingBytes <= 0) return;
+    const from = Math.max(scan.until, end - maxDeadLetters);
+    let missedUntil = from > scan.until ? from : 0;
+    scan.until = end;
+    try {
+      for (const record of readCommittedRecords(leader, from, codecs)) {
+        if (record.offset < from) continue;
+        this.#remainingBytes -= Math.max(record.storedSize, minBytesPerMessage);
+        const letter = toLetter(partition, record, finder);
+        if (letter === 'gap') missedUntil = record.offset + 1;
+        else if (letter !== undefined) scan.letters.push(letter);
+        scan.hasFailures ||= letter !== undefined;
+        if (!scan.hasFailures) break;
+        if (this.#remainingBytes > 0) continue;
+        scan.until = record.offset + 1;
+        break;
+      }
+    } catch (error) {
+      // Brokers store a batch without opening it, so it can be malformed.
+      if (!(error instanceof RecordError)) throw error;
+      missedUntil = end;
+    }
+    if (scan.hasFailures) scan.completeFrom = Math.max(scan.completeFrom, missedUntil);
+  }
+
+  /** Removes the oldest letters of the fullest partitions. Returns true if it has removed any. */
+  #evict(): boolean {
+    const scans = [...this.#scans.values()].filter(({ letters }) => letters.length > 0);
+    scans.sort((a, b) => a.letters.length - b.letters.length);
+    let remaining = maxDeadLetters;
+    let hasRemoved = false;
+    for (const [index, scan] of scans.entries()) {
+      const share = Math.floor(remaining / (scans.length - index));
+      let usedWeight = 0;
+      let excessCount = scan.letters.length;
+      for (const weight of scan.letters.map(getWeight).reverse()) {
+        if (usedWeight + weight > share) break;
+        usedWeight += weight;
+        excessCount--;
+      }
+      remaining -= usedWeight;
+      const last = scan.letters.splice(0, excessCount).at(-1);
+      if (last === undefined) continue;
+      scan.completeFrom = Math.max(scan.completeFrom, last.link.offset + 1);
+      hasRemoved = true;
+    }
+    return hasRemoved;
+  }
+
+  #isOriginalDeleted(letter: Letter): boolean {
+    const { original, maxTimestamp } = letter;
+    const { topic, partition, offset } = original;
+    const leader = this.#inspector.findLeader(original);
+    if (leader === undefined) return partition >= this.#inspector.countPartitions(topic);
+    const { log, highWatermark } = leader;
+    if (offset < log.logStartOffset || offset >= highWatermark) return true;
+    const [batch] = log.read(offset, 1, highWatermark, true).records;
+    if (batch === undefined || readBaseOffset(batch, 0) > offset) return true;
+    // A batch that is this old is not in a recreated topic, so it need not be decoded.
+    if (readBaseTimestamp(batch, 0) <= maxTimestamp) return false;
+    letter.isReplaced ||= readMinTimestamp(batch) > maxTimestamp;
+    return letter.isReplaced;
+  }
+}
+
+/** Returns the first dead letter of each message that may be its original, by position. */
+function indexPossibleCopies(letters: readonly Letter[]): ReadonlyMap<string, Letter> {
+  const copies = new Map<string, Letter>();
+  for (const letter of letters) {
+    for (const original of letter.possibleOriginals ?? []) {
+      const key = `${formatPartition(original)} ${original.offset}`;
+      const maxTimestamp = original.timestamp ?? letter.maxTimestamp;
+      // A later timestamp at the same position belongs to a recreated topic.
+      if (maxTimestamp > (copies.get(key)?.maxTimestamp ?? Number.NEGATIVE_INFINITY))
+        copies.set(key, { ...letter, original, maxTimestamp });
+    }
+  }
+  return copies;
+}
+
+function getWeight({ original, possibleOriginals = [], link: { group = '', reason = '' } }: Letter): number {
+  const length = original.topic.length + group.length + reason.length;
+  return 1 + Math.floor(length / charactersPerLetter + possibleOriginals.length / possibleOriginalsPerLetter);
+}
+
+function resumeScan(scan: Scan | undefined, { log, lastStableOffset }: Partition): Scan {
+  const { truncationCount, logStartOffset } = log;
+  if (scan?.log.deref() !== log || scan.truncationCount !== truncationCount || scan.until > lastStableOffset)
+    return {
+      log: new WeakRef(log),
+      truncationCount,
+      letters: [],
+      hasFailures: false,
+      until: logStartOffset,
+      completeFrom: 0,
+    };
+  scan.letters = scan.letters.filter(({ link }) => link.offset >= logStartOffset);
+  scan.until = Math.max(scan.until, logStartOffset);
+  return scan;
+}
+
+function readMinTimestamp(batch: Buffer): number {
+  let min = readBaseTimestamp(batch, 0);
+  try {
+    for (const { timestamp } of decodeRecords(batch, codecs)) min = Math.min(min, timestamp);
+  } catch (error) {
+    if (!(error instanceof RecordError)) throw error;
+  }
+  return min;
+}
+
+function toLetter(
+  { topic, partition }: TopicPartition,
+  record: DecodedRecord,
+  finder: OriginalFinder,
+): Letter | 'gap' | undefined {
+  const { offset } = record;
+  const headers = isDeadLetterName(topic) ? withEnvelopeHeaders(record) : record.headers;
+  let origin: Origin | 'gap' | undefined = readFailureOrigin(topic, headers);
+  if (isDeadLetterName(topic)) origin ??= finder.find({ ...record, topic, headers });
+  if (origin === undefined || origin === 'gap') return origin;
+  const { timestamp, inferredFrom, alternatives, ...original } = origin;
+  const kind = getKind(topic, record);
+  return {
+    link: {
+      topic,
+      partition,
+      offset,
+      kind,
+      group: readFailedGroup(headers),
+      reason: readFailureReason(headers),
+      inferredFrom,
+    },
+    original,
+    possibleOriginals: alternatives && [{ ...original, timestamp }, ...alternatives],
+    maxTimestamp: timestamp ?? record.timestamp + maxClockSkewMs,
+  };
+}
+
+function getKind(topic: string, record: DecodedRecord): DeadLetterLink['kind'] {
+  if (isRetryName(topic)) return 'retry';
+  return isDeadLetterName(topic) || !hasRetryHeaders(record) ? 'deadLetter' : 'unknown';
+}

@@ -1,0 +1,221 @@
+/**
+ * Runs the progress model on the embedded cluster, and serves the requests about groups and message counts.
+ */
+
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { ClusterInspector } from '../../broker/clusterInspector.ts';
+import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
+import {
+  type GroupState,
+  isSamePartition,
+  type PartitionMessageCount,
+  type ProgressSource,
+} from '../../diagnosis/clusterState.ts';
+import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts';
+import type { ConnectionIndex } from '../../diagnosis/connections/connectionIndex.ts';
+import type { ClientActivity } from '../../diagnosis/events.ts';
+import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
+import type { GroupProgress, Progress } from '../../diagnosis/progress/groupProgress.ts';
+import { type ConsumerState, ProgressModel } from '../../diagnosis/progress/progressModel.ts';
+import type { GroupCondition } from '../control.ts';
+import type { FetchIndex } from './fetchIndex.ts';
+import { findGroupObstacle } from './groupReadiness.ts';
+import { LagMonitor } from './lagMonitor.ts';
+import { MessageCounter } from './messageCounter.ts';
+import { readProgressSource } from './readClusterState.ts';
+import type { HistorySource } from './readHistory.ts';
+import { WallClock } from './wallClock.ts';
+
+interface GroupMonitorHost {
+  readonly inspector: ClusterInspector;
+  readonly fetches: FetchIndex;
+  now(): number;
+  getFamily(clientId: string): ClientFamily;
+}
+
+interface GroupUpdate {
+  readonly source: ProgressSource;
+  readonly groups: readonly GroupState[];
+  readonly consumers: ConsumerState;
+}
+
+/** An update of 1,000 groups takes about 10 ms, so an idle cluster with many groups reuses its results. */
+const minGroupsForReuse = 500;
+const maxReuseMs = 4_000;
+const changingActivities: ReadonlySet<ClientActivity['type']> = new Set([
+  'batchSent',
+  'commitSent',
+  'holdChanged',
+  'memberRemoved',
+  'topicDeleted',
+]);
+
+export class GroupMonitor {
+  readonly clock = new WallClock(() => this.#host.now());
+  readonly lag: LagMonitor;
+  readonly #host: GroupMonitorHost;
+  readonly deliveries = new DeliveryHistory((partition, offset) => this.#findMessage(partition, offset));
+  readonly #model = new ProgressModel(this.deliveries, (partition, clientId) =>
+    this.#listOwners(partition, clientId),
+  );
+  readonly #counter = new MessageCounter();
+  /** The latest update, if there are many groups and nothing has changed since. */
+  #reusable: { readonly at: number; readonly groups: readonly GroupProgress[] } | undefined;
+
+  constructor(host: GroupMonitorHost) {
+    this.#host = host;
+    this.lag = new LagMonitor(host.inspector);
+  }
+
+  get connections(): ConnectionIndex {
+    return this.#model.connections;
+  }
+
+  observe(activity: ClientActivity): void {
+    if (this.#reusable !== undefined && changingActivities.has(activity.type)) this.#reusable = undefined;
+    this.#model.observe(activity);
+  }
+
+  restartWaits(): void {
+    this.#reusable = undefined;
+    this.#model.restartWaits();
+  }
+
+  /** Returns true if results that were computed from the update at this time can be used again. */
+  canReuse(at: number): boolean {
+    return this.#reusable?.at === at && this.#host.now() - at < maxReuseMs;
+  }
+
+  /** Updates the progress of all groups. The lag of a share group is not in the groups' state. */
+  update(): GroupUpdate {
+    const [source, groups] = [this.#readSource(), this.#listGroups()];
+    this.#model.retain(new Set(groups.map(({ groupId }) => groupId)));
+    const measurable = groups.filter(({ kind }) => kind !== 'share');
+    const consumers = this.#model.update(source, measurable);
+    this.#reusable =
+      groups.length < minGroupsForReuse ? undefined : { at: source.now, groups: consumers.groups };
+    this.lag.onMeasured({ source, groups, progress: consumers.groups, aheadMs: this.clock.aheadMs });
+    return { source, groups, consumers };
+  }
+
+  /** Returns the progress of one group or of all groups. */
+  readProgress(groupId: string | undefined): readonly GroupProgress[] {
+    if (groupId === undefined) {
+      const latest = this.#reusable;
+      return this.#toWallClock(
+        latest && this.canReuse(latest.at) ? latest.groups : this.update().consumers.groups,
+      );
+    }
+    return this.#measure(
+      this.#listGroups().filter((group) => group.groupId === groupId && group.kind !== 'share'),
+    );
+  }
+
+  /** Returns a description of the group's state, or undefined if the group meets the condition. */
+  findObstacle(condition: GroupCondition): string | undefined {
+    const { inspector, fetches } = this.#host;
+    const readProgress = (group: GroupState) => this.#measure([group])[0] as GroupProgress;
+    const { connections, members } = this.#model;
+    return findGroupObstacle(
+      { inspector, fetches, connections, members, groups: this.#listGroups(), readProgress },
+      condition,
+    );
+  }
+
+  /** Returns the IDs of the members that have disconnected, or have not connected since a restart. */
+  listStoppedMembers(groupId: string): readonly string[] {
+    const index = this.#model.members;
+    const group = this.#listGroups().find((candidate) => candidate.groupId === groupId);
+    if (group === undefined || group.kind === 'share') return [];
+    const stopped = group.members.filter(({ memberId, assignment }) => {
+      if (index.isUnseen(memberId)) return assignment.length > 0;
+      return index.findLeave(memberId) !== undefined || index.hadStopped(memberId, this.#host.now());
+    });
+    return stopped.map(({ memberId }) => memberId);
+  }
+
+  listMemberProcesses(): readonly MemberProcess[] {
+    return this.#listGroups().flatMap((group) => this.#model.connections.listMemberProcesses(group));
+  }
+
+  /** Returns the topics that the group subscribes to, owns partitions of, or has offsets for. */
+  listTopics(groupId: string): readonly string[] {
+    const { members = [], offsets = [] } =
+      this.#listGroups().find((group) => group.groupId === groupId) ?? {};
+    const partitions = [...offsets, ...members.flatMap(({ assignment }) => assignment)];
+    return [
+      ...new Set([
+        ...members.flatMap(({ subscription }) => subscription),
+        ...partitions.map(({ topic }) => topic),
+      ]),
+    ];
+  }
+
+  /** Omits Kafka's internal topics, and partitions without a leader. */
+  countMessages(topics: readonly string[] | undefined): readonly PartitionMessageCount[] {
+    const { inspector } = this.#host;
+    return inspector
+      .listTopics()
+      .filter(({ name }) => topics?.includes(name) ?? true)
+      .flatMap(({ name: topic, partitionCount }) =>
+        Array.from({ length: partitionCount }, (_, partition) => ({ topic, partition })),
+      )
+      .flatMap((partition) => {
+        const leader = inspector.findLeader(partition);
+        if (leader === undefined) return [];
+        return { ...partition, count: this.#counter.count(leader, 0).count, isApproximate: false };
+      });
+  }
+
+  readHistorySource(): Omit<HistorySource, 'stuck'> {
+    const { inspector } = this.#host;
+    return {
+      inspector,
+      connections: this.#model.connections,
+      deliveries: this.deliveries,
+      expectsConsumer: (groupId, partition) => this.#model.expectsConsumer(groupId, partition),
+      groups: this.#listGroups(),
+      clock: this.clock,
+    };
+  }
+
+  #listOwners(partition: TopicPartition, clientId: string): readonly string[] {
+    const isOwner = (member: GroupState['members'][number]): boolean =>
+      member.clientId === clientId && member.assignment.some((item) => isSamePartition(item, partition));
+    return this.#listGroups()
+      .filter(({ kind, members }) => kind !== 'share' && members.some(isOwner))
+      .map(({ groupId }) => groupId);
+  }
+
+  #findMessage(partition: TopicPartition, offset: number): number {
+    const leader = this.#host.inspector.findLeader(partition);
+    if (leader === undefined) return offset;
+    return this.#counter.count(leader, offset).first?.offset ?? Math.max(offset, leader.lastStableOffset);
+  }
+
+  #measure(groups: readonly GroupState[]): readonly GroupProgress[] {
+    return this.#toWallClock(this.#model.update(this.#readSource(), groups).groups);
+  }
+
+  #readSource(): ProgressSource {
+    return readProgressSource(this.#host.inspector, this.#counter, this.#host.now());
+  }
+
+  #listGroups(): readonly GroupState[] {
+    return this.#host.inspector.listGroups().map((group) => ({
+      ...group,
+      members: group.members.map((member) => ({ ...member, family: this.#host.getFamily(member.clientId) })),
+    }));
+  }
+
+  /** The user can advance the cluster's clock, and compares the time in a note with the application's log. */
+  #toWallClock(groups: readonly GroupProgress[]): readonly GroupProgress[] {
+    if (this.clock.aheadMs === 0) return groups;
+    const convert = <Item extends Progress>(item: Item): Item => {
+      const { fact } = item;
+      if (fact === undefined || !('at' in fact) || fact.at === undefined) return item;
+      return { ...item, fact: { ...fact, at: this.clock.convert(fact.at) } };
+    };
+    return groups.map((group) => ({ ...convert(group), partitions: group.partitions.map(convert) }));
+  }
+}

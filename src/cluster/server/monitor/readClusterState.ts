@@ -1,0 +1,102 @@
+/** Provides the state of the embedded cluster to the progress model and the diagnosis rules. */
+
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { codecs } from '../../../formats/compression/codecs.ts';
+import { RecordError } from '../../../formats/protocol/recordBatch.ts';
+import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
+import type { Partition } from '../../broker/replica/partition.ts';
+import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
+import {
+  type ClusterState,
+  formatPartition,
+  type GroupState,
+  isApplicationGroup,
+  type ProgressSource,
+  type SampledMessage,
+} from '../../diagnosis/clusterState.ts';
+import type { MessageCounter } from './messageCounter.ts';
+import type { PublisherIndex } from './publisherIndex.ts';
+
+/** The rules run on the brokers' thread, so the data that one evaluation decodes is limited. */
+const maxBytesPerEvaluation = 2 * 1024 * 1024;
+const maxBytesPerRead = 256 * 1024;
+
+interface StateSources {
+  readonly inspector: ClusterInspector;
+  readonly publishers: PublisherIndex;
+  readonly hasSchema: ClusterState['hasSchema'];
+  getFamily(clientId: string): ClientFamily;
+}
+
+/** Returns the state for the progress model. It is valid until the cluster changes. */
+export function readProgressSource(
+  inspector: ClusterInspector,
+  counter: MessageCounter,
+  now: number,
+): ProgressSource {
+  // Many groups can read the same partition.
+  const leaders = new Map<string, Partition | undefined>();
+  const findLeader = (partition: TopicPartition): Partition | undefined => {
+    const key = formatPartition(partition);
+    if (!leaders.has(key)) leaders.set(key, inspector.findLeader(partition));
+    return leaders.get(key);
+  };
+  return {
+    now,
+    reportsFetches: true,
+    openTransactions: inspector.listOpenTransactions(),
+    getRange(partition) {
+      const leader = findLeader(partition);
+      if (leader === undefined) return undefined;
+      return {
+        start: leader.log.logStartOffset,
+        end: leader.highWatermark,
+        lastStable: leader.lastStableOffset,
+      };
+    },
+    countPartitions: (topic) => inspector.countPartitions(topic),
+    countMessages(partition, offset) {
+      const leader = findLeader(partition);
+      return leader === undefined ? { count: 0, isApproximate: true } : counter.count(leader, offset);
+    },
+  };
+}
+
+export function readClusterState(
+  { inspector, publishers, hasSchema, getFamily }: StateSources,
+  { now, openTransactions, getRange }: ProgressSource,
+  groups: readonly GroupState[],
+): ClusterState {
+  let remainingBytes = maxBytesPerEvaluation;
+  const readMessages = (partition: TopicPartition, from: number, maxCount: number) => {
+    const leader = inspector.findLeader(partition);
+    if (leader === undefined || remainingBytes <= 0) return undefined;
+    const messages: SampledMessage[] = [];
+    const untilBytes = remainingBytes - maxBytesPerRead;
+    try {
+      for (const record of readCommittedRecords(leader, from, codecs)) {
+        remainingBytes -= record.storedSize;
+        if (record.offset < from) continue;
+        const clientId = publishers.find({ ...partition, offset: record.offset });
+        const publisher = clientId === undefined ? undefined : { clientId, family: getFamily(clientId) };
+        messages.push({ ...record, publisher });
+        if (messages.length >= maxCount || remainingBytes < untilBytes) break;
+      }
+    } catch (error) {
+      // Brokers store a batch without opening it, so it can be malformed.
+      if (!(error instanceof RecordError)) throw error;
+      remainingBytes = untilBytes;
+      if (messages.length === 0) return undefined;
+    }
+    return messages;
+  };
+  return {
+    now,
+    groups: groups.filter(isApplicationGroup),
+    topics: inspector.listTopics(),
+    openTransactions,
+    getRange,
+    readMessages,
+    hasSchema,
+  };
+}

@@ -1,0 +1,57 @@
+/** Splits the messages that one client ID sends to one topic by process. Services can share a default ID. */
+import { BoundedMap } from '../../../base/boundedMap.ts';
+import type { TopicPublisher } from '../../diagnosis/clientList.ts';
+import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
+import { RateMeter } from './rateMeter.ts';
+
+type FindProcess = (connectionId: number) => ClientProcess | undefined;
+type Share = Pick<TopicPublisher, 'rate' | 'isConnected'>;
+
+interface Sender {
+  readonly connectionId: number;
+  readonly meter: RateMeter;
+}
+
+const maxClosedSenders = 20;
+
+export class TopicSenders {
+  readonly #findProcess: FindProcess;
+  readonly #open = new Map<number, Sender>();
+  /** The last closed connection of each program, so that restarts do not accumulate. */
+  readonly #closed = new BoundedMap<string, Sender>(maxClosedSenders);
+
+  constructor(findProcess: FindProcess) {
+    this.#findProcess = findProcess;
+  }
+
+  add(connectionId: number, at: number, messageCount: number): void {
+    let sender = this.#open.get(connectionId);
+    if (sender === undefined) {
+      sender = { connectionId, meter: new RateMeter() };
+      this.#open.set(connectionId, sender);
+    }
+    sender.meter.add(at, messageCount);
+  }
+
+  close(connectionId: number): void {
+    const sender = this.#open.get(connectionId);
+    if (sender === undefined) return;
+    this.#open.delete(connectionId);
+    const process = this.#findProcess(connectionId);
+    this.#closed.set(JSON.stringify([process?.folder, process?.program]), sender);
+  }
+
+  /** @param totalRate also counts the closed connections that are no longer stored */
+  split(totalRate: number, now: number): ReadonlyMap<ClientProcess | undefined, Share> {
+    const shares = new Map<ClientProcess | undefined, Share>();
+    const senders = [...this.#open.values(), ...this.#closed.values()];
+    const storedRate = senders.reduce((sum, { meter }) => sum + meter.getRatePerSecond(now), 0);
+    for (const { connectionId, meter } of senders) {
+      const process = this.#findProcess(connectionId);
+      const fraction = storedRate === 0 ? 0 : meter.getRatePerSecond(now) / storedRate;
+      const { rate = 0, isConnected = this.#open.has(connectionId) } = shares.get(process) ?? {};
+      shares.set(process, { rate: rate + fraction * totalRate, isConnected });
+    }
+    return shares;
+  }
+}

@@ -1,0 +1,428 @@
+/**
+ * Connects the cluster logic, which does no I/O, to the outside world: loopback sockets, the clock,
+ * randomness, and one timer for the next deadline. This file contains no Kafka logic.
+ */
+
+import { Clock } from '../../base/clock.ts';
+import { codecs } from '../../formats/compression/codecs.ts';
+import { validateDelay, validateFault } from '../../formats/faults/faultValidation.ts';
+import { Cluster } from '../broker/cluster.ts';
+import { ClusterInspector } from '../broker/clusterInspector.ts';
+import type { ClusterObserver } from '../broker/clusterObserver.ts';
+import { BrokerConfigs } from '../broker/config/configs.ts';
+import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
+import type { HoldMode } from '../diagnosis/events.ts';
+import { Alarm } from './alarm.ts';
+import { ClientSockets } from './clientSockets.ts';
+import { ClusterEventLog, findActiveController } from './clusterEventLog.ts';
+import { newClusterId } from './clusterId.ts';
+import type {
+  BrokerAddress,
+  Fault,
+  MemoryStatus,
+  NodeStatus,
+  RegistryStatus,
+  ServerOptions,
+} from './control.ts';
+import { createMissingTopics } from './createMissingTopics.ts';
+import { createObserver } from './createObserver.ts';
+import { parseClockAdvance } from './duration.ts';
+import { emptyUserTopics } from './emptyUserTopics.ts';
+import {
+  closeListener,
+  listClientIds,
+  type NodeListener,
+  openListeners,
+  reopenListener,
+} from './listener.ts';
+import { loopbackHost } from './loopback.ts';
+import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
+import { MemoryMonitor } from './memoryMonitor.ts';
+import { ClusterMonitor } from './monitor/clusterMonitor.ts';
+import { describeListeners, listLoopbackPorts } from './nodeRoutes.ts';
+import { Persistence } from './persistence.ts';
+import { createSaslOptions } from './saslOptions.ts';
+import { serveControlRequest } from './serveControlRequest.ts';
+import type { ServerHost } from './serverHost.ts';
+import { writeSnapshot } from './snapshotFile.ts';
+import {
+  getMemoryStatus,
+  getNodeState,
+  getNodeStatuses,
+  isDisturbed,
+  noRegistryReason,
+  readyNodeIds,
+} from './status.ts';
+
+export class KafkaServer {
+  readonly monitor: ClusterMonitor;
+  readonly #host: ServerHost;
+  readonly #clock = new Clock();
+  readonly #network = new FaultInjectingNetwork(this.#clock.now());
+  readonly #cluster: Cluster;
+  readonly #eventLog: ClusterEventLog;
+  readonly #persistence: Persistence | undefined;
+  readonly #listeners: ReadonlyMap<number, NodeListener>;
+  readonly #sockets: ClientSockets;
+  /** The callbacks of controlled shutdowns in progress, by node ID. */
+  readonly #stopCallbacks = new Map<number, (() => void)[]>();
+  readonly #memoryMonitor = new MemoryMonitor();
+  readonly #observer: ClusterObserver;
+  readonly #alarm = new Alarm(this.#clock, {
+    onDue: () => this.#run(() => {}),
+    hasPendingRequests: () => this.#cluster.hasPendingRequests,
+  });
+  #closed = false;
+
+  private constructor(
+    serverHost: ServerHost,
+    listeners: readonly NodeListener[],
+    persistence: Persistence | undefined,
+  ) {
+    this.#host = serverHost;
+    this.#eventLog = new ClusterEventLog(
+      {
+        event: (event) => {
+          if (event.type === 'topic' && event.change === 'deleted') this.monitor.onTopicDeleted(event.topic);
+          serverHost.event?.(event);
+        },
+        line: (line) => serverHost.log(line),
+      },
+      () => this.#clock.now(),
+    );
+    this.#observer = createObserver(() => this.monitor, this.#eventLog, serverHost);
+    this.#persistence = persistence;
+    const disks: InitialDisks | undefined = persistence ?? serverHost.disks;
+    this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
+    const configs = new BrokerConfigs(serverHost.configs);
+    this.#cluster = new Cluster({
+      endpoints: listeners.map(({ port }) => ({ host: serverHost.advertisedHost ?? loopbackHost, port })),
+      describeListeners: (nodeId) => describeListeners(serverHost, this.#getListener(nodeId)),
+      ...createSaslOptions(serverHost.security?.sasl),
+      authorizer: serverHost.security?.authorizer,
+      configs,
+      now: this.#clock.now(),
+      random: Math.random,
+      processingClockMs: () => performance.now(),
+      network: this.#network,
+      compression: codecs,
+      observer: this.#observer,
+      controlHandler: async (request, nodeId, respond) => {
+        const response = await serveControlRequest(this, serverHost, request, nodeId);
+        this.#run(() => respond(response));
+      },
+      memoryLimitBytes: serverHost.memoryLimitBytes,
+      createTopicPolicy: (name) => serverHost.createTopicPolicy?.(name),
+      clusterId: disks?.clusterId ?? newClusterId(Math.random),
+      ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
+    });
+    this.monitor = new ClusterMonitor({
+      inspector: new ClusterInspector(this.#cluster),
+      disabledRules: serverHost.disabledRules ?? [],
+      hasSchema: (id) => serverHost.registry?.hasSchema(id),
+      now: () => this.#clock.now(),
+      findPorts: (connection) => (serverHost.processLookup ? this.#sockets.findPorts(connection) : undefined),
+      isDisturbed: () => isDisturbed(this.nodes, this.schemaRegistry),
+      log: (message) => serverHost.log(message),
+    });
+    this.#sockets = new ClientSockets({
+      cluster: this.#cluster,
+      persistence,
+      listeners,
+      maxIdleMs: configs.number('connections.max.idle.ms'),
+      run: (action) => this.#run(action),
+      log: (message) => serverHost.log(message),
+    });
+    persistence?.setListener({
+      onDrain: () => this.#sockets.resumeAll(),
+      onError: (error) => {
+        if (this.#closed) this.#host.log(`the last changes were not stored: ${error.message}`);
+        else this.#fail(error);
+      },
+    });
+    this.#cluster.onNodeStopped = (nodeId) => this.#onNodeDown(nodeId);
+  }
+
+  /**
+   * Opens one port per node and starts the nodes. Resolves when every broker is ready and the leaders have
+   * settled. On failure, nothing stays open.
+   * @param ports 0 selects a free port
+   * @throws PortUnavailableError, StorageError if the directory is unusable, or RangeError if a topic is
+   * rejected
+   */
+  static async start(
+    ports: readonly number[],
+    serverHost: ServerHost,
+    topics: ServerOptions['topics'] = [],
+  ): Promise<KafkaServer> {
+    const { storage } = serverHost;
+    const nodeIds = ports.map((_, index) => index + 1);
+    const persistence =
+      storage === undefined
+        ? undefined
+        : await Persistence.open(storage, nodeIds, (message, loss) => serverHost.log(message, loss));
+    const listeners = await openListeners(ports, serverHost).catch(async (error: unknown) => {
+      await persistence?.close();
+      throw error;
+    });
+    const server = new KafkaServer(serverHost, listeners, persistence);
+    for (const listener of listeners) server.#sockets.serve(listener);
+    const isSettled = await new Promise<boolean>((resolve) => {
+      server.#run(() => {
+        server.#cluster.start();
+        server.#cluster.settle(resolve);
+      });
+    });
+    if (!isSettled) serverHost.log('some replicas are not in sync yet, so leaders can still move');
+    serverHost.registry?.serve({
+      cluster: server.#cluster,
+      run: (action) => server.#run(action),
+      written: () => persistence?.written(),
+    });
+    try {
+      await server.createTopics(topics);
+    } catch (error) {
+      await server.close();
+      throw error;
+    }
+    server.#run(() => server.#cluster.trackRestoredMembers());
+    server.#sockets.finishStartup();
+    return server;
+  }
+
+  get clusterId(): string {
+    return this.#cluster.clusterId;
+  }
+
+  get schemaRegistry(): RegistryStatus | undefined {
+    return this.#host.registry?.status;
+  }
+
+  get listening(): readonly BrokerAddress[] {
+    return [...this.#listeners.values()].map(({ nodeId, port }) => ({ nodeId, host: loopbackHost, port }));
+  }
+
+  /** The loopback ports of the additional listeners, broker by broker. */
+  get additionalPorts(): readonly number[] {
+    return [...this.#listeners.values()].flatMap(listLoopbackPorts);
+  }
+
+  get nodes(): readonly NodeStatus[] {
+    return getNodeStatuses(this.#cluster, this.#network, this.#listeners.values());
+  }
+
+  get isReady(): boolean {
+    return this.#cluster.isReady;
+  }
+
+  get readyNodeIds(): readonly number[] {
+    return readyNodeIds(this.#cluster);
+  }
+
+  /** The total number of client requests that each node has received. */
+  get requests(): readonly number[] {
+    return this.#cluster.nodeIds.map((nodeId) => this.#cluster.requestCount(nodeId));
+  }
+
+  get clients(): readonly string[] {
+    return listClientIds(this.#listeners.values());
+  }
+
+  get memory(): MemoryStatus {
+    return getMemoryStatus(this.#cluster);
+  }
+
+  /** Postpones the timeouts of silent clients: while a debugger is paused, or always. */
+  setHold(mode: HoldMode): void {
+    this.#run(() => this.#cluster.hold.set(mode !== 'off'));
+    this.monitor.setHold(mode);
+  }
+
+  /** Turns the tracing of client requests on or off. */
+  traceRequests(on: boolean): void {
+    this.#observer.requestCompleted = on ? (trace) => this.#host.onRequestCompleted?.(trace) : undefined;
+  }
+
+  /**
+   * Creates the topics that do not exist yet, and waits until they are persisted.
+   * @throws RangeError with Kafka's error message if a topic is rejected
+   */
+  async createTopics(topics: ServerOptions['topics']): Promise<void> {
+    const broker = this.#cluster.broker(1);
+    if (topics.length > 0 && broker !== undefined)
+      await createMissingTopics(broker, topics, (action) => this.#run(action));
+    await this.#persistence?.written();
+  }
+
+  /**
+   * Restarts a node on its previous port. If the node is still stopping, waits for that first.
+   * @throws PortUnavailableError if the port is in use or denied
+   */
+  async startNode(nodeId: number): Promise<void> {
+    const listener = this.#getListener(nodeId);
+    if (this.#stopCallbacks.has(nodeId)) await this.stopNode(nodeId);
+    if (getNodeState(this.#cluster, nodeId) === 'running') return;
+    await reopenListener(listener, this.#host, () => this.#sockets.serve(listener));
+    this.#run(() => this.#cluster.startNode(nodeId));
+  }
+
+  /** Simulates a crash. The node's port and connections close immediately. */
+  killNode(nodeId: number): void {
+    this.#getListener(nodeId);
+    this.#run(() => this.#cluster.killNode(nodeId));
+    this.#onNodeDown(nodeId);
+  }
+
+  /**
+   * Performs a controlled shutdown, which first moves partition leadership to other nodes. Resolves when the
+   * node is down, even if it was killed in the meantime.
+   */
+  stopNode(nodeId: number): Promise<void> {
+    this.#getListener(nodeId);
+    if (getNodeState(this.#cluster, nodeId) !== 'running') return Promise.resolve();
+    return new Promise((resolve) => {
+      this.#stopCallbacks.set(nodeId, [...(this.#stopCallbacks.get(nodeId) ?? []), resolve]);
+      this.#run(() => this.#cluster.stopNode(nodeId));
+    });
+  }
+
+  /** Disconnects the node from the other nodes. Clients can still reach it. */
+  isolateNode(nodeId: number): void {
+    this.#getListener(nodeId);
+    this.#run(() => this.#network.injectFault(nodeId, { kind: 'isolated' }));
+  }
+
+  /**
+   * Delays all messages between this node and the others.
+   * @throws RangeError if the delay is invalid
+   */
+  slowNode(nodeId: number, delayMs: number): void {
+    this.#getListener(nodeId);
+    validateDelay(delayMs);
+    this.#run(() => this.#network.injectFault(nodeId, { kind: 'slow', delayMs }));
+  }
+
+  /**
+   * Applies a fault to the node's client requests.
+   * @throws RangeError if the fault is invalid
+   */
+  injectFault(nodeId: number, fault: Fault): void {
+    this.#getListener(nodeId);
+    validateFault(fault);
+    this.#cluster.faults(nodeId).inject(fault);
+    this.monitor.pause();
+  }
+
+  /** Clears the node's network fault and request faults. */
+  healNode(nodeId: number): void {
+    this.#getListener(nodeId);
+    this.#cluster.faults(nodeId).clear();
+    this.#run(() => this.#network.clearFault(nodeId));
+  }
+
+  /**
+   * Moves the clock forward for sessions, transactions and retention. Timeouts between brokers are not
+   * affected.
+   * @throws RangeError if the duration is invalid
+   */
+  advance(by: string | number): void {
+    const ms = parseClockAdvance(by);
+    this.monitor.groups.clock.addJump(ms);
+    this.#run(() => {
+      this.#clock.jumpForward(ms);
+      this.#cluster.leap(ms);
+      // The alarm was set before the clock moved.
+      this.#alarm.stop();
+    });
+    this.monitor.restart();
+  }
+
+  /** Empties the user topics, and waits until that is persisted. Returns the retained topics of Connect. */
+  async resetMessages(): Promise<readonly string[]> {
+    const keptTopics = emptyUserTopics(this.#cluster, this.#host, (action) => this.#run(action));
+    this.monitor.restart();
+    await this.#persistence?.written();
+    return keptTopics;
+  }
+
+  /** @throws RangeError if the file cannot be written */
+  saveSnapshot(path: string): void {
+    writeSnapshot(path, this.#cluster);
+    // The snapshot has updated the checkpoints of a stored cluster.
+    this.#persistence?.startWriting();
+  }
+
+  healAll(): void {
+    for (const nodeId of this.#listeners.keys()) this.healNode(nodeId);
+    this.#host.registry?.setAvailable(true);
+  }
+
+  /** @throws RangeError if the cluster has no registry */
+  setRegistryAvailable(isAvailable: boolean): void {
+    if (this.schemaRegistry?.url === undefined) throw new RangeError(noRegistryReason);
+    this.#host.registry?.setAvailable(isAvailable);
+    this.monitor.pause();
+  }
+
+  /** Closes all ports and connections, and finishes pending writes. Returns the nodes' in-memory data. */
+  async close(): Promise<ClosedCluster> {
+    if (!this.#closed) {
+      this.#closePorts();
+      this.#cluster.close();
+      await this.#sockets.closeAfter(this.#persistence?.close());
+    }
+    return this.#cluster;
+  }
+
+  #onNodeDown(nodeId: number): void {
+    this.monitor.pause();
+    closeListener(this.#getListener(nodeId));
+    for (const callback of this.#stopCallbacks.get(nodeId) ?? []) callback();
+    this.#stopCallbacks.delete(nodeId);
+  }
+
+  #getListener(nodeId: number): NodeListener {
+    const listener = this.#listeners.get(nodeId);
+    if (listener === undefined) throw new RangeError(`There is no broker ${nodeId}.`);
+    return listener;
+  }
+
+  /** Advances the cluster's clock, runs the action, and sets the alarm for the next deadline. */
+  #run(action: () => void): void {
+    if (this.#closed) return;
+    try {
+      this.#cluster.advanceTo(this.#clock.now());
+      action();
+      const active = findActiveController(this.#cluster);
+      if (active !== undefined) this.#eventLog.update(active.nodeId, active.image);
+      this.#alarm.set(this.#cluster.nextDeadline());
+      this.#reportMemory();
+      this.#persistence?.startWriting();
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #reportMemory(): void {
+    const report = this.#memoryMonitor.check(this.#cluster.memoryLimit.usage, this.#clock.now());
+    if (report === undefined) return;
+    for (const line of report.lines) this.#host.log(line);
+    this.#host.memoryChanged(this.memory);
+  }
+
+  /** Stops without a clean shutdown. The files keep the state before the failure. */
+  #fail(error: unknown): void {
+    if (this.#closed) return;
+    this.#closePorts();
+    this.#sockets.closeAfter(this.#persistence?.close()).catch(() => {});
+    this.#host.onFailure(error);
+  }
+
+  #closePorts(): void {
+    this.#closed = true;
+    this.monitor.close();
+    this.#host.registry?.close();
+    this.#alarm.stop();
+    this.#sockets.stopServing();
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * Saves a running cluster to a snapshot, and checks a snapshot before it replaces the cluster's data. A
+ * snapshot is a memory file with checksums that contains all messages.
+ */
+
+import { mkdirSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { errorCode, errorMessage } from '../../base/errors.ts';
+import { retryWhileBusySync } from '../../base/retryWhileBusy.ts';
+import type { Cluster } from '../broker/cluster.ts';
+import type { StoredFiles } from '../broker/storage/storage.ts';
+import type { StorageLoss } from './control.ts';
+import { type MemoryFileContents, readMemoryFile, saveCompleteFile } from './memoryFile.ts';
+import { exportCluster, type InitialDisks, recoverMemoryFile } from './memoryFileStore.ts';
+
+/** The cluster that a snapshot must fit. */
+export interface SnapshotTarget {
+  readonly nodeIds: readonly number[];
+  readonly memoryLimitBytes: number;
+  log(message: string, loss?: StorageLoss): void;
+}
+
+export interface Snapshot {
+  readonly nodes: ReadonlyMap<number, StoredFiles>;
+  readonly disks: InitialDisks;
+}
+
+/** Internal topics may exceed the memory limit, so a snapshot can be larger than its own cluster's limit. */
+const maxSizeToLimitRatio = 2;
+const mebibyte = 1024 * 1024;
+/** A file in a broker's directory or one level below it. */
+const nodeFilePath = /^(?!\.\.\/)([\w.-]+\/)?(?!\.\.$)[\w.-]+$/;
+
+/**
+ * Writes the files that a clean shutdown would leave now. It blocks the brokers, so the state is consistent.
+ * @throws RangeError if the file cannot be written; an existing file is then unchanged
+ */
+export function writeSnapshot(path: string, cluster: Cluster): void {
+  const brokerEpochs = new Map<number, number>();
+  for (const nodeId of cluster.nodeIds) {
+    const broker = cluster.broker(nodeId);
+    broker?.replicas.checkpointAll();
+    if (broker !== undefined && broker.brokerEpoch !== -1) brokerEpochs.set(nodeId, broker.brokerEpoch);
+  }
+  const nodes = exportCluster(cluster, brokerEpochs);
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    saveCompleteFile(path, nodes);
+  } catch (cause) {
+    throw new RangeError(`The snapshot ${path} was not saved: ${errorMessage(cause)}`, { cause });
+  }
+}
+
+/** @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster */
+export function readSnapshot(path: string, target: SnapshotTarget): Snapshot {
+  try {
+    const contents = readContents(path, target);
+    return { nodes: contents.nodes, disks: recoverMemoryFile(contents, target.nodeIds, target.log) };
+  } catch (error) {
+    const reason = errorCode(error) === 'ENOENT' ? 'The file does not exist.' : errorMessage(error);
+    throw new RangeError(`The snapshot ${path} was not restored, and the cluster is unchanged. ${reason}`);
+  }
+}
+
+function readContents(path: string, { nodeIds, memoryLimitBytes }: SnapshotTarget): MemoryFileContents {
+  const stats = statSync(path);
+  if (!stats.isFile()) throw new Error('The path is not a file.');
+  if (stats.size > memoryLimitBytes * maxSizeToLimitRatio)
+    throw new Error(
+      `Its ${Math.ceil(stats.size / mebibyte)} MiB exceed the memory limit. Start the cluster with a higher limit.`,
+    );
+  const contents = retryWhileBusySync(() => readMemoryFile(path));
+  const paths = [...(contents?.nodes.values() ?? [])].flatMap((files) => [...files.keys()]);
+  if (contents === undefined || !paths.every((name) => nodeFilePath.test(name)))
+    throw new Error('The file is damaged or is not a snapshot. Use another snapshot.');
+  if (contents.nodes.size !== nodeIds.length || !nodeIds.every((nodeId) => contents.nodes.has(nodeId)))
+    throw new Error(
+      `Its broker count is ${contents.nodes.size}, not ${nodeIds.length}. Start the cluster with the same count.`,
+    );
+  return contents;
+}

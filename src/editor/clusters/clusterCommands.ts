@@ -1,0 +1,183 @@
+/**
+ * The cluster-level commands and the status bar item. This file has the prompts and notifications, and
+ * `WindowClusters` does the work.
+ */
+
+import * as vscode from 'vscode';
+import {
+  remoteStatusBarView,
+  type StatusBarView,
+  statusBarView,
+} from '../../services/clusters/embedded/clusterStatus.ts';
+import type { CommandId } from '../../views/commands/table.ts';
+import { abortTransaction } from '../../views/dashboard/cluster/abortTransaction.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import type { TargetOf } from '../commands/targets.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
+import { withViewProgress } from '../common/progress.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import { brokerCommands } from './brokerCommands.ts';
+import { clusterSection, readConfiguredPlace } from './settings.ts';
+import { deleteStoredData } from './storedData.ts';
+import type { WindowClusters } from './windowClusters.ts';
+
+export function registerClusterCommands(
+  { subscriptions }: vscode.ExtensionContext,
+  clusters: WindowClusters,
+  log: vscode.LogOutputChannel,
+) {
+  subscriptions.push(watchRestartSettings(clusters), createStatusBarItem(clusters));
+  return {
+    ...brokerCommands(clusters),
+    'eddy.transaction.abort': ({ service, transactionalId }) =>
+      abortTransaction(vsCodeDialogs, service, transactionalId),
+    'eddy.cluster.start': () => withViewProgress(() => clusters.local.start()),
+    'eddy.cluster.saveAndStop': () => withViewProgress(() => clusters.local.stop()),
+    'eddy.cluster.saveAndRestart': () => withViewProgress(() => clusters.local.restart()),
+    'eddy.cluster.stop': () => discardAndStop(clusters),
+    'eddy.cluster.restart': () => discardAndRestart(clusters),
+    'eddy.cluster.detach': () => clusters.local.stop(),
+    'eddy.cluster.attach': () => clusters.local.attachToPortOwner(),
+    'eddy.cluster.useOtherPorts': () =>
+      withViewProgress(() => clusters.local.start({ usesOtherPorts: true })),
+    'eddy.cluster.openPortSetting': () =>
+      vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`),
+    'eddy.cluster.menu': () => showMenu(clusters),
+    'eddy.cluster.copyBootstrapServers': copyBootstrapServers,
+    'eddy.cluster.openSettings': () =>
+      vscode.commands.executeCommand('workbench.action.openSettings', clusterSection),
+    'eddy.cluster.showLog': () => log.show(),
+    'eddy.cluster.deleteData': () => deleteStoredData(clusters),
+  } satisfies Handlers;
+}
+
+function createStatusBarItem(clusters: WindowClusters): vscode.Disposable {
+  const item = vscode.window.createStatusBarItem('eddy.cluster', vscode.StatusBarAlignment.Left);
+  item.name = vscode.l10n.t('Eddy: Kafka cluster');
+  item.command = 'eddy.cluster.menu';
+  const show = (view: StatusBarView): void => {
+    item.text = view.text;
+    item.tooltip = view.tooltip;
+    item.accessibilityInformation = { label: view.tooltip };
+    item.backgroundColor =
+      view.severity === 'none'
+        ? undefined
+        : new vscode.ThemeColor(`statusBarItem.${view.severity}Background`);
+  };
+  const showCurrent = (): void =>
+    show(
+      clusters.remote === undefined
+        ? statusBarView(clusters.local.status, vscode.l10n)
+        : remoteStatusBarView(clusters.remote, vscode.l10n),
+    );
+  showCurrent();
+  const listener = clusters.onDidChangeStatus(showCurrent);
+  item.show();
+  return vscode.Disposable.from(item, listener);
+}
+
+async function discardAndStop(clusters: WindowClusters): Promise<void> {
+  if (await confirmDataLoss(clusters, vscode.l10n.t('Delete and Stop')))
+    await withViewProgress(() => clusters.local.discardAndStop());
+}
+
+async function discardAndRestart(clusters: WindowClusters): Promise<void> {
+  if (await confirmDataLoss(clusters, vscode.l10n.t('Delete and Restart')))
+    await withViewProgress(() => clusters.local.discardAndRestart());
+}
+
+/**
+ * Prompts for confirmation before an action deletes the topics of an in-memory cluster. A persistent or empty
+ * cluster needs no confirmation.
+ */
+async function confirmDataLoss({ local }: WindowClusters, action: string): Promise<boolean> {
+  // The start may be restoring saved data.
+  if (local.status.kind !== 'running') await local.pendingStart;
+  if (local.status.kind !== 'running' || local.isPersistent) return true;
+  const cluster = await local.connection?.service.metadata().catch(() => undefined);
+  if (cluster?.topics.every((topic) => topic.internal)) return true;
+  const detail = vscode.l10n.t(
+    'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
+  );
+  return await confirmDeletion(vscode.l10n.t('Delete the data of the Kafka cluster?'), detail, action);
+}
+
+async function showMenu(clusters: WindowClusters): Promise<void> {
+  if (clusters.remote !== undefined) {
+    await runCommand('eddy.cluster.use');
+    return;
+  }
+  const { kind } = clusters.local.status;
+  if (kind === 'stopped' || kind === 'starting' || kind === 'gone') {
+    await runCommand('eddy.cluster.start');
+    return;
+  }
+  const menuItem = (icon: string, label: string, command: CommandId) => ({
+    label: `$(${icon}) ${label}`,
+    command,
+  });
+  const connectedItems = [
+    menuItem('copy', vscode.l10n.t('Copy Bootstrap Servers'), 'eddy.cluster.copyBootstrapServers'),
+    menuItem('code', vscode.l10n.t('Show Client Configuration…'), 'eddy.cluster.showClientSetup'),
+    menuItem('send', vscode.l10n.t('Open Dashboard'), 'eddy.panel.open'),
+    menuItem('add', vscode.l10n.t('Create Topic…'), 'eddy.topic.create'),
+  ];
+  const embeddedItems = [
+    menuItem('debug-restart', vscode.l10n.t('Restart Cluster'), 'eddy.cluster.saveAndRestart'),
+    menuItem('debug-stop', vscode.l10n.t('Stop Cluster'), 'eddy.cluster.saveAndStop'),
+  ];
+  const attachedItems = [
+    menuItem('debug-disconnect', vscode.l10n.t('Detach from Cluster'), 'eddy.cluster.detach'),
+  ];
+  const stopItems = kind === 'attached' ? attachedItems : embeddedItems;
+  const commonItems = [
+    menuItem('output', vscode.l10n.t('Show Log'), 'eddy.cluster.showLog'),
+    menuItem('arrow-swap', vscode.l10n.t('Switch Cluster…'), 'eddy.cluster.use'),
+    menuItem('gear', vscode.l10n.t('Open Cluster Settings'), 'eddy.cluster.openSettings'),
+  ];
+  const items =
+    kind === 'failed'
+      ? [...stopItems.slice(0, 1), ...commonItems]
+      : [...connectedItems, ...stopItems, ...commonItems];
+  const picked = await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Eddy: Kafka cluster') });
+  if (picked !== undefined) {
+    await runCommand(picked.command);
+  }
+}
+
+async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<void> {
+  const servers = service.profile.bootstrapServers.join(',');
+  await vscode.env.clipboard.writeText(servers);
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', servers), 3_000);
+}
+
+/**
+ * Offers to restart the cluster with its data when one of two settings changes. The restart is not automatic,
+ * because clients may be connected. VS Code replaces an earlier notification that has the same text.
+ */
+function watchRestartSettings({ local }: WindowClusters): vscode.Disposable {
+  const offerRestart = async (message: string): Promise<void> => {
+    const restart = vscode.l10n.t('Restart');
+    if ((await vscode.window.showInformationMessage(message, restart)) === restart)
+      await withViewProgress(() => local.restartOnSamePorts());
+  };
+  return vscode.workspace.onDidChangeConfiguration((change) => {
+    if (local.status.kind !== 'running') return;
+    const hasChanged = (setting: string): boolean =>
+      change.affectsConfiguration(`${clusterSection}.${setting}`);
+    if (hasChanged('persistence') && (readConfiguredPlace() === 'disk') !== local.isPersistent) {
+      void offerRestart(
+        local.isPersistent
+          ? vscode.l10n.t('Restart the Kafka cluster to move its data from disk to memory.')
+          : vscode.l10n.t('Restart the Kafka cluster to move its data to disk.'),
+      );
+    } else if (hasChanged('schemaRegistry.port')) {
+      void offerRestart(
+        vscode.l10n.t(
+          'The schema registry port takes effect when the Kafka cluster restarts. Its topics and messages are kept.',
+        ),
+      );
+    }
+  });
+}

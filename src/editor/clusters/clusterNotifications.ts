@@ -1,0 +1,112 @@
+/** Notifications for an embedded cluster that fails to start, stops unexpectedly or is restored. */
+
+import * as vscode from 'vscode';
+import type { LifecycleNotice } from '../../services/clusters/embedded/lifecycleHost.ts';
+import type { DataPlace } from '../../services/clusters/embedded/savedDataStore.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { showNotice } from '../common/showNotice.ts';
+
+/** How long the status bar shows that the cluster was restored. */
+const restoredMessageMs = 10_000;
+
+/** @param savedPlace the place of the data that has survived, if any */
+export async function notifyLifecycle(
+  notice: LifecycleNotice,
+  savedPlace: DataPlace | undefined,
+  log: vscode.LogOutputChannel,
+): Promise<unknown> {
+  switch (notice.kind) {
+    case 'startFailed':
+      log.error(`cluster did not start: ${notice.reason}`);
+      return await notifyStartFailed(notice.reason, log);
+    case 'notSaved':
+      return await offerRestart(vscode.l10n.t('VS Code ended before the cluster was saved'), savedPlace, log);
+    case 'snapshotAdded':
+      log.info(`moved saved data to the snapshot ${notice.name}`);
+      return await showNotice(
+        'info',
+        vscode.l10n.t(
+          'Eddy kept the other saved data as the snapshot "{0}". To use it, run Restore Snapshot.',
+          notice.name,
+        ),
+      );
+    case 'notMoved': {
+      log.warn(`could not move the saved data: ${notice.reason}`);
+      const result =
+        notice.place === 'disk'
+          ? vscode.l10n.t('Could not move the saved data. The cluster uses its data on disk.')
+          : vscode.l10n.t('Could not move the saved data. The cluster runs in memory.');
+      return await showNotice(
+        'warning',
+        `${result} ${vscode.l10n.t('The next restart tries again.')} ${notice.reason}`,
+      );
+    }
+  }
+}
+
+export async function notifyStartFailed(reason: string, log: vscode.LogOutputChannel): Promise<void> {
+  const openSettings = vscode.l10n.t('Open Settings');
+  const showLog = vscode.l10n.t('Show Log');
+  const message = vscode.l10n.t('Could not start the Kafka cluster: {0}', reason);
+  const choice = await vscode.window.showErrorMessage(message, openSettings, showLog);
+  if (choice === openSettings) await runCommand('eddy.cluster.openSettings');
+  else if (choice === showLog) log.show(true);
+}
+
+/** @param savedPlace the place of the data that has survived, if any */
+export async function offerRestart(
+  reason: string,
+  savedPlace: DataPlace | undefined,
+  log: vscode.LogOutputChannel,
+): Promise<void> {
+  log.error(`cluster ended: ${reason}`);
+  const restart = vscode.l10n.t('Restart');
+  const showLog = vscode.l10n.t('Show Log');
+  const choice = await vscode.window.showErrorMessage(describeExit(reason, savedPlace), restart, showLog);
+  if (choice === restart) await runCommand('eddy.cluster.start');
+  else if (choice === showLog) log.show(true);
+}
+
+function describeExit(reason: string, savedPlace: DataPlace | undefined): string {
+  switch (savedPlace) {
+    case 'disk':
+      return vscode.l10n.t('The Kafka cluster stopped unexpectedly: {0}. Its stored data is kept.', reason);
+    case 'memory':
+      return vscode.l10n.t(
+        'The Kafka cluster stopped unexpectedly: {0}. The changes since its last start are lost.',
+        reason,
+      );
+    case undefined:
+      return vscode.l10n.t(
+        'The Kafka cluster stopped unexpectedly: {0}. Its topics and messages are lost.',
+        reason,
+      );
+  }
+}
+
+export function notifyRestored(log: vscode.LogOutputChannel): void {
+  log.info('restored the topics, messages and offsets from when the cluster was stopped');
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Kafka cluster restored'), restoredMessageMs);
+}
+
+export function notifySeedInterrupted(): void {
+  void showNotice(
+    'warning',
+    vscode.l10n.t(
+      'The seed files did not finish before the cluster stopped. Reset Cluster deletes all messages and runs these files again.',
+    ),
+  );
+}
+
+/** @param path the file that assigns `port` to a service */
+export async function notifyRegistryMoved(path: string, port: number, newPort: number): Promise<void> {
+  const openSettings = vscode.l10n.t('Open Settings');
+  const message = vscode.l10n.t(
+    'The schema registry uses port {0}, because a service in {1} uses port {2}.',
+    String(newPort),
+    vscode.workspace.asRelativePath(path),
+    String(port),
+  );
+  if ((await vscode.window.showInformationMessage(message, openSettings)) === openSettings)
+    await runCommand('eddy.cluster.openSettings');
+}

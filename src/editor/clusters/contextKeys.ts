@@ -1,0 +1,43 @@
+/** Maintains the context keys with which the Command Palette hides the commands that do not apply. */
+
+import * as vscode from 'vscode';
+import { getServiceStatus } from '../../services/clusters/embedded/clusterStatus.ts';
+import { hasAnyFault } from '../../services/clusters/embedded/hasFault.ts';
+import type { Activities } from '../../services/clusters/live/activities.ts';
+import type { RemoteClusters } from './remoteClusters.ts';
+import type { WindowClusters } from './windowClusters.ts';
+
+export function trackContextKeys(
+  clusters: WindowClusters,
+  remotes: RemoteClusters,
+  activities: Activities,
+): vscode.Disposable {
+  const lastValues = new Map<string, boolean>();
+  const update = (): void => {
+    const { status } = clusters.local;
+    const registry = clusters.control?.schemaRegistry;
+    const kinds = new Set(activities.running.map(({ activity }) => activity.kind));
+    const values = {
+      'eddy.cluster.readOnly': clusters.remote?.readOnly === true,
+      'eddy.cluster.runsInMemory': status.kind === 'running' && !clusters.local.isPersistent,
+      'eddy.cluster.hasRegistry': clusters.current?.registry !== undefined,
+      'eddy.cluster.hasFaults': hasAnyFault(getServiceStatus(status)),
+      'eddy.cluster.canFailRegistry': registry?.url !== undefined && registry.isUnavailable !== true,
+      'eddy.cluster.hasSaved': remotes.list.length > 0,
+      'eddy.example.isActive': kinds.has('example'),
+      'eddy.kafkaFile.hasSchedule': kinds.has('schedule'),
+      'eddy.kafkaFile.hasConsumer': kinds.has('consumer'),
+    };
+    for (const [key, value] of Object.entries(values)) {
+      if (lastValues.get(key) !== value) void vscode.commands.executeCommand('setContext', key, value);
+      lastValues.set(key, value);
+    }
+  };
+  update();
+  return vscode.Disposable.from(
+    clusters.onDidChange(update),
+    clusters.onDidChangeStatus(update),
+    remotes.onDidChange(update),
+    activities.onDidChange(update),
+  );
+}

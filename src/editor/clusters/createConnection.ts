@@ -1,0 +1,29 @@
+/** Creates the connection that the views use. For a read-only cluster, the connection rejects all changes. */
+import * as vscode from 'vscode';
+import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
+import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
+import { openConnection } from '../../services/clusters/openConnection.ts';
+import { readOnlyReason } from '../commands/checkWritable.ts';
+import type { ClusterConnection } from './clusterAccess.ts';
+
+export function createConnection(profile: ClusterProfile, hasMajority?: () => boolean): ClusterConnection {
+  const reasons = {
+    write: readOnlyReason(profile.name),
+    join: vscode.l10n.t('{0} is read-only, so you cannot join its consumer groups.', profile.name),
+  };
+  return openConnection(profile, { reasons, hasMajority });
+}
+
+/** Returns undefined unless a cluster runs in this window or is attached. */
+export function localProfile(status: ClusterStatus, security: ClusterSecurity): ClusterProfile | undefined {
+  if (status.kind !== 'running' && status.kind !== 'attached') return undefined;
+  const isEmbedded = status.kind === 'running';
+  const url = status.schemaRegistry?.url;
+  return {
+    id: isEmbedded ? 'embedded' : 'attached',
+    name: isEmbedded ? vscode.l10n.t('Embedded cluster') : vscode.l10n.t('Attached cluster'),
+    bootstrapServers: status.bootstrapServers,
+    security,
+    ...(url !== undefined && { schemaRegistry: { url } }),
+  };
+}

@@ -1,0 +1,410 @@
+/**
+ * This window's local cluster. It connects the lifecycle of the embedded cluster to VS Code, or attaches to a
+ * cluster that another window or process runs.
+ */
+import * as vscode from 'vscode';
+import type { ClusterSecurity } from '../../client/model.ts';
+import type { ServerOptions } from '../../cluster/server/control.ts';
+import type { NamingPolicy } from '../../formats/naming/policy.ts';
+import {
+  type AttachedCluster,
+  AttachedClusterMonitor,
+} from '../../services/clusters/embedded/attachedClusterMonitor.ts';
+import { AttachedControl } from '../../services/clusters/embedded/attachedControl.ts';
+import type { ClusterControl } from '../../services/clusters/embedded/clusterControl.ts';
+import { ClusterLifecycle, type LaunchOptions } from '../../services/clusters/embedded/clusterLifecycle.ts';
+import type { ClusterStatus, PortConflict } from '../../services/clusters/embedded/clusterStatus.ts';
+import type { ClusterDataPaths } from '../../services/clusters/embedded/dataPaths.ts';
+import { EmbeddedCluster, type StartResult } from '../../services/clusters/embedded/embeddedCluster.ts';
+import type {
+  EmbeddedClusterControl,
+  HoldControl,
+} from '../../services/clusters/embedded/embeddedClusterControl.ts';
+import { type EmbeddedSecurity, noSecurity } from '../../services/clusters/embedded/embeddedSecurity.ts';
+import type {
+  LifecycleHost,
+  PlanRequest,
+  UnavailablePort,
+} from '../../services/clusters/embedded/lifecycleHost.ts';
+import type { LifecycleCommand } from '../../services/clusters/embedded/lifecycleTable.ts';
+import { hasRunningMajority } from '../../services/clusters/embedded/majority.ts';
+import { findRegistry } from '../../services/clusters/embedded/probe.ts';
+import { RunTracker } from '../../services/clusters/embedded/runTracker.ts';
+import { type DataPlace, getPlaceDirectory } from '../../services/clusters/embedded/savedDataStore.ts';
+import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import { withStartupMarker } from '../../services/project/startupMarker.ts';
+import { createClusterWorker } from '../../services/threads/controlChannel.ts';
+import type { ClusterConnection } from './clusterAccess.ts';
+import { notifyLifecycle, notifyRestored, offerRestart } from './clusterNotifications.ts';
+import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
+import { createConnection, localProfile } from './createConnection.ts';
+import { lifecyclePrompts } from './lifecyclePrompts.ts';
+import { inspectPortConflict, notifyPortConflict } from './portConflict.ts';
+import { readConfiguredPlace } from './settings.ts';
+import { StorageWarnings } from './storageWarnings.ts';
+
+export interface LocalClusterDependencies extends ClusterProjectDependencies {
+  /** The bundle that runs the brokers. */
+  readonly workerFile: string;
+}
+
+export class LocalCluster implements vscode.Disposable {
+  readonly storagePaths: ClusterDataPaths;
+  readonly project: ClusterProject;
+  readonly #log: vscode.LogOutputChannel;
+  readonly #embedded: EmbeddedCluster;
+  readonly #storageWarnings: StorageWarnings;
+  readonly #runTracker: RunTracker;
+  readonly #lifecycle: ClusterLifecycle;
+  readonly #connectionChanged = new vscode.EventEmitter<void>();
+  readonly #statusChanged = new vscode.EventEmitter<void>();
+  #conflict: PortConflict | undefined;
+  #afterConflict: (() => unknown) | undefined;
+  #naming: NamingPolicy | undefined;
+  #security = noSecurity;
+  /** The credentials for a cluster that another window or process runs. */
+  #attachClient: ClusterSecurity = {};
+  #attachment: AttachedClusterMonitor | undefined;
+  #attachedControl: AttachedControl | undefined;
+  #connection: { readonly key: string; readonly value: ClusterConnection } | undefined;
+  #pendingStart: Promise<void> | undefined;
+  #lastStatusKind: ClusterStatus['kind'] | undefined;
+
+  readonly onDidChangeConnection = this.#connectionChanged.event;
+  readonly onDidChangeStatus = this.#statusChanged.event;
+
+  constructor(dependencies: LocalClusterDependencies) {
+    const { workerFile, storagePaths, workspaceState, log } = dependencies;
+    this.storagePaths = storagePaths;
+    this.#log = log;
+    this.project = new ClusterProject(dependencies, () => this.#statusChanged.fire());
+    this.#runTracker = new RunTracker(storagePaths, workspaceState);
+    this.#storageWarnings = new StorageWarnings(log, () =>
+      this.#runStart('restart', { previous: this.#lifecycle.options, restoresStrays: true }),
+    );
+    this.#embedded = new EmbeddedCluster(
+      () => createClusterWorker(workerFile),
+      () => this.#update(),
+      (line, loss) => this.#storageWarnings.log(line, loss),
+    );
+    this.#lifecycle = new ClusterLifecycle(
+      this.#embedded,
+      storagePaths,
+      this.#runTracker,
+      this.#createHost(),
+    );
+    this.#update();
+    void this.#trackStart(this.#lifecycle.open());
+  }
+
+  /** Undefined unless a cluster runs here or is attached. */
+  get connection(): ClusterConnection | undefined {
+    return this.#connection?.value;
+  }
+
+  get status(): ClusterStatus {
+    const state = this.#embedded.state;
+    if (this.#attachment !== undefined) {
+      const { cluster, isAlive } = this.#attachment;
+      return isAlive
+        ? { kind: 'attached', ...cluster, services: this.#attachedControl }
+        : { kind: 'gone', owner: cluster.owner };
+    }
+    if (state.kind === 'stopped')
+      return { ...state, savedData: this.#lifecycle.savedData, conflict: this.#conflict };
+    return state.kind === 'running' ? { ...state, bootstrapServers: this.#embedded.bootstrapServers } : state;
+  }
+
+  /** The nodes and events of the embedded cluster. Undefined unless it runs in this window. */
+  get embedded(): (EmbeddedClusterControl & HoldControl) | undefined {
+    return this.#embedded.control;
+  }
+
+  /** The nodes and clients. Undefined unless an Eddy cluster runs in this window or is attached. */
+  get control(): ClusterControl | undefined {
+    return (
+      this.#embedded.control ?? (this.#attachedControl?.nodes.length ? this.#attachedControl : undefined)
+    );
+  }
+
+  /** The broker configs from the cluster file. Undefined unless the cluster runs in this window. */
+  get brokerConfigs(): ServerOptions['configs'] {
+    return this.status.kind === 'running' ? this.#lifecycle.options?.configs : undefined;
+  }
+
+  /** Kafka's `auto.create.topics.enable`. Undefined unless the cluster runs in this window. */
+  get autoCreatesTopics(): boolean | undefined {
+    if (this.status.kind !== 'running') return undefined;
+    const config = this.#lifecycle.options?.configs?.['auto.create.topics.enable'];
+    return config === undefined
+      ? this.#lifecycle.options?.autoCreateTopics
+      : config.trim().toLowerCase() === 'true';
+  }
+
+  /** The workspace's cluster file. Undefined unless a cluster runs here or is attached. */
+  get projectFile(): LoadedClusterFile | undefined {
+    return this.connection && this.project.file;
+  }
+
+  /** Resolves when the current start has ended. Undefined if there is none. */
+  get pendingStart(): Promise<void> | undefined {
+    return this.#pendingStart;
+  }
+
+  /** Whether the embedded cluster last started on disk. */
+  get isPersistent(): boolean {
+    return this.#lifecycle.options?.storage !== undefined;
+  }
+
+  /** The data directory of the embedded cluster, while it runs. */
+  get directory(): string | undefined {
+    if (this.#embedded.state.kind !== 'running') return undefined;
+    return getPlaceDirectory(this.storagePaths, this.isPersistent ? 'disk' : 'memory');
+  }
+
+  /** The security configuration of the last start. */
+  get security(): EmbeddedSecurity {
+    return this.#security;
+  }
+
+  /** Resolves when the cluster file's content is there, or the start has failed. Never rejects. */
+  start(options?: LaunchOptions): Promise<void> {
+    return this.#runStart('start', options);
+  }
+
+  /** Saves and stops the embedded cluster, or detaches from the attached one. */
+  stop(): Promise<void> {
+    this.#detach();
+    this.project.cancel('save');
+    return this.#lifecycle.run('stop');
+  }
+
+  /** Restarts with the data and the current settings. */
+  restart(): Promise<void> {
+    if (this.status.kind === 'running') this.project.cancel('save');
+    return this.#runStart('restart');
+  }
+
+  /** Restarts with the data, and applies only the settings for security, persistence and the registry. */
+  async restartOnSamePorts(): Promise<void> {
+    if (this.status.kind === 'running')
+      await this.#runStart('restart', { previous: this.#lifecycle.options });
+  }
+
+  discardAndStop(): Promise<void> {
+    this.#detach();
+    this.project.cancel();
+    return this.#lifecycle.run('discardAndStop');
+  }
+
+  discardAndRestart(): Promise<void> {
+    this.project.cancel();
+    return this.#runStart('discardAndRestart');
+  }
+
+  deleteSavedData(): Promise<void> {
+    return this.#lifecycle.run('deleteSaved');
+  }
+
+  /** Attaches to the cluster that has caused the current port conflict, if there is one. */
+  attachToPortOwner(): void {
+    const cluster = this.#conflict?.cluster;
+    if (cluster === undefined) return;
+    this.#attachClient = cluster.security;
+    this.#attach(cluster);
+  }
+
+  /** If there is a port conflict, runs the action when the embedded cluster has started after all. */
+  continueAfterConflict(action: () => unknown): void {
+    this.#afterConflict = this.#conflict && action;
+  }
+
+  /** Removes the messages, and runs the seed files again. Returns the retained topics of Kafka Connect. */
+  async reset(): Promise<readonly string[]> {
+    const connection = await this.#requireEmbedded();
+    const { resetCluster } = await import('../../services/clusters/embedded/resetCluster.ts');
+    return await resetCluster(this.project.file, connection, () => this.#embedded.resetMessages());
+  }
+
+  async saveSnapshot(path: string): Promise<void> {
+    await this.#requireEmbedded();
+    await this.#embedded.manageData({ type: 'saveSnapshot', path });
+  }
+
+  /** Replaces the cluster's data. The connection is replaced too, because it caches metadata and schemas. */
+  async restoreSnapshot(path: string): Promise<void> {
+    await this.#requireEmbedded();
+    await this.#embedded.manageData({ type: 'restoreSnapshot', path });
+    this.#update({ reconnects: true });
+  }
+
+  /** Saves and stops the embedded cluster, so that another window can start it with the same data. */
+  handOver(): Promise<void> {
+    return this.#lifecycle.run('close');
+  }
+
+  /** Sets the naming convention that the cluster enforces, now and after each start. Never rejects. */
+  async enforceNaming(policy: NamingPolicy | undefined): Promise<void> {
+    this.#naming = policy;
+    try {
+      await this.#embedded.enforceNaming(policy);
+    } catch (error) {
+      this.#log.error(`could not send the naming convention to the cluster: ${error}`);
+    }
+  }
+
+  /** Saves and stops the cluster on deactivation. Resolves when the worker has ended. */
+  async close(): Promise<void> {
+    this.#detach();
+    await this.#lifecycle.run('close');
+    await this.connection?.service.close();
+  }
+
+  dispose(): void {
+    this.#connectionChanged.dispose();
+    this.#statusChanged.dispose();
+  }
+
+  /** Runs a command that ends with a start. An attached cluster stays as it is. */
+  async #runStart(command: LifecycleCommand, options?: LaunchOptions): Promise<void> {
+    if (this.#attachment?.isAlive === true) return await this.#pendingStart;
+    this.#detach();
+    await this.#trackStart(this.#lifecycle.run(command, options));
+  }
+
+  async #trackStart(command: Promise<void>): Promise<void> {
+    const start = command.finally(() => {
+      if (this.#pendingStart === start) this.#pendingStart = undefined;
+    });
+    this.#pendingStart = start;
+    await start;
+  }
+
+  #createHost(): LifecycleHost {
+    return {
+      ...lifecyclePrompts,
+      readConfiguredPlace,
+      plan: (request) => this.#plan(request),
+      launch: (options, start) => {
+        const startup = { file: this.project.file, options, log: (line: string) => this.#log.warn(line) };
+        return withStartupMarker(startup, () => this.#launch(options, start));
+      },
+      attach: async (bootstrapServers, place) => {
+        if ((await this.#plan({ place })) === undefined) return;
+        const owner = vscode.l10n.t('another window or process running Eddy');
+        const schemaRegistry = await findRegistry(bootstrapServers, this.#attachClient);
+        this.#attach({ bootstrapServers, owner, schemaRegistry });
+      },
+      showPortConflict: (port, options) => this.#showPortConflict(port, options),
+      notify: (notice) => void notifyLifecycle(notice, this.#findSavedPlace(), this.#log),
+      onDidChangeSavedData: () => this.#statusChanged.fire(),
+    };
+  }
+
+  async #plan(request: PlanRequest): Promise<ServerOptions | undefined> {
+    this.#conflict = undefined;
+    const plan = await this.project.readStartPlan(request);
+    if (plan === undefined) return undefined;
+    this.#security = plan.security;
+    this.#attachClient = plan.attachClient;
+    return { ...plan.options, ...(this.#naming && { naming: this.#naming }) };
+  }
+
+  async #launch(options: ServerOptions, start: () => Promise<StartResult>): Promise<StartResult> {
+    const startMs = performance.now();
+    this.#detach();
+    const result = await start();
+    if (result.kind !== 'running') return result;
+    const elapsedMs = Math.round(performance.now() - startMs);
+    this.#log.info(`cluster started in ${elapsedMs} ms at ${this.#embedded.bootstrapServers.join(',')}`);
+    void this.#storageWarnings.notify();
+    if (result.isRestored) notifyRestored(this.#log);
+    await this.project.prepare(options, this.connection, result.isRestored === true);
+    void this.#offerOtherRegistryPort();
+    void this.#afterConflict?.();
+    this.#afterConflict = undefined;
+    return result;
+  }
+
+  async #showPortConflict(port: UnavailablePort, options: ServerOptions): Promise<void> {
+    this.#log.warn(`port ${port.port} is ${port.denial ?? 'in use'}`);
+    this.#conflict = await inspectPortConflict(port, options, this.#attachClient);
+    if (this.#conflict.isLocalEddy) this.attachToPortOwner();
+    else void notifyPortConflict(this.#conflict);
+  }
+
+  /** Returns the place of the last cluster, if it has saved data there. */
+  #findSavedPlace(): DataPlace | undefined {
+    if (this.isPersistent) return 'disk';
+    return this.#lifecycle.savedData.find(({ place }) => place === 'memory')?.place;
+  }
+
+  /** Waits for the seed files of a pending start. */
+  async #requireEmbedded(): Promise<ClusterConnection> {
+    if (this.status.kind === 'running') await this.#pendingStart;
+    if (this.status.kind === 'running' && this.connection !== undefined) return this.connection;
+    throw new Error(vscode.l10n.t('The embedded cluster is not running in this window. Start it first.'));
+  }
+
+  async #offerOtherRegistryPort(): Promise<void> {
+    const { options } = this.#lifecycle;
+    const isReplaced = await this.project.replaceDeniedRegistryPort(this.status);
+    if (isReplaced && this.#lifecycle.options === options) await this.restartOnSamePorts();
+  }
+
+  #attach({ bootstrapServers, owner, schemaRegistry }: AttachedCluster): void {
+    this.#detach();
+    const attachment = new AttachedClusterMonitor({ bootstrapServers, owner, schemaRegistry }, () => {
+      this.#log.info(`the cluster of ${owner} is ${attachment.isAlive ? 'reachable again' : 'unreachable'}`);
+      this.#update();
+    });
+    this.#attachment = attachment;
+    this.#conflict = undefined;
+    this.#afterConflict = undefined;
+    this.#log.info(`attached to the cluster of ${owner}`);
+    this.#update();
+  }
+
+  #detach(): void {
+    if (this.#attachment === undefined) return;
+    this.#attachment.close();
+    this.#attachment = undefined;
+    this.#update();
+  }
+
+  /** Opens or closes the connection to match the status, and notifies the listeners. */
+  #update({ reconnects = false } = {}): void {
+    const status = this.status;
+    const profile = localProfile(
+      status,
+      status.kind === 'running' ? this.#security.internalClient : this.#attachClient,
+    );
+    const key = profile === undefined ? '' : `${profile.id} ${profile.bootstrapServers.join(',')}`;
+    if (status.kind !== 'running' && this.#lastStatusKind === 'running') this.project.cancel();
+    if (reconnects || key !== (this.#connection?.key ?? '')) {
+      void this.connection?.service.close();
+      this.#attachedControl?.dispose();
+      const hasMajority = () => this.embedded === undefined || hasRunningMajority(this.embedded.nodes);
+      const value = profile && createConnection(profile, status.kind === 'running' ? hasMajority : undefined);
+      this.#connection = value && { key, value };
+      this.#attachedControl = value && status.kind === 'attached' ? this.#controlAttached(value) : undefined;
+      this.#connectionChanged.fire();
+    }
+    if (status.kind !== this.#lastStatusKind) {
+      void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
+      if (status.kind === 'failed' && this.#lastStatusKind === 'running') {
+        void this.#runTracker.markEnded();
+        void offerRestart(status.reason, this.#findSavedPlace(), this.#log);
+      }
+      this.#lastStatusKind = status.kind;
+    }
+    this.#statusChanged.fire();
+  }
+
+  #controlAttached({ service }: ClusterConnection): AttachedControl {
+    return new AttachedControl(service, {
+      onChange: () => this.#statusChanged.fire(),
+      onError: (reason) => this.#log.warn(`could not read the attached cluster's nodes: ${reason}`),
+    });
+  }
+}

@@ -1,0 +1,77 @@
+/** Finds and loads the workspace's cluster file, and shows the errors that it causes. */
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve, sep } from 'node:path';
+import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
+import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import { showNotice } from '../common/showNotice.ts';
+
+/** Each warning appears once per window. */
+const shownWarnings = new Set<string>();
+
+export function listWorkspaceRoots(): readonly string[] {
+  const folders = vscode.workspace.workspaceFolders ?? [];
+  return folders.filter(({ uri }) => uri.scheme === 'file').map(({ uri }) => uri.fsPath);
+}
+
+/** Returns the cluster file of the first workspace folder that has one, unless the workspace is untrusted. */
+export function findProjectFile(log: vscode.LogOutputChannel): string | undefined {
+  warnOfIgnoredFiles(log);
+  const [path, ...others] = listWorkspaceRoots()
+    .map((root) => join(root, clusterFilePath))
+    .filter(existsSync);
+  if (path !== undefined && !vscode.workspace.isTrusted) {
+    log.warn(`ignoring ${path}, because the workspace is not trusted`);
+    return undefined;
+  }
+  for (const other of others) log.info(`ignoring ${other}, because an earlier folder has a cluster file`);
+  return path;
+}
+
+function warnOfIgnoredFiles(log: vscode.LogOutputChannel): void {
+  for (const warning of listWorkspaceRoots().flatMap((root) => describeIgnoredFiles(root, vscode.l10n))) {
+    if (shownWarnings.has(warning)) continue;
+    shownWarnings.add(warning);
+    log.warn(warning);
+    void showNotice('warning', warning);
+  }
+}
+
+/** @throws {Error} with one line for each problem */
+export async function loadProjectFile(path: string): Promise<LoadedClusterFile> {
+  const { loadCheckedFile } = await import('../../services/threads/projectBundle.ts');
+  return await loadCheckedFile(path, vscode.l10n);
+}
+
+/**
+ * Logs the error, and shows its first line. If the line starts with `path:line:`, the button opens that
+ * position, which may be in a seed file or a schema. Otherwise it opens the cluster file.
+ * @param describe returns the text of the notification
+ */
+export async function notifyFileError(
+  error: unknown,
+  clusterFile: string,
+  log: vscode.LogOutputChannel,
+  describe: (reason: string) => string,
+): Promise<void> {
+  log.error(errorMessage(error));
+  const root = dirname(dirname(clusterFile));
+  const [reason = ''] = errorMessage(error).split('\n');
+  const [, path, line] = /^(.+?):(\d+):/.exec(reason) ?? [];
+  const hasPosition = path !== undefined && existsSync(resolve(root, path));
+  const open = vscode.l10n.t('Open File');
+  const showLog = vscode.l10n.t('Show Log');
+  const choice = await vscode.window.showErrorMessage(
+    describe(reason.replace(root + sep, '')),
+    open,
+    showLog,
+  );
+  if (choice === showLog) log.show(true);
+  if (choice !== open) return;
+  const position = new vscode.Position(hasPosition ? Math.max(0, Number(line) - 1) : 0, 0);
+  await vscode.window.showTextDocument(vscode.Uri.file(hasPosition ? resolve(root, path) : clusterFile), {
+    selection: new vscode.Range(position, position),
+  });
+}

@@ -1,0 +1,40 @@
+/**
+ * The Delete Stored Data command. It permanently deletes the embedded cluster's data for this workspace while
+ * the cluster is stopped.
+ */
+
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import * as vscode from 'vscode';
+import { lockFileName } from '../../base/lockHolder.ts';
+import { listMemoryFiles } from '../../base/memoryFilePaths.ts';
+import { isLockedByOtherProcess } from '../../services/clusters/embedded/handOver.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
+import { showNotice } from '../common/showNotice.ts';
+import type { WindowClusters } from './windowClusters.ts';
+
+export async function deleteStoredData(clusters: WindowClusters): Promise<void> {
+  const { storagePaths, status } = clusters.local;
+  if (status.kind === 'running' || status.kind === 'starting') {
+    const runningMessage = vscode.l10n.t('Stop the cluster before you delete its stored data.');
+    void showNotice('warning', runningMessage);
+    return;
+  }
+  const { dataDirectory, memoryFile } = storagePaths;
+  if (![dataDirectory, ...listMemoryFiles(memoryFile)].some((path) => existsSync(path))) {
+    const noDataMessage = vscode.l10n.t('There is no stored data for this workspace.');
+    void showNotice('info', noDataMessage);
+    return;
+  }
+  const paragraphs = [
+    vscode.l10n.t(
+      'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
+    ),
+  ];
+  // All windows without an open folder share one data directory.
+  if (existsSync(join(dataDirectory, lockFileName)) || (await isLockedByOtherProcess(dirname(memoryFile))))
+    paragraphs.push(vscode.l10n.t('A cluster is using the stored data, possibly in another window.'));
+  const question = vscode.l10n.t('Delete all stored cluster data?');
+  if (await confirmDeletion(question, paragraphs.join('\n\n'), vscode.l10n.t('Delete')))
+    await clusters.local.deleteSavedData();
+}

@@ -1,0 +1,89 @@
+/** The Find in Code command, which finds the files that refer to a topic, or the listener of a group. */
+import * as vscode from 'vscode';
+import type { Subject } from '../../cluster/diagnosis/rule.ts';
+import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { scanWithProgress } from '../naming/scanWithProgress.ts';
+import { type NameSources, occurrencesInSourceFile } from '../naming/topicOccurrences.ts';
+import { createFindingLocator } from './findingLocations.ts';
+
+interface LocationItem extends vscode.QuickPickItem {
+  readonly location: vscode.Location;
+}
+
+export async function findInCode(sources: NameSources, topic: string): Promise<void> {
+  const folders = vscode.workspace.workspaceFolders ?? [];
+  if (!(await scanWorkspace(sources))) return;
+  const locations = folders
+    .flatMap((folder) => sources.names.filesIn(folder))
+    .flatMap(({ uri }) => occurrencesInSourceFile(uri, sources))
+    .filter(({ name }) => name === topic);
+  await showLocations(topic, locations);
+}
+
+/** Without a matching listener or producer, shows all references to the topic. */
+export async function goToCode(subject: Subject, sources: NameSources, flow: LiveFlow): Promise<void> {
+  if (!(await scanWorkspace(sources))) return;
+  const { topic, groupId = '' } = subject;
+  const locations = await createFindingLocator(sources.names, flow.owners)(subject);
+  if (locations.length > 0) await showLocations(topic ?? groupId, locations);
+  else if (topic !== undefined) await findInCode(sources, topic);
+  else {
+    const text = vscode.l10n.t('No consumer of group {0} was found in this workspace.', groupId);
+    void showNotice('info', text);
+  }
+}
+
+/** Returns false if the user cancels. */
+async function scanWorkspace({ names }: NameSources): Promise<boolean> {
+  for (const folder of vscode.workspace.workspaceFolders ?? []) {
+    if (!(await scanWithProgress(names, folder))) return false;
+  }
+  return true;
+}
+
+/** Opens the reference if there is only one. Otherwise, shows a quick pick that previews each reference. */
+export async function showLocations(topic: string, locations: readonly vscode.Location[]): Promise<void> {
+  const [first] = locations;
+  if (first === undefined) {
+    void showNotice('info', vscode.l10n.t('Topic {0} was not found in any file of this workspace.', topic));
+  } else if (locations.length === 1) await openLocation(first, false);
+  else await pickLocation(topic, locations);
+}
+
+async function pickLocation(topic: string, locations: readonly vscode.Location[]): Promise<void> {
+  const picker = vscode.window.createQuickPick<LocationItem>();
+  picker.title = vscode.l10n.t('{0} in Code', topic);
+  picker.placeholder = vscode.l10n.t(
+    'References: {0}. Use the arrow keys to preview them.',
+    locations.length,
+  );
+  picker.matchOnDescription = true;
+  picker.items = locations.map((location) => {
+    const path = vscode.workspace.asRelativePath(location.uri);
+    const lastSlash = path.lastIndexOf('/');
+    return {
+      label: `${path.slice(lastSlash + 1)}:${location.range.start.line + 1}`,
+      description: path.slice(0, Math.max(lastSlash, 0)),
+      location,
+    };
+  });
+  picker.onDidChangeActive(([item]) => {
+    if (item !== undefined) void openLocation(item.location, true);
+  });
+  picker.onDidAccept(() => {
+    const [item] = picker.selectedItems;
+    picker.hide();
+    if (item !== undefined) void openLocation(item.location, false);
+  });
+  picker.onDidHide(() => picker.dispose());
+  picker.show();
+}
+
+async function openLocation({ uri, range }: vscode.Location, preserveFocus: boolean): Promise<void> {
+  await vscode.window.showTextDocument(uri, {
+    selection: range,
+    preview: true,
+    preserveFocus,
+  });
+}

@@ -1,0 +1,122 @@
+/**
+ * The Publish test message lens above each listener. It needs no cluster, and the listener's type is read
+ * only after a click, unless it has handlers.
+ */
+import * as vscode from 'vscode';
+import type { LocatedUse } from '../../analysis/workspace/control.ts';
+import { DisposableStore } from '../../base/disposable.ts';
+import { isTestPath } from '../../base/projectPaths.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { isKafkaFile } from '../common/blocks.ts';
+import type { WorkspaceNames } from '../naming/workspaceNames.ts';
+import { toCodeLocation, type WorkspacePayloads } from '../naming/workspacePayloads.ts';
+import { createHandlerLenses, mayHaveHandlers } from './createHandlerLenses.ts';
+
+const section = 'eddy.code';
+const maxListeners = 200;
+const maxTopicsPerLine = 3;
+/** The maximum distance from the start of an annotation or a call to its topic name. */
+const maxNameDistance = 3;
+
+export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposable {
+  readonly #names: WorkspaceNames;
+  readonly #clusters: ClusterAccess;
+  readonly #payloads: WorkspacePayloads;
+  readonly #changed = new vscode.EventEmitter<void>();
+  readonly #disposables = new DisposableStore();
+  /** The serialized listeners of the visible editors, used to skip refreshes that would change nothing. */
+  #renderedKey = '';
+
+  readonly onDidChangeCodeLenses = this.#changed.event;
+
+  constructor(names: WorkspaceNames, clusters: ClusterAccess, payloads: WorkspacePayloads) {
+    this.#names = names;
+    this.#clusters = clusters;
+    this.#payloads = payloads;
+    const update = () => this.#update();
+    this.#disposables.addAll(
+      this.#changed,
+      names.onDidChange(update),
+      names.index.onDidChange(() => this.#updateHandlers()),
+      vscode.workspace.onDidSaveTextDocument(() => this.#updateHandlers()),
+      clusters.onDidChange(update),
+      vscode.window.onDidChangeVisibleTextEditors(update),
+      vscode.workspace.onDidChangeConfiguration((event) => {
+        if (event.affectsConfiguration(section)) update();
+      }),
+      vscode.languages.registerCodeLensProvider({ pattern: '**' }, this),
+    );
+  }
+
+  async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
+    const handlerLenses = await createHandlerLenses(document, this.#listenersIn(document), this.#payloads);
+    return [...this.#createListenerLenses(document), ...handlerLenses];
+  }
+
+  #createListenerLenses(document: vscode.TextDocument): vscode.CodeLens[] {
+    const topicsByLine = new Map<number, Set<string>>();
+    for (const { name, line } of this.#listenersIn(document))
+      topicsByLine.set(line, (topicsByLine.get(line) ?? new Set<string>()).add(name));
+    return [...topicsByLine].flatMap(([line, topics]) => {
+      // Lenses are ordered by column, so this one follows the status of the consumer groups.
+      const lensLine = this.#findNameLine(document, line, topics) ?? line;
+      const { end } = document.lineAt(Math.min(lensLine, document.lineCount - 1)).range;
+      const listener = toCodeLocation(document.uri, line);
+      return [...topics].slice(0, maxTopicsPerLine).map(
+        (topic) =>
+          new vscode.CodeLens(new vscode.Range(end, end), {
+            title:
+              topics.size === 1
+                ? vscode.l10n.t('Publish test message')
+                : vscode.l10n.t('Publish to {0}', topic),
+            tooltip: vscode.l10n.t('Open the Publish form with a message for {0}', topic),
+            command: 'eddy.panel.open',
+            arguments: [{ view: 'publish', topic, listener }],
+          }),
+      );
+    });
+  }
+
+  dispose(): void {
+    this.#disposables.dispose();
+  }
+
+  /** The status of the groups is above the topic name. A listener gets only one line of lenses. */
+  #findNameLine(
+    { uri }: vscode.TextDocument,
+    useLine: number,
+    topics: ReadonlySet<string>,
+  ): number | undefined {
+    return this.#names
+      .namesIn(uri)
+      .find(
+        ({ name, line, mention }) =>
+          !mention && topics.has(name) && line >= useLine && line <= useLine + maxNameDistance,
+      )?.line;
+  }
+
+  /** A handler's topic depends on the publishers in other files. */
+  #updateHandlers(): void {
+    if (vscode.window.visibleTextEditors.some(({ document }) => mayHaveHandlers(document)))
+      this.#changed.fire();
+  }
+
+  #update(): void {
+    const listeners = vscode.window.visibleTextEditors.flatMap(({ document }) => this.#listenersIn(document));
+    const renderedKey = JSON.stringify(listeners);
+    if (renderedKey === this.#renderedKey) return;
+    this.#renderedKey = renderedKey;
+    this.#changed.fire();
+  }
+
+  #listenersIn(document: vscode.TextDocument): readonly LocatedUse[] {
+    const isEnabled = vscode.workspace.getConfiguration(section, document.uri).get('topicLenses', true);
+    const { selected, all } = this.#clusters.choices;
+    const isReadOnly = all.some(({ id, readOnly }) => readOnly && id === selected);
+    if (!isEnabled || isReadOnly || isKafkaFile(document)) return [];
+    return this.#names
+      .usesIn(document.uri)
+      .filter(({ role, name, path }) => role === 'reads' && name !== '' && !isTestPath(path))
+      .slice(0, maxListeners);
+  }
+}

@@ -1,0 +1,49 @@
+/**
+ * Registers the features that link topics and source code: code lenses, hovers, Find in Code and Topics in
+ * This Workspace.
+ */
+
+import * as vscode from 'vscode';
+import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
+import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { Handlers } from '../commands/register.ts';
+import type { NameSources } from '../naming/topicOccurrences.ts';
+import { findInCode, goToCode } from './findInCode.ts';
+import { ListenerStates } from './listenerStates.ts';
+import { TopicHover } from './topicHover.ts';
+import { TopicLenses } from './topicLenses.ts';
+import { TopicWatch } from './topicWatch.ts';
+import { type KafkaView, WorkspaceTopics } from './workspaceTopics.ts';
+
+interface CodeDependencies {
+  readonly live: LiveCluster;
+  readonly liveFlow: LiveFlow;
+  readonly clusters: ClusterAccess;
+  readonly explorer: KafkaView;
+}
+
+export function registerTopicsInCode(
+  context: vscode.ExtensionContext,
+  { live, liveFlow, clusters, explorer }: CodeDependencies,
+  sources: NameSources,
+) {
+  const watch = new TopicWatch(live, clusters);
+  const listeners = new ListenerStates(sources.names, liveFlow);
+  const lenses = new TopicLenses(sources.names, watch, listeners);
+  const view = new WorkspaceTopics(sources, explorer, liveFlow);
+  context.subscriptions.push(
+    watch,
+    lenses,
+    view,
+    vscode.languages.registerCodeLensProvider({ pattern: '**' }, lenses),
+    vscode.languages.registerHoverProvider({ pattern: '**' }, new TopicHover(sources, watch, listeners)),
+  );
+  return {
+    ...view.commands,
+    async 'eddy.topic.findInCode'({ topic, group }) {
+      if (group !== undefined) await goToCode({ role: 'consumer', groupId: group, topic }, sources, liveFlow);
+      else if (topic !== undefined) await findInCode(sources, topic);
+    },
+  } satisfies Handlers;
+}

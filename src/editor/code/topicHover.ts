@@ -1,0 +1,107 @@
+/**
+ * The hover for a topic name in source code. It shows how the name was resolved, plus the topic's size,
+ * consumer groups and links. The cluster data is available only in files with code lenses, because only the
+ * lenses start the polling.
+ */
+
+import * as vscode from 'vscode';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { explainUnsubscribed } from '../../cluster/diagnosis/progress/describeProgress.ts';
+import { joinLabels } from '../../views/sidebar/labels.ts';
+import { progressTooltipLines } from '../../views/sidebar/lagLabels.ts';
+import { topicGroupText } from '../../views/sidebar/topicItems.ts';
+import { orderGroups, type TopicSummary, topicSizeText } from '../../views/sidebar/topicSummary.ts';
+import { isKafkaFile } from '../common/blocks.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
+import { type NameSources, occurrencesInDocument, type TopicOccurrence } from '../naming/topicOccurrences.ts';
+import { findNearestUse, type ListenerStates } from './listenerStates.ts';
+import type { TopicWatch } from './topicWatch.ts';
+
+export class TopicHover implements vscode.HoverProvider {
+  readonly #sources: NameSources;
+  readonly #watch: TopicWatch;
+  readonly #listeners: ListenerStates;
+  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
+
+  constructor(sources: NameSources, watch: TopicWatch, listeners: ListenerStates) {
+    this.#sources = sources;
+    this.#watch = watch;
+    this.#listeners = listeners;
+  }
+
+  provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
+    // `.kafka` files have their own hover, which uses the cluster of each block.
+    if (isKafkaFile(document)) return undefined;
+    const reference = occurrencesInDocument(document, this.#sources).find(({ range }) =>
+      range.contains(position),
+    );
+    if (reference === undefined) return undefined;
+    const texts = this.#clusterTexts(document.uri, reference);
+    if (reference.through !== undefined) texts.push(this.#originText(reference.name, reference.through));
+    return texts.length === 0 ? undefined : new vscode.Hover(texts, reference.range);
+  }
+
+  #clusterTexts(uri: vscode.Uri, { name, range }: TopicOccurrence): vscode.MarkdownString[] {
+    const { cluster } = this.#watch;
+    if (cluster === undefined) return [];
+    const summary = this.#watch.getSummary(name);
+    const use = findNearestUse(this.#sources.names.usesIn(uri), name, range.start.line);
+    const { ownGroupId, unsubscribedService } = this.#listeners.get(uri, use, summary);
+    const texts: vscode.MarkdownString[] = [];
+    if (unsubscribedService !== undefined)
+      texts.push(
+        new vscode.MarkdownString().appendText(explainUnsubscribed(unsubscribedService, name, this.#l10n)),
+      );
+    if (summary !== undefined)
+      texts.push(this.#summaryText(name, cluster, orderGroups(summary, ownGroupId)), topicLinks(name));
+    return texts;
+  }
+
+  #originText(topic: string, { name, path }: NonNullable<TopicOccurrence['through']>): vscode.MarkdownString {
+    const file = path.slice(path.lastIndexOf('/') + 1);
+    const text = this.#l10n.t('Topic {0}, found through {1} in {2}', topic, name, file);
+    return new vscode.MarkdownString().appendText(text);
+  }
+
+  #summaryText(topic: string, cluster: string, summary: TopicSummary): vscode.MarkdownString {
+    const text = new vscode.MarkdownString(undefined, true);
+    const warning = this.#watch.statusWarning(topic, this.#l10n);
+    text.appendText(joinLabels([this.#l10n.t('{0} on {1}', topic, cluster), warning]));
+    text.appendMarkdown('\n\n');
+    text.appendText(topicSizeText(summary, this.#l10n));
+    text.appendMarkdown('\n\n');
+    if (summary.groups.length === 0)
+      text.appendText(
+        summary.mayHaveMoreGroups
+          ? this.#l10n.t('no known consumer group')
+          : this.#l10n.t('No consumer group reads this topic.'),
+      );
+    for (const topicGroup of summary.groups) {
+      text.appendMarkdown('\n- ');
+      text.appendText(
+        this.#l10n.t('{0}: {1}', topicGroup.group.groupId, topicGroupText(topicGroup, this.#l10n)),
+      );
+      for (const line of progressTooltipLines(topicGroup.progress, topicGroup.partitions, this.#l10n))
+        text.appendMarkdown('  \n  ').appendText(line);
+    }
+    return text;
+  }
+}
+
+export function topicLinks(topic: string): vscode.MarkdownString {
+  const links = [
+    [vscode.l10n.t('Show in Kafka View'), 'eddy.topic.reveal', topic],
+    [vscode.l10n.t('View Messages'), 'eddy.topic.messages', { topic }],
+    [vscode.l10n.t('Publish'), 'eddy.topic.publish', { topic }],
+  ] as const;
+  const text = new vscode.MarkdownString(
+    links
+      .map(
+        ([title, command, argument]) =>
+          `[${title}](command:${command}?${encodeURIComponent(JSON.stringify([argument]))})`,
+      )
+      .join(' · '),
+  );
+  text.isTrusted = { enabledCommands: links.map(([, command]) => command) };
+  return text;
+}

@@ -1,0 +1,162 @@
+/**
+ * Resolves the target of a command, such as a topic or a group, from the command's arguments. Prompts the
+ * user if the arguments contain no target. Any extension can call a command, so arguments are validated. A
+ * resolver returns undefined if the command must not run.
+ */
+import * as vscode from 'vscode';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
+import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/commands/entry.ts';
+import type { Target } from '../../views/sidebar/tree.ts';
+import { toBlockReference } from '../common/blocks.ts';
+import { blockAtCursor } from '../common/openBlock.ts';
+import { showNotice } from '../common/showNotice.ts';
+
+export type TargetOf<Type extends TargetType> = NonNullable<Awaited<ReturnType<Resolvers[Type]>>>;
+type Resolvers = typeof connectedResolvers & typeof argumentResolvers;
+
+/** The fields of a tree row, or of an object that a caller passes instead. `id` is a schema ID. */
+export type Row = Target & { readonly id?: number; readonly transactionalId?: string };
+
+export interface Connection {
+  readonly service: ClusterService;
+  readonly registry?: RegistryAdmin | undefined;
+}
+
+export class NoRegistryError extends Error {}
+
+/**
+ * Resolves targets in the selected cluster. If no cluster is running, the user is first prompted to start
+ * one.
+ */
+export const connectedResolvers = {
+  cluster: (row, { service }, l10n) => ({ ...row, service, l10n }),
+  async topic(row, { service }, l10n) {
+    const topic = row.topic ?? (await pickTopic(service));
+    return topic === undefined ? undefined : { ...row, service, l10n, topic };
+  },
+  async group(row, { service }, l10n) {
+    const group = row.group ?? (await pickGroup(service));
+    return group === undefined ? undefined : { ...row, service, l10n, group };
+  },
+  registry: registryTarget,
+  subject: subjectTarget,
+  /** Uses the row's schema ID if it has one. Otherwise, resolves a subject. */
+  schema: async (row, connection) =>
+    row.id === undefined ? await subjectTarget(row, connection) : registryTarget(row, connection),
+} satisfies Record<ConnectedTarget, (row: Row, connection: Connection, l10n: FormattingLocalizer) => unknown>;
+
+/** Targets that need no connection. */
+export const argumentResolvers = {
+  row: ([row]) => readRow(row),
+  /** The selected topic rows, or the clicked one. */
+  topics: ([row, selection]) => {
+    const rows = (Array.isArray(selection) && selection.length > 0 ? selection : [row]).map(readRow);
+    const topicRows = rows.filter(({ group, partition }) => group === undefined && partition === undefined);
+    return [...new Set(topicRows.flatMap(({ topic }) => topic ?? []))];
+  },
+  broker: ([row]) => readRow(row).broker,
+  user: ([row]) => ({ user: typeof row === 'string' ? row : readRow(row).user }),
+  clusterId: ([row]) => ({ id: readClusterId(row) }),
+  savedCluster: ([row], saved) => findSavedCluster(saved, readClusterId(row)),
+  /** The block whose code lens was clicked, or else the block at the cursor. */
+  block: ([reference]) => toBlockReference(reference) ?? requireBlockAtCursor()?.reference,
+  blockAtCursor: requireBlockAtCursor,
+  /** The document whose URI is passed as a string, or else the document in the active editor. */
+  document: ([uri]) =>
+    typeof uri === 'string' ? vscode.Uri.parse(uri) : vscode.window.activeTextEditor?.document.uri,
+} satisfies Record<
+  Exclude<TargetType, ConnectedTarget>,
+  (args: readonly unknown[], saved: readonly SavedCluster[]) => unknown
+>;
+
+const isString = (value: unknown) => typeof value === 'string';
+const isNumber = (value: unknown) => typeof value === 'number';
+const rowFields: Record<keyof Row, (value: unknown) => boolean> = {
+  ...{ cluster: isString, topic: isString, group: isString, member: isString, user: isString },
+  ...{ broker: isNumber, partition: isNumber, version: isNumber, id: isNumber },
+  ...{ subject: isString, activity: isString, transactionalId: (id) => isString(id) && id !== '' },
+  finding: isString,
+  serviceName: isString,
+  role: (role) => role === 'writes' || role === 'reads' || role === 'unknown',
+  acl: (acl) => isString(Object(acl).principal) && isString(Object(acl).name),
+};
+
+export function readRow(argument: unknown): Row {
+  const fields = Object(argument);
+  const validFields = Object.entries(rowFields).filter(([name, isValid]) => isValid(fields[name]));
+  return Object.fromEntries(validFields.map(([name]) => [name, fields[name]]));
+}
+
+/**
+ * Returns true if a row's menu called the command, but a row is missing. A menu passes the clicked row and
+ * the selection. While VS Code redraws a parent row, it passes undefined instead of each row below it. The
+ * command must not fall back to a default then, such as the dashboard's previous topic or all brokers.
+ */
+export function hasLostRow({ target, menus = [] }: CommandEntry, args: readonly unknown[]): boolean {
+  // A title bar passes the same arguments if no row has the focus. Its commands need no row.
+  const isRowCommand = menus.length > 0 && !menus.some(({ menu }) => menu === 'view/title');
+  const [row, selection = []] = args;
+  if (target === undefined || !isRowCommand || args.length !== 2 || !Array.isArray(selection)) return false;
+  return [row, ...selection].includes(undefined);
+}
+
+/** Returns the saved cluster with this ID. Without an ID, prompts the user to select a cluster. */
+export async function findSavedCluster(clusters: readonly SavedCluster[], id: string | undefined) {
+  if (id !== undefined) return clusters.find((saved) => saved.id === id);
+  const items = clusters.map((saved) => ({ label: saved.name, saved }));
+  return (await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Select a cluster') }))?.saved;
+}
+
+function readClusterId(row: unknown): string | undefined {
+  return typeof row === 'string' ? row : readRow(row).cluster;
+}
+
+/** The `selector` field of the result is the row, which identifies a subject, version or schema ID. */
+function registryTarget(selector: Row, { registry }: Connection) {
+  if (registry === undefined)
+    throw new NoRegistryError(vscode.l10n.t('This cluster has no schema registry.'));
+  return { registry, selector };
+}
+
+async function subjectTarget(row: Row, connection: Connection) {
+  const { registry } = registryTarget(row, connection);
+  const subject = row.subject ?? (await pickSubject(registry));
+  return subject === undefined ? undefined : { registry, selector: { ...row, subject } };
+}
+
+function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
+  const block = blockAtCursor();
+  const hint = vscode.l10n.t('Place the cursor in a PRODUCER or CONSUMER block of a .kafka file first.');
+  if (block === undefined) void showNotice('info', hint);
+  return block;
+}
+
+export async function pickTopic(service: ClusterService): Promise<string | undefined> {
+  const names = (await service.metadata()).topics.filter(({ internal }) => !internal).map(({ name }) => name);
+  const hint = vscode.l10n.t('Eddy found no topics in this cluster. Create a topic first.');
+  return await pickName(names, vscode.l10n.t('Select a topic'), hint);
+}
+
+async function pickGroup(service: ClusterService): Promise<string | undefined> {
+  const names = (await service.groups()).map(({ groupId }) => groupId);
+  const hint = vscode.l10n.t('Eddy found no consumer groups in this cluster. Start a consumer first.');
+  return await pickName(names, vscode.l10n.t('Select a consumer group'), hint);
+}
+
+async function pickSubject(registry: RegistryAdmin): Promise<string | undefined> {
+  const subjects = (await registry.subjects()).toSorted();
+  const hint = vscode.l10n.t('The schema registry has no subjects. Register a schema first.');
+  return await pickName(subjects, vscode.l10n.t('Select a subject'), hint);
+}
+
+async function pickName(
+  names: readonly string[],
+  title: string,
+  emptyHint: string,
+): Promise<string | undefined> {
+  if (names.length === 0) return void showNotice('info', emptyHint);
+  return await vscode.window.showQuickPick(names, { title });
+}

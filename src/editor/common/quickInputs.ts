@@ -1,0 +1,151 @@
+/** The pickers and the text input of `HostDialogs`, built on VS Code's quick picks and input boxes. */
+import * as vscode from 'vscode';
+import type {
+  InputMessage,
+  InputOptions,
+  PickEntry,
+  PickOptions,
+  PromptOptions,
+} from '../../views/dashboard/host/dashboardHost.ts';
+import { createInputBox } from './inputBox.ts';
+
+interface Item<Value> extends vscode.QuickPickItem {
+  readonly value?: Value | undefined;
+  readonly buttons?: readonly (vscode.QuickInputButton & { readonly value: Value })[];
+}
+
+export async function pick<Value>(
+  entries: readonly PickEntry<Value>[],
+  options: PickOptions<Value>,
+): Promise<Value | undefined> {
+  const picker = vscode.window.createQuickPick<Item<Value>>();
+  const items = entries.map(toItem);
+  let text = options.value?.trim() ?? '';
+  const showItems = (): void => {
+    const typed = text === '' ? [] : (options.itemsForText?.(text) ?? []);
+    picker.items = [...items, ...typed.map(toItem)];
+  };
+  picker.value = options.value ?? '';
+  showItems();
+  const active = items.filter(({ picked }) => picked);
+  if (active.length > 0) picker.activeItems = active;
+  picker.matchOnDescription = options.matchOnDescription ?? false;
+  picker.busy = options.moreEntries !== undefined;
+  void options.moreEntries?.then((more) => {
+    picker.busy = false;
+    if (more.length === 0) return;
+    for (const entry of more) items.push(toItem(entry));
+    showItems();
+  });
+  if (options.itemsForText !== undefined) {
+    picker.onDidChangeValue((value) => {
+      text = value.trim();
+      picker.ignoreFocusOut ||= text !== '';
+      showItems();
+    });
+  }
+  try {
+    const selected = await show<Value>(picker, options, (accept) => {
+      picker.onDidAccept(() => {
+        const value = picker.selectedItems[0]?.value;
+        if (value !== undefined) accept(value);
+      });
+      picker.onDidTriggerItemButton(({ item, button }) =>
+        accept(item.buttons?.find((own) => own === button)?.value),
+      );
+    });
+    if (selected === undefined || options.followUp === undefined) return selected;
+    // The picker stays open until the next prompt replaces it. Closing it would return the focus to the
+    // dashboard after a delay, and that would close the next prompt.
+    picker.busy = true;
+    await options.followUp(selected);
+    return selected;
+  } finally {
+    picker.dispose();
+  }
+}
+
+export function pickMany<Value>(
+  entries: readonly PickEntry<Value>[],
+  options: PromptOptions,
+): Promise<readonly Value[] | undefined> {
+  const picker = vscode.window.createQuickPick<Item<Value>>();
+  picker.canSelectMany = true;
+  picker.items = entries.map(toItem);
+  picker.selectedItems = picker.items.filter(({ picked }) => picked);
+  return show<readonly Value[]>(picker, options, (accept) => {
+    picker.onDidAccept(() =>
+      accept(picker.selectedItems.flatMap(({ value }) => (value === undefined ? [] : [value]))),
+    );
+  }).finally(() => picker.dispose());
+}
+
+export function input(options: InputOptions): Promise<string | undefined> {
+  const box = createInputBox();
+  box.prompt = options.prompt;
+  box.value = options.value ?? '';
+  if (options.selection !== undefined) box.valueSelection = [options.selection.start, options.selection.end];
+  /** Returns true if the text can be accepted. A result for text that has changed since is discarded. */
+  const validate = async (text: string): Promise<boolean> => {
+    const result = await options.validate?.(text);
+    if (text !== box.value) return false;
+    box.validationMessage = result && toValidationMessage(result);
+    return result?.severity !== 'error';
+  };
+  const canAccept = async (text: string): Promise<boolean> => {
+    if (!(await validate(text))) return false;
+    if (options.validateOnAccept === undefined) return true;
+    [box.busy, box.enabled] = [true, false];
+    const error = await options.validateOnAccept(text);
+    [box.busy, box.enabled] = [false, true];
+    box.validationMessage = error;
+    return error === undefined;
+  };
+  return show<string>(box, options, (accept, reject) => {
+    box.onDidChangeValue((text) => validate(text).catch(reject));
+    box.onDidAccept(() => canAccept(box.value).then((isValid) => isValid && accept(box.value), reject));
+  }).finally(() => box.dispose());
+}
+
+/**
+ * Resolves with the accepted value, or with undefined after Back or Escape. The caller disposes of the input.
+ */
+function show<Value>(
+  quickInput: vscode.InputBox | vscode.QuickPick<vscode.QuickPickItem>,
+  { title, placeholder, step }: PromptOptions,
+  listen: (accept: (value: Value | undefined) => void, reject: (error: unknown) => void) => void,
+): Promise<Value | undefined> {
+  quickInput.title = title;
+  quickInput.placeholder = placeholder;
+  if (step !== undefined) {
+    quickInput.step = step.number;
+    quickInput.totalSteps = step.total;
+    quickInput.ignoreFocusOut = true;
+    quickInput.buttons = step.number > 1 ? [vscode.QuickInputButtons.Back] : [];
+  }
+  return new Promise((resolve, reject) => {
+    listen(resolve, reject);
+    quickInput.onDidTriggerButton(() => {
+      step?.onBack();
+      resolve(undefined);
+    });
+    quickInput.onDidHide(() => resolve(undefined));
+    quickInput.show();
+  });
+}
+
+function toItem<Value>(entry: PickEntry<Value>): Item<Value> {
+  if ('separator' in entry) return { label: entry.separator, kind: vscode.QuickPickItemKind.Separator };
+  const { icon, label, isSelected = false, buttons = [], ...rest } = entry;
+  return {
+    ...rest,
+    label: icon === undefined ? label : `$(${icon}) ${label}`,
+    picked: isSelected,
+    buttons: buttons.map((button) => ({ ...button, iconPath: new vscode.ThemeIcon(button.icon) })),
+  };
+}
+
+function toValidationMessage({ severity, message }: InputMessage): vscode.InputBoxValidationMessage {
+  const { Info, Warning, Error: Blocking } = vscode.InputBoxValidationSeverity;
+  return { message, severity: { info: Info, warning: Warning, error: Blocking }[severity] };
+}

@@ -1,0 +1,38 @@
+/** Shows a notification so that its point is visible without a click. */
+import { sep } from 'node:path';
+import * as vscode from 'vscode';
+import type { Severity } from '../../views/dashboard/host/dashboardHost.ts';
+
+export const showMessage = {
+  info: 'showInformationMessage',
+  warning: 'showWarningMessage',
+  error: 'showErrorMessage',
+} as const satisfies Record<Severity, keyof typeof vscode.window>;
+
+/** The approximate capacity of one line. Bytes account for the greater width of Korean characters. */
+const maxLineBytes = 55;
+
+/**
+ * Resolves with the selected action. VS Code cuts a notification without buttons after one line, so a longer
+ * one gets a Close button. An error does not, because with a button it would never disappear by itself.
+ */
+export async function showNotice<Action extends string>(
+  severity: Severity,
+  message: string,
+  ...actions: readonly Action[]
+): Promise<Action | undefined> {
+  const text = removeWorkspacePath(message);
+  const needsButton = actions.length === 0 && severity !== 'error' && Buffer.byteLength(text) > maxLineBytes;
+  const buttons = needsButton ? [vscode.l10n.t('Close')] : actions;
+  const choice = await vscode.window[showMessage[severity]](text, ...buttons);
+  return actions.find((action) => action === choice);
+}
+
+/** Makes a leading path relative. With several folders, it starts with the name of its folder. */
+function removeWorkspacePath(message: string): string {
+  const folders = vscode.workspace.workspaceFolders ?? [];
+  const folder = folders.find(({ uri }) => message.startsWith(uri.fsPath + sep));
+  if (folder === undefined) return message;
+  const rest = message.slice(folder.uri.fsPath.length + sep.length);
+  return folders.length === 1 ? rest : folder.name + sep + rest;
+}

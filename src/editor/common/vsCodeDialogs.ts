@@ -1,0 +1,27 @@
+/** The dialogs of `HostDialogs` in VS Code. The dashboard and the editor's commands share them. */
+import * as vscode from 'vscode';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { HostDialogs } from '../../views/dashboard/host/dashboardHost.ts';
+import { openFile, saveFile } from './fileDialogs.ts';
+import { withProgress } from './progress.ts';
+import { input, pick, pickMany } from './quickInputs.ts';
+import { showMessage, showNotice } from './showNotice.ts';
+import { timeZoneOptions } from './timeZone.ts';
+
+export const vsCodeDialogs: HostDialogs = {
+  l10n: createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions),
+  confirm: async ({ severity, message, detail, actions }) =>
+    await vscode.window[showMessage[severity]](
+      message,
+      { modal: true, ...(detail && { detail }) },
+      ...actions,
+    ),
+  notify: showNotice,
+  withProgress,
+  pick,
+  pickMany,
+  input,
+  openFile,
+  saveFile,
+  copyText: async (text) => await vscode.env.clipboard.writeText(text),
+};

@@ -1,0 +1,253 @@
+/**
+ * Hosts the dashboard in a webview panel. It registers the command, restores the panel after a reload, and
+ * polls while the panel is visible. The session handles the messages to and from the webview.
+ */
+
+import { join } from 'node:path';
+import { nanoid } from 'nanoid';
+import * as vscode from 'vscode';
+import { pollUntil } from '../../base/retry.ts';
+import { DashboardPoller } from '../../views/dashboard/dashboardPoller.ts';
+import type {
+  DashboardUpdate,
+  DashboardViewId,
+  MessagesStart,
+} from '../../views/dashboard/dashboardProtocol.ts';
+import type { DashboardSession } from '../../views/dashboard/dashboardSession.ts';
+import { dashboardViewId, pageStateKey } from '../../views/dashboard/frameRequests.ts';
+import { createLargeValueStore } from '../../views/dashboard/publish/largeValueStore.ts';
+import { type ListenerLocation, listenerLocation } from '../../views/dashboard/publish/publishRequests.ts';
+import { UpdateBatcher } from '../../views/dashboard/updateBatcher.ts';
+import type { Target } from '../../views/sidebar/tree.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { Handlers } from '../commands/register.ts';
+import { createCorrectionCommands } from './correctionCommands.ts';
+import type { DashboardDependencies } from './createSession.ts';
+import { renderWebviewHtml } from './html.ts';
+import { createVsCodeHost } from './vsCodeHost.ts';
+
+/** The argument of `eddy.panel.open`. Tree rows and code lenses pass it. */
+interface OpenDashboardOptions {
+  readonly view?: DashboardViewId;
+  readonly topic?: string;
+  /** The candidates for `topic`. */
+  readonly topics?: readonly string[] | undefined;
+  readonly group?: string;
+  readonly start?: MessagesStart;
+  readonly listener?: ListenerLocation;
+}
+
+const viewType = 'eddy.panel';
+/** The time for which Open Dashboard waits for the first scan, to choose its view. */
+const maxScanWaitMs = 1_500;
+
+export function registerDashboard(context: vscode.ExtensionContext, dependencies: DashboardDependencies) {
+  const { clusters } = dependencies;
+  const workspaceState = context.workspaceState;
+  const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
+  let openPanel: DashboardPanel | undefined;
+  // The session outlives the panel, so its activities continue after the panel is closed.
+  let session: DashboardSession | undefined;
+  const post = (message: DashboardUpdate) => openPanel?.post(message);
+  const getSession = async (): Promise<DashboardSession> => {
+    // The views are loaded on first use, to keep the activation fast.
+    const { createSession } = await import('./createSession.ts');
+    session ??= createSession(dependencies, {
+      host: createVsCodeHost(workspaceState),
+      largeValueStore: createLargeValueStore(valuePath),
+      post,
+    });
+    return session;
+  };
+  const attachPanel = (panel: vscode.WebviewPanel, panelSession: DashboardSession): void => {
+    const dashboard = new DashboardPanel(panel, panelSession, clusters);
+    panel.onDidDispose(() => {
+      openPanel = openPanel === dashboard ? undefined : openPanel;
+    });
+    openPanel = dashboard;
+    loadPage(panel, context.extensionUri, workspaceState.get(pageStateKey));
+  };
+  const show = async (argument: unknown): Promise<void> => {
+    const options = await selectTopic(readOptions(argument));
+    if (options === undefined) return;
+    // A selected tree row keeps the focus.
+    const preserveFocus = Object(argument).preserveFocus === true;
+    let view = getRequestedView(options);
+    // A panel that is already open stays on its view.
+    if (view === undefined && openPanel === undefined && (await hasFlow(dependencies))) view = 'flow';
+    const panelSession = await getSession();
+    if (openPanel === undefined) {
+      const title = vscode.l10n.t('Eddy: Kafka');
+      const showOptions = { viewColumn: vscode.ViewColumn.Active, preserveFocus };
+      attachPanel(vscode.window.createWebviewPanel(viewType, title, showOptions), panelSession);
+    } else {
+      openPanel.panel.reveal(undefined, preserveFocus);
+    }
+    if (view !== undefined) openPanel?.show({ ...options, view });
+  };
+  const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
+    async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
+      // The webview restores its form and selections from its own state.
+      attachPanel(panel, await getSession());
+    },
+  });
+  const dispose = (): void => {
+    openPanel?.panel.dispose();
+    void session?.close();
+    dependencies.example.stop();
+    void dependencies.practice.closeAll();
+  };
+  context.subscriptions.push(
+    serializer,
+    dependencies.onDidSelectRow((row) => openPanel?.follow(row)),
+    clusters.onDidChange(() => session?.syncConnection()),
+    { dispose },
+  );
+  return {
+    'eddy.panel.open': show,
+    'eddy.panel.openFlow': () => show({ view: 'flow' }),
+    ...createCorrectionCommands(() => createVsCodeHost(workspaceState), dependencies.names.index),
+  } satisfies Handlers;
+}
+
+/** Wraps one webview panel for as long as it is open. */
+class DashboardPanel {
+  readonly panel: vscode.WebviewPanel;
+  readonly #session: DashboardSession;
+  readonly #updates = new UpdateBatcher((batch) => void this.panel.webview.postMessage(batch));
+  #isReady = false;
+  #pendingShowRequest: Extract<DashboardUpdate, { readonly type: 'show' }> | undefined;
+  #pendingSelection: DashboardUpdate | undefined;
+
+  constructor(panel: vscode.WebviewPanel, session: DashboardSession, clusters: ClusterAccess) {
+    this.panel = panel;
+    this.#session = session;
+    const poller = new DashboardPoller(session, clusters);
+    const listeners = vscode.Disposable.from(
+      poller,
+      this.#updates,
+      panel.webview.onDidReceiveMessage((message: unknown) => this.#receive(message)),
+      panel.onDidChangeViewState(() => {
+        if (!panel.visible) this.#isReady = false;
+        this.#updates.flush();
+        poller.setVisible(panel.visible);
+      }),
+    );
+    panel.onDidDispose(() => listeners.dispose());
+    poller.setVisible(panel.visible);
+  }
+
+  post(update: DashboardUpdate): void {
+    this.#updates.post(update);
+    // A hidden panel has no page that could acknowledge a batch.
+    if (!this.panel.visible) this.#updates.flush();
+  }
+
+  /** Switches to a view. If the webview is still loading, the request is sent once it is ready. */
+  show(options: OpenDashboardOptions & { readonly view: DashboardViewId }): void {
+    this.#pendingShowRequest = { ...options, type: 'show' };
+    this.#flush();
+  }
+
+  /** Passes the tree's selection to the page. A hidden page receives it when it is shown again. */
+  follow(row: Target): void {
+    if (row.topic === undefined && row.group === undefined) return;
+    this.#pendingSelection = { type: 'treeSelection', row };
+    this.#flush();
+  }
+
+  #flush(): void {
+    if (this.#isReady && this.#pendingSelection !== undefined) {
+      this.#session.post(this.#pendingSelection);
+      this.#pendingSelection = undefined;
+    }
+    if (this.#isReady && this.#pendingShowRequest !== undefined) {
+      this.#session.show(this.#pendingShowRequest);
+      this.#pendingShowRequest = undefined;
+    }
+  }
+
+  #receive(message: unknown): void {
+    const { type } = Object(message);
+    // A new page may never have received the last batch.
+    if (type === 'batchApplied' || type === 'ready') this.#updates.flush();
+    if (type === 'batchApplied') return;
+    void this.#session.receive(message);
+    // A hidden webview reloads when it is shown again. The new page cannot receive messages until it has sent
+    // its first message to the extension. The old page can still send messages while the panel is hidden, so
+    // only a visible panel is marked as ready.
+    if (this.panel.visible) {
+      this.#isReady = true;
+      this.#flush();
+    }
+  }
+}
+
+function getRequestedView({ view, topic, group }: OpenDashboardOptions): DashboardViewId | undefined {
+  if (view !== undefined) return view;
+  if (group !== undefined) return 'groups';
+  return topic === undefined ? undefined : 'publish';
+}
+
+/** Returns true if the cluster or the code has a topic, or if a slow scan may still find one. */
+async function hasFlow({ names, live }: DashboardDependencies): Promise<boolean> {
+  // Internal topics start with an underscore, including the registry's `_schemas`.
+  if (names.hasTopics || live.cluster?.topics.some(({ name }) => !name.startsWith('_'))) return true;
+  return !(await waitForScan(names, maxScanWaitMs)) || names.hasTopics;
+}
+
+function loadPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, savedState: unknown): void {
+  const { webview } = panel;
+  const assets = vscode.Uri.joinPath(extensionUri, 'dist');
+  const asset = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(assets, name)).toString();
+  panel.iconPath = vscode.Uri.joinPath(extensionUri, 'media', 'icon.png');
+  webview.options = { enableScripts: true, localResourceRoots: [assets] };
+  webview.html = renderWebviewHtml({
+    cspSource: webview.cspSource,
+    nonce: nanoid(),
+    script: asset('webview.js'),
+    style: asset('webview.css'),
+    language: vscode.env.language,
+    title: vscode.l10n.t('Eddy: Kafka'),
+    savedState,
+  });
+}
+
+/** Prompts for the topic if there are several candidates. Returns undefined if the user cancels. */
+async function selectTopic({
+  topics,
+  ...options
+}: OpenDashboardOptions): Promise<OpenDashboardOptions | undefined> {
+  if (topics === undefined) return options;
+  const placeHolder = vscode.l10n.t('Select the topic for this message type');
+  const topic = topics.length === 1 ? topics[0] : await vscode.window.showQuickPick(topics, { placeHolder });
+  return topic === undefined ? undefined : { ...options, topic };
+}
+
+/** Returns the valid fields of the command's argument. Any extension can call the command. */
+function readOptions(value: unknown): OpenDashboardOptions {
+  if (typeof value !== 'object' || value === null) {
+    return {};
+  }
+  const { view, topic, topics, group, partition, offset, time, listener } = value as Readonly<
+    Record<string, unknown>
+  >;
+  const parsedView = dashboardViewId.safeParse(view).data;
+  const parsedListener = listenerLocation.safeParse(listener).data;
+  return {
+    topics: Array.isArray(topics) ? topics.map(String) : undefined,
+    ...(parsedView && { view: parsedView }),
+    ...(parsedListener && { listener: parsedListener }),
+    ...(typeof topic === 'string' ? { topic } : {}),
+    ...(typeof group === 'string' ? { group } : {}),
+    ...(typeof time === 'number' ? { start: { time } } : {}),
+    ...(typeof partition === 'number' && typeof offset === 'number' ? { start: { partition, offset } } : {}),
+  };
+}
+
+/** Starts the first scan if necessary. Returns false if it is still running after the timeout. */
+function waitForScan({ index }: DashboardDependencies['names'], timeoutMs: number): Promise<boolean> {
+  index.startScan();
+  const options = { timeoutMs, delayMs: 50, signal: new AbortController().signal };
+  return pollUntil(() => index.status !== 'reading', options);
+}

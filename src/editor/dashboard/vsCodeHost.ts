@@ -1,0 +1,37 @@
+/** VS Code as the host of the dashboard. */
+import * as vscode from 'vscode';
+import type { DashboardHost } from '../../views/dashboard/host/dashboardHost.ts';
+import { showLocations } from '../code/findInCode.ts';
+import { showsUtc } from '../common/timeZone.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import { openCodeLocation } from '../naming/workspacePayloads.ts';
+
+export function createVsCodeHost(state: vscode.Memento): DashboardHost {
+  return {
+    ...vsCodeDialogs,
+    language: vscode.env.language,
+    translations: vscode.l10n.bundle ?? {},
+    showsUtc,
+    state,
+    readClipboard: async () => await vscode.env.clipboard.readText(),
+    code: {
+      openLocation: openCodeLocation,
+      async openOneOf(title, lines) {
+        const locations = lines.map(
+          ({ file, line }) => new vscode.Location(vscode.Uri.file(file), new vscode.Position(line, 0)),
+        );
+        await showLocations(title, locations);
+      },
+      async openPath(file, options) {
+        const uri = vscode.Uri.file(file);
+        if (options?.beside)
+          await vscode.window.showTextDocument(uri, { viewColumn: vscode.ViewColumn.Beside });
+        else await vscode.commands.executeCommand('vscode.open', uri);
+      },
+    },
+    async openDocument(language, content) {
+      await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language, content }));
+    },
+    runCommand: async (command, argument) => await vscode.commands.executeCommand(command, argument),
+  };
+}

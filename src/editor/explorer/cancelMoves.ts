@@ -1,0 +1,55 @@
+/** Lists the partitions that are being moved to other brokers, and cancels the selected moves. */
+
+import * as vscode from 'vscode';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
+import { commaList } from '../../views/sidebar/labels.ts';
+import { readOnlyReason } from '../commands/checkWritable.ts';
+import type { TargetOf } from '../commands/targets.ts';
+import { showNotice } from '../common/showNotice.ts';
+
+export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
+  const { admin } = target.service;
+  const selected = await pickMoves(await admin.listReassignments(), target);
+  if (selected.length === 0) return;
+  const { failures } = await admin.cancelReassignments(selected);
+  if (failures[0] !== undefined) throw failures[0].error;
+}
+
+/**
+ * The move of the clicked partition comes first and is preselected. For a read-only cluster, the moves are
+ * only listed.
+ */
+async function pickMoves(
+  moves: readonly PartitionReassignmentInfo[],
+  { service, topic, partition, l10n }: TargetOf<'cluster'>,
+): Promise<readonly PartitionReassignmentInfo[]> {
+  if (moves.length === 0) {
+    void showNotice('info', l10n.t('No partition reassignments are in progress.'));
+    return [];
+  }
+  const items = moves.map((move) => ({
+    label: `${move.topic} · ${l10n.t('Partition {0}', move.partition)}`,
+    description: describeMove(move, l10n),
+    picked: move.topic === topic && move.partition === partition,
+    move,
+  }));
+  items.sort((a, b) => Number(b.picked) - Number(a.picked));
+  const title = l10n.t('Partition Reassignments');
+  const { readOnly, name } = service.profile;
+  if (readOnly === true) {
+    await vscode.window.showQuickPick(items, { title, placeHolder: readOnlyReason(name) });
+    return [];
+  }
+  const placeHolder = l10n.t('Select the reassignments to cancel');
+  const selected = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
+  return selected?.map(({ move }) => move) ?? [];
+}
+
+/** A reassignment that changes the replication factor may only add replicas, or only remove them. */
+function describeMove({ from, to }: PartitionReassignmentInfo, l10n: FormattingLocalizer): string {
+  if (from.length === 0) return l10n.t('new replica on broker {0}', commaList(to));
+  return to.length === 0
+    ? l10n.t('no longer on broker {0}', commaList(from))
+    : l10n.t('from broker {0} to {1}', commaList(from), commaList(to));
+}

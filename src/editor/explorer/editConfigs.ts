@@ -1,0 +1,191 @@
+/**
+ * A quick pick that lists the configs of a topic or broker, marks those that differ from the default, and
+ * lets the user edit them.
+ */
+import * as vscode from 'vscode';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { AdminService, ConfigEntry, ConfigSynonym } from '../../client/adminService.ts';
+import { toKafkaError } from '../../client/errors.ts';
+import {
+  canTopicConfigsDelete,
+  findDeletingBrokerConfigs,
+  getInheritedValue,
+} from '../../services/project/deletingConfigs.ts';
+import type { ConfigOwner } from '../../views/sidebar/configOwner.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { promptChoice, promptText } from '../common/wizard.ts';
+
+type ConfigItem = vscode.QuickPickItem & { readonly entry: ConfigEntry };
+
+/** Repeats until the user closes the list. */
+export async function editConfigs(
+  admin: AdminService,
+  owner: ConfigOwner,
+  title: string,
+  l10n: FormattingLocalizer,
+): Promise<void> {
+  for (let lastName: string | undefined; ; ) {
+    const entries = await owner.read(admin, { documentation: true });
+    const selected = await pickConfig(entries, owner, { title, last: lastName }, l10n);
+    if (selected === undefined) return;
+    lastName = selected.name;
+    const change = await promptForChange(admin, owner, selected, l10n);
+    if (change === undefined) continue;
+    const { name } = selected;
+    const { value } = change;
+    if (canDelete(entries, owner, selected, value) && !(await confirmDeletion(name, l10n))) continue;
+    await runAndShowError(() =>
+      owner.alter(admin, value === undefined ? { delete: [name] } : { set: { [name]: value } }),
+    );
+  }
+}
+
+function pickConfig(
+  entries: readonly ConfigEntry[],
+  owner: ConfigOwner,
+  { title, last }: { readonly title: string; readonly last: string | undefined },
+  l10n: FormattingLocalizer,
+): Promise<ConfigEntry | undefined> {
+  const changed = entries.filter(({ source }) => owner.overrideSources.includes(source));
+  const unchanged = entries.filter(({ source }) => !owner.overrideSources.includes(source));
+  const separator = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator }) as ConfigItem;
+  const items: readonly ConfigItem[] = [
+    ...(changed.length === 0 ? [] : [separator(l10n.t('changed from default'))]),
+    ...changed.map((entry) => toItem(entry, owner, l10n)),
+    separator(l10n.t('default')),
+    ...unchanged.map((entry) => toItem(entry, owner, l10n)),
+  ];
+  const picker = vscode.window.createQuickPick<ConfigItem>();
+  picker.title = title;
+  picker.placeholder = l10n.t('Select a config to change');
+  picker.matchOnDetail = true;
+  picker.matchOnDescription = true;
+  picker.items = items;
+  picker.activeItems = items.filter((item) => item.entry?.name === last);
+  return new Promise((resolve) => {
+    picker.onDidAccept(() => {
+      resolve(picker.selectedItems[0]?.entry);
+      picker.dispose();
+    });
+    picker.onDidHide(() => {
+      resolve(undefined);
+      picker.dispose();
+    });
+    picker.show();
+  });
+}
+
+function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalizer): ConfigItem {
+  const isChanged = owner.overrideSources.includes(entry.source);
+  const icon = entry.readOnly ? 'lock' : isChanged ? 'circle-filled' : 'circle-outline';
+  const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
+  return {
+    label: `$(${icon}) ${entry.name}`,
+    description: isChanged
+      ? l10n.t('{0} (default: {1})', value, defaultValue(entry, owner) ?? l10n.t('none'))
+      : value,
+    detail: firstSentence(entry),
+    entry,
+  };
+}
+
+function defaultValue(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
+  return entry.synonyms.find(({ source }) => !owner.overrideSources.includes(source))?.value;
+}
+
+/**
+ * Returns the value that applies after the override is deleted from the topic, the broker or the cluster-wide
+ * defaults.
+ */
+function valueAfterReset(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
+  return entry.synonyms.find(({ source }) => source !== owner.writableSource)?.value;
+}
+
+/** Returns undefined if the user cancels. A change without a value resets the config. */
+async function promptForChange(
+  admin: AdminService,
+  owner: ConfigOwner,
+  entry: ConfigEntry,
+  l10n: FormattingLocalizer,
+): Promise<{ readonly value?: string } | undefined> {
+  if (entry.readOnly) {
+    const message = l10n.t('{0} cannot be changed while the broker runs.', entry.name);
+    return void (await vscode.window.showInformationMessage(message, { modal: true }));
+  }
+  const position = { title: entry.name, step: 1, total: 1 };
+  if (entry.source === owner.writableSource) {
+    const choices = [
+      { label: l10n.t('Change value…'), value: false },
+      { label: l10n.t('Reset to default: {0}', valueAfterReset(entry, owner) ?? ''), value: true },
+    ];
+    const reset = await promptChoice(entry.value ?? '', choices, false, position);
+    if (reset.kind !== 'next') return undefined;
+    if (reset.value) return {};
+  }
+  const value = await promptForValue(admin, owner, entry, l10n);
+  return value === undefined ? undefined : { value };
+}
+
+/** @param value undefined resets the config */
+function canDelete(
+  entries: readonly ConfigEntry[],
+  owner: ConfigOwner,
+  entry: ConfigEntry,
+  value: string | undefined,
+): boolean {
+  if (owner.writableSource === 'dynamic-topic') {
+    const before = Object.fromEntries(entries.map((config) => [config.name, config.value]));
+    return canTopicConfigsDelete(before, { [entry.name]: value ?? getInheritedValue(entry) });
+  }
+  const toConfigs = (synonym: ConfigSynonym | undefined) =>
+    synonym?.value === undefined ? {} : { [synonym.name]: synonym.value };
+  const inherited = entry.synonyms.find(({ source }) => source !== owner.writableSource);
+  const after = value === undefined ? toConfigs(inherited) : { [entry.name]: value };
+  return findDeletingBrokerConfigs(toConfigs(entry.synonyms[0]), after).length > 0;
+}
+
+async function confirmDeletion(name: string, l10n: FormattingLocalizer): Promise<boolean> {
+  const question = l10n.t('This change of {0} can delete messages permanently.', name);
+  return (
+    (await vscode.window.showWarningMessage(question, { modal: true }, l10n.t('Apply Anyway'))) !== undefined
+  );
+}
+
+async function promptForValue(
+  admin: AdminService,
+  owner: ConfigOwner,
+  entry: ConfigEntry,
+  l10n: FormattingLocalizer,
+): Promise<string | undefined> {
+  const position = { title: entry.name, step: 1, total: 1 };
+  const currentValue = entry.value ?? '';
+  const booleanChoices = ['true', 'false'].map((text) => ({ label: text, value: text }));
+  const result =
+    entry.type === 'boolean'
+      ? await promptChoice(l10n.t('Value of {0}', entry.name), booleanChoices, currentValue, position)
+      : await promptText({ prompt: firstSentence(entry), value: currentValue, validateAsync }, position);
+  return result.kind === 'next' ? result.value : undefined;
+
+  /**
+   * Sends the value to the cluster for validation. If the cluster rejects the value, the input stays open and
+   * shows the error.
+   */
+  function validateAsync(value: string): Promise<string | undefined> {
+    const validation = owner.alter(admin, { set: { [entry.name]: value } }, { validateOnly: true });
+    return validation.then(
+      () => undefined,
+      (error: unknown) => toKafkaError(error).message,
+    );
+  }
+}
+
+function firstSentence({ documentation = '' }: ConfigEntry): string {
+  return documentation.replaceAll(/<[^>]*>/g, '').split('. ')[0] ?? '';
+}
+
+async function runAndShowError(work: () => Promise<void>): Promise<void> {
+  await work().catch((error: unknown) => {
+    const { name, message } = toKafkaError(error);
+    void showNotice('error', `${message} (${name})`);
+  });
+}

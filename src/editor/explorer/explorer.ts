@@ -1,0 +1,389 @@
+/**
+ * The Kafka and Consumer Groups views. The cluster is polled while either view is visible. `clusterTree` and
+ * `groupsTree` build the rows.
+ */
+
+import * as vscode from 'vscode';
+import { type Disposable, DisposableStore } from '../../base/disposable.ts';
+import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { pollUntil } from '../../base/retry.ts';
+import { KafkaError, toKafkaError } from '../../client/errors.ts';
+import type { GroupDetail, TopicInfo } from '../../client/model.ts';
+import { ClientWatcher } from '../../services/clusters/embedded/clientWatcher.ts';
+import type { Activities } from '../../services/clusters/live/activities.ts';
+import type { Demand } from '../../services/clusters/live/demand.ts';
+import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
+import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
+import { RegistryWatcher, schemasTopic } from '../../services/clusters/live/registryWatcher.ts';
+import { RisingLagTracker } from '../../views/dashboard/groups/risingLagTracker.ts';
+import { editFocus } from '../../views/dashboard/host/editFocus.ts';
+import type { AclsState } from '../../views/sidebar/aclItems.ts';
+import { expandedBrokersId } from '../../views/sidebar/brokerItems.ts';
+import { clusterTree, type ExplorerState } from '../../views/sidebar/clusterTree.ts';
+import { type ConfigsResult, configsNodeId } from '../../views/sidebar/configItems.ts';
+import { brokerConfigOwner, topicConfigOwner } from '../../views/sidebar/configOwner.ts';
+import { problemsText } from '../../views/sidebar/findingItems.ts';
+import { groupsTree } from '../../views/sidebar/groupsTree.ts';
+import { schemasNodeId } from '../../views/sidebar/schemaItems.ts';
+import { findStreamsTopics, type StreamsTopics } from '../../views/sidebar/streamsTopics.ts';
+import type { Target } from '../../views/sidebar/tree.ts';
+import { getTreeDemand } from '../../views/sidebar/treeDemand.ts';
+import {
+  defaultViewOptions,
+  type TopicLayout,
+  type TreeViewOptions,
+  topicPageSize,
+} from '../../views/sidebar/viewOptions.ts';
+import type { ClusterConnection } from '../clusters/clusterAccess.ts';
+import type { RemoteClusters } from '../clusters/remoteClusters.ts';
+import type { WindowClusters } from '../clusters/windowClusters.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import type { TopicNaming } from '../naming/topicNaming.ts';
+import { type RowHandle, TreePane } from './treePane.ts';
+
+const noAclsLoaded = { connection: undefined, result: undefined };
+const viewId = 'eddy.explorer';
+const groupsViewId = 'eddy.groups';
+const showInternalKey = 'eddy.explorer.showInternal';
+const isFilteredKey = 'eddy.explorer.isFiltered';
+const layoutKey = 'eddy.explorer.layout';
+const sortKey = 'eddy.explorer.sort';
+
+export class Explorer implements vscode.Disposable {
+  readonly registry = new RegistryWatcher(() => this.#render());
+  readonly #risingLag = new RisingLagTracker();
+  readonly #clients = new ClientWatcher();
+  readonly #clusters: WindowClusters;
+  readonly #live: LiveCluster;
+  readonly #findings: LiveFindings;
+  readonly #remotes: RemoteClusters;
+  readonly #naming: TopicNaming;
+  readonly #activities: Activities;
+  readonly #globalState: vscode.Memento;
+  readonly #l10n: FormattingLocalizer = createFormattingLocalizer(
+    vscode.l10n,
+    vscode.env.language,
+    timeZoneOptions,
+  );
+  readonly #clusterPane = new TreePane(viewId);
+  readonly #groupPane = new TreePane(groupsViewId);
+  readonly #layoutChanged = new vscode.EventEmitter<void>();
+  readonly #abortController = new AbortController();
+  readonly #disposables = new DisposableStore();
+  /** Set while either view is visible. */
+  #polling: Disposable | undefined;
+  #showInternal: boolean;
+  #viewOptions: TreeViewOptions;
+  #streamsTopics: StreamsTopics = new Map();
+  /** The loaded configs, by the ID of their Configs row. */
+  readonly #configs = new Map<string, ConfigsResult>();
+  #acls: { readonly connection: ClusterConnection | undefined; readonly result: AclsState } = noAclsLoaded;
+
+  constructor(
+    live: LiveCluster,
+    findings: LiveFindings,
+    clusters: WindowClusters,
+    remotes: RemoteClusters,
+    naming: TopicNaming,
+    activities: Activities,
+    globalState: vscode.Memento,
+  ) {
+    this.#live = live;
+    this.#findings = findings;
+    this.#clusters = clusters;
+    this.#remotes = remotes;
+    this.#naming = naming;
+    this.#activities = activities;
+    this.#globalState = globalState;
+    this.#showInternal = globalState.get(showInternalKey, false);
+    this.#viewOptions = {
+      ...defaultViewOptions,
+      layout: globalState.get(layoutKey, defaultViewOptions.layout),
+      sort: globalState.get(sortKey, 'name'),
+    };
+    this.#disposables.addAll(
+      this.#clusterPane,
+      this.#groupPane,
+      this.#layoutChanged,
+      this.#clusterPane.view.onDidChangeVisibility(() => this.#updatePolling()),
+      this.#groupPane.view.onDidChangeVisibility(() => this.#updatePolling()),
+      clusters.onDidChange(() => {
+        const { extraPages, revealed } = defaultViewOptions;
+        this.#viewOptions = { ...this.#viewOptions, extraPages, revealed };
+        this.#configs.clear();
+        this.#clients.clear();
+        this.#streamsTopics = new Map();
+        this.#acls = noAclsLoaded;
+      }),
+      live.onDidChange(() => {
+        this.#pollRegistry();
+        this.#render();
+        void this.#readAcls();
+        void this.#readClients();
+      }),
+      findings.onDidChange(() => this.#render()),
+      clusters.local.project.onDidChangePending(() => this.#render()),
+      naming.onDidChange(() => this.#render()),
+      remotes.onDidChange(() => this.#render()),
+      activities.onDidChange(() => this.#render()),
+      this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#readConfigs(element)),
+      this.#clusterPane.onDidRequestChildren(({ id, subject }) => {
+        if (id === schemasNodeId || id === `subject ${subject}`) void this.registry.expand(subject);
+      }),
+    );
+    void vscode.commands.executeCommand('setContext', showInternalKey, this.#showInternal);
+    void vscode.commands.executeCommand('setContext', sortKey, this.#viewOptions.sort);
+    void vscode.commands.executeCommand('setContext', layoutKey, this.layout);
+    this.#render();
+    this.#updatePolling();
+  }
+
+  get isVisible(): boolean {
+    return this.#clusterPane.view.visible;
+  }
+
+  get onDidChangeVisibility(): vscode.Event<unknown> {
+    return this.#clusterPane.view.onDidChangeVisibility;
+  }
+
+  /** Fires when the user selects a single row in either view. */
+  readonly onDidSelect: vscode.Event<Target> = (listener) =>
+    vscode.Disposable.from(
+      ...[this.#clusterPane, this.#groupPane].map(({ view }) =>
+        view.onDidChangeSelection(({ selection: [row, ...others] }) => {
+          if (row !== undefined && others.length === 0) listener(row);
+        }),
+      ),
+    );
+
+  /** Reloads the cluster and all configs that were loaded before, and updates the rows that changed. */
+  async refresh(): Promise<void> {
+    this.#acls = { ...this.#acls, connection: undefined };
+    // Not awaited, so that an unresponsive registry does not delay topic commands.
+    void this.registry.refresh();
+    void this.#findings.refresh();
+    const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
+    await Promise.all([this.#live.refresh(), ...rows.map((row) => this.#readConfigs(row))]);
+  }
+
+  /** Selects a newly created topic if the view is visible. */
+  async revealTopic(topic: string): Promise<void> {
+    this.#listTopic(topic);
+    if (this.isVisible) await this.#revealTopic(topic);
+  }
+
+  /**
+   * Focuses the view and selects the topic. If the filter hides the topic, the filter is set to the topic's
+   * name.
+   */
+  async showTopic(topic: string): Promise<void> {
+    await vscode.commands.executeCommand(`${viewId}.focus`);
+    this.#listTopic(topic);
+    if (!this.#clusterPane.has(`topic ${topic}`)) await this.refresh();
+    if (!this.#clusterPane.has(`topic ${topic}`)) await this.setFilter(topic);
+    await this.#revealTopic(topic);
+  }
+
+  async setShowInternal(show: boolean): Promise<void> {
+    this.#showInternal = show;
+    await this.#globalState.update(showInternalKey, show);
+    await vscode.commands.executeCommand('setContext', showInternalKey, show);
+    await this.refresh();
+  }
+
+  get filter(): string {
+    return this.#viewOptions.filter;
+  }
+
+  /** Shows only the topics and groups whose names contain these words. An empty filter shows all. */
+  async setFilter(filter: string): Promise<void> {
+    this.#clusterPane.view.message = filter === '' ? '' : vscode.l10n.t('Filter: {0}', filter);
+    await vscode.commands.executeCommand('setContext', isFilteredKey, filter !== '');
+    await this.#updateViewOptions({
+      filter,
+      maxRows: topicPageSize,
+      extraPages: defaultViewOptions.extraPages,
+    });
+  }
+
+  async setSort(sort: TreeViewOptions['sort']): Promise<void> {
+    await this.#globalState.update(sortKey, sort);
+    await vscode.commands.executeCommand('setContext', sortKey, sort);
+    await this.#updateViewOptions({ sort });
+  }
+
+  get layout(): TopicLayout {
+    return this.#viewOptions.layout;
+  }
+
+  readonly onDidChangeLayout = this.#layoutChanged.event;
+
+  /** Reveals the selected topic again, because it may move into a collapsed folder. */
+  async setLayout(layout: TopicLayout): Promise<void> {
+    const [selected, ...others] = this.#clusterPane.view.selection;
+    await this.#globalState.update(layoutKey, layout);
+    await vscode.commands.executeCommand('setContext', layoutKey, layout);
+    this.#viewOptions = { ...this.#viewOptions, layout };
+    this.#render();
+    this.#layoutChanged.fire();
+    if (this.isVisible && selected?.topic !== undefined && others.length === 0)
+      await this.#clusterPane.reveal(selected.id);
+  }
+
+  /** Pinned topics are listed first, and belong to the focus. */
+  async setPinned(topics: readonly string[], isPinned: boolean): Promise<void> {
+    await this.#live.focus.setPinned(topics, isPinned);
+  }
+
+  async editFocus(): Promise<void> {
+    await editFocus(vsCodeDialogs, this.#live);
+  }
+
+  async showMore(list: unknown): Promise<void> {
+    const { maxRows, extraPages } = this.#viewOptions;
+    if (this.#clusters.remote !== undefined && (list === 'topics' || list === 'groups'))
+      await this.#updateViewOptions({ extraPages: { ...extraPages, [list]: extraPages[list] + 1 } });
+    else await this.#updateViewOptions({ maxRows: maxRows + topicPageSize });
+  }
+
+  dispose(): void {
+    this.#abortController.abort();
+    this.#polling?.dispose();
+    this.#disposables.dispose();
+  }
+
+  async #updateViewOptions(change: Partial<TreeViewOptions>): Promise<void> {
+    this.#viewOptions = { ...this.#viewOptions, ...change };
+    this.#render();
+    await this.#live.updateDemand();
+  }
+
+  /**
+   * Configs are numerous and rarely change, so they are read only when their row is expanded or the view is
+   * refreshed.
+   */
+  async #readConfigs({ id, topic, broker }: RowHandle): Promise<void> {
+    const { current } = this.#clusters;
+    const owner = topic === undefined ? brokerConfigOwner(broker ?? -1) : topicConfigOwner(topic);
+    if (current === undefined || id !== configsNodeId(owner)) return;
+    const result = await owner.read(current.service.admin).catch(toKafkaError);
+    // Discard the result if the connection changed. The new cluster may have a topic with the same name.
+    if (current !== this.#clusters.current) return;
+    this.#configs.set(id, result);
+    this.#render();
+  }
+
+  /** ACLs rarely change, so they are read once for each connection and when the view is refreshed. */
+  async #readAcls(): Promise<void> {
+    const { current } = this.#clusters;
+    if (current === this.#acls.connection || this.#live.snapshot === undefined || !this.isVisible) return;
+    this.#acls = { connection: current, result: this.#acls.result };
+    const result = await current?.service.admin.describeAcls().catch(toKafkaError);
+    if (current !== this.#clusters.current) return;
+    const isRetriable = result instanceof KafkaError && result.retriable;
+    this.#acls = isRetriable ? noAclsLoaded : { connection: current, result };
+    this.#render();
+  }
+
+  async #readClients(): Promise<void> {
+    if (this.isVisible && (await this.#clients.refresh(this.#clusters.control))) this.#render();
+  }
+
+  #pollRegistry(): void {
+    const { snapshot } = this.#live;
+    this.registry.connect(this.#clusters.current?.registry);
+    if (snapshot === undefined || !this.isVisible) return;
+    void this.registry.refreshIfNeeded(snapshot.offsets.find(({ topic }) => topic === schemasTopic)?.high);
+  }
+
+  /**
+   * Retries, because a new topic does not appear in the view immediately. Gives up if the topic does not
+   * appear.
+   */
+  async #revealTopic(topic: string): Promise<void> {
+    const options = { maxAttempts: 5, delayMs: 200, signal: this.#abortController.signal };
+    await pollUntil(() => this.#clusterPane.reveal(`topic ${topic}`), options);
+  }
+
+  #updatePolling(): void {
+    const isAnyViewVisible = this.isVisible || this.#groupPane.view.visible;
+    if (isAnyViewVisible && this.#polling !== undefined) void this.#live.updateDemand();
+    if (isAnyViewVisible === (this.#polling !== undefined)) return;
+    this.#polling?.dispose();
+    this.#polling = isAnyViewVisible
+      ? vscode.Disposable.from(
+          this.#live.watch((topics, groups) => this.#getDemand(topics, groups)),
+          this.#findings.watch(),
+        )
+      : undefined;
+  }
+
+  #getDemand(topics: readonly TopicInfo[], groups: readonly GroupDetail[]): Demand {
+    return getTreeDemand(this.#live.focus, topics, groups, {
+      viewOptions: this.#pinnedOptions,
+      showsTopics: this.isVisible,
+      showsGroups: this.#groupPane.view.visible,
+      showsInternal: this.#showInternal,
+      showsSchemas: this.registry.snapshot !== undefined,
+    });
+  }
+
+  /** The check sends requests, so a hidden view skips it. */
+  #listDeniedTopics(): readonly string[] {
+    const { cluster, focus, deniedTopics } = this.#live;
+    if (cluster === undefined || !this.isVisible) return [];
+    return focus.listAbsentTopics(cluster.topics).filter((name) => deniedTopics.has(name));
+  }
+
+  get #pinnedOptions(): TreeViewOptions {
+    return { ...this.#viewOptions, pinned: new Set(this.#live.focus.settings.pinned) };
+  }
+
+  /** Lists a topic even if it is outside the focus. */
+  #listTopic(topic: string): void {
+    void this.#updateViewOptions({ revealed: new Set(this.#viewOptions.revealed).add(topic) });
+  }
+
+  #render(): void {
+    const { snapshot } = this.#live;
+    if (snapshot !== undefined)
+      this.#streamsTopics = findStreamsTopics(snapshot.cluster.topics, snapshot.groups, this.#streamsTopics);
+    const state: ExplorerState = {
+      status: this.#clusters.local.status,
+      remotes: this.#remotes.list,
+      currentLocation: this.#remotes.currentLocation,
+      remote: this.#clusters.remote,
+      snapshot,
+      failure: this.#live.failure,
+      diagnosis: this.#findings.state,
+      risingLagGroups: this.#risingLag.update(snapshot),
+      showInternal: this.#showInternal,
+      streamsTopics: this.#streamsTopics,
+      viewOptions: {
+        ...this.#pinnedOptions,
+        focus: snapshot && this.#live.focus.select(snapshot.cluster.topics, snapshot.groups),
+      },
+      activities: this.#activities.running,
+      deniedTopics: this.#listDeniedTopics(),
+      hadBrokerProblem: this.#clusterPane.has(expandedBrokersId),
+      acls: this.#acls.result,
+      clients: this.#clients.list.clients,
+      hasSeenApplication: this.#clients.list.hasSeenApplication,
+      registry: this.registry.snapshot,
+      security: this.#clusters.local.security.settings,
+      pendingChanges: this.#clusters.local.project.pending,
+      configs: (owner) => this.#configs.get(configsNodeId(owner)),
+      usesConvention: (allTopics) => this.#naming.usesConvention(allTopics),
+      getNamingWarning: (topic, allTopics) => this.#naming.getWarning(topic, allTopics),
+    };
+    this.#clusterPane.show(clusterTree(state, this.#l10n));
+    const { rows, description } = groupsTree(state, this.#l10n);
+    this.#groupPane.show(rows);
+    // Each assignment redraws the view's header.
+    if (this.#groupPane.view.description !== description) this.#groupPane.view.description = description;
+    const { length: value } = state.diagnosis.findings;
+    this.#clusterPane.view.badge =
+      value === 0 ? undefined : { value, tooltip: problemsText(value, this.#l10n) };
+  }
+}

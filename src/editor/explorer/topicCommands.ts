@@ -1,0 +1,157 @@
+/**
+ * Commands that filter and sort the tree, create, delete and copy topics, and open the dashboard for a topic
+ * or group.
+ */
+
+import * as vscode from 'vscode';
+import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
+import type { NameRules } from '../../views/sidebar/nameChoices.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { pickTopic, type TargetOf } from '../commands/targets.ts';
+import { createInputBox } from '../common/inputBox.ts';
+import { withViewProgress } from '../common/progress.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import { promptText } from '../common/wizard.ts';
+import type { Explorer } from './explorer.ts';
+import type { TopicRecreationNotice } from './topicRecreationNotice.ts';
+
+export interface TopicCommandDependencies {
+  readonly clusters: ClusterAccess;
+  readonly explorer: Explorer;
+  /** Receives the names of the topics that these commands delete. */
+  readonly recreationNotice: Pick<TopicRecreationNotice, 'trackDeletion'>;
+  /** Returns the current rules for new topic names. */
+  nameRules(): Omit<NameRules, 'existing'>;
+}
+
+export function topicCommands(dependencies: TopicCommandDependencies) {
+  const { explorer } = dependencies;
+  const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
+  return {
+    'eddy.refresh': () => explorer.refresh(),
+    'eddy.explorer.showInternal': () => explorer.setShowInternal(true),
+    'eddy.explorer.hideInternal': () => explorer.setShowInternal(false),
+    'eddy.explorer.filter': () => promptForFilter(explorer, l10n),
+    'eddy.explorer.clearFilter': () => explorer.setFilter(''),
+    'eddy.explorer.viewAsTree': () => explorer.setLayout('tree'),
+    'eddy.explorer.viewAsList': () => explorer.setLayout('list'),
+    'eddy.explorer.sortByName': () => explorer.setSort('name'),
+    'eddy.explorer.sortByRecords': () => explorer.setSort('records'),
+    'eddy.explorer.showMore': (list) => explorer.showMore(list),
+    'eddy.explorer.editFocus': () => explorer.editFocus(),
+    'eddy.topic.pin': (topics) => explorer.setPinned(topics, true),
+    'eddy.topic.unpin': (topics) => explorer.setPinned(topics, false),
+    'eddy.topic.create': (target, name, partitions) =>
+      createTopic(dependencies, target, typeof name === 'string' ? name : '', partitions),
+    'eddy.topic.delete': (topics, row) =>
+      row === undefined ? pickAndDeleteTopic(dependencies, l10n) : deleteTopics(dependencies, topics, l10n),
+    'eddy.topic.reveal': (name) => (typeof name === 'string' ? explorer.showTopic(name) : undefined),
+    'eddy.topic.copyName': copyNames,
+    'eddy.topic.messages': ({ topic }) => runCommand('eddy.panel.open', { view: 'messages', topic }),
+    'eddy.topic.publish': ({ topic }) => runCommand('eddy.panel.open', { view: 'publish', topic }),
+    'eddy.group.watch': ({ group }) => runCommand('eddy.panel.open', { view: 'groups', group }),
+  } satisfies Handlers;
+}
+
+/** The tree updates on every keystroke. Escape restores the previous filter. */
+async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): Promise<void> {
+  const previousFilter = explorer.filter;
+  const input = createInputBox();
+  input.title = l10n.t('Filter Topics and Groups');
+  input.prompt = l10n.t('Enter parts of names, separated by spaces. Leave it empty to show all.');
+  input.value = previousFilter;
+  await new Promise<void>((resolve) => {
+    let isAccepted = false;
+    input.onDidChangeValue((text) => void explorer.setFilter(text.trim()));
+    input.onDidAccept(() => {
+      isAccepted = true;
+      input.hide();
+    });
+    input.onDidHide(() => {
+      if (!isAccepted) void explorer.setFilter(previousFilter);
+      resolve();
+    });
+    input.show();
+  });
+  input.dispose();
+}
+
+/** Returns the name of the new topic, or undefined if the user cancels. */
+async function createTopic(
+  { clusters, explorer, nameRules }: TopicCommandDependencies,
+  { service }: TargetOf<'cluster'>,
+  name: string,
+  partitions: unknown,
+): Promise<string | undefined> {
+  const defaults = { ...clusters.topicDefaults };
+  if (typeof partitions === 'number') defaults.partitions = partitions;
+  const topic = await promptForTopic(vsCodeDialogs, { service, rules: nameRules(), defaults, name });
+  if (topic === undefined) return undefined;
+  await withViewProgress(() => service.createTopic(topic));
+  // The tree must contain the topic before it can be revealed.
+  await explorer.refresh();
+  await explorer.revealTopic(topic.name);
+  return topic.name;
+}
+
+async function pickAndDeleteTopic(
+  dependencies: TopicCommandDependencies,
+  l10n: FormattingLocalizer,
+): Promise<void> {
+  const connection = await dependencies.clusters.ensureConnection();
+  const topic = connection && (await pickTopic(connection.service));
+  if (topic !== undefined) await deleteTopics(dependencies, [topic], l10n);
+}
+
+async function deleteTopics(
+  { clusters, recreationNotice }: TopicCommandDependencies,
+  names: readonly string[],
+  l10n: FormattingLocalizer,
+): Promise<void> {
+  const connection = clusters.current;
+  const [first, ...others] = names;
+  if (connection === undefined || first === undefined) return;
+  const action = l10n.t('Delete');
+  const question =
+    others.length === 0 ? l10n.t('Delete topic {0}?', first) : l10n.t('Delete {0} topics?', names.length);
+  const detail = [
+    ...(others.length === 0 ? [] : [names.join('\n')]),
+    l10n.t('All messages are deleted as well. This cannot be undone.'),
+  ].join('\n\n');
+  const isConfirmed =
+    clusters.choices.selected === 'embedded'
+      ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
+      : await confirmByTyping(question, others.length === 0 ? first : String(names.length), l10n);
+  if (isConfirmed) {
+    recreationNotice.trackDeletion(names);
+    await withViewProgress(() => connection.service.deleteTopics(names));
+  }
+}
+
+/**
+ * Requires the user to type a confirmation for a deletion. A click is not enough, because other people may
+ * use a remote cluster.
+ */
+async function confirmByTyping(
+  question: string,
+  expected: string,
+  l10n: FormattingLocalizer,
+): Promise<boolean> {
+  const prompt = l10n.t(
+    'All messages are deleted for everyone who uses this cluster. Type {0} to confirm.',
+    expected,
+  );
+  const validate = (text: string) =>
+    text === expected ? undefined : l10n.t('Type {0} to confirm.', expected);
+  const result = await promptText({ prompt, value: '', validate }, { title: question, step: 1, total: 1 });
+  return result.kind === 'next';
+}
+
+async function copyNames(names: readonly string[]): Promise<void> {
+  if (names.length > 0) {
+    await vscode.env.clipboard.writeText(names.join('\n'));
+  }
+}

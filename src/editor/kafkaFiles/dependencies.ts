@@ -1,0 +1,25 @@
+/** The services that `extension.ts` passes to `registerKafkaFiles`. */
+
+import type { Activities } from '../../services/clusters/live/activities.ts';
+import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
+import type { TemplateFunctionLoader } from '../../services/run/templates.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { Conventions } from '../naming/conventions.ts';
+import type { KnownTopics } from '../naming/knownTopics.ts';
+import type { WorkspaceNames } from '../naming/workspaceNames.ts';
+import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
+
+export interface KafkaFileDependencies {
+  readonly clusters: ClusterAccess;
+  readonly live: LiveCluster;
+  /** Shared with `registerNaming`. */
+  readonly topics: KnownTopics;
+  readonly conventions: Conventions;
+  readonly names: WorkspaceNames;
+  readonly payloads: Pick<WorkspacePayloads, 'find'>;
+  readonly templates: TemplateFunctionLoader;
+  /** Scheduled producers and consumers are listed as running activities. */
+  readonly activities: Activities;
+  /** Returns whether the cluster creates topics automatically, or undefined if that is unknown. */
+  autoCreatesTopics(): boolean | undefined;
+}

@@ -1,0 +1,115 @@
+/**
+ * Shows errors from `.kafka` files with a button that helps to fix them, such as Create Topic or Go to Line.
+ * `describeKafkaError` provides the texts for Kafka errors.
+ */
+
+import * as vscode from 'vscode';
+import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import type { EncoderFailure } from '../../client/schemas/encoder.ts';
+import type { KafkaFileBlock, KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';
+import { localizeProblem } from '../../services/run/formatRecord.ts';
+import { type ClusterFailure, describeKafkaError } from '../../services/savedClusters/failure.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { type OpenBlock, revealProblem } from '../common/openBlock.ts';
+import { showNotice } from '../common/showNotice.ts';
+import type { Conventions } from '../naming/conventions.ts';
+import type { KnownTopics } from '../naming/knownTopics.ts';
+import { registerSchemaCommand, registerSchemaTitle } from '../schemas/encoders.ts';
+
+export class FailureNotifier {
+  readonly #clusters: ClusterAccess;
+  readonly #topics: KnownTopics;
+  readonly #conventions: Conventions;
+
+  constructor(clusters: ClusterAccess, topics: KnownTopics, conventions: Conventions) {
+    this.#clusters = clusters;
+    this.#topics = topics;
+    this.#conventions = conventions;
+  }
+
+  /** Shows a failure. Calls `retry` if the user removes its cause, for example by creating the topic. */
+  async show(failure: ClusterFailure, topic: string, retry: () => void): Promise<void> {
+    switch (failure.remedy) {
+      case 'none':
+        await showNotice('error', failure.message);
+        return;
+      case 'cluster': {
+        const open = vscode.l10n.t('Open Cluster Menu');
+        if ((await showNotice('error', failure.message, open)) === open) {
+          await runCommand('eddy.cluster.menu');
+        }
+        return;
+      }
+      case 'createTopic': {
+        const create = vscode.l10n.t('Create Topic');
+        const choice = await showNotice('error', failure.message, create);
+        if (choice === create && (await this.createTopic(topic))) {
+          retry();
+        }
+      }
+    }
+  }
+
+  /** Offers to create a topic that a consumer is waiting for. This is not an error. */
+  async offerToCreateTopic(message: string, topic: string): Promise<void> {
+    const create = vscode.l10n.t('Create Topic');
+    if ((await vscode.window.showInformationMessage(message, create)) === create) {
+      await this.createTopic(topic);
+    }
+  }
+
+  /** @param outcomes reports which messages are stored, so that the user can decide whether to retry */
+  async showError(error: unknown, topic: string, retry: () => void, outcomes = ''): Promise<void> {
+    const kafkaError = toKafkaError(error);
+    const failure = describeKafkaError(kafkaError, topic, vscode.l10n);
+    const message = `${failure.message} ${outcomes}`.trimEnd();
+    if (kafkaError.name === 'CANCELLED') await showNotice('info', message);
+    else await this.show({ ...failure, message }, topic, retry);
+  }
+
+  /** Shows a problem in the file, with a button that goes to its line. */
+  async showProblem(problem: KafkaFileProblem, block: OpenBlock<KafkaFileBlock>): Promise<void> {
+    const goToLine = vscode.l10n.t('Go to Line');
+    const message = localizeProblem(problem, vscode.l10n);
+    if ((await showNotice('error', message, goToLine)) === goToLine) await revealProblem(problem, block);
+  }
+
+  /**
+   * Shows that a block's schema cannot be loaded, and offers to register it. Registering does not publish the
+   * block.
+   */
+  async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
+    const actions = toRegister === undefined ? [] : [registerSchemaTitle(toRegister)];
+    if (await showNotice('error', message, ...actions)) await runCommand(registerSchemaCommand, toRegister);
+  }
+
+  /**
+   * Creates a topic with the default partitions and replication factor. Returns false if the name is rejected
+   * or the request fails.
+   */
+  async createTopic(name: string): Promise<boolean> {
+    const connection = await this.#clusters.ensureConnection();
+    if (connection === undefined) {
+      return false;
+    }
+    await this.#topics.refresh(true);
+    const nameError = this.#conventions.validateNewName(name, this.#topics.current);
+    if (nameError !== undefined) {
+      void showNotice('error', nameError);
+      return false;
+    }
+    try {
+      const { brokers } = await connection.service.metadata();
+      const defaults = this.#clusters.topicDefaults;
+      const replicationFactor = Math.max(1, Math.min(defaults.replicationFactor, brokers.length));
+      await connection.service.createTopic({ name, partitions: defaults.partitions, replicationFactor });
+      await this.#topics.refresh(true);
+      return true;
+    } catch (error) {
+      const { message }: KafkaError = toKafkaError(error);
+      void showNotice('error', vscode.l10n.t('Could not create topic "{0}": {1}', name, message));
+      return false;
+    }
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * A quick pick of the cluster's topics that also accepts a new name. The name is validated as the user types,
+ * and a name that follows the convention is suggested. The caller creates the topic.
+ */
+import * as vscode from 'vscode';
+import { findPlaceholder } from '../../formats/naming/validity.ts';
+import { completeName } from '../../views/dashboard/topics/completeName.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import type { Conventions } from '../naming/conventions.ts';
+import type { KnownTopics } from '../naming/knownTopics.ts';
+import { findingText } from '../naming/settings.ts';
+
+export interface PickedTopic {
+  readonly topic: string;
+  readonly isNew: boolean;
+}
+
+interface TopicItem extends vscode.QuickPickItem {
+  /** Undefined if the name is not allowed. */
+  readonly choice: PickedTopic | undefined;
+}
+
+/** Lists `lastTopic` first. Returns undefined if the user cancels. */
+export async function pickTopic(
+  topics: KnownTopics,
+  conventions: Conventions,
+  title: string,
+  lastTopic?: string,
+): Promise<PickedTopic | undefined> {
+  const picked = await showPicker(topics, conventions, title, lastTopic);
+  if (picked === undefined || findPlaceholder(picked.topic) === undefined) return picked;
+  const result = await completeName(vsCodeDialogs, picked.topic, { title, step: 1, total: 1 }, (name) =>
+    conventions.validateNewName(name, topics.current),
+  );
+  if (result.kind !== 'next') return undefined;
+  return { topic: result.value, isNew: !topics.current.includes(result.value) };
+}
+
+async function showPicker(
+  topics: KnownTopics,
+  conventions: Conventions,
+  title: string,
+  lastTopic: string | undefined,
+): Promise<PickedTopic | undefined> {
+  await topics.refresh(true);
+  const picker = vscode.window.createQuickPick<TopicItem>();
+  picker.title = title;
+  picker.placeholder = vscode.l10n.t('Select a topic or enter a new topic name');
+  picker.matchOnDescription = true;
+  const existing = existingItems(topics).toSorted(
+    (a, b) => Number(b.label === lastTopic) - Number(a.label === lastTopic),
+  );
+  // If the last topic is missing, Enter must create it and not select an unrelated topic.
+  const missing = newItems(lastTopic ?? '', topics, conventions).slice(-1);
+  picker.items = [...missing, ...existing];
+  return await new Promise((resolve) => {
+    picker.onDidChangeValue((value) => {
+      picker.ignoreFocusOut = value !== '';
+      picker.items = [...existing, ...newItems(value.trim(), topics, conventions)];
+    });
+    picker.onDidAccept(() => {
+      const choice = picker.selectedItems[0]?.choice;
+      if (choice !== undefined) {
+        resolve(choice);
+        picker.hide();
+      }
+    });
+    picker.onDidHide(() => {
+      resolve(undefined);
+      picker.dispose();
+    });
+    picker.show();
+  });
+}
+
+function existingItems(topics: KnownTopics): readonly TopicItem[] {
+  return topics.current.flatMap((name) => {
+    const topic = topics.topic(name);
+    const count = topic?.partitions.length ?? 0;
+    return topic?.internal === true
+      ? []
+      : [
+          {
+            label: name,
+            description: count === 1 ? vscode.l10n.t('1 partition') : vscode.l10n.t('{0} partitions', count),
+            choice: { topic: name, isNew: false },
+          },
+        ];
+  });
+}
+
+function newItems(name: string, topics: KnownTopics, conventions: Conventions): readonly TopicItem[] {
+  if (name === '' || topics.current.includes(name)) {
+    return [];
+  }
+  const findings = conventions.check(name, topics.current);
+  const nameError = conventions.validateNewName(name, topics.current);
+  const [finding] = findings;
+  const detail = nameError ?? (finding === undefined ? undefined : findingText(finding));
+  const typedItem: TopicItem = {
+    label: nameError === undefined ? `$(add) ${vscode.l10n.t('Create topic {0}', name)}` : `$(error) ${name}`,
+    ...(detail === undefined ? {} : { detail }),
+    alwaysShow: true,
+    choice: nameError === undefined ? { topic: name, isNew: true } : undefined,
+  };
+  const suggestion = finding?.existingName ?? finding?.suggestion;
+  if (suggestion === undefined) {
+    return [typedItem];
+  }
+  const isNew = !topics.current.includes(suggestion);
+  const label = isNew
+    ? `$(lightbulb) ${vscode.l10n.t('Create topic {0}', suggestion)}`
+    : `$(lightbulb) ${vscode.l10n.t('Use {0}', suggestion)}`;
+  const description =
+    finding?.existingName === undefined
+      ? vscode.l10n.t('follows the naming convention')
+      : vscode.l10n.t('existing name');
+  return [{ label, description, alwaysShow: true, choice: { topic: suggestion, isNew } }, typedItem];
+}

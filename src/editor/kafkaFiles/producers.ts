@@ -1,0 +1,387 @@
+/**
+ * Runs PRODUCER blocks once, several times or on a schedule, and tracks the state of each block. A schedule
+ * stops when its connection closes.
+ */
+import * as vscode from 'vscode';
+import { every } from '../../base/every.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
+import { findAccidentalContent } from '../../formats/kafkaFile/findProblems.ts';
+import { plainText } from '../../formats/kafkaFile/formats.ts';
+import { type ProducerPlan, planProducer } from '../../formats/kafkaFile/plan.ts';
+import type { ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
+import { clusterAt } from '../../formats/kafkaFile/variables/definitions.ts';
+import type { Activities } from '../../services/clusters/live/activities.ts';
+import { describeMisspeltTopic } from '../../services/run/describeMisspeltTopic.ts';
+import { localizeProblem } from '../../services/run/formatRecord.ts';
+import { checkClusterGuard, checkPartitionsExist } from '../../services/run/preconditions.ts';
+import {
+  type BlockPublishResult,
+  type PreparedProducer,
+  type PublishFailure,
+  type PublishOptions,
+  prepareProducer,
+  publishPrepared,
+} from '../../services/run/publishBlock.ts';
+import { summarizeSent } from '../../services/run/sentSummary.ts';
+import { unknownTopicFailure } from '../../services/savedClusters/failure.ts';
+import { createCountReporter, withDelayedProgress } from '../../views/dashboard/host/progress.ts';
+import { confirmMany } from '../../views/dashboard/publish/confirmMany.ts';
+import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
+import { checkWritable } from '../commands/checkWritable.ts';
+import { type BlockReference, blockId } from '../common/blocks.ts';
+import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import type { KnownTopics } from '../naming/knownTopics.ts';
+import { createProducingContext } from '../schemas/encoders.ts';
+import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
+import type { KafkaFileDependencies } from './dependencies.ts';
+import type { WorkspaceEnvironments } from './environments.ts';
+import type { FailureNotifier } from './failureNotifier.ts';
+import { idleProducerState, type ProducerState } from './lenses.ts';
+import { formatPublishedMessages, messagesStartFor } from './publishedMessages.ts';
+
+interface RunningSchedule {
+  readonly reference: BlockReference;
+  readonly scheduler: PublishSchedule;
+  readonly connection: ClusterConnection;
+  readonly topic: string;
+}
+
+/** A block that has passed its checks and has a connection. */
+interface PreparedBlock extends PreparedProducer {
+  readonly openedBlock: OpenBlock<ProducerBlock>;
+  readonly connection: ClusterConnection;
+}
+
+export class Producers implements vscode.Disposable {
+  readonly #clusters: ClusterAccess;
+  readonly #topics: KnownTopics;
+  readonly #autoCreatesTopics: () => boolean | undefined;
+  readonly #environments: WorkspaceEnvironments;
+  readonly #activities: Activities;
+  readonly #failures: FailureNotifier;
+  readonly #changed = new vscode.EventEmitter<void>();
+  readonly #states = new Map<string, ProducerState>();
+  readonly #schedules = new Map<string, RunningSchedule>();
+  readonly #subscription: vscode.Disposable;
+  /**
+   * The log of published messages. It is held in memory, because a VS Code output channel would write the
+   * messages to a log file.
+   */
+  readonly #log: ConsumerOutput;
+
+  /** Fires when the state of any block changes. */
+  readonly onDidChange = this.#changed.event;
+
+  constructor(
+    dependencies: KafkaFileDependencies,
+    environments: WorkspaceEnvironments,
+    failures: FailureNotifier,
+    outputs: ConsumerOutputs,
+  ) {
+    const { clusters, topics } = dependencies;
+    this.#clusters = clusters;
+    this.#topics = topics;
+    this.#autoCreatesTopics = () => dependencies.autoCreatesTopics();
+    this.#environments = environments;
+    this.#activities = dependencies.activities;
+    this.#failures = failures;
+    this.#log = outputs.getOrCreate(vscode.l10n.t('Published messages'), {
+      keyFormat: plainText,
+      valueFormat: plainText,
+    });
+    this.#log.appendLine(
+      vscode.l10n.t('Messages published from .kafka files in this window are listed here.'),
+    );
+    this.#subscription = clusters.onDidChange((current) => this.#endSchedulesOnOtherConnections(current));
+  }
+
+  state(reference: BlockReference): ProducerState {
+    return this.#states.get(blockId(reference)) ?? idleProducerState;
+  }
+
+  /**
+   * Publishes the block `times` times. If `times` is a function, it is called to prompt for the number after
+   * the block has passed its checks. Shows errors to the user instead of rejecting.
+   */
+  async produce(
+    reference: BlockReference,
+    times: number | (() => Promise<number | undefined>),
+  ): Promise<void> {
+    const prepared = await this.#prepare(reference, () => void this.produce(reference, times));
+    if (prepared === undefined) return;
+    const count = typeof times === 'number' ? times : await times();
+    if (count === undefined || !(await confirmBlock(prepared, count))) return;
+    if (this.state(reference).sending) return;
+    const topic = prepared.plan.topic.text;
+    this.#updateState(reference, { sending: true, lastResult: undefined, messagesLocation: undefined });
+    try {
+      const { failure } = await withDelayedProgress(
+        vsCodeDialogs,
+        vscode.l10n.t('Publishing to {0}', topic),
+        (signal, progress) => {
+          const total = count * (prepared.rows?.length ?? 1);
+          const onProgress = createCountReporter(
+            progress,
+            total,
+            createFormattingLocalizer(vscode.l10n, vscode.env.language),
+          );
+          return this.#send(reference, prepared, { count, signal, onProgress });
+        },
+      );
+      if (failure !== undefined) {
+        void this.#showFailure(
+          failure,
+          prepared.openedBlock,
+          topic,
+          () => void this.produce(reference, count),
+        );
+        return;
+      }
+      for (const problem of findAccidentalContent(prepared.openedBlock.block))
+        this.#appendLog(`${topic}: ${localizeProblem(problem, vscode.l10n)}`);
+    } finally {
+      this.#updateState(reference, { sending: false });
+    }
+  }
+
+  /**
+   * Publishes immediately and then once per interval, until the schedule is stopped or a non-retriable error
+   * occurs.
+   */
+  async startSchedule(reference: BlockReference): Promise<void> {
+    const prepared = await this.#prepare(reference, () => void this.startSchedule(reference));
+    if (prepared === undefined || !(await confirmBlock(prepared, Number.POSITIVE_INFINITY))) return;
+    const interval = prepared.plan.intervalMs;
+    if (interval === undefined || this.#schedules.has(blockId(reference))) {
+      return;
+    }
+    const scheduler = new PublishSchedule({
+      intervalMs: interval,
+      // The schedule continues while a broker is down. The log shows the gap.
+      maxFailures: Number.POSITIVE_INFINITY,
+      send: () => this.#sendScheduled(reference, prepared),
+      ended: () => this.#endSchedule(schedule),
+      every,
+    });
+    const topic = prepared.plan.topic.text;
+    const { connection } = prepared;
+    const schedule: RunningSchedule = { reference, scheduler, connection, topic };
+    this.#schedules.set(blockId(reference), schedule);
+    const activity = { kind: 'schedule', topic, interval } as const;
+    this.#activities.add(activityId(reference), activity, () => void this.stopSchedule(reference));
+    this.#updateState(reference, { scheduledCount: 0 });
+    this.#appendLog(
+      prepared.rows === undefined
+        ? vscode.l10n.t('{0}: started, one message every {1} s', topic, interval / 1000)
+        : vscode.l10n.t('{0}: started, all rows every {1} s', topic, interval / 1000),
+    );
+    scheduler.start();
+    await scheduler.idle();
+  }
+
+  /** Stops the schedule and waits for the send in progress. */
+  async stopSchedule(reference: BlockReference): Promise<void> {
+    const schedule = this.#schedules.get(blockId(reference));
+    schedule?.scheduler.stop();
+    await schedule?.scheduler.idle();
+  }
+
+  async stopAll(): Promise<void> {
+    await Promise.all([...this.#schedules.values()].map(({ reference }) => this.stopSchedule(reference)));
+  }
+
+  /** Reveals the first line of the message that the user probably did not intend to send. */
+  async revealStrayText(reference: BlockReference): Promise<void> {
+    const openedBlock = await openBlock(reference, 'producer');
+    const problem = openedBlock === undefined ? undefined : findAccidentalContent(openedBlock.block)[0];
+    if (openedBlock !== undefined && problem !== undefined) await revealProblem(problem, openedBlock);
+  }
+
+  /** Shows the log of the messages published in this session. */
+  async showLog(): Promise<void> {
+    await this.#log.show();
+  }
+
+  dispose(): void {
+    for (const schedule of [...this.#schedules.values()]) this.#endSchedule(schedule);
+    this.#subscription.dispose();
+    this.#changed.dispose();
+  }
+
+  async #sendScheduled(
+    reference: BlockReference,
+    prepared: PreparedBlock,
+  ): Promise<ScheduledSend | undefined> {
+    const { sent, failure } = await this.#send(reference, prepared);
+    const { scheduledCount } = this.state(reference);
+    if (scheduledCount === undefined) return undefined;
+    this.#updateState(reference, { scheduledCount: scheduledCount + sent.count });
+    if (failure === undefined) return { error: null };
+    if (failure.error?.retriable) return { error: failure.error };
+    void this.#showFailure(
+      failure,
+      prepared.openedBlock,
+      prepared.plan.topic.text,
+      () => void this.startSchedule(reference),
+    );
+    return undefined;
+  }
+
+  /**
+   * Runs all checks that must pass before publishing. If one fails, shows the error and returns undefined.
+   */
+  async #prepare(reference: BlockReference, retry: () => void): Promise<PreparedBlock | undefined> {
+    const openedBlock = await openBlock(reference, 'producer');
+    if (openedBlock === undefined) return undefined;
+    // Report errors in the text before offering to start a cluster.
+    const planResult = planProducer(openedBlock.block);
+    if ('error' in planResult) {
+      void this.#failures.showProblem(planResult.error, openedBlock);
+      return undefined;
+    }
+    const connection = await this.#clusters.ensureConnection();
+    if (connection === undefined) return undefined;
+    const { profile } = connection.service;
+    // If the block requires another cluster, `createScope` reports the mismatch. Skip the read-only warning
+    // then, because making this cluster writable would not help.
+    const isForThisCluster = !checkClusterGuard(
+      clusterAt(openedBlock.file, openedBlock),
+      profile,
+      vscode.l10n,
+    );
+    if (isForThisCluster && !checkWritable({ profile })) return undefined;
+    const scope = await this.#environments.createScope(openedBlock, profile);
+    if (scope === undefined) return undefined;
+    const loading = prepareProducer(
+      openedBlock.block,
+      scope,
+      await createProducingContext(connection, openedBlock.document.uri),
+    );
+    vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
+    const prepared = await loading;
+    if ('failure' in prepared) {
+      void this.#showFailure(prepared.failure, openedBlock, planResult.plan.topic.text, retry);
+      return undefined;
+    }
+    return (await this.#checkTopic(prepared.plan, retry))
+      ? { ...prepared, openedBlock, connection }
+      : undefined;
+  }
+
+  /**
+   * Reports a missing topic or partition immediately. The client would retry for several seconds before
+   * failing.
+   */
+  async #checkTopic(plan: ProducerPlan, retry: () => void): Promise<boolean> {
+    const name = plan.topic.text;
+    await this.#topics.refresh(!this.#topics.current.includes(name));
+    const topic = this.#topics.topic(name);
+    const partitionError = checkPartitionsExist(plan.partition, topic, vscode.l10n);
+    if (partitionError !== undefined) {
+      void showNotice('error', partitionError);
+      return false;
+    }
+    if (topic === undefined && this.#topics.isLoaded && this.#autoCreatesTopics() === false) {
+      void this.#failures.show(unknownTopicFailure(name, vscode.l10n), name, retry);
+      return false;
+    }
+    return true;
+  }
+
+  async #showFailure(
+    failure: PublishFailure,
+    openedBlock: OpenBlock<ProducerBlock>,
+    topic: string,
+    retry: () => void,
+  ): Promise<void> {
+    const { message, problem, schema, error } = failure;
+    if (problem !== undefined)
+      await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, openedBlock);
+    else if (schema !== undefined) await this.#failures.showSchemaFailure(schema);
+    else if (error !== undefined) await this.#failures.showError(error, topic, retry, failure.outcomes);
+    else if (failure.isCancelled) await showNotice('info', message);
+    else await showNotice('error', message);
+  }
+
+  /**
+   * Publishes, and updates the log and the lens with the messages that were sent, even if a later one failed.
+   */
+  async #send(
+    reference: BlockReference,
+    prepared: PreparedBlock,
+    options?: PublishOptions,
+  ): Promise<BlockPublishResult> {
+    const topic = prepared.plan.topic.text;
+    const time = prepared.plan.timestamp ?? Date.now();
+    const topicNames = this.#topics.current;
+    const result = await publishPrepared(prepared, options);
+    const { sent, failure } = result;
+    for (const warning of result.warnings) this.#appendLog(vscode.l10n.t('Warning: {0}', warning));
+    if (sent.count > 0) {
+      const lastResult = summarizeSent(sent, vscode.l10n);
+      if (prepared.connection === this.#clusters.current)
+        this.#updateState(reference, {
+          lastResult,
+          messagesLocation: { topic, ...messagesStartFor(sent, time) },
+        });
+      const heading = vscode.l10n.t(
+        '{0} on {1}: {2}',
+        topic,
+        prepared.connection.service.profile.name,
+        lastResult,
+      );
+      this.#appendLog(`${heading}\n${formatPublishedMessages(result, showsUtc(), vscode.l10n)}`);
+      vscode.window.setStatusBarMessage(
+        `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, lastResult)}`,
+        5000,
+      );
+      const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n);
+      if (warning !== undefined) void showNotice('warning', warning);
+      if (!this.#topics.current.includes(topic)) void this.#topics.refresh(true);
+    }
+    if (failure !== undefined) this.#appendLog(vscode.l10n.t('{0} failed: {1}', topic, failure.message));
+    return result;
+  }
+
+  #endSchedule(schedule: RunningSchedule): void {
+    const { reference, scheduler, topic } = schedule;
+    // A connection change removes a schedule immediately, so the block may have a new schedule by the time
+    // the last send finishes. Do not remove the new schedule.
+    if (this.#schedules.get(blockId(reference)) !== schedule) return;
+    this.#schedules.delete(blockId(reference));
+    scheduler.stop();
+    this.#activities.remove(activityId(reference));
+    const { scheduledCount } = this.state(reference);
+    this.#updateState(reference, { scheduledCount: undefined });
+    this.#appendLog(vscode.l10n.t('{0}: stopped, {1} sent', topic, scheduledCount ?? 0));
+  }
+
+  #endSchedulesOnOtherConnections(current: ClusterConnection | undefined): void {
+    for (const schedule of [...this.#schedules.values()]) {
+      if (schedule.connection !== current) this.#endSchedule(schedule);
+    }
+    this.#states.clear();
+    this.#changed.fire();
+  }
+
+  #updateState(reference: BlockReference, change: Partial<ProducerState>): void {
+    this.#states.set(blockId(reference), { ...this.state(reference), ...change });
+    this.#changed.fire();
+  }
+
+  #appendLog(text: string): void {
+    this.#log.appendLine(`${new Date().toLocaleTimeString(undefined, timeZoneOptions())}  ${text}`);
+  }
+}
+
+function activityId(reference: BlockReference): string {
+  return `producer ${blockId(reference)}`;
+}
+
+function confirmBlock({ connection, plan, rows }: PreparedBlock, times: number): Promise<boolean> {
+  return confirmMany(vsCodeDialogs, connection.service.profile, plan.topic.text, times * (rows?.length ?? 1));
+}

@@ -1,0 +1,136 @@
+/**
+ * The Adopt Naming Convention command. It writes `.eddy/naming.json` with the convention, and exempts the
+ * existing names that violate it. `eddy lint --write-baseline` does the same.
+ */
+import * as vscode from 'vscode';
+import { type BaselineUpdate, mayHideNames, updateBaseline } from '../../formats/naming/baseline.ts';
+import { getVerdict } from '../../formats/naming/check.ts';
+import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../formats/naming/teamConfig.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { pickConvention } from './pickConvention.ts';
+import { scanWithProgress } from './scanWithProgress.ts';
+import { namingSection, readConvention } from './settings.ts';
+import type { NameSources } from './topicOccurrences.ts';
+import { relativePath } from './workspaceFiles.ts';
+import { readWorkspaceText, writeWorkspaceText } from './workspaceText.ts';
+
+/** The maximum number of added or removed names in a notification. */
+const maxListedNames = 5;
+
+/**
+ * @param resource A file in the workspace folder to use. If it is omitted, the user is prompted for a folder.
+ */
+export async function adoptConvention({ names, conventions }: NameSources, resource: unknown): Promise<void> {
+  const folder =
+    resource instanceof vscode.Uri ? vscode.workspace.getWorkspaceFolder(resource) : await pickFolder();
+  if (folder === undefined || !(await scanWithProgress(names, folder))) return;
+  const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
+  const occurrences = names.filesIn(folder).flatMap(({ uri, names: located }) =>
+    located.map((occurrence) => ({
+      ...occurrence,
+      path: relativePath(folder, uri),
+      verdict: names.check(uri, occurrence).verdict,
+    })),
+  );
+  const contextOf = (name: string) => ({
+    service: conventions.service(folder.uri),
+    origin: conventions.getOrigin(name),
+  });
+  const existingText = await readWorkspaceText(file);
+  const text = existingText ?? (await pickConvention(occurrences, readConvention(folder.uri), contextOf));
+  if (text === undefined) return;
+  const parsed = readTeamConfig(text, readConvention(folder.uri));
+  if ('problems' in parsed) return await showInvalidConfig(file);
+  const { baseline, convention } = parsed.config;
+  const update = updateBaseline(text, baseline, {
+    names: occurrences.map(({ name, verdict }) => {
+      // The verdicts of the scan are for the settings, and a new file may have another convention.
+      const isCurrent = existingText !== undefined || verdict === 'collision';
+      return { name, verdict: isCurrent ? verdict : getVerdict(name, convention, contextOf(name)) };
+    }),
+    isComplete: names.index.folders.some(
+      ({ root, failure, lastScan }) =>
+        root === folder.uri.fsPath && failure === undefined && lastScan?.skipped.some(mayHideNames) === false,
+    ),
+  });
+  await writeWorkspaceText(file, update.text);
+  await conventions.refresh(file);
+  await vscode.window.showTextDocument(file);
+  void showNotice('info', baseline.size === 0 ? describeAdoption(update) : describeUpdate(update));
+}
+
+async function showInvalidConfig(file: vscode.Uri): Promise<void> {
+  await vscode.window.showTextDocument(file);
+  void showNotice(
+    'warning',
+    vscode.l10n.t('Cannot read {0}. Fix the errors shown in the Problems panel first.', teamConfigPath),
+  );
+}
+
+function describeAdoption({ added }: BaselineUpdate): string {
+  if (added.length === 0)
+    return vscode.l10n.t('Naming convention adopted. Commit {0} to share it with your team.', teamConfigPath);
+  return vscode.l10n.t(
+    'Naming convention adopted. It applies to new names only (existing names excluded: {0}). Commit {1} to share it with your team.',
+    added.length,
+    teamConfigPath,
+  );
+}
+
+function describeUpdate({ added, removed }: BaselineUpdate): string {
+  return vscode.l10n.t(
+    'Baseline updated. Added: {0}. Removed because no file uses them: {1}.',
+    summarizeNames(added),
+    summarizeNames(removed),
+  );
+}
+
+/** Returns the number of names, and the first few of them. */
+function summarizeNames(names: readonly string[]): string {
+  if (names.length === 0) return '0';
+  const ellipsis = names.length > maxListedNames ? ', …' : '';
+  return `${names.length} (${names.slice(0, maxListedNames).join(', ')}${ellipsis})`;
+}
+
+/** Adds a name to the ignore list in `.eddy/naming.json`, or in the settings if there is no such file. */
+export async function ignoreName(
+  { conventions }: NameSources,
+  name: unknown,
+  resource: unknown,
+): Promise<void> {
+  if (typeof name !== 'string') return;
+  const uri = resource instanceof vscode.Uri ? resource : undefined;
+  const folder =
+    uri === undefined ? vscode.workspace.workspaceFolders?.[0] : vscode.workspace.getWorkspaceFolder(uri);
+  const file = folder && vscode.Uri.joinPath(folder.uri, teamConfigPath);
+  const text = file && (await readWorkspaceText(file));
+  if (file !== undefined && text !== undefined) {
+    if ('problems' in readTeamConfig(text, readConvention(folder?.uri))) return await showInvalidConfig(file);
+    await writeWorkspaceText(file, addToIgnoreList(text, name));
+    await conventions.refresh(file);
+    return;
+  }
+  const ignored = readConvention(uri).ignore;
+  if (ignored.includes(name)) return;
+  const section = vscode.workspace.getConfiguration(namingSection, uri);
+  await section.update('ignore', [...ignored, name], configurationTarget(section, folder));
+}
+
+/** A folder's own ignore list overrides the workspace's list, so update it if it exists. */
+function configurationTarget(
+  section: vscode.WorkspaceConfiguration,
+  folder: vscode.WorkspaceFolder | undefined,
+): vscode.ConfigurationTarget {
+  if (folder === undefined) return vscode.ConfigurationTarget.Global;
+  return section.inspect('ignore')?.workspaceFolderValue === undefined
+    ? vscode.ConfigurationTarget.Workspace
+    : vscode.ConfigurationTarget.WorkspaceFolder;
+}
+
+async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
+  const folders = vscode.workspace.workspaceFolders ?? [];
+  if (folders.length === 0) {
+    void showNotice('info', vscode.l10n.t('Open a folder first. The naming convention is saved in it.'));
+  }
+  return folders.length > 1 ? vscode.window.showWorkspaceFolderPick() : folders[0];
+}

@@ -1,0 +1,152 @@
+/** Renames every use of a topic in the workspace, as one edit. */
+import * as vscode from 'vscode';
+import { findPlaceholder } from '../../formats/naming/validity.ts';
+import { showInputBox } from '../common/inputBox.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { confirmGaps, previewChanges } from './confirmRename.ts';
+import { offerNewTopic } from './offerNewTopic.ts';
+import { planRename, type RenameChange } from './planRename.ts';
+import { scanWithProgress } from './scanWithProgress.ts';
+import { findingText } from './settings.ts';
+import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './topicOccurrences.ts';
+import { openWithDetectedEncoding } from './workspaceText.ts';
+
+/**
+ * Without a valid `name` argument, uses the name at the cursor or prompts for one. Any extension can call the
+ * command.
+ * @param isAccepted true if the user has already selected the suggestion. Only its placeholders and uncertain
+ * changes then need a prompt.
+ */
+export async function renameEverywhere(
+  sources: NameSources,
+  name: unknown,
+  suggestion: unknown,
+  isAccepted: boolean,
+): Promise<void> {
+  const occurrences = await findOccurrences(sources);
+  if (occurrences === undefined) return;
+  const oldName = typeof name === 'string' ? name : await pickTopicName(occurrences);
+  if (oldName === undefined) return;
+  const match = occurrences.find((occurrence) => occurrence.name === oldName && occurrence.isVerbatim);
+  if (match === undefined) {
+    const text = vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName);
+    return void showNotice('info', text);
+  }
+  const suggested = typeof suggestion === 'string' ? suggestion : suggestName(sources, match);
+  const otherNames = new Set(occurrences.map((occurrence) => occurrence.name));
+  otherNames.delete(oldName);
+  const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !otherNames.has(suggested);
+  const newName = isFinal ? suggested : await promptForNewName(sources, match, suggested, otherNames);
+  if (newName === undefined || newName === oldName) return;
+  const { changes, gaps } = await planRename(sources.names, occurrences, oldName, newName);
+  if (!(await confirmGaps(oldName, gaps))) return;
+  const isCertain = isAccepted && changes.every(({ kind }) => kind === 'topic');
+  const selected = isCertain ? changes : await previewChanges(oldName, newName, changes);
+  if (selected === undefined || selected.length === 0) return;
+  if (await applyChanges(selected)) {
+    void reportRename(oldName, selected);
+    return await offerNewTopic(sources.topics, oldName, newName);
+  }
+  void showNotice(
+    'error',
+    vscode.l10n.t('Nothing was renamed, because a file has changed or is read-only. Check it and try again.'),
+  );
+}
+
+/** Returns undefined if the user cancels the scan. */
+async function findOccurrences(sources: NameSources): Promise<readonly TopicOccurrence[] | undefined> {
+  const folders = vscode.workspace.workspaceFolders ?? [];
+  for (const folder of folders) {
+    if (!(await scanWithProgress(sources.names, folder))) return undefined;
+  }
+  await sources.names.checkUnscannedDocuments();
+  // A file in nested workspace folders is listed once for each folder.
+  const files = folders.flatMap((folder) => sources.names.filesIn(folder));
+  const uris = new Map(files.map(({ uri }) => [uri.toString(), uri]));
+  return [...uris.values()].flatMap((uri) => occurrencesInSourceFile(uri, sources));
+}
+
+function suggestName({ conventions, topics }: NameSources, { name, findings, uri }: TopicOccurrence): string {
+  const uniqueFindings = conventions.makeUnique(name, findings, topics.current, uri);
+  return uniqueFindings.find(({ suggestion }) => suggestion !== undefined)?.suggestion ?? name;
+}
+
+async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<string | undefined> {
+  const editor = vscode.window.activeTextEditor;
+  const atCursor = occurrences.find(
+    ({ uri, range }) =>
+      uri.toString() === editor?.document.uri.toString() && range.contains(editor.selection.active),
+  );
+  if (atCursor !== undefined) return atCursor.name;
+  const names = [...new Set(occurrences.map(({ name }) => name))].sort();
+  if (names.length === 0) {
+    void showNotice('info', vscode.l10n.t('No topic names were found in this workspace.'));
+    return undefined;
+  }
+  return vscode.window.showQuickPick(names, {
+    placeHolder: vscode.l10n.t('Select the topic name to change'),
+  });
+}
+
+async function promptForNewName(
+  sources: NameSources,
+  { name: oldName, uri }: TopicOccurrence,
+  suggestion: string,
+  otherNames: ReadonlySet<string>,
+): Promise<string | undefined> {
+  const { start, end } = findPlaceholder(suggestion) ?? { start: 0, end: suggestion.length };
+  const describeMerge = (name: string): string =>
+    vscode.l10n.t('The workspace already uses {0}. With that name, the two topics would become one.', name);
+  const scopeNote = vscode.l10n.t(
+    'This changes the name in your files only. The topic in Kafka is not renamed, and its messages are not moved.',
+  );
+  const input = await showInputBox({
+    title: vscode.l10n.t('Rename {0} everywhere', oldName),
+    // VS Code does not validate the initial value.
+    prompt: otherNames.has(suggestion) ? describeMerge(suggestion) : scopeNote,
+    value: suggestion,
+    valueSelection: [start, end],
+    validateInput: (value) => {
+      if (otherNames.has(value.trim())) {
+        const message = describeMerge(value.trim());
+        return { message, severity: vscode.InputBoxValidationSeverity.Warning };
+      }
+      const [finding] = sources.conventions.check(value.trim(), [], uri);
+      if (finding === undefined) return undefined;
+      const severity =
+        finding.level === 'illegal'
+          ? vscode.InputBoxValidationSeverity.Error
+          : vscode.InputBoxValidationSeverity.Warning;
+      return { message: findingText(finding), severity };
+    },
+  });
+  return input?.trim();
+}
+
+/** Applies all changes or none. A file can change while a prompt is open. */
+async function applyChanges(changes: readonly RenameChange[]): Promise<boolean> {
+  const edit = new vscode.WorkspaceEdit();
+  for (const { document, range, oldName, newName } of changes) {
+    const current = await openWithDetectedEncoding(document.uri);
+    if (current?.getText(range) !== oldName) return false;
+    edit.replace(document.uri, range, newName);
+  }
+  return await vscode.workspace.applyEdit(edit, { isRefactoring: true });
+}
+
+/** VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on. */
+async function reportRename(oldName: string, changes: readonly RenameChange[]): Promise<void> {
+  const documents = [...new Set(changes.map(({ document }) => document))];
+  const text =
+    documents.length === 1
+      ? vscode.l10n.t('Renamed in 1 file. Existing messages stay in the topic {0}.', oldName)
+      : vscode.l10n.t(
+          'Renamed in {0} files. Existing messages stay in the topic {1}.',
+          documents.length,
+          oldName,
+        );
+  const unsaved = documents.filter(({ isDirty }) => isDirty);
+  const actions = unsaved.length === 0 ? [] : [vscode.l10n.t('Save Changed Files')];
+  if ((await showNotice('info', text, ...actions)) === undefined) return;
+  await Promise.all(unsaved.filter(({ isClosed }) => !isClosed).map((document) => document.save()));
+}

@@ -1,0 +1,90 @@
+/**
+ * Finds the types of a topic's listeners and publishers in all workspace folders. If there are several
+ * folders, each path starts with the name of its folder.
+ */
+import * as vscode from 'vscode';
+import { type WorkspaceIndex, waitForPayloads } from '../../analysis/workspace/workspaceIndex.ts';
+import type {
+  CodeLocation,
+  DeclaredPayload,
+  TopicPayloads,
+} from '../../formats/messages/shape/declaredPayload.ts';
+import { relativePath } from './workspaceFiles.ts';
+
+export class WorkspacePayloads {
+  readonly #index: WorkspaceIndex;
+  readonly #log: vscode.LogOutputChannel;
+
+  constructor(index: WorkspaceIndex, log: vscode.LogOutputChannel) {
+    this.#index = index;
+    this.#log = log;
+  }
+
+  /** The result is only advice, so this returns undefined after a failure or a timeout. */
+  find(topic: string, listener?: CodeLocation): Promise<TopicPayloads | undefined> {
+    return waitForPayloads(this.#findInFolders(topic, listener), (reason) =>
+      this.#log.warn(`The message types of ${topic} could not be read: ${reason}`),
+    );
+  }
+
+  async #findInFolders(topic: string, listener: CodeLocation | undefined): Promise<TopicPayloads> {
+    const folders = (vscode.workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file');
+    const results = await Promise.all(
+      folders.map(async (folder) => {
+        const preferred = listener && toFolderLocation(folder, listener);
+        const found = await this.#index.findPayloads(folder.uri.fsPath, topic, { preferred });
+        const prefix = getPrefix(folder);
+        return {
+          ...found,
+          payloads: found.payloads.map((payload) => addPrefix(payload, prefix)),
+          saved: found.saved?.map(({ site, ...rest }) => ({
+            ...rest,
+            site: { ...site, path: prefix + site.path },
+          })),
+        };
+      }),
+    );
+    return {
+      payloads: results.flatMap(({ payloads }) => payloads),
+      saved: results.flatMap(({ saved = [] }) => saved),
+      savedNotes: results.flatMap(({ savedNotes = [] }) => savedNotes),
+      serializers: results.toSorted((a, b) => b.useCount - a.useCount)[0]?.serializers,
+      useCount: results.reduce((sum, { useCount }) => sum + useCount, 0),
+      unreadCount: results.reduce((sum, { unreadCount }) => sum + unreadCount, 0),
+    };
+  }
+}
+
+/** Returns undefined for a file outside the workspace. */
+export function toCodeLocation(uri: vscode.Uri, line: number): CodeLocation | undefined {
+  const folder = vscode.workspace.getWorkspaceFolder(uri);
+  return folder && { path: getPrefix(folder) + relativePath(folder, uri), line };
+}
+
+export async function openCodeLocation(location: CodeLocation): Promise<void> {
+  for (const folder of vscode.workspace.workspaceFolders ?? []) {
+    const { path, line = 0 } = toFolderLocation(folder, location) ?? {};
+    if (path === undefined) continue;
+    const selection = new vscode.Range(line, 0, line, 0);
+    await vscode.window.showTextDocument(vscode.Uri.joinPath(folder.uri, path), { selection });
+    return;
+  }
+}
+
+function getPrefix({ name }: vscode.WorkspaceFolder): string {
+  return vscode.workspace.workspaceFolders?.length === 1 ? '' : `${name}/`;
+}
+
+function toFolderLocation(
+  folder: vscode.WorkspaceFolder,
+  { path, line }: CodeLocation,
+): CodeLocation | undefined {
+  const prefix = getPrefix(folder);
+  return path.startsWith(prefix) ? { path: path.slice(prefix.length), line } : undefined;
+}
+
+function addPrefix(payload: DeclaredPayload, prefix: string): DeclaredPayload {
+  const add = ({ path, line }: CodeLocation): CodeLocation => ({ path: prefix + path, line });
+  const { site, use = site, declaration } = payload;
+  return { ...payload, site: add(site), use: add(use), declaration: declaration && add(declaration) };
+}

@@ -1,0 +1,99 @@
+/** The Apply Cluster File command. It lists the pending changes, and applies them after confirmation. */
+import * as vscode from 'vscode';
+import { formatPendingChanges, hasDeletingChange } from '../../services/clusters/embedded/pendingChanges.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import { type ClusterPlan, canDeleteMessages, formatChange } from '../../services/project/clusterPlan.ts';
+import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
+import { findProjectFile, loadProjectFile, notifyFileError } from '../clusters/projectFile.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
+import { withViewProgress } from '../common/progress.ts';
+import { compareClusterFile, type FileComparison } from './compareClusterFile.ts';
+
+const statusMessageMs = 5_000;
+
+export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOutputChannel): Promise<void> {
+  await local.pendingStart;
+  const path = findProjectFile(log);
+  await vscode.workspace.textDocuments.find(({ uri, isDirty }) => isDirty && uri.fsPath === path)?.save();
+  try {
+    // The file is read once, so a write during the prompt is not applied.
+    const file = path === undefined ? undefined : await loadProjectFile(path);
+    const comparison = await compareClusterFile(local, file);
+    if (comparison === undefined)
+      throw new Error(vscode.l10n.t('The embedded cluster is not running in this window. Start it first.'));
+    if (!(await confirmChanges(comparison, local.isPersistent))) return;
+    if (!(await withViewProgress(() => apply(local, file, comparison)))) return;
+    for (const { text } of comparison.changes) log.info(`applied ${clusterFilePath}: ${text}`);
+    const message = vscode.l10n.t('Applied {0} (changes: {1})', clusterFilePath, comparison.changes.length);
+    vscode.window.setStatusBarMessage(message, statusMessageMs);
+  } catch (error) {
+    if (path === undefined) throw error;
+    void notifyFileError(error, path, log, (reason) =>
+      vscode.l10n.t('Could not apply {0}: {1}', clusterFilePath, reason),
+    );
+  }
+}
+
+async function confirmChanges(comparison: FileComparison, isPersistent: boolean): Promise<boolean> {
+  const { changes, notes, restart } = comparison;
+  if (restart === 'brokers' && isPersistent)
+    throw new Error(
+      vscode.l10n.t(
+        'A cluster on disk cannot change its number of brokers. Undo that change, or stop the cluster and run Delete Stored Data.',
+      ),
+    );
+  const paragraphs = [formatPendingChanges(comparison, vscode.l10n)];
+  if (changes.length === 0) {
+    const options = { modal: notes.length > 0, detail: paragraphs.join() };
+    void vscode.window.showInformationMessage(vscode.l10n.t('No pending changes'), options);
+    return false;
+  }
+  if (restart === 'brokers')
+    paragraphs.push(vscode.l10n.t('The cluster restarts, and all its data is lost.'));
+  else if (restart !== undefined) paragraphs.push(vscode.l10n.t('The cluster restarts with its data.'));
+  const question = vscode.l10n.t('Apply {0} to the embedded cluster?', clusterFilePath);
+  const detail = paragraphs.join('\n\n');
+  if (restart === 'brokers')
+    return await confirmDeletion(question, detail, vscode.l10n.t('Delete Data and Apply'));
+  if (hasDeletingChange(comparison))
+    return await confirmDeletion(question, detail, vscode.l10n.t('Apply Anyway'));
+  const apply = vscode.l10n.t('Apply');
+  return (await vscode.window.showInformationMessage(question, { modal: true, detail }, apply)) === apply;
+}
+
+/** Returns false if the cluster is not running. A failed start notifies the user itself. */
+async function apply(
+  local: LocalCluster,
+  file: LoadedClusterFile | undefined,
+  { plan, restart }: FileComparison,
+): Promise<boolean> {
+  let remaining = plan;
+  if (restart !== undefined) {
+    const { connection: previousConnection } = local;
+    await local.project.startWith(file, () => {
+      if (restart === 'brokers') return local.discardAndRestart();
+      return restart === 'ports' ? local.restart() : local.restartOnSamePorts();
+    });
+    // The data could not be saved, and the user has cancelled the restart.
+    if (local.connection === previousConnection) return false;
+    // The restart can add the registry or the authorizer, and so allow more changes.
+    remaining = omitUnconfirmed((await compareClusterFile(local, file))?.plan ?? plan, plan);
+  }
+  const { connection, embedded } = local;
+  if (connection === undefined || embedded === undefined) return false;
+  const { applyPlan, validatePlan } = await import('../../services/project/applyClusterFile.ts');
+  await validatePlan(remaining, connection);
+  await applyPlan(remaining, connection);
+  await local.project.markApplied(file);
+  return true;
+}
+
+/** Removes the changes that can delete messages and that the user has not seen as such. They stay pending. */
+function omitUnconfirmed({ changes, notes }: ClusterPlan, confirmed: ClusterPlan): ClusterPlan {
+  const seen = new Set(confirmed.changes.filter(canDeleteMessages).map(formatChange));
+  return {
+    changes: changes.filter((change) => !canDeleteMessages(change) || seen.has(formatChange(change))),
+    notes,
+  };
+}

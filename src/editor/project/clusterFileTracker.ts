@@ -1,0 +1,125 @@
+/**
+ * Compares the cluster file with the running embedded cluster, and shows the differences as a lens in the
+ * file. It changes nothing, because Auto Save and checkouts also write the file.
+ */
+import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
+import { formatPendingChanges, hasDeletingChange } from '../../services/clusters/embedded/pendingChanges.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import type { CommandId } from '../../views/commands/table.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
+import { findProjectFile, loadProjectFile } from '../clusters/projectFile.ts';
+import { compareClusterFile, type FileComparison } from './compareClusterFile.ts';
+
+const debounceMs = 200;
+const filePattern = `**/${clusterFilePath}`;
+
+export class ClusterFileTracker implements vscode.Disposable {
+  readonly #local: LocalCluster;
+  readonly #log: vscode.LogOutputChannel;
+  readonly #lensChanged = new vscode.EventEmitter<void>();
+  readonly #subscription: vscode.Disposable;
+  #timer: NodeJS.Timeout | undefined;
+  #latestUpdate = 0;
+  #lens: { readonly path: string; readonly command: vscode.Command } | undefined;
+
+  constructor(local: LocalCluster, log: vscode.LogOutputChannel) {
+    this.#local = local;
+    this.#log = log;
+    // The deletion of a folder is reported only for the folder itself.
+    const watchers = [filePattern, '**/.eddy'].map((pattern) =>
+      vscode.workspace.createFileSystemWatcher(pattern),
+    );
+    const schedule = (): void => this.schedule();
+    this.#subscription = vscode.Disposable.from(
+      this.#lensChanged,
+      ...watchers.flatMap((watcher) => [
+        watcher,
+        watcher.onDidCreate(schedule),
+        watcher.onDidChange(schedule),
+        watcher.onDidDelete(schedule),
+      ]),
+      local.onDidChangeConnection(schedule),
+      // These events can select a cluster file without changing one.
+      vscode.workspace.onDidGrantWorkspaceTrust(schedule),
+      vscode.workspace.onDidChangeWorkspaceFolders(schedule),
+      // The file's schemas and the cluster can change too.
+      vscode.workspace.onDidSaveTextDocument(
+        ({ uri }) => /\.(avsc|proto|json)$/.test(uri.path) && schedule(),
+      ),
+      vscode.window.onDidChangeActiveTextEditor(
+        (editor) => editor?.document.uri.path.endsWith(clusterFilePath) && schedule(),
+      ),
+      vscode.languages.registerCodeLensProvider(
+        { scheme: 'file', pattern: filePattern },
+        {
+          onDidChangeCodeLenses: this.#lensChanged.event,
+          provideCodeLenses: ({ uri }) => this.#getLenses(uri),
+        },
+      ),
+    );
+  }
+
+  schedule(): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#update(), debounceMs);
+  }
+
+  dispose(): void {
+    clearTimeout(this.#timer);
+    this.#subscription.dispose();
+  }
+
+  /** Never rejects. */
+  async #update(): Promise<void> {
+    const id = ++this.#latestUpdate;
+    await this.#local.pendingStart;
+    const isRunning = this.#local.status.kind === 'running';
+    const path = isRunning ? findProjectFile(this.#log) : undefined;
+    let comparison: FileComparison | undefined;
+    let command: vscode.Command;
+    try {
+      const file = path === undefined ? undefined : await loadProjectFile(path);
+      comparison = await compareClusterFile(this.#local, file);
+      command = describeComparison(comparison);
+    } catch (error) {
+      // With Auto Save, the file is often invalid during an edit, so there is no notification.
+      command = createCommand(
+        `$(error) ${vscode.l10n.t('Cannot compare the file with the cluster')}`,
+        errorMessage(error),
+      );
+    }
+    if (id !== this.#latestUpdate) return;
+    this.#local.project.pending = comparison;
+    this.#lens = path === undefined ? undefined : { path, command };
+    this.#lensChanged.fire();
+  }
+
+  #getLenses(uri: vscode.Uri): vscode.CodeLens[] {
+    if (this.#lens?.path !== uri.fsPath) return [];
+    return [new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), this.#lens.command)];
+  }
+}
+
+/** A file without changes has a lens too, so that the lines do not move while the user types. */
+function describeComparison(comparison: FileComparison | undefined): vscode.Command {
+  const { changes = [], notes = [] } = comparison ?? {};
+  const tooltip = formatPendingChanges({ changes, notes }, vscode.l10n);
+  if (hasDeletingChange({ changes }))
+    return createCommand(
+      `$(warning) ${vscode.l10n.t('Apply… (changes: {0}, can delete messages)', changes.length)}`,
+      tooltip,
+    );
+  if (changes.length > 0)
+    return createCommand(`$(check) ${vscode.l10n.t('Apply… (changes: {0})', changes.length)}`, tooltip);
+  if (notes.length > 0)
+    return createCommand(
+      `$(info) ${vscode.l10n.t('Differences that cannot be applied: {0}', notes.length)}`,
+      tooltip,
+    );
+  return createCommand(vscode.l10n.t('No pending changes'), tooltip);
+}
+
+function createCommand(title: string, tooltip: string): vscode.Command {
+  return { title, tooltip, command: 'eddy.project.apply' satisfies CommandId };
+}

@@ -1,0 +1,134 @@
+/** The Import from Docker Compose command, which is the editor's form of `eddy init`. */
+import { relative } from 'node:path';
+import * as vscode from 'vscode';
+import type { ImportReport } from '../../services/project/compose/describeImport.ts';
+import type { WindowClusters } from '../clusters/windowClusters.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
+import { withViewProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
+import type { WorkspaceNames } from '../naming/workspaceNames.ts';
+import { pickCodeTopics } from './pickCodeTopics.ts';
+import {
+  findClusterFileFolder,
+  listProjectFolders,
+  requireProjectFolders,
+  showClusterFile,
+} from './projectFolders.ts';
+
+interface ComposeFile {
+  readonly folder: vscode.WorkspaceFolder;
+  /** Relative to the folder. */
+  readonly path: string;
+}
+
+/** Returns the workspace's Compose files that have a Kafka broker. */
+export async function listComposeFiles(): Promise<readonly ComposeFile[]> {
+  const { findComposeFiles } = await import('../../services/threads/projectBundle.ts');
+  const files: ComposeFile[] = [];
+  for (const folder of listProjectFolders())
+    files.push(...(await findComposeFiles(folder.uri.fsPath)).map((path) => ({ folder, path })));
+  return files;
+}
+
+/** @param resource the file that was clicked in the Explorer */
+export async function importFromCompose(
+  clusters: WindowClusters,
+  names: WorkspaceNames,
+  resource: unknown,
+): Promise<void> {
+  requireProjectFolders();
+  const source = toComposeFile(resource) ?? (await pickComposeFile());
+  if (source === undefined) return;
+  const project = await import('../../services/threads/projectBundle.ts');
+  const root = source.folder.uri.fsPath;
+  const imported = await project.importCompose(root, [source.path], project.configRules, vscode.l10n);
+  const existing = project.findExistingFiles(root, project.formatProjectFiles(imported));
+  if (existing.length > 0 && !(await confirmReplace(existing))) return;
+  const result = project.addTopics(imported, await pickCodeTopics(names, source.folder, imported.content));
+  project.writeProjectFiles(root, project.formatProjectFiles(result, vscode.l10n), vscode.l10n);
+  await showClusterFile(source.folder);
+  const report = project.describeImport(root, result, vscode.l10n);
+  void notifyImported(report);
+  void notifyWarnings(report);
+  await startCluster(clusters, source.folder);
+}
+
+function toComposeFile(resource: unknown): ComposeFile | undefined {
+  if (typeof resource !== 'object' || resource === null || !('fsPath' in resource)) return undefined;
+  const uri = resource as vscode.Uri;
+  const folder = vscode.workspace.getWorkspaceFolder(uri);
+  return folder && { folder, path: relative(folder.uri.fsPath, uri.fsPath) };
+}
+
+async function pickComposeFile(): Promise<ComposeFile | undefined> {
+  const files = await withViewProgress(listComposeFiles);
+  if (files.length === 0)
+    void showNotice(
+      'info',
+      vscode.l10n.t(
+        'Found no Compose file with Kafka. To import a file in a deeper folder, use its context menu in the Explorer.',
+      ),
+    );
+  if (files.length <= 1) return files[0];
+  const isMultiRoot = listProjectFolders().length > 1;
+  const items = files.map((file) => ({
+    label: file.path,
+    description: isMultiRoot ? file.folder.name : '',
+    file,
+  }));
+  const options = {
+    title: vscode.l10n.t('Import from Docker Compose'),
+    placeHolder: vscode.l10n.t('Select a Compose file'),
+  };
+  return (await vscode.window.showQuickPick(items, options))?.file;
+}
+
+function confirmReplace(paths: readonly string[]): Promise<boolean> {
+  return confirmDeletion(
+    vscode.l10n.t('Replace the files of the existing project cluster?'),
+    vscode.l10n.t('Your changes to these files will be lost: {0}', paths.join(', ')),
+    vscode.l10n.t('Replace'),
+  );
+}
+
+/** VS Code shows `[text](command:…)` as a link, and the texts contain names from the project. */
+const joinSentences = (sentences: readonly string[]) => sentences.join(' ').replaceAll('](', '] (');
+
+async function notifyImported({ summary, instructions, command }: ImportReport): Promise<void> {
+  if (command === undefined) return void showNotice('info', joinSentences([summary, ...instructions]));
+  const message = joinSentences([
+    summary,
+    ...instructions,
+    vscode.l10n.t('Start your services with: {0}', command),
+  ]);
+  const copy = vscode.l10n.t('Copy Command');
+  if ((await vscode.window.showInformationMessage(message, copy)) !== copy) return;
+  await vscode.env.clipboard.writeText(command);
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', command), 3_000);
+}
+
+/** A notification is too small for a list, so it has the first warning, and a dialog has all of them. */
+async function notifyWarnings({ warnings }: ImportReport): Promise<void> {
+  const [first] = warnings;
+  if (first === undefined) return;
+  const title = vscode.l10n.t('Warnings from the import ({0}):', warnings.length);
+  const showAll = vscode.l10n.t('Show All');
+  if ((await vscode.window.showWarningMessage(joinSentences([title, first]), showAll)) === showAll)
+    await vscode.window.showWarningMessage(title, { modal: true, detail: warnings.join('\n\n') });
+}
+
+async function startCluster(clusters: WindowClusters, folder: vscode.WorkspaceFolder): Promise<void> {
+  const usedFolder = findClusterFileFolder() ?? folder;
+  if (usedFolder.index !== folder.index) {
+    const message = vscode.l10n.t(
+      'This window uses the cluster file of "{0}". To run the imported cluster, open "{1}" in its own window.',
+      usedFolder.name,
+      folder.name,
+    );
+    return void showNotice('warning', message);
+  }
+  await clusters.select('embedded');
+  // A cluster that already has data shows the imported file as pending changes.
+  await runCommand('eddy.cluster.start');
+}

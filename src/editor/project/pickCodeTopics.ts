@@ -1,0 +1,60 @@
+/** Offers to add the topics that the code uses to an imported cluster file. */
+import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
+import type { ClusterFile } from '../../services/project/clusterFile.ts';
+import type { CodeTopics } from '../../services/project/compose/findCodeTopics.ts';
+import { withDelayedProgress } from '../../views/dashboard/host/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import type { WorkspaceNames } from '../naming/workspaceNames.ts';
+
+/** Returns the selected topics. There are none if the user cancels the scan or the selection. */
+export async function pickCodeTopics(
+  names: WorkspaceNames,
+  folder: vscode.WorkspaceFolder,
+  content: ClusterFile,
+): Promise<CodeTopics> {
+  await scanFolder(names, folder);
+  const { references, declaredTopics } = names.index.model;
+  const isInFolder = ({ root }: { readonly root: string }) => root === folder.uri.fsPath;
+  const code = {
+    references: references.filter(isInFolder),
+    declaredTopics: declaredTopics.filter(isInFolder),
+  };
+  const { findCodeTopics, configChecks } = await import('../../services/threads/projectBundle.ts');
+  const { topics, notes } = findCodeTopics(code, content, configChecks.topic, vscode.l10n);
+  if (notes.length > 0) void showNotice('info', notes.join(' '));
+  if (topics.size === 0) return topics;
+  const items = [...topics].map(([label, topic]) => ({
+    label,
+    topic,
+    description: topic.partitions === undefined ? '' : vscode.l10n.t('Partitions: {0}', topic.partitions),
+    picked: true,
+  }));
+  const selected = await vscode.window.showQuickPick(items, {
+    title: vscode.l10n.t('Add the topics that your code uses?'),
+    placeHolder: vscode.l10n.t('Select topics to create, or press Escape for none'),
+    canPickMany: true,
+    ignoreFocusOut: true,
+  });
+  return new Map(selected?.map(({ label, topic }) => [label, topic]));
+}
+
+/** The import continues after a failure. */
+function scanFolder(names: WorkspaceNames, folder: vscode.WorkspaceFolder): Promise<void> {
+  return withDelayedProgress(
+    vsCodeDialogs,
+    vscode.l10n.t('Searching the code for topics'),
+    async (signal) => {
+      try {
+        await names.scan(folder, { signal, progress: () => {} });
+      } catch (error) {
+        if (signal.aborted) return;
+        void showNotice(
+          'warning',
+          vscode.l10n.t('The code could not be searched for topics: {0}', errorMessage(error)),
+        );
+      }
+    },
+  );
+}

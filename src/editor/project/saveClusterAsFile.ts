@@ -1,0 +1,72 @@
+/** The Save Cluster as Project File command. It writes the topics and schemas of the selected cluster. */
+import { join } from 'node:path';
+import * as vscode from 'vscode';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import type { TargetCluster } from '../../services/project/clusterPlan.ts';
+import type { ClusterDescription } from '../../services/project/describeAsClusterFile.ts';
+import { mergeDescription } from '../../services/project/mergeDescription.ts';
+import { withViewProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
+
+const maxListedFiles = 5;
+
+export async function saveClusterAsFile(cluster: TargetCluster): Promise<void> {
+  const folder = findClusterFileFolder() ?? (await pickFolder());
+  if (folder === undefined) return;
+  const project = await import('../../services/threads/projectBundle.ts');
+  const root = folder.uri.fsPath;
+  const toFiles = ({ content, files, notes }: ClusterDescription) =>
+    new Map([...files, [clusterFilePath, project.formatClusterFile(content, notes)]]);
+  let description = await withViewProgress(() => project.describeAsClusterFile(cluster));
+  const existing = project.findExistingFiles(root, toFiles(description));
+  const choice = existing.length === 0 ? 'replace' : await promptForExistingFiles(existing);
+  if (choice === undefined) return;
+  if (choice === 'merge') {
+    const { content } = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
+    description = mergeDescription(content, description);
+  }
+  project.writeProjectFiles(root, toFiles(description), vscode.l10n);
+  await showClusterFile(folder);
+  const { topics = {}, schemas = {} } = description.content;
+  void showNotice(
+    'info',
+    vscode.l10n.t(
+      'Saved {0} (topics: {1}, schemas: {2}). Messages, broker configs, users, and ACLs were not copied.',
+      clusterFilePath,
+      Object.keys(topics).length,
+      Object.keys(schemas).length,
+    ),
+  );
+}
+
+async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
+  const folders = requireProjectFolders();
+  if (folders.length === 1) return folders[0];
+  const items = folders.map((folder) => ({ label: folder.name, folder }));
+  const placeHolder = vscode.l10n.t('Select the folder for the cluster file');
+  return (await vscode.window.showQuickPick(items, { placeHolder }))?.folder;
+}
+
+async function promptForExistingFiles(paths: readonly string[]): Promise<'merge' | 'replace' | undefined> {
+  const [merge, replace] = [vscode.l10n.t('Merge'), vscode.l10n.t('Replace')];
+  const canMerge = paths.includes(clusterFilePath);
+  const listed = [
+    ...paths.toSorted().slice(0, maxListedFiles),
+    ...(paths.length > maxListedFiles ? ['…'] : []),
+  ];
+  const lines = [vscode.l10n.t('These files already exist: {0}', listed.join(', '))];
+  if (canMerge)
+    lines.push(
+      vscode.l10n.t(
+        'Merge adds the topics and schemas to the cluster file, and keeps its other settings. Replace discards those settings. Both remove its comments.',
+      ),
+    );
+  const choice = await vscode.window.showWarningMessage(
+    vscode.l10n.t('Overwrite the project files?'),
+    { modal: true, detail: lines.join('\n\n') },
+    ...(canMerge ? [merge, replace] : [replace]),
+  );
+  if (choice === undefined) return undefined;
+  return choice === merge ? 'merge' : 'replace';
+}

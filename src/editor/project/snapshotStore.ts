@@ -1,0 +1,111 @@
+/** The named snapshots of a workspace's embedded cluster. Each snapshot is one file in a folder. */
+
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { errorCode } from '../../base/errors.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import { mkdir, readdir, rename, rm, stat } from '../../base/retryingFs.ts';
+import { toSnapshotPath } from '../../services/clusters/embedded/dataPaths.ts';
+
+export interface StoredSnapshot {
+  readonly name: string;
+  readonly path: string;
+  readonly savedAtMs: number;
+  readonly sizeBytes: number;
+}
+
+const maxNameLength = 50;
+const defaultLimits = { maxCount: 20, maxTotalBytes: 4 * 2 ** 30 };
+const snapshotFileName = /^snapshot-(.+)\.bin$/;
+
+const normalize = (name: string) => name.trim().normalize('NFC');
+
+/** Names are compared in lowercase, because many file systems ignore case. */
+export function findSnapshot(snapshots: readonly StoredSnapshot[], name: string): StoredSnapshot | undefined {
+  return snapshots.find((snapshot) => snapshot.name.toLowerCase() === normalize(name).toLowerCase());
+}
+
+export class SnapshotStore {
+  readonly #directory: string;
+  readonly #l10n: Localizer;
+  readonly #limits: typeof defaultLimits;
+
+  constructor(directory: string, l10n: Localizer, limits = defaultLimits) {
+    this.#directory = directory;
+    this.#l10n = l10n;
+    this.#limits = limits;
+  }
+
+  /** Returns the snapshots, newest first. */
+  async list(): Promise<readonly StoredSnapshot[]> {
+    const snapshots: StoredSnapshot[] = [];
+    for (const file of (await readdir(this.#directory).catch(ignoreMissing)) ?? []) {
+      const name = snapshotFileName.exec(file)?.[1];
+      const path = join(this.#directory, file);
+      const stats = await stat(path).catch(ignoreMissing);
+      if (name !== undefined && stats !== undefined)
+        snapshots.push({ name: normalize(name), path, savedAtMs: stats.mtimeMs, sizeBytes: stats.size });
+    }
+    return snapshots.sort((a, b) => b.savedAtMs - a.savedAtMs);
+  }
+
+  /** Returns the reason why a snapshot with this name cannot be saved, or undefined if it can. */
+  validateName(text: string, snapshots: readonly StoredSnapshot[]): string | undefined {
+    const l10n = this.#l10n;
+    const { maxCount } = this.#limits;
+    const name = normalize(text);
+    if (name.length === 0 || name.length > maxNameLength)
+      return l10n.t('Enter a name of 1 to {0} characters.', maxNameLength);
+    if (!/^[\p{L}\p{M}\p{N} ._-]+$/u.test(name))
+      return l10n.t('Use only letters, digits, spaces, periods, hyphens, and underscores.');
+    if (snapshots.length < maxCount || findSnapshot(snapshots, name) !== undefined) return undefined;
+    return l10n.t(
+      'A workspace can have {0} snapshots. Enter an existing name, or run Restore Snapshot and delete one from its list.',
+      maxCount,
+    );
+  }
+
+  /**
+   * Saves a snapshot, and replaces the one with the same name. After a failure, the old one is unchanged.
+   * @param write writes the cluster's state to a file
+   */
+  async save(name: string, write: (path: string) => Promise<unknown>): Promise<void> {
+    const l10n = this.#l10n;
+    const { maxTotalBytes } = this.#limits;
+    const snapshots = await this.list();
+    const problem = this.validateName(name, snapshots);
+    if (problem !== undefined) throw new Error(problem);
+    const replaced = findSnapshot(snapshots, name);
+    const others = snapshots.filter((snapshot) => snapshot !== replaced);
+    const temporaryPath = join(this.#directory, `${randomUUID()}.tmp`);
+    await mkdir(this.#directory, { recursive: true });
+    try {
+      await write(temporaryPath);
+      const { size } = await stat(temporaryPath);
+      if (others.reduce((sum, { sizeBytes }) => sum + sizeBytes, size) > maxTotalBytes)
+        throw new Error(
+          l10n.t(
+            'The snapshot was not saved, because all snapshots would exceed {0}. Run Restore Snapshot and delete one from its list.',
+            formatSize(maxTotalBytes),
+          ),
+        );
+      await rename(temporaryPath, replaced?.path ?? toSnapshotPath(this.#directory, normalize(name)));
+    } finally {
+      await rm(temporaryPath, { force: true });
+    }
+  }
+
+  async delete({ path }: StoredSnapshot): Promise<void> {
+    await rm(path, { force: true });
+  }
+}
+
+export function formatSize(sizeBytes: number): string {
+  if (sizeBytes < 2 ** 20) return `${Math.ceil(sizeBytes / 2 ** 10)} KiB`;
+  const [divisor, unit] = sizeBytes < 2 ** 30 ? [2 ** 20, 'MiB'] : [2 ** 30, 'GiB'];
+  return `${Number((sizeBytes / divisor).toFixed(1))} ${unit}`;
+}
+
+function ignoreMissing(error: unknown): undefined {
+  if (errorCode(error) !== 'ENOENT') throw error;
+}

@@ -1,0 +1,10 @@
+/** Opens a schema's file, or its registered version if it has no file. */
+
+import * as vscode from 'vscode';
+import type { SchemaInfo } from '../../formats/messages/decoded.ts';
+import { runCommand } from '../commands/runCommand.ts';
+
+export async function openSchema({ file, id, subject, version }: Partial<SchemaInfo>): Promise<void> {
+  if (file !== undefined) return await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file));
+  await runCommand('eddy.schemas.open', subject && version ? { subject, version } : { id });
+}

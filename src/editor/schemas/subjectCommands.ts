@@ -1,0 +1,51 @@
+/**
+ * The commands for the selected cluster's schema registry. All of them work from a tree row, and most also
+ * work without one.
+ */
+
+import * as vscode from 'vscode';
+import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import type { RegistryWatcher } from '../../services/clusters/live/registryWatcher.ts';
+import type { WindowClusters } from '../clusters/windowClusters.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { deletePermanently, setLevel, softDelete } from './changeSubjects.ts';
+import { SchemaDocuments } from './schemaDocuments.ts';
+import { generateBlocks, saveSchema } from './schemaToFile.ts';
+
+export function registerSubjectCommands(
+  { subscriptions }: vscode.ExtensionContext,
+  clusters: WindowClusters,
+  watch: RegistryWatcher,
+) {
+  const documents = new SchemaDocuments(clusters);
+  subscriptions.push(documents);
+  return {
+    'eddy.schemas.open': ({ registry, selector }) => documents.open(registry, selector),
+    'eddy.schemas.compare': ({ registry, selector }) => documents.compare(registry, selector, 'selected'),
+    'eddy.schemas.comparePrevious': ({ registry, selector }) =>
+      documents.compare(registry, selector, 'previous'),
+    'eddy.schemas.compareFile': ({ registry, selector }, _row, file) =>
+      file instanceof vscode.Uri ? documents.compareFile(registry, selector, file) : undefined,
+    'eddy.schemas.save': ({ registry, selector }) => saveSchema(registry, selector),
+    'eddy.schemas.generate': ({ registry, selector }) => generateBlocks(registry, selector),
+    'eddy.schemas.copyUrl': ({ registry }) => copyUrl(registry),
+    'eddy.schemas.check': ({ selector }) => runCommand('eddy.schemas.checkFile', undefined, selector.subject),
+    'eddy.schemas.add': ({ selector }) =>
+      runCommand('eddy.schemas.registerFile', undefined, selector.subject),
+    'eddy.schemas.setLevel': ({ registry, selector }) => setLevel(registry, selector),
+    'eddy.schemas.setDefaultLevel': ({ registry }) => setLevel(registry, {}),
+    'eddy.schemas.delete': ({ registry, selector }) => softDelete(registry, selector),
+    'eddy.schemas.deletePermanently': ({ registry, selector }) => deletePermanently(registry, selector),
+    'eddy.schemas.refresh': () => watch.refresh(),
+    async 'eddy.schemas.retry'() {
+      await watch.refresh();
+      if (watch.snapshot?.failure !== undefined) throw watch.snapshot.failure;
+    },
+  } satisfies Handlers;
+}
+
+async function copyUrl({ url }: RegistryAdmin): Promise<void> {
+  await vscode.env.clipboard.writeText(url);
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', url), 3_000);
+}

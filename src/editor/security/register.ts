@@ -1,0 +1,139 @@
+/**
+ * The security commands of the embedded cluster, and the prompt to restart it after a security setting
+ * changes.
+ */
+
+import { isDeepStrictEqual } from 'node:util';
+import * as vscode from 'vscode';
+import {
+  createEmbeddedSecurity,
+  type EmbeddedSecurity,
+  type SecuritySettings,
+  sanitizeSecuritySettings,
+} from '../../services/clusters/embedded/embeddedSecurity.ts';
+import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
+import { clusterSection } from '../clusters/settings.ts';
+import type { WindowClusters } from '../clusters/windowClusters.ts';
+import type { Handlers } from '../commands/register.ts';
+import { showInputBox } from '../common/inputBox.ts';
+import { ClientSetups } from './clientSetups.ts';
+import type { KeyStore } from './keyStore.ts';
+
+/**
+ * Builds the security configuration from the current settings.
+ * @throws {Error} If the certificates cannot be written.
+ */
+export async function readSecurity(keys: KeyStore): Promise<EmbeddedSecurity> {
+  const settings = readSecuritySettings();
+  return createEmbeddedSecurity(settings, await keys.loadKeys(settings), Date.now());
+}
+
+export function registerSecurity(
+  { subscriptions }: vscode.ExtensionContext,
+  clusters: WindowClusters,
+  keys: KeyStore,
+) {
+  const setups = new ClientSetups(clusters, keys);
+  const offerRestart = createRestartPrompt(clusters, keys, () => setups.show());
+  subscriptions.push(
+    setups,
+    vscode.workspace.onDidChangeConfiguration((event) =>
+      changesSecurity(event) ? offerRestart() : undefined,
+    ),
+  );
+  return {
+    'eddy.cluster.showClientSetup': ({ user }) => setups.show(user),
+    async 'eddy.cluster.openCertificate'() {
+      // Creates the certificate if the cluster has never been started.
+      await readSecurity(keys);
+      await vscode.window.showTextDocument(vscode.Uri.file(keys.caFile));
+    },
+    async 'eddy.cluster.setPassword'({ user }) {
+      const file = clusters.local.projectFile;
+      if (user !== undefined && file !== undefined && isFileUser(user, file.content.users))
+        await offerClusterFile(user, file.path);
+      else if (await promptForPassword(keys, user)) await offerRestart();
+    },
+  } satisfies Handlers;
+}
+
+/**
+ * Returns a function that prompts the user to restart the cluster. The cluster is never restarted
+ * automatically, because applications may be connected. VS Code replaces an earlier notification that has
+ * the same text.
+ */
+function createRestartPrompt(
+  clusters: WindowClusters,
+  keys: KeyStore,
+  showSetup: () => Promise<void>,
+): () => Promise<void> {
+  return async () => {
+    if (clusters.local.status.kind !== 'running') return;
+    // If this fails, the next start reports the error.
+    const newSecurity = await readSecurity(keys).catch(() => undefined);
+    if (isDeepStrictEqual(newSecurity?.listener, clusters.local.security.listener)) return;
+    const restart = vscode.l10n.t('Restart');
+    const message = vscode.l10n.t(
+      'The security settings take effect when the Kafka cluster restarts. Its topics and messages are kept.',
+    );
+    const choice = await vscode.window.showInformationMessage(message, restart);
+    if (choice !== restart) return;
+    await clusters.local.restartOnSamePorts();
+    if (clusters.local.status.kind !== 'running') return;
+    const show = vscode.l10n.t('Show Client Configuration');
+    const restartedMessage = vscode.l10n.t(
+      'Clients now connect with {0}.',
+      clusters.local.security.settings.protocol,
+    );
+    if ((await vscode.window.showInformationMessage(restartedMessage, show)) === show) await showSetup();
+  };
+}
+
+/** Returns true if the password comes from the cluster file. A user in the settings overrides the file. */
+function isFileUser(user: string, fileUsers: Readonly<Record<string, string>> = {}): boolean {
+  const settings = readSecuritySettings();
+  return Object.hasOwn(fileUsers, user) && !(usesSasl(settings) && settings.users.includes(user));
+}
+
+async function offerClusterFile(user: string, path: string): Promise<void> {
+  const open = vscode.l10n.t('Open File');
+  const message = vscode.l10n.t(
+    'The password of "{0}" comes from the cluster file. To change it, edit "users" in that file.',
+    user,
+  );
+  if ((await vscode.window.showInformationMessage(message, open)) === open)
+    await vscode.window.showTextDocument(vscode.Uri.file(path));
+}
+
+async function promptForPassword(keys: KeyStore, requestedUser: string | undefined): Promise<boolean> {
+  const { users } = readSecuritySettings();
+  const title = vscode.l10n.t('Set Password');
+  const user = requestedUser ?? (await vscode.window.showQuickPick([...users], { title }));
+  if (user === undefined) return false;
+  const prompt = vscode.l10n.t('Password of {0} (saved in VS Code secret storage)', user);
+  const password = await showInputBox({ title, prompt, password: true });
+  if (password === undefined || password === '') return false;
+  await keys.setPassword(user, password);
+  return true;
+}
+
+/** The name of each security setting in `eddy.cluster`. */
+const settingNames = {
+  protocol: 'securityProtocol',
+  clientCertificates: 'clientCertificates',
+  mechanisms: 'saslMechanisms',
+  users: 'users',
+  authorizer: 'authorizer',
+  superUsers: 'superUsers',
+  allowsWithoutAcl: 'allowEveryoneIfNoAclFound',
+} as const satisfies Record<keyof SecuritySettings, string>;
+
+function readSecuritySettings(): SecuritySettings {
+  const section = vscode.workspace.getConfiguration(clusterSection);
+  const entries = Object.entries(settingNames).map(([name, setting]) => [name, section.get(setting)]);
+  return sanitizeSecuritySettings(Object.fromEntries(entries));
+}
+
+function changesSecurity(event: vscode.ConfigurationChangeEvent): boolean {
+  return Object.values(settingNames).some((name) => event.affectsConfiguration(`${clusterSection}.${name}`));
+}

@@ -1,0 +1,83 @@
+/** Finds the PRODUCER blocks of a folder that can serve as test messages for a topic. */
+import { LineIndex } from '../../../base/lineIndex.ts';
+import { addTo } from '../../../base/multimap.ts';
+import { isTestPath, keptMessagesPath } from '../../../base/projectPaths.ts';
+import { parseKafkaFile } from '../../kafkaFile/parse.ts';
+import { type ProducerText, planProducerText, toProducerText } from '../../kafkaFile/producerText.ts';
+import { findPragma, findProperty } from '../../kafkaFile/syntax.ts';
+import { parseTemplate } from '../../kafkaFile/template.ts';
+import { parseSchemaOrigin } from '../../schema/origin.ts';
+import type { SavedMessage, TopicPayloads } from './declaredPayload.ts';
+import { getKeptLabel } from './keptMessage.ts';
+
+interface ReadableFile {
+  readonly path: string;
+  readText(): string;
+}
+
+const maxFiles = 200;
+const maxMessages = 20;
+/** The Publish form cannot edit a longer text. */
+const maxBlockLength = 64 * 1024;
+const maxNamedPlaces = 3;
+
+const skipTemplates = {
+  variables: 'These PRODUCER blocks are not offered, because they need variables: {0}.',
+  errors: 'These PRODUCER blocks are not offered, because they have errors: {0}.',
+  limit: 'These PRODUCER blocks or files are not offered, because they are too large or too many: {0}.',
+} as const;
+
+export function findSavedMessages(
+  topic: string,
+  files: readonly ReadableFile[],
+): Pick<TopicPayloads, 'saved' | 'savedNotes'> {
+  const saved: SavedMessage[] = [];
+  const skipped = new Map<keyof typeof skipTemplates, string[]>();
+  const kafkaFiles = files.filter(({ path }) => path.endsWith('.kafka'));
+  for (const file of kafkaFiles.slice(0, maxFiles)) {
+    const content = file.readText();
+    if (!content.includes(topic)) continue;
+    const lines = new LineIndex(content);
+    for (const { start, end, block } of parseKafkaFile(content).blocks) {
+      if (block.kind !== 'producer' || findProperty(block, 'topic')?.value.text !== topic) continue;
+      const text = toProducerText(block);
+      // A tombstone, a list or a message that is wrong on purpose is no example, so it needs no note.
+      if (text.value === '' || findPragma(block, 'allow-mismatch') || findPragma(block, 'messages')) continue;
+      const site = { path: file.path, line: lines.positionAt(start + block.keyword.start).line };
+      const label = block.label.text;
+      const kind = findKind(file.path, label, topic);
+      const problem =
+        saved.length === maxMessages || end - start > maxBlockLength ? 'limit' : findProblem(text);
+      if (problem !== undefined) addTo(skipped, problem, `${site.path}:${site.line + 1}`);
+      else saved.push({ label, kind, site, text: resolveSchemaPaths(text, file.path) });
+    }
+  }
+  for (const { path } of kafkaFiles.slice(maxFiles)) addTo(skipped, 'limit', path);
+  const savedNotes = [...skipped].map(([problem, places]) => ({
+    template: skipTemplates[problem],
+    values: [places.slice(0, maxNamedPlaces).join(', ') + (places.length > maxNamedPlaces ? ', …' : '')],
+  }));
+  return { saved, savedNotes };
+}
+
+function findKind(path: string, label: string, topic: string): SavedMessage['kind'] {
+  if (path === keptMessagesPath && label === getKeptLabel(topic)) return 'kept';
+  return isTestPath(path) ? 'test' : undefined;
+}
+
+function findProblem(text: ProducerText): 'variables' | 'errors' | undefined {
+  const calls = [text.key, text.value, ...text.headers.map(({ value }) => value)].flatMap(
+    (part) => parseTemplate(part, true).calls,
+  );
+  if (!calls.every(({ kind }) => ['function', 'clock', 'literal'].includes(kind))) return 'variables';
+  return 'plan' in planProducerText(text) ? undefined : 'errors';
+}
+
+/** A block's schema file is relative to the `.kafka` file, but a sample's is relative to the folder. */
+function resolveSchemaPaths(text: ProducerText, path: string): ProducerText {
+  const resolve = (schema: string | undefined): string | undefined => {
+    if (schema === undefined || parseSchemaOrigin(schema).type === 'subject') return schema;
+    return /^(?:[a-z]:)?[\\/]/i.test(schema) ? schema : path.slice(0, path.lastIndexOf('/') + 1) + schema;
+  };
+  return { ...text, keySchema: resolve(text.keySchema), valueSchema: resolve(text.valueSchema) };
+}

@@ -1,0 +1,117 @@
+/**
+ * Controls an Eddy cluster that another process runs, through its Kafka ports. The status of the nodes is
+ * polled, because that process and other windows can change them too.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { errorMessage } from '../../../base/errors.ts';
+import { Poller } from '../../../base/poller.ts';
+import type { ClusterService } from '../../../client/clusterService.ts';
+import type { EddyControl } from '../../../client/eddyControl.ts';
+import { localError } from '../../../client/errors.ts';
+import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
+import type {
+  MessagePosition,
+  NodeRequest,
+  NodeStatus,
+  RegistryStatus,
+} from '../../../cluster/server/control.ts';
+import type { ClusterControl, ServiceStatus } from './clusterControl.ts';
+
+interface ControlListener {
+  onChange(): void;
+  /** Called once for a series of failed polls. */
+  onError(reason: string): void;
+}
+
+/** Keeps a request below the server's limit of 4,096 bytes, even with the longest topic names. */
+const maxPositionsPerRequest = 12;
+
+export class AttachedControl implements ClusterControl {
+  readonly #service: Pick<ClusterService, 'eddy'>;
+  readonly #listener: ControlListener;
+  readonly #poller = new Poller(() => this.#poll());
+  #status: ServiceStatus = { nodes: [], schemaRegistry: undefined };
+  #requestCounts: readonly number[] | undefined;
+  #isFailing = false;
+  #isDisposed = false;
+
+  constructor(service: Pick<ClusterService, 'eddy'>, listener: ControlListener) {
+    this.#service = service;
+    this.#listener = listener;
+    this.#poller.setActive(true);
+  }
+
+  /** Empty until the cluster has reported its nodes. Apache Kafka never does. */
+  get nodes(): readonly NodeStatus[] {
+    return this.#status.nodes;
+  }
+
+  get schemaRegistry(): RegistryStatus | undefined {
+    return this.#status.schemaRegistry;
+  }
+
+  /** @throws {KafkaError} if the cluster rejects the request */
+  async changeNode(request: NodeRequest): Promise<void> {
+    await (await this.#requireControl()).request(request, 'done');
+    await this.refreshNodes();
+  }
+
+  /** Never rejects. After a failure, the nodes keep their last status. */
+  async refreshNodes(): Promise<readonly number[] | undefined> {
+    await this.#poller.pollNow();
+    return this.#requestCounts;
+  }
+
+  /** @throws {KafkaError} */
+  async listClients(): Promise<ClientList> {
+    return (await (await this.#requireControl()).request({ type: 'listClients' }, 'clients')).list;
+  }
+
+  /** Never rejects. The publishers are unknown without the Describe permission, and in an older Eddy. */
+  async findPublishers(messages: readonly MessagePosition[]): Promise<readonly (string | undefined)[]> {
+    const all = messages.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+    const clientIds: (string | undefined)[] = [];
+    try {
+      const control = await this.#requireControl();
+      for (let start = 0; start < all.length; start += maxPositionsPerRequest) {
+        const positions = all.slice(start, start + maxPositionsPerRequest);
+        const response = await control.request({ type: 'findPublishers', positions }, 'publishers');
+        // JSON turns undefined into null.
+        clientIds.push(...response.clientIds.map((clientId) => clientId ?? undefined));
+      }
+      return clientIds;
+    } catch {
+      return all.map(() => undefined);
+    }
+  }
+
+  dispose(): void {
+    this.#isDisposed = true;
+    this.#poller.dispose();
+  }
+
+  async #requireControl(): Promise<EddyControl> {
+    const control = await this.#service.eddy();
+    if (control === undefined) throw localError('UNKNOWN', 'The attached cluster is not an Eddy cluster.');
+    return control;
+  }
+
+  async #poll(): Promise<boolean> {
+    try {
+      const status = await (await this.#service.eddy())?.request({ type: 'status' }, 'status');
+      const next = { nodes: status?.nodes ?? [], schemaRegistry: status?.schemaRegistry };
+      this.#isFailing = false;
+      this.#requestCounts = status?.requests;
+      if (!this.#isDisposed && !isDeepStrictEqual(next, this.#status)) {
+        this.#status = next;
+        this.#listener.onChange();
+      }
+      return status !== undefined;
+    } catch (error) {
+      if (!this.#isFailing && !this.#isDisposed) this.#listener.onError(errorMessage(error));
+      this.#isFailing = true;
+      this.#requestCounts = undefined;
+      return false;
+    }
+  }
+}

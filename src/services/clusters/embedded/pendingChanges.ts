@@ -1,0 +1,92 @@
+/** The differences between the cluster file and the embedded cluster, as the user reviews them. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Localizer } from '../../../base/localizer.ts';
+import type { ClusterFile } from '../../project/clusterFile.ts';
+import { formatConfigChange } from '../../project/clusterPlan.ts';
+import { findDeletingBrokerConfigs } from '../../project/deletingConfigs.ts';
+import type { RestartReason } from './startPlan.ts';
+
+export interface PendingChange {
+  /** A phrase that starts with a lowercase verb. */
+  readonly text: string;
+  readonly canDeleteMessages: boolean;
+}
+
+export interface PendingChanges {
+  readonly changes: readonly PendingChange[];
+  /** The differences that cannot be applied. */
+  readonly notes: readonly string[];
+}
+
+const maxListedLines = 12;
+const keysWithoutRestart = ['seed', 'terminalVariables'] as const;
+const keysWithRestart = [
+  'schemaRegistry',
+  'users',
+  'superUsers',
+  'sasl',
+  'listeners',
+  'containers',
+  'disabledRules',
+] as const;
+
+/** Lists the changes of the keys that the cluster cannot report, which excludes topics, schemas and ACLs. */
+export function listSettingChanges(
+  before: ClusterFile,
+  after: ClusterFile,
+  restart: RestartReason | undefined,
+  l10n: Localizer,
+): readonly PendingChange[] {
+  const listKeys = (keys: readonly (keyof ClusterFile)[]): PendingChange[] =>
+    keys
+      .filter((key) => !isDeepStrictEqual(before[key], after[key]))
+      .map((key) => ({ text: l10n.t('change "{0}"', key), canDeleteMessages: false }));
+  if (restart === undefined) return listKeys(keysWithoutRestart);
+  const numbers = (['brokers', 'port'] as const)
+    .filter((key) => before[key] !== after[key])
+    .map((key) => ({
+      text: l10n.t('set {0}', formatConfigChange(key, before[key], after[key], l10n)),
+      canDeleteMessages: key === 'brokers' && restart === 'brokers',
+    }));
+  const changes = [...numbers, ...listConfigChanges(before, after, l10n), ...listKeys(keysWithRestart)];
+  // The first schema starts the registry, and the first ACL starts the authorizer.
+  if (changes.length === 0) changes.push(...listKeys(['schemas', 'acls']));
+  if (changes.length === 0) changes.push({ text: l10n.t('restart the cluster'), canDeleteMessages: false });
+  return [...changes, ...listKeys(keysWithoutRestart)];
+}
+
+function listConfigChanges(
+  { configs: before = {} }: ClusterFile,
+  { configs: after = {} }: ClusterFile,
+  l10n: Localizer,
+): readonly PendingChange[] {
+  const deleting = findDeletingBrokerConfigs(before, after);
+  return Object.keys({ ...before, ...after })
+    .filter((name) => String(before[name]) !== String(after[name]))
+    .map((name) => ({
+      text: l10n.t('set broker config {0}', formatConfigChange(name, before[name], after[name], l10n)),
+      canDeleteMessages: deleting.includes(name),
+    }));
+}
+
+export function hasDeletingChange({ changes }: Pick<PendingChanges, 'changes'>): boolean {
+  return changes.some(({ canDeleteMessages }) => canDeleteMessages);
+}
+
+/** Returns paragraphs for a dialog or a tooltip. The changes that can delete messages come first. */
+export function formatPendingChanges({ changes, notes }: PendingChanges, l10n: Localizer): string {
+  const formatList = (heading: string, lines: readonly string[]): readonly string[] => {
+    if (lines.length === 0) return [];
+    const listed = lines.slice(0, maxListedLines).map((line) => `• ${line}`);
+    if (lines.length > listed.length) listed.push(l10n.t('and {0} more', lines.length - listed.length));
+    return [[heading, ...listed].join('\n')];
+  };
+  const select = (canDelete: boolean): readonly string[] =>
+    changes.filter(({ canDeleteMessages }) => canDeleteMessages === canDelete).map(({ text }) => text);
+  const othersHeading = hasDeletingChange({ changes }) ? l10n.t('Other changes:') : l10n.t('Changes:');
+  return [
+    ...formatList(l10n.t('These changes can delete messages permanently:'), select(true)),
+    ...formatList(othersHeading, select(false)),
+    ...formatList(l10n.t('Cannot be applied:'), notes),
+  ].join('\n\n');
+}

@@ -1,0 +1,138 @@
+/**
+ * Tracks the running cluster across window reloads. The cluster is saved whenever its window closes, because
+ * VS Code does not distinguish a reload from closing.
+ *
+ * If the window reopens soon, the cluster starts automatically. Otherwise the user starts it. After a week,
+ * a memory file is deleted, unless it is pinned.
+ */
+
+import { existsSync } from 'node:fs';
+import { readdir, rm, stat } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { lockFileName } from '../../../base/lockHolder.ts';
+import { listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
+import { readSaveSummary } from '../../../base/saveSummary.ts';
+import type { ServerOptions } from '../../../cluster/server/control.ts';
+import type { ClusterDataPaths } from './dataPaths.ts';
+import { isLockedByOtherProcess } from './handOver.ts';
+import { getDataPlace, getPlaceDirectory } from './savedDataStore.ts';
+
+/**
+ * The cluster is restored automatically if it was saved within this time. It is long enough for a reload, a
+ * VS Code update or a reboot.
+ */
+const autoRestoreMs = 10 * 60_000;
+const maxFileAgeMs = 7 * 24 * 60 * 60_000;
+/** Earlier versions stored only in-memory clusters under this key. */
+const storageKey = 'eddy.cluster.inMemory';
+const configuredPortsKey = 'eddy.cluster.configuredPorts';
+
+/** The subset of `vscode.Memento` that is used. */
+interface WorkspaceState {
+  get<Value>(key: string): Value | undefined;
+  update(key: string, value: unknown): PromiseLike<void>;
+}
+
+type PreviousCluster =
+  /** The window closed recently, or the previous extension host is still running the cluster. */
+  | { readonly kind: 'fresh'; readonly options: ServerOptions }
+  /** The process exited before the cluster was saved. */
+  | { readonly kind: 'lost' }
+  | { readonly kind: 'none' };
+
+export class RunTracker {
+  readonly #paths: ClusterDataPaths;
+  readonly #workspaceState: WorkspaceState;
+
+  constructor(paths: ClusterDataPaths, workspaceState: WorkspaceState) {
+    this.#paths = paths;
+    this.#workspaceState = workspaceState;
+  }
+
+  /** The ports that the settings selected for the last start. Other ports may have replaced them. */
+  get configuredPorts(): readonly number[] | undefined {
+    return this.#workspaceState.get(configuredPortsKey);
+  }
+
+  async storeConfiguredPorts(ports: readonly number[]): Promise<void> {
+    await this.#workspaceState.update(configuredPortsKey, ports);
+  }
+
+  /**
+   * Stores the options of the running cluster. Naming and security are omitted, so that no passwords are
+   * stored and the next start uses the current settings.
+   */
+  async markRunning({ naming: _, security: __, ...options }: ServerOptions): Promise<void> {
+    await this.#workspaceState.update(storageKey, options);
+  }
+
+  /** Clears the stored options, after the cluster has stopped or failed. */
+  async markEnded(): Promise<void> {
+    if (this.#workspaceState.get(storageKey) !== undefined)
+      await this.#workspaceState.update(storageKey, undefined);
+  }
+
+  /** Returns the state of the cluster that was running when the window closed. */
+  async findPrevious(): Promise<PreviousCluster> {
+    const options = this.#workspaceState.get<ServerOptions>(storageKey);
+    if (options === undefined) return { kind: 'none' };
+    const kind = await this.#findOutcome(options);
+    if (kind === 'fresh') return { kind, options };
+    await this.markEnded();
+    return { kind };
+  }
+
+  /**
+   * The files decide, because the workspace state may not record a recent stop when VS Code runs in a
+   * browser.
+   */
+  async #findOutcome(options: ServerOptions): Promise<PreviousCluster['kind']> {
+    const directory = getPlaceDirectory(this.#paths, getDataPlace(options));
+    if (await isLockedByOtherProcess(directory)) return 'fresh';
+    const lockedAtMs = await readModifiedMs(join(directory, lockFileName));
+    const summary = await readSaveSummary(directory);
+    let savedAtMs = summary?.savedAtMs;
+    if (options.storage === undefined) {
+      const times = await Promise.all(listMemoryFiles(this.#paths.memoryFile).map(readModifiedMs));
+      savedAtMs = times.find((time) => time !== undefined);
+      // A file that is older than the leftover lock is from an earlier stop.
+      if (lockedAtMs !== undefined && (savedAtMs ?? 0) <= lockedAtMs) return 'lost';
+    } else if (summary === undefined && lockedAtMs !== undefined) {
+      // The process has crashed, which a cluster on disk survives.
+      return 'fresh';
+    }
+    if (savedAtMs === undefined || summary?.cause === 'stop') return 'none';
+    return Date.now() - savedAtMs < autoRestoreMs ? 'fresh' : 'none';
+  }
+}
+
+/**
+ * Deletes expired memory files (saved in-memory clusters) in all workspaces, because some workspaces are
+ * never opened again.
+ * @param file the memory file of any workspace
+ */
+export async function removeExpiredMemoryFiles(file: string): Promise<void> {
+  const [name, storage] = [basename(dirname(file)), dirname(dirname(file))];
+  const workspacesDirectory = dirname(dirname(storage));
+  const workspaceNames = await readdir(workspacesDirectory).catch(() => []);
+  await Promise.all(
+    workspaceNames.map(async (workspace) => {
+      const memoryFile = join(workspacesDirectory, workspace, basename(storage), name, basename(file));
+      if (existsSync(pinPath(memoryFile))) return;
+      for (const path of listMemoryFiles(memoryFile)) {
+        const modifiedMs = await readModifiedMs(path);
+        if (modifiedMs === undefined || Date.now() - modifiedMs <= maxFileAgeMs) continue;
+        // A file of another workspace must not prevent this start. The next start tries again.
+        await rm(path, { force: true }).catch(() => {});
+      }
+    }),
+  );
+}
+
+/** Returns undefined if the file does not exist. */
+async function readModifiedMs(file: string): Promise<number | undefined> {
+  return await stat(file).then(
+    ({ mtimeMs }) => mtimeMs,
+    () => undefined,
+  );
+}

@@ -1,0 +1,129 @@
+/** The focus on the selected cluster: the names in the workspace, plus the stored pins and patterns. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { emptyModel, type WorkspaceModel } from '../../../analysis/workspace/model/workspaceModel.ts';
+import type { Disposable } from '../../../base/disposable.ts';
+import { Emitter } from '../../../base/emitter.ts';
+import { isObject } from '../../../base/isObject.ts';
+import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
+import type { Demand } from './demand.ts';
+import {
+  type FocusSelection,
+  type FocusSettings,
+  selectFocus,
+  toWorkspaceFocus,
+  type WorkspaceFocus,
+} from './selectFocus.ts';
+
+/** The subset of VS Code's `Memento` that stores the focus. */
+export interface FocusStore {
+  get(key: string): unknown;
+  update(key: string, value: unknown): PromiseLike<void>;
+}
+
+export interface FocusSources {
+  readonly store: FocusStore;
+  readonly index: { readonly model: WorkspaceModel; onDidChange(listener: () => void): Disposable };
+  /** Starts a scan if the index needs one. */
+  startScan(): void;
+  /** Returns the ID of the selected cluster's profile. */
+  getProfileId(): string;
+}
+
+/** Up to version 0.3, all clusters shared these pins. They are the initial pins of each cluster. */
+const sharedPinsKey = 'eddy.explorer.pinned';
+
+export class ClusterFocus {
+  readonly #isRemote: () => boolean;
+  readonly #sources: FocusSources;
+  readonly #changed = new Emitter();
+  readonly #subscription: Disposable;
+  /** Undefined until a view of a remote cluster needs it. */
+  #workspace: WorkspaceFocus | undefined;
+
+  /** Fires when the pins, the patterns or the names in the code have changed. */
+  readonly onDidChange = this.#changed.event;
+
+  constructor(isRemote: () => boolean, sources: FocusSources = createMemorySources()) {
+    this.#isRemote = isRemote;
+    this.#sources = sources;
+    this.#subscription = sources.index.onDidChange(() => {
+      const previous = this.#workspace;
+      this.#workspace = undefined;
+      if (previous === undefined || !isRemote()) return;
+      if (!isDeepStrictEqual(previous, this.#getWorkspace())) this.#changed.fire();
+    });
+  }
+
+  get settings(): FocusSettings {
+    const { store } = this.#sources;
+    const stored = store.get(this.#key);
+    if (!isObject(stored)) return { pinned: toNames(store.get(sharedPinsKey)), patterns: [] };
+    return { pinned: toNames(stored.pinned), patterns: toNames(stored.patterns) };
+  }
+
+  /** Returns undefined for a local cluster, which is always shown and read in full. */
+  select(topics: readonly TopicInfo[], groups: readonly GroupDetail[]): FocusSelection | undefined {
+    if (!this.#isRemote()) return undefined;
+    return selectFocus(topics, groups, this.settings, this.#getWorkspace());
+  }
+
+  /** Returns the demand of a view that shows the focus, and starts to read the code. */
+  getDemand(topics: readonly TopicInfo[], groups: readonly GroupDetail[]): Demand {
+    const focus = this.select(topics, groups);
+    if (focus === undefined) return {};
+    this.#sources.startScan();
+    // Another team's reader is not opened, because its other topics are outside the focus.
+    return { openedTopics: [...focus.topics], openedGroups: [...focus.ownGroups], groups: [...focus.groups] };
+  }
+
+  /** Returns the topics of the workspace that a remote cluster does not list. */
+  listAbsentTopics(topics: readonly TopicInfo[]): readonly string[] {
+    if (!this.#isRemote()) return [];
+    const listed = new Set(topics.map(({ name }) => name));
+    return this.#getWorkspace().topics.filter((name) => name !== '' && !listed.has(name));
+  }
+
+  async setPatterns(patterns: readonly string[]): Promise<void> {
+    await this.#update({ patterns: [...new Set(patterns)] });
+  }
+
+  async setPinned(topics: readonly string[], isPinned: boolean): Promise<void> {
+    const others = this.settings.pinned.filter((topic) => !topics.includes(topic));
+    await this.#update({ pinned: isPinned ? [...others, ...topics] : others });
+  }
+
+  dispose(): void {
+    this.#subscription.dispose();
+    this.#changed.dispose();
+  }
+
+  get #key(): string {
+    return `eddy.focus.${this.#sources.getProfileId()}`;
+  }
+
+  #getWorkspace(): WorkspaceFocus {
+    this.#workspace ??= toWorkspaceFocus(this.#sources.index.model);
+    return this.#workspace;
+  }
+
+  async #update(change: Partial<FocusSettings>): Promise<void> {
+    await this.#sources.store.update(this.#key, { ...this.settings, ...change });
+    this.#changed.fire();
+  }
+}
+
+function toNames(stored: unknown): readonly string[] {
+  return Array.isArray(stored) ? stored.filter((name) => typeof name === 'string') : [];
+}
+
+/** Returns the sources of a focus that has no workspace and is not persisted. */
+export function createMemorySources(): FocusSources {
+  const values = new Map<string, unknown>();
+  return {
+    store: { get: (key) => values.get(key), update: async (key, value) => void values.set(key, value) },
+    index: { model: emptyModel, onDidChange: new Emitter().event },
+    startScan: () => {},
+    getProfileId: () => '',
+  };
+}

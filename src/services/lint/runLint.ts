@@ -1,0 +1,29 @@
+/**
+ * The entry point of the bundle that `eddy lint` and `eddy sample` load. It connects them to the process and
+ * to the linter's thread.
+ */
+import type { TopicPayloads } from '../../analysis/workspace/control.ts';
+import { WorkspaceIndex } from '../../analysis/workspace/workspaceIndex.ts';
+import { runLintCommand } from './command.ts';
+import { openScanner } from './openScanner.ts';
+import type { TerminalInfo } from './report/terminalReport.ts';
+
+/** Returns the exit code. */
+export function runLint(args: readonly string[], terminal: TerminalInfo | undefined): Promise<number> {
+  const open = (usesCache: boolean) => openScanner({ ownsProcess: true, usesCache });
+  return runLintCommand(args, open, process.env.EDDY_VERSION ?? '0.0.0', {
+    terminal,
+    showsProgress: process.stderr.isTTY && process.env.TERM !== 'dumb',
+    writeOutput: (text) => process.stdout.write(text),
+    writeError: (text) => process.stderr.write(text),
+  });
+}
+
+export async function findPayloads(folder: string, topic: string): Promise<TopicPayloads> {
+  const index = new WorkspaceIndex([folder], () => openScanner({ ownsProcess: true }));
+  try {
+    return await index.findPayloads(folder, topic);
+  } finally {
+    await index.close();
+  }
+}

@@ -1,0 +1,42 @@
+/**
+ * The copy of the cluster file that a cluster has last applied. It is stored with the cluster's data, so that
+ * the next start can detect changes. Brokers do not store their static configs.
+ */
+
+import { join } from 'node:path';
+import { errorCode } from '../../base/errors.ts';
+import { makeDirectory } from '../../base/makeDirectory.ts';
+import { readFile, rename, writeFile } from '../../base/retryingFs.ts';
+import type { ClusterFile } from './clusterFile.ts';
+
+const fileName = '.applied.json';
+
+export interface AppliedFile {
+  /** Undefined if the cluster ran without a cluster file. */
+  readonly path?: string | undefined;
+  readonly content: ClusterFile;
+}
+
+/** Returns undefined for a new cluster, and if the copy is missing or damaged. */
+export async function readAppliedFile(directory: string): Promise<AppliedFile | undefined> {
+  try {
+    const applied = JSON.parse(await readFile(join(directory, fileName), 'utf8'));
+    return applied?.content instanceof Object ? applied : undefined;
+  } catch (error) {
+    // The start reports a data directory that is not a directory.
+    if (error instanceof SyntaxError || ['ENOENT', 'ENOTDIR'].includes(errorCode(error) ?? ''))
+      return undefined;
+    throw error;
+  }
+}
+
+/**
+ * The copy is private, because the editor stores the file's users with their passwords. It needs them to
+ * start the cluster as it last ran. Its directory is outside the project. Other callers store no passwords.
+ */
+export async function writeAppliedFile(directory: string, { path, content }: AppliedFile): Promise<void> {
+  const target = join(directory, fileName);
+  await makeDirectory(directory);
+  await writeFile(`${target}.tmp`, JSON.stringify({ path, content }), { mode: 0o600 });
+  await rename(`${target}.tmp`, target);
+}

@@ -1,0 +1,134 @@
+/**
+ * Gives a cluster the topics, schemas and ACLs of a cluster file. None of them is deleted, but a changed
+ * config can delete messages. A second plan for the same file has no changes.
+ */
+import { errorMessage } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { registerSource } from '../../client/schemas/registerSource.ts';
+import { getRegistrationStatus } from '../../client/schemas/registrationStatus.ts';
+import type { ClusterFile } from './clusterFile.ts';
+import {
+  ApplyError,
+  type ClusterChange,
+  type ClusterPlan,
+  formatChange,
+  type TargetCluster,
+} from './clusterPlan.ts';
+import type { LoadedClusterFile } from './loadClusterFile.ts';
+import { planAcls } from './planAcls.ts';
+import { planSchemas } from './planSchemas.ts';
+import { planTopics } from './planTopics.ts';
+
+const maxConcurrentChanges = 20;
+/** The partition count or replication factor that selects the cluster's default (KIP-464). */
+const clusterDefault = -1;
+
+/**
+ * Compares the file with the cluster. It changes nothing.
+ * @param applied the content that was last applied to this cluster. The topic configs that were removed from
+ * it are reset. Without it, the configs that the file omits are only noted, as another tool may own them.
+ */
+export async function planClusterFile(
+  file: LoadedClusterFile,
+  { service, registry, l10n = englishLocalizer }: TargetCluster,
+  applied?: ClusterFile,
+): Promise<ClusterPlan> {
+  const plans = [
+    ...(await planTopics(file.content, service, applied, l10n)),
+    ...(await planSchemas(file, registry, l10n)),
+    await planAcls(file.content, service, l10n),
+  ];
+  return { changes: plans.flatMap(({ changes }) => changes), notes: plans.flatMap(({ notes }) => notes) };
+}
+
+/**
+ * Checks that the cluster would accept the topic changes, and that the next version of each subject is
+ * compatible. It changes nothing.
+ * @throws {ApplyError}
+ */
+export async function validatePlan({ changes }: ClusterPlan, target: TargetCluster): Promise<void> {
+  await runChanges(changes.filter(isTopicChange), maxConcurrentChanges, (change) =>
+    applyChange(change, target, true),
+  );
+  const { registry } = target;
+  // The registry would check the schemas against its old level.
+  if (registry === undefined || changes.some(({ kind }) => kind === 'setCompatibility')) return;
+  const checkedSubjects = new Set<string>();
+  await runChanges(changes, 1, async (change) => {
+    if (change.kind !== 'registerSchema' || checkedSubjects.has(change.subject)) return;
+    checkedSubjects.add(change.subject);
+    const status = await getRegistrationStatus(registry, change.subject, change.source);
+    if (status.state !== 'incompatible') return;
+    const reasons = status.reasons.map(({ message }) => message).join(' ');
+    throw new Error(`It is incompatible with version ${status.version}. ${reasons}`);
+  });
+}
+
+/**
+ * Applies the changes. After a failure, the earlier changes stay, and a new plan contains the remaining ones.
+ * @throws {ApplyError}
+ */
+export async function applyPlan({ changes }: ClusterPlan, target: TargetCluster): Promise<void> {
+  const apply = (change: ClusterChange): Promise<void> => applyChange(change, target, false);
+  await runChanges(changes.filter(isTopicChange), maxConcurrentChanges, apply);
+  // The order of the other changes determines the schema IDs and versions.
+  await runChanges(
+    changes.filter((change) => !isTopicChange(change)),
+    1,
+    apply,
+  );
+}
+
+function isTopicChange(change: ClusterChange): boolean {
+  return 'topic' in change;
+}
+
+async function runChanges(
+  changes: readonly ClusterChange[],
+  batchSize: number,
+  run: (change: ClusterChange) => Promise<void>,
+): Promise<void> {
+  for (let start = 0; start < changes.length; start += batchSize) {
+    const results = await Promise.allSettled(
+      changes.slice(start, start + batchSize).map((change) =>
+        run(change).catch((cause: unknown) => {
+          throw new ApplyError(`Cannot ${formatChange(change)}: ${errorMessage(cause)}`, { cause });
+        }),
+      ),
+    );
+    const failure = results.find((result) => result.status === 'rejected');
+    if (failure !== undefined) throw failure.reason;
+  }
+}
+
+/** @param validateOnly supported only for topic changes */
+async function applyChange(
+  change: ClusterChange,
+  { service, registry }: TargetCluster,
+  validateOnly: boolean,
+): Promise<void> {
+  switch (change.kind) {
+    case 'createTopic': {
+      const {
+        topic: name,
+        partitions = clusterDefault,
+        replicationFactor = clusterDefault,
+        configs,
+      } = change;
+      return await service.createTopic({ name, partitions, replicationFactor, configs }, { validateOnly });
+    }
+    case 'addPartitions':
+      return await service.admin.createPartitions(change.topic, change.to, { validateOnly });
+    case 'setTopicConfigs':
+      return await service.admin.alterTopicConfigs(
+        change.topic,
+        { set: change.configs, delete: change.removed },
+        { validateOnly },
+      );
+    case 'createAcls':
+      return await service.admin.createAcls(change.acl, change.operations);
+  }
+  if (registry === undefined) throw new Error('No schema registry is set.');
+  if (change.kind === 'setCompatibility') await registry.setLevel(undefined, change.to);
+  else await registerSource(registry, change.subject, change.source);
+}

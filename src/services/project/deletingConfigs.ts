@@ -1,0 +1,119 @@
+/**
+ * Finds the config changes that can make brokers delete more messages, or delete them sooner.
+ * The check compares only configs, because messages can arrive between the check and the change.
+ */
+import type { ConfigEntry } from '../../client/adminService.ts';
+import type { ConfigValues } from './clusterFile.ts';
+
+type Configs = Readonly<Record<string, string | undefined>>;
+
+interface DeletionRule {
+  /** The cleanup policy under which the config has an effect. */
+  readonly policy?: 'delete' | 'compact';
+  /** The broker configs that supply the default, in order of precedence. */
+  readonly brokerConfigs: readonly string[];
+  /** The value if no broker config is set. */
+  readonly fallback: string;
+  canDelete(before: string, after: string): boolean;
+}
+
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
+const dayMs = 24 * hourMs;
+
+/** By topic config. */
+export const deletionRules: Readonly<Record<string, DeletionRule>> = {
+  'cleanup.policy': {
+    brokerConfigs: ['log.cleanup.policy'],
+    fallback: 'delete',
+    canDelete: (before, after) => splitList(after).some((policy) => !splitList(before).includes(policy)),
+  },
+  'retention.ms': limit(
+    'delete',
+    7 * dayMs,
+    'log.retention.ms',
+    'log.retention.minutes',
+    'log.retention.hours',
+  ),
+  'retention.bytes': limit('delete', -1, 'log.retention.bytes'),
+  'delete.retention.ms': limit('compact', dayMs, 'log.cleaner.delete.retention.ms'),
+  'min.compaction.lag.ms': limit('compact', 0, 'log.cleaner.min.compaction.lag.ms'),
+  'max.compaction.lag.ms': limit('compact', 2n ** 63n - 1n, 'log.cleaner.max.compaction.lag.ms'),
+  'min.cleanable.dirty.ratio': limit('compact', 0.5, 'log.cleaner.min.cleanable.ratio'),
+  // Compaction skips the active segment, so an earlier roll exposes its messages.
+  'segment.ms': limit('compact', 7 * dayMs, 'log.roll.ms', 'log.roll.hours'),
+  'segment.bytes': limit('compact', 1024 ** 3, 'log.segment.bytes'),
+  'unclean.leader.election.enable': {
+    brokerConfigs: ['unclean.leader.election.enable'],
+    fallback: 'false',
+    canDelete: (before, after) => !isTrue(before) && isTrue(after),
+  },
+  'remote.storage.enable': {
+    brokerConfigs: [],
+    fallback: 'false',
+    canDelete: (before, after) => isTrue(before) && !isTrue(after),
+  },
+};
+
+/**
+ * @param before the effective configs of the topic
+ * @param changed the new effective values of the configs that change
+ */
+export function canTopicConfigsDelete(before: Configs, changed: Configs): boolean {
+  const policies = splitList(changed['cleanup.policy'] ?? before['cleanup.policy'] ?? 'delete');
+  return Object.entries(deletionRules).some(([name, { policy, fallback, canDelete }]) => {
+    const after = changed[name];
+    if (after === undefined || (policy !== undefined && !policies.includes(policy))) return false;
+    return canDelete(before[name] ?? fallback, after);
+  });
+}
+
+/**
+ * Returns the added, changed and removed broker configs that can delete messages. The default cleanup policy
+ * is irrelevant, because each topic can have its own.
+ */
+export function findDeletingBrokerConfigs(
+  before: ConfigValues = {},
+  after: ConfigValues = {},
+): readonly string[] {
+  return Object.values(deletionRules)
+    .filter((rule) => rule.canDelete(resolveDefault(rule, before), resolveDefault(rule, after)))
+    .flatMap(({ brokerConfigs }) => brokerConfigs)
+    .filter((name) => String(before[name]) !== String(after[name]));
+}
+
+/** Returns the value that a topic config has after its override is removed. */
+export function getInheritedValue({ name, synonyms }: ConfigEntry): string | undefined {
+  const inherited = synonyms.find(({ source }) => source !== 'dynamic-topic');
+  if (inherited?.value === undefined) return deletionRules[name]?.fallback;
+  return toTopicUnit(inherited.name, inherited.value);
+}
+
+/** A limit that deletes more as it gets lower. A negative value is unlimited. */
+function limit(
+  policy: 'delete' | 'compact',
+  fallback: number | bigint,
+  ...brokerConfigs: readonly string[]
+): DeletionRule {
+  const parse = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
+  const canDelete = (before: string, after: string): boolean => parse(after) < parse(before);
+  return { policy, brokerConfigs, fallback: String(fallback), canDelete };
+}
+
+function resolveDefault({ brokerConfigs, fallback }: DeletionRule, configs: ConfigValues): string {
+  const name = brokerConfigs.find((candidate) => configs[candidate] !== undefined);
+  return name === undefined ? fallback : toTopicUnit(name, String(configs[name]));
+}
+
+function toTopicUnit(brokerConfig: string, value: string): string {
+  if (brokerConfig.endsWith('.hours')) return String(Number(value) * hourMs);
+  return brokerConfig.endsWith('.minutes') ? String(Number(value) * minuteMs) : value;
+}
+
+function splitList(value: string): readonly string[] {
+  return value.split(/[\s,]+/).filter((item) => item !== '');
+}
+
+function isTrue(value: string): boolean {
+  return value.trim().toLowerCase() === 'true';
+}

@@ -1,0 +1,122 @@
+/** Compares the topics of a cluster file with those of a cluster. */
+import type { Localizer } from '../../base/localizer.ts';
+import type { ConfigEntry } from '../../client/adminService.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { TopicInfo } from '../../client/model.ts';
+import type { ClusterFile, ClusterFileTopic, ConfigValues } from './clusterFile.ts';
+import type { ClusterChange, ClusterPlan } from './clusterPlan.ts';
+import { canTopicConfigsDelete, getInheritedValue } from './deletingConfigs.ts';
+
+/** @param applied see `planClusterFile` */
+export async function planTopics(
+  { topics = {} }: ClusterFile,
+  service: ClusterService,
+  applied: ClusterFile | undefined,
+  l10n: Localizer,
+): Promise<readonly ClusterPlan[]> {
+  const existing = new Map((await service.metadata()).topics.map((topic) => [topic.name, topic]));
+  const names = Object.keys(topics).filter((name) => existing.has(name));
+  const { values, errors } = await service.admin.describeTopicConfigs(names);
+  // A topic without configs in the file must not require the permission DescribeConfigs.
+  for (const [name, error] of errors) if (topics[name]?.configs !== undefined) throw error;
+  return Object.entries(topics).flatMap(([name, topic]): ClusterPlan | ClusterPlan[] => {
+    const current = existing.get(name);
+    if (current !== undefined) {
+      const appliedConfigs = applied && (applied.topics?.[name]?.configs ?? {});
+      return [
+        planPartitions(topic, current, l10n),
+        planConfigs(name, topic, values.get(name) ?? [], appliedConfigs),
+      ];
+    }
+    const { partitions, replicationFactor } = topic;
+    const configs = Object.fromEntries(listConfigs(topic.configs));
+    return {
+      changes: [{ kind: 'createTopic', topic: name, partitions, replicationFactor, configs }],
+      notes: [],
+    };
+  });
+}
+
+function planPartitions(
+  declared: ClusterFileTopic,
+  { name: topic, partitions }: TopicInfo,
+  l10n: Localizer,
+): ClusterPlan {
+  const changes: ClusterChange[] = [];
+  const notes: string[] = [];
+  const [from, to] = [partitions.length, declared.partitions ?? partitions.length];
+  if (to > from) changes.push({ kind: 'addPartitions', topic, from, to });
+  if (to < from)
+    notes.push(
+      l10n.t(
+        'Topic {0} has {1} partitions, but the file has {2}. Kafka cannot remove partitions.',
+        topic,
+        from,
+        to,
+      ),
+    );
+  const factor = partitions[0]?.replicas.length ?? 0;
+  const { replicationFactor = factor } = declared;
+  if (replicationFactor !== factor) {
+    notes.push(
+      l10n.t(
+        'Topic {0} has the replication factor {1}, but the file has {2}. Reassign its partitions to change that.',
+        topic,
+        factor,
+        replicationFactor,
+      ),
+    );
+  }
+  return { changes, notes };
+}
+
+function planConfigs(
+  topic: string,
+  { configs: declared = {} }: ClusterFileTopic,
+  entries: readonly ConfigEntry[],
+  applied: ConfigValues | undefined,
+): ClusterPlan {
+  const current = new Map(entries.map((entry) => [entry.name, entry]));
+  const configs = Object.fromEntries(
+    listConfigs(declared).filter(([name, value]) => !hasValue(current.get(name), value)),
+  );
+  const undeclared = entries.filter(({ name, source }) => source === 'dynamic-topic' && !(name in declared));
+  const notes = applied === undefined ? undeclared.map((entry) => describeUndeclared(topic, entry)) : [];
+  const removedEntries = undeclared.filter(({ name }) => applied?.[name] !== undefined);
+  const removed = removedEntries.map(({ name }) => name);
+  const names = [...Object.keys(configs), ...removed];
+  if (names.length === 0) return { changes: [], notes };
+  const previous = Object.fromEntries(names.map((name) => [name, current.get(name)?.value]));
+  const canDeleteMessages = canTopicConfigsDelete(
+    Object.fromEntries(entries.map(({ name, value }) => [name, value])),
+    {
+      ...configs,
+      ...Object.fromEntries(removedEntries.map((entry) => [entry.name, getInheritedValue(entry)])),
+    },
+  );
+  return {
+    changes: [{ kind: 'setTopicConfigs', topic, configs, removed, previous, canDeleteMessages }],
+    notes,
+  };
+}
+
+function describeUndeclared(topic: string, { name, value }: ConfigEntry): string {
+  return `Topic ${topic} keeps ${name}=${value}, which is not in the file. To reset it, use "eddy topic alter ${topic} --unset ${name}".`;
+}
+
+function listConfigs(configs: ConfigValues = {}): readonly (readonly [string, string])[] {
+  return Object.entries(configs).map(([name, value]) => [name, String(value)]);
+}
+
+/** Kafka returns a value in its canonical form, such as `1.0` for `1`, and `a,b` for `a, b`. */
+function hasValue(entry: ConfigEntry | undefined, value: string): boolean {
+  const normalize = (text: string): string => {
+    if (entry?.type === 'double') return String(Number(text));
+    if (entry?.type === 'boolean') return text.trim().toLowerCase();
+    return text
+      .split(',')
+      .map((item) => item.trim().replace(/^\+?0*(?=\d+$)/, ''))
+      .join();
+  };
+  return entry?.value !== undefined && normalize(entry.value) === normalize(value);
+}

@@ -1,0 +1,163 @@
+/** Checks the expectation of a CONSUMER block against the messages that arrived since the run started. */
+import { toKafkaError } from '../../../client/errors.ts';
+import type { PartitionOffset } from '../../../client/model.ts';
+import { hasExpectation, readExpectation } from '../../../formats/kafkaFile/expectation.ts';
+import { type ConsumerPlan, planConsumer } from '../../../formats/kafkaFile/plan.ts';
+import {
+  type ConsumerBlock,
+  findProperty,
+  type KafkaFile,
+  type ValueOrProblem,
+} from '../../../formats/kafkaFile/syntax.ts';
+import { createBlockScope, type VariableScope } from '../../../formats/kafkaFile/variables/scope.ts';
+import { substituteText } from '../../../formats/kafkaFile/variables/substitute.ts';
+import { describeKafkaError } from '../../savedClusters/failure.ts';
+import { type ActionOutcome, RunError, recordLines } from '../outcome.ts';
+import type { RunContext } from '../runContext.ts';
+import { createDecoder } from './decoding.ts';
+import { readConditions } from './expressions.ts';
+import { MatchCounter } from './matchCounter.ts';
+import { fetchTopicOffsets, retryRequest } from './topicOffsets.ts';
+import { TopicWatch } from './topicWatch.ts';
+
+type Offsets = readonly PartitionOffset[];
+
+/**
+ * Returns the current end offsets of the topics that have expectations. If a topic name depends on a block
+ * that has not run yet, all topics are included.
+ * @throws {KafkaError}
+ */
+export async function captureStartOffsets(file: KafkaFile, context: RunContext): Promise<Offsets> {
+  const names = file.blocks
+    .filter(({ block }) => hasExpectation(block))
+    .map((positionedBlock) =>
+      substituteText(
+        findProperty(positionedBlock.block, 'topic')?.value.text ?? '',
+        createBlockScope(file, positionedBlock, context.variables),
+      ),
+    );
+  const known = names.flatMap((name) => ('value' in name ? [name.value] : []));
+  return await fetchCurrentOffsets(known.length === names.length ? known : undefined, 'latest', context);
+}
+
+/**
+ * Reads the topic and reports whether the expectation is met.
+ * @throws {RunError} If the result cannot be determined.
+ */
+export async function checkExpectation(
+  block: ConsumerBlock,
+  scope: VariableScope,
+  startOffsets: Offsets,
+  context: RunContext,
+): Promise<ActionOutcome> {
+  const { service, signal, l10n } = context;
+  const unwrap = <T>(result: ValueOrProblem<T>): T => {
+    if ('value' in result) return result.value;
+    throw new RunError(l10n.t(result.problem.template, ...result.problem.values));
+  };
+  const planResult = planConsumer(block, scope);
+  const plan = unwrap('plan' in planResult ? { value: planResult.plan } : { problem: planResult.error });
+  const {
+    topic: { text: topic },
+    partitions,
+  } = plan;
+  if (partitions?.length === 0)
+    throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
+  const expectation = readExpectation(block);
+  const group = expectation.group && unwrap(substituteText(expectation.group.text, scope));
+  const matchCounter = new MatchCounter(
+    expectation.expressions.flatMap((expression) => unwrap(readConditions(expression, scope))),
+    expectation,
+  );
+  try {
+    const starts = [
+      ...(await resolveStartOffsets(plan, startOffsets, context)),
+      ...(await fetchCommittedOffsets(group, context)),
+    ].filter((start) => start.topic === topic && partitions?.includes(start.partition) !== false);
+    const watch = new TopicWatch({
+      service,
+      topic,
+      partitions,
+      starts,
+      matchCounter,
+      decode: createDecoder(plan, context),
+      signal,
+      l10n,
+    });
+    await watch.watch(expectation.withinMs);
+    if (group !== undefined) await commitOffsets(group, watch.positions, context);
+  } catch (error) {
+    throw error instanceof RunError
+      ? error
+      : new RunError(describeKafkaError(toKafkaError(error), topic, l10n).message);
+  }
+  return {
+    state: matchCounter.isMet ? 'passed' : 'failed',
+    text: matchCounter.report(topic, l10n),
+    warnings: matchCounter.describeWarnings(l10n),
+    messages: matchCounter.messages.map((record) => recordLines(record, l10n)),
+  };
+}
+
+async function resolveStartOffsets(
+  { topic, from }: ConsumerPlan,
+  startOffsets: Offsets,
+  context: RunContext,
+): Promise<Offsets> {
+  if (from === 'latest') return startOffsets;
+  const earliestOffsets = await fetchCurrentOffsets([topic.text], 'earliest', context);
+  return from === 'earliest'
+    ? earliestOffsets
+    : earliestOffsets.map((start) => ({ ...start, offset: Math.max(start.offset, from) }));
+}
+
+/** @param names undefined for all topics */
+function fetchCurrentOffsets(
+  names: readonly string[] | undefined,
+  position: 'earliest' | 'latest',
+  { service, signal }: RunContext,
+): Promise<Offsets> {
+  return retryRequest(async () => {
+    const { topics } = await service.metadata(names);
+    return await fetchTopicOffsets(
+      service,
+      topics.filter(({ name }) => names === undefined || names.includes(name)),
+      position,
+    );
+  }, signal);
+}
+
+/**
+ * Returns the committed offsets of a group without joining it. A group member would only read the partitions
+ * assigned to it. Joining would also take those partitions away from the service under test.
+ */
+async function fetchCommittedOffsets(
+  group: string | undefined,
+  { service, signal, l10n }: RunContext,
+): Promise<Offsets> {
+  if (group === undefined) return [];
+  const { members, partitions } = await retryRequest(() => service.describeGroup(group), signal);
+  if (members.length > 0) {
+    throw new RunError(
+      l10n.t('Consumer group "{0}" has members. Stop them, or use another name after "@group:".', group),
+    );
+  }
+  return partitions.flatMap(({ topic, partition, committed, start = 0, end = Number.POSITIVE_INFINITY }) =>
+    committed === undefined || committed < start || committed > end
+      ? []
+      : [{ topic, partition, offset: committed }],
+  );
+}
+
+async function commitOffsets(
+  group: string,
+  positions: Offsets,
+  { service, signal, onCommit }: RunContext,
+): Promise<void> {
+  if (positions.length === 0) return;
+  await retryRequest(async () => {
+    const [failure] = (await service.admin.alterGroupOffsets(group, positions)).failures;
+    if (failure !== undefined) throw failure.error;
+  }, signal);
+  onCommit?.(group, positions);
+}

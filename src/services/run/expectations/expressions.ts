@@ -1,0 +1,48 @@
+/** Validates `@expect` expressions as written, and compiles them after substituting their variables. */
+import {
+  createProblem,
+  type KafkaFile,
+  type KafkaFileProblem,
+  shiftProblem,
+  type TextSpan,
+  type ValueOrProblem,
+} from '../../../formats/kafkaFile/syntax.ts';
+import type { VariableScope } from '../../../formats/kafkaFile/variables/scope.ts';
+import { substituteText } from '../../../formats/kafkaFile/variables/substitute.ts';
+import { compileConditions, type ExpressionCondition } from '../../../formats/messages/conditions.ts';
+import { compileExpression } from '../../../formats/messages/expression.ts';
+import type { FilterError } from '../../../formats/messages/filter.ts';
+
+export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[] {
+  if (!file.text.includes('@expect')) return [];
+  return file.blocks.flatMap(({ start, block }) =>
+    block.pragmas.flatMap(({ name, value }) => {
+      if (name.text !== 'expect' || value.text === '') return [];
+      // Replace each template with the identifier `value`. Like a template, `value` can have any type, so it
+      // causes no type errors.
+      const compiled = compileExpression(value.text.replace(/\{\{.{1,500}?\}\}/g, 'value'));
+      return 'error' in compiled ? [shiftProblem(toProblem(compiled.error, value), start)] : [];
+    }),
+  );
+}
+
+export function readConditions(
+  expression: TextSpan,
+  scope: VariableScope,
+): ValueOrProblem<readonly ExpressionCondition[]> {
+  const substituted = substituteText(expression.text, scope, 'expression');
+  if ('problem' in substituted) return substituted;
+  const compiled = compileConditions(substituted.value);
+  if ('conditions' in compiled) return { value: compiled.conditions };
+  const template =
+    'With its variables, the condition is {0}, which is not valid. Put text variables in quotes.';
+  return { problem: createProblem('pragma', 'error', expression, template, substituted.value) };
+}
+
+function toProblem({ kind, detail }: FilterError, expression: TextSpan): KafkaFileProblem {
+  const template =
+    kind === 'result'
+      ? 'The condition must be true or false, but its type is {0}.'
+      : 'The condition is not valid: {0}';
+  return createProblem('pragma', 'error', expression, template, detail);
+}

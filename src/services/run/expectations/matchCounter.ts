@@ -1,0 +1,177 @@
+/** Counts the messages that match an expectation, and explains a failure. It retains only a few messages. */
+import type { Localizer } from '../../../base/localizer.ts';
+import type { Expectation } from '../../../formats/kafkaFile/expectation.ts';
+import { type ExpressionCondition, formatFieldValue } from '../../../formats/messages/conditions.ts';
+import { describeFilterWarning, FilterWarningCollector } from '../../../formats/messages/filterWarnings.ts';
+import type { StoredRecord } from '../../../formats/messages/message.ts';
+import { maxJsonBytes } from '../../../formats/messages/recordFields.ts';
+import { maxReportedMessages, recordLines } from '../outcome.ts';
+
+type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
+
+export class MatchCounter {
+  readonly #conditions: readonly ExpressionCondition[];
+  readonly #expected: ExpectedCount;
+  readonly #warningCollector: FilterWarningCollector;
+  readonly #matches: StoredRecord[] = [];
+  #readCount = 0;
+  #matchCount = 0;
+  #lastMatch: StoredRecord | undefined;
+  #closestMismatch: { readonly record: StoredRecord; readonly score: number } | undefined;
+  /**
+   * The first message that may or may not match: one condition could not be evaluated, and no other condition
+   * was false.
+   */
+  #firstUndetermined: StoredRecord | undefined;
+
+  constructor(conditions: readonly ExpressionCondition[], expected: ExpectedCount) {
+    this.#conditions = conditions;
+    this.#expected = expected;
+    this.#warningCollector = new FilterWarningCollector(conditions.map(({ text }) => text));
+  }
+
+  add(record: StoredRecord): void {
+    this.#readCount += 1;
+    this.#warningCollector.add(record);
+    const results = this.#conditions.map((condition) => evaluate(condition, record));
+    if (results.every((result) => result === true)) {
+      this.#matchCount += 1;
+      this.#lastMatch = record;
+      if (this.#matches.length < maxReportedMessages) this.#matches.push(record);
+      return;
+    }
+    if (!results.includes(false)) this.#firstUndetermined ??= record;
+    // The first condition breaks ties, because it usually identifies the intended message.
+    const score = results.filter((result) => result === true).length + (results[0] === true ? 0.5 : 0);
+    if (score >= (this.#closestMismatch?.score ?? 0)) this.#closestMismatch = { record, score };
+  }
+
+  /** True if no further message can change the result. */
+  get isDecided(): boolean {
+    return this.#matchCount > (this.#expected.count ?? 0);
+  }
+
+  get isMet(): boolean {
+    const { count } = this.#expected;
+    return count === undefined
+      ? this.#matchCount > 0
+      : this.#matchCount === count && this.#firstUndetermined === undefined;
+  }
+
+  /**
+   * The first matching messages. If the expectation failed without a match, this is the message that came
+   * closest to matching.
+   */
+  get messages(): readonly StoredRecord[] {
+    return this.#matchCount > 0 || this.isMet || this.#closestMismatch === undefined
+      ? this.#matches
+      : [this.#closestMismatch.record];
+  }
+
+  /** Returns a summary, followed by the message that explains a failure. */
+  report(topic: string, l10n: Localizer): string {
+    const counts = l10n.t(
+      'Messages read from {0}: {1}, matching: {2}.',
+      topic,
+      this.#readCount,
+      this.#matchCount,
+    );
+    if (this.isMet) return counts;
+    const { sentence, title, record } = this.#describeFailure(l10n);
+    if (record === undefined) return `${sentence}\n${counts}`;
+    const reasons = this.explainMismatches(record, l10n);
+    return [
+      sentence,
+      counts,
+      title,
+      ...[...reasons, ...recordLines(record, l10n)].map((line) => `  ${line}`),
+    ].join('\n');
+  }
+
+  /** Returns one line for each condition that the message does not meet. */
+  explainMismatches(record: StoredRecord, l10n: Localizer): readonly string[] {
+    return this.#conditions.flatMap((condition) => explainMismatch(condition, record, l10n) ?? []);
+  }
+
+  describeWarnings(l10n: Localizer): readonly string[] {
+    return this.#warningCollector.warnings.map((warning) => {
+      const problem = describeFilterWarning(warning, l10n);
+      if (warning.kind !== 'binary' || warning.side === undefined) return problem;
+      const { side, format } = warning;
+      const advice =
+        format === undefined
+          ? l10n.t('Add "{0}-format:" with the format of the data.', side)
+          : l10n.t('Add "{0}-format: {1}".', side, format);
+      return `${problem} ${advice}`;
+    });
+  }
+
+  #describeFailure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {
+    const { count, withinMs } = this.#expected;
+    const closestMismatch = { title: l10n.t('Nearest message:'), record: this.#closestMismatch?.record };
+    if (count === undefined)
+      return {
+        ...closestMismatch,
+        sentence: l10n.t('No message matched within {0}s.', withinMs / 1_000),
+      };
+    if (this.#matchCount < count) {
+      return {
+        ...closestMismatch,
+        sentence: l10n.t(
+          '{0} of {1} expected messages arrived within {2}s.',
+          this.#matchCount,
+          count,
+          withinMs / 1_000,
+        ),
+      };
+    }
+    const title = l10n.t('Unexpected message:');
+    if (this.#matchCount === count) {
+      return {
+        title,
+        record: this.#firstUndetermined,
+        sentence: l10n.t('The count is unknown because a message could not be evaluated.'),
+      };
+    }
+    const sentence =
+      count === 0
+        ? l10n.t('A message arrived, but none was expected.')
+        : l10n.t('More messages arrived than the expected {0}.', count);
+    return { title, record: this.#lastMatch, sentence };
+  }
+}
+
+/**
+ * Returns true, false, or the reason why the condition cannot be evaluated. A key or value that could not be
+ * decoded counts as not evaluable. Otherwise `!has(value.error)` would be true for it, only because raw bytes
+ * have no fields.
+ */
+function evaluate({ test, fields }: ExpressionCondition, record: StoredRecord): boolean | string {
+  for (const side of ['key', 'value'] as const) {
+    const reason = record.decoded?.[side]?.reason;
+    if (reason !== undefined && fields.some((field) => field.startsWith(side))) return reason;
+  }
+  const isUnparsed = record.decoded?.value === undefined && (record.value?.length ?? 0) > maxJsonBytes;
+  if (isUnparsed && fields.some((field) => field.startsWith('value.')))
+    return `value > ${maxJsonBytes / 1024 / 1024} MB`;
+  const result = test(record);
+  return typeof result === 'boolean' ? result : result.reason;
+}
+
+function explainMismatch(
+  condition: ExpressionCondition,
+  record: StoredRecord,
+  l10n: Localizer,
+): string | undefined {
+  const result = evaluate(condition, record);
+  if (result === true) return undefined;
+  if (result !== false) return l10n.t('cannot be evaluated: {0} ({1})', condition.text, result);
+  const actualValues = condition.fields.flatMap((field) => {
+    const text = formatFieldValue(field, record);
+    return text === undefined ? [] : [l10n.t('{0} is {1}', field, text)];
+  });
+  return l10n.t(
+    'false: {0}',
+    actualValues.length === 0 ? condition.text : `${condition.text} (${actualValues.join(', ')})`,
+  );
+}

@@ -1,0 +1,48 @@
+/** Checks that a block can run on the selected cluster before anything is sent. */
+
+import type { Localizer } from '../../base/localizer.ts';
+import type { ClusterProfile, TopicInfo } from '../../client/model.ts';
+
+/**
+ * Returns an error message if `-- @cluster:` names a cluster other than the selected one. This keeps test
+ * messages out of production, and production messages out of test clusters.
+ */
+export function checkClusterGuard(
+  cluster: string | undefined,
+  profile: ClusterProfile,
+  l10n: Localizer,
+): string | undefined {
+  const required = cluster?.toLowerCase();
+  const matches =
+    required === undefined ||
+    required === '' ||
+    required === profile.id.toLowerCase() ||
+    required === profile.name.toLowerCase();
+  return matches
+    ? undefined
+    : l10n.t(
+        'This block is for cluster "{0}", but "{1}" is selected. Switch to "{0}" to run it.',
+        cluster ?? '',
+        profile.name,
+      );
+}
+
+/**
+ * Returns an error message that lists the requested partitions that do not exist in the topic. Returns
+ * undefined if all of them exist, or if the topic is unknown.
+ */
+export function checkPartitionsExist(
+  requested: number | readonly number[] | undefined,
+  topic: TopicInfo | undefined,
+  l10n: Localizer,
+): string | undefined {
+  if (requested === undefined || topic === undefined) return undefined;
+  const missing = [requested].flat().filter((partition) => partition >= topic.partitions.length);
+  if (missing.length === 0) return undefined;
+  return l10n.t(
+    'Topic "{0}" has no partition {1}. Its partition count is {2}, and partitions are numbered from 0.',
+    topic.name,
+    missing.join(', '),
+    topic.partitions.length,
+  );
+}

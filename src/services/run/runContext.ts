@@ -1,0 +1,16 @@
+/** The dependencies that the command line and the editor pass to a run. */
+import type { PartitionOffset } from '../../client/model.ts';
+import type { RunVariables } from '../../formats/kafkaFile/variables/scope.ts';
+import type { BrokerControl } from './faults.ts';
+import type { PublishContext } from './publishBlock.ts';
+
+export interface RunContext extends PublishContext {
+  /** Only defined for an Eddy cluster. */
+  readonly brokers: BrokerControl | undefined;
+  readonly variables: RunVariables;
+  readonly signal: AbortSignal;
+  /** If set, it receives the warnings about published messages, and the results omit them. */
+  onPublishWarning?(text: string): void;
+  /** Called after an expectation with `-- @group:` has committed offsets. */
+  readonly onCommit?: ((groupId: string, offsets: readonly PartitionOffset[]) => void) | undefined;
+}

@@ -1,0 +1,163 @@
+/**
+ * Creates a message for a topic as a line of `publish`, for the command line and for agents. The order of
+ * sources is: the kept message, recent messages, the topic's schema, the types in the code.
+ */
+import { randomInt } from 'node:crypto';
+import { basename } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import type { PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
+import { loadTopicEncoders } from '../../client/produce/topicEncoders.ts';
+import type { EncoderContext } from '../../client/schemas/encoder.ts';
+import { readFormat } from '../../formats/kafkaFile/formats.ts';
+import { emptyText, type ProducerText } from '../../formats/kafkaFile/producerText.ts';
+import { schemaExampleText } from '../../formats/kafkaFile/schemaExample.ts';
+import { decodeUtf8 } from '../../formats/messages/bytes.ts';
+import { base64Json, bytesToJson, toJsonString } from '../../formats/messages/jsonLine.ts';
+import type { ShapeText } from '../../formats/messages/shape/compareShape.ts';
+import { createTypeSample } from '../../formats/messages/shape/createTypeSample.ts';
+import type { CodeLocation, TopicPayloads } from '../../formats/messages/shape/declaredPayload.ts';
+import { type PayloadSample, renderSample } from '../../formats/messages/shape/payloadSample.ts';
+import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
+import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
+import { formatNameByKind } from '../../formats/schema/origin.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
+import { TemplateFunctionLoader } from './templates.ts';
+
+export interface TopicSample {
+  /** A line of JSON, without a line ending. A side that has a schema is not encoded yet. */
+  readonly line: string;
+  readonly source: string;
+  /** The type's declaration or the PRODUCER block. */
+  readonly location?: CodeLocation | undefined;
+  readonly notes: readonly string[];
+  /** Those of `notes` that can quote field or type names from messages. */
+  readonly untrustedNotes?: readonly string[];
+  /** The fields before their templates were replaced. They name the formats and schemas. */
+  readonly text: ProducerText;
+  readonly typeName: string | undefined;
+  /** The names of all message types of the topic. */
+  readonly typeNames: readonly string[];
+}
+
+interface SampleSources {
+  readonly shape?: TopicShape | undefined;
+  readonly schemas: EncoderContext;
+  /** Undefined if the code could not be read. */
+  readonly found: TopicPayloads | undefined;
+}
+
+type Draft = Omit<TopicSample, 'line' | 'typeName' | 'typeNames'>;
+
+const sides = ['key', 'value'] as const;
+
+/** @throws {UsageError} if the topic has no type with the name */
+export async function createTopicSample(
+  topic: string,
+  { found, shape, schemas }: SampleSources,
+  typeName: string | undefined,
+  typeOption: '--type' | 'type',
+): Promise<TopicSample> {
+  let selected = createTypeSample(topic, found, shape, { now: Date.now(), typeName });
+  const typeNames = selected.types.map(({ name }) => name);
+  if (typeName !== undefined && !typeNames.includes(typeName)) {
+    // Names can come from messages, which an agent receives only in fields that are marked as untrusted.
+    const choices =
+      typeOption === 'type' ? 'Omit type to list the types' : `Use one of: ${typeNames.join(', ')}`;
+    const advice = typeNames.length > 0 ? choices : 'No types were found';
+    throw new UsageError(`${topic} has no message type ${typeName}. ${advice}`);
+  }
+  const notes = found?.savedNotes?.map(toEnglish) ?? [];
+  // Any block except the kept one can be a bad message for a test, so a script gets it only on request.
+  if (typeName === undefined && selected.origin === 'user' && selected.saved.kind !== 'kept') {
+    const names = selected.types.filter(({ saved }) => saved).map(({ name }) => name);
+    notes.push(`To use a PRODUCER block, set ${typeOption} to one of: ${names.join(', ')}`);
+    selected = createTypeSample(topic, found && { ...found, saved: [] }, shape, { now: Date.now() });
+  }
+  const [draft, functions] = await Promise.all([
+    createDraft(topic, selected, schemas),
+    new TemplateFunctionLoader().load(),
+  ]);
+  let { text } = draft;
+  for (const side of sides)
+    if (usesSchema(text, side)) text = { ...text, [`${side}Format`]: '', [`${side}Schema`]: undefined };
+  const { key, value, headers = [] } = renderSample(text, randomInt(2 ** 32), Date.now(), functions);
+  const members = [`"value":${value === null ? 'null' : toJson(value, draft.text, 'value')}`];
+  if (key !== undefined) members.unshift(`"key":${toJson(key, draft.text, 'key')}`);
+  const pairs = headers.map((header) => `[${toJsonString(header.key)},${bytesToJson(header.value)}]`);
+  if (pairs.length > 0) members.push(`"headers":[${pairs.join(',')}]`);
+  return {
+    ...draft,
+    notes: [...draft.notes, ...notes],
+    typeName: selected.type?.name,
+    typeNames,
+    line: `{${members.join(',')}}`,
+  };
+}
+
+export function usesSchema(text: ProducerText, side: RecordSide): boolean {
+  const format = readFormat(text[`${side}Format`], false);
+  return 'value' in format && format.value.name === 'schema';
+}
+
+async function createDraft(
+  topic: string,
+  selected: ReturnType<typeof createTypeSample>,
+  schemas: EncoderContext,
+): Promise<Draft> {
+  if (selected.origin === 'code') return await draftFromDeclarations(topic, selected.sample, schemas);
+  if (selected.origin === 'user') {
+    const { text, site } = selected.saved;
+    return { text, source: toEnglish(selected.label), location: site, notes: [] };
+  }
+  const { example, sampleSize } = selected.shape;
+  const source = `Suggested from the last ${sampleSize === 1 ? 'message' : `${sampleSize} messages`}`;
+  const untrustedNotes = selected.notes.filter(({ values }) => values.length > 0).map(toEnglish);
+  return { text: example, source, notes: selected.notes.map(toEnglish), untrustedNotes };
+}
+
+function toEnglish({ template, values, fullValues = values }: ShapeText): string {
+  return englishLocalizer.t(template, ...fullValues);
+}
+
+/** The code supplies the key and the headers even if a schema supplies the value. */
+async function draftFromDeclarations(
+  topic: string,
+  { fields, source, label, notes }: PayloadSample,
+  schemas: EncoderContext,
+): Promise<Draft> {
+  const loaded = await loadTopicEncoders(topic, schemas);
+  const encoders: PayloadEncoders = 'encoders' in loaded ? loaded.encoders : new Map();
+  let text: ProducerText = { ...emptyText, tombstone: false, ...fields };
+  for (const [side, { schema }] of encoders) {
+    if (schema === undefined) continue;
+    text = {
+      ...text,
+      [side]: schemaExampleText(schema, side, true),
+      [`${side}Format`]: formatNameByKind[schema.kind],
+    };
+  }
+  const schema = encoders.get('value')?.schema;
+  if (schema !== undefined)
+    return {
+      text,
+      source: `Suggested from ${schema.registered?.subject ?? basename(schema.file ?? '')}`,
+      notes: [],
+    };
+  const problems = 'failure' in loaded ? [`The topic's schema was not used. ${loaded.failure.message}`] : [];
+  return {
+    text,
+    source: toEnglish(label),
+    location: source?.declaration ?? source?.site,
+    notes: [...problems, ...notes.map(toEnglish)],
+  };
+}
+
+function toJson(bytes: Uint8Array, text: ProducerText, side: RecordSide): string {
+  const hasSchema = usesSchema(text, side);
+  if (!hasSchema && !['', 'string', 'empty'].includes(text[`${side}Format`])) return base64Json(bytes);
+  const { node } = parseJson(decodeUtf8(bytes));
+  // The bytes of a key select the partition, so its whitespace must stay.
+  const isDocument = side === 'value' && (node?.type === 'object' || node?.type === 'array');
+  return node !== undefined && (hasSchema || isDocument) ? printJson(node) : bytesToJson(bytes);
+}

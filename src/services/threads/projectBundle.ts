@@ -1,0 +1,34 @@
+/**
+ * The entry of `dist/project.cjs`, which the editor loads with `import()` when a workspace has a cluster file
+ * or a Compose file. It is the editor's only access to the brokers' config definitions.
+ *
+ * Code that needs the Kafka client, such as `prepareCluster`, is not part of it, because the bundle would
+ * contain a second copy of the client. For `instanceof`, use the error classes that this file exports.
+ */
+import type { Localizer } from '../../base/localizer.ts';
+import { validateBrokerConfig, validateTopicConfig } from '../../cluster/server/validateConfigs.ts';
+import { checkFileConfigs } from '../project/checkFileConfigs.ts';
+import { type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
+
+export { configRules } from '../../cluster/server/configRules.ts';
+export { checkClusterFile } from '../project/checkClusterFile.ts';
+export { describeImport } from '../project/compose/describeImport.ts';
+export { addTopics, findCodeTopics } from '../project/compose/findCodeTopics.ts';
+export { findComposeFiles } from '../project/compose/findComposeFiles.ts';
+export { importCompose } from '../project/compose/importCompose.ts';
+export { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../project/compose/initProject.ts';
+export { listServicePorts } from '../project/compose/listServicePorts.ts';
+export { ComposeError } from '../project/compose/projectFolder.ts';
+export { describeAsClusterFile } from '../project/describeAsClusterFile.ts';
+export { formatClusterFile } from '../project/formatClusterFile.ts';
+export { ClusterFileError } from '../project/loadClusterFile.ts';
+export { parseClusterFile } from '../project/parseClusterFile.ts';
+
+export const configChecks = { broker: validateBrokerConfig, topic: validateTopicConfig };
+
+/** @throws {ClusterFileError} */
+export async function loadCheckedFile(path: string, l10n: Localizer): Promise<LoadedClusterFile> {
+  const file = await loadClusterFile(path, l10n);
+  await checkFileConfigs(file, configChecks, l10n);
+  return file;
+}

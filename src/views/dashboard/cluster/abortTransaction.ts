@@ -1,0 +1,62 @@
+/**
+ * The Abort Transaction dialog. It takes the transaction from its argument or a picker, and prompts for
+ * confirmation.
+ */
+
+import type { OpenTransaction } from '../../../client/adminService.ts';
+import type { ClusterService } from '../../../client/clusterService.ts';
+import type { HostDialogs } from '../host/dashboardHost.ts';
+
+export async function abortTransaction(
+  host: HostDialogs,
+  service: ClusterService,
+  requestedId: string | undefined,
+): Promise<void> {
+  const openTransactions = await service.admin.describeOpenTransactions(0);
+  const selected =
+    requestedId === undefined
+      ? await pickTransaction(host, openTransactions)
+      : openTransactions.find((transaction) => transaction.transactionalId === requestedId);
+  if (selected === undefined) {
+    if (requestedId !== undefined) notifyAlreadyEnded(host, requestedId);
+    return;
+  }
+  const { transactionalId, startedAt } = selected;
+  const action = host.l10n.t('Abort');
+  const question = host.l10n.t('Abort the transaction of {0}?', transactionalId);
+  const detail = host.l10n.t(
+    'Consumers with read_committed skip the messages of this transaction and continue. The producer is fenced, so the application must create a new producer to publish again.',
+  );
+  if ((await host.confirm({ severity: 'warning', message: question, detail, actions: [action] })) !== action)
+    return;
+  // The producer may have started a new transaction while the dialog was open. That one must not be aborted.
+  const stillOpen = await service.admin.describeOpenTransactions(0);
+  if (
+    stillOpen.some(
+      (transaction) => transaction.transactionalId === transactionalId && transaction.startedAt === startedAt,
+    )
+  ) {
+    await service.admin.abortTransaction(transactionalId);
+  } else notifyAlreadyEnded(host, transactionalId);
+}
+
+function notifyAlreadyEnded(host: HostDialogs, transactionalId: string): void {
+  void host.notify('info', host.l10n.t('The transaction of {0} has already ended.', transactionalId));
+}
+
+async function pickTransaction(
+  host: HostDialogs,
+  openTransactions: readonly OpenTransaction[],
+): Promise<OpenTransaction | undefined> {
+  if (openTransactions.length === 0) {
+    void host.notify('info', host.l10n.t('No transaction is open.'));
+    return undefined;
+  }
+  const items = openTransactions.map((transaction) => ({
+    label: transaction.transactionalId,
+    description: transaction.topics.map(({ topic }) => topic).join(', '),
+    value: transaction,
+  }));
+  const title = host.l10n.t('Select a transaction to abort');
+  return await host.pick(items, { title });
+}

@@ -1,0 +1,74 @@
+/**
+ * Builds the cluster summary: the name, broker counts, topics and groups. It is used by the dashboard frame,
+ * the part of the page that all views share.
+ */
+
+import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
+import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
+import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
+import type { ClusterChoices, ClusterSummary } from './dashboardProtocol.ts';
+
+interface SummaryInput {
+  readonly name: string;
+  readonly cluster: ClusterInfo;
+  readonly groups: readonly PolledGroup[];
+  readonly withoutMajority: boolean;
+  readonly topicsAt?: number;
+  readonly focusedGroups?: Iterable<string> | undefined;
+}
+
+const stoppedSummary: ClusterSummary = {
+  status: 'stopped',
+  name: '',
+  brokers: 0,
+  expectedBrokers: 0,
+  withoutMajority: false,
+  topics: [],
+  groups: [],
+  staleGroups: [],
+};
+
+export function summarizeConnecting({ selected, all }: ClusterChoices): ClusterSummary {
+  return { ...stoppedSummary, status: 'loading', name: all.find(({ id }) => id === selected)?.name ?? '' };
+}
+
+/** Returns the summary. `input` is undefined while no cluster is running. */
+export function summarizeCluster(input: SummaryInput | undefined): ClusterSummary {
+  if (input === undefined) return stoppedSummary;
+  const { cluster, groups, topicsAt, focusedGroups } = input;
+  const reachableBrokerIds = cluster.brokers
+    .filter(({ unreachable }) => unreachable !== true)
+    .map(({ id }) => id);
+  const replicas = cluster.topics.flatMap((topic) =>
+    topic.partitions.flatMap((partition) => partition.replicas),
+  );
+  const summary: ClusterSummary = {
+    status: 'running',
+    name: input.name,
+    brokers: reachableBrokerIds.length,
+    expectedBrokers: new Set([...replicas, ...cluster.brokers.map((broker) => broker.id)]).size,
+    withoutMajority: input.withoutMajority,
+    topics: visibleTopics(cluster).map((topic) => ({
+      name: topic.name,
+      partitions: topic.partitions.length,
+    })),
+    groups: groups
+      .filter((group) => !isElectionGroup(group))
+      .map((group) => group.groupId)
+      .sort(),
+    staleGroups: groups
+      .filter(({ isPending }) => isPending !== true)
+      .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))
+      .map((group) => group.groupId),
+  };
+  if (topicsAt === undefined) return summary;
+  const focused = new Set(focusedGroups);
+  return { ...summary, shared: { topicsAt, defaultGroup: summary.groups.find((id) => focused.has(id)) } };
+}
+
+/** Returns the topics sorted by name, without internal ones, which users do not publish to or watch. */
+function visibleTopics(cluster: ClusterInfo): readonly TopicInfo[] {
+  return cluster.topics
+    .filter((topic) => !topic.internal && !topic.name.startsWith('__'))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}

@@ -1,0 +1,58 @@
+/** Writes `.eddy/services.json`, which the next scan reads. */
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { parseServicesFile } from '../../../analysis/workspace/model/parseServicesFile.ts';
+import { type ServicesFile, servicesFilePath } from '../../../analysis/workspace/model/servicesFile.ts';
+import { decodeText } from '../../../base/decodeText.ts';
+import { renameSync } from '../../../base/retryingFs.ts';
+
+interface EditableFile {
+  readonly file: string;
+  readonly exists: boolean;
+  readonly text: string;
+  readonly parsed: ServicesFile;
+}
+
+/** Throws if the file is invalid or unreadable. */
+export function loadEditableFile(root: string): EditableFile {
+  const file = join(root, servicesFilePath);
+  const exists = existsSync(file);
+  const bytes = exists ? readFileSync(file) : Buffer.alloc(0);
+  const text = decodeText(bytes)?.text ?? bytes.toString();
+  const parsed = parseServicesFile(text);
+  if (parsed.problems.length > 0) throw new Error(`${servicesFilePath}:${parsed.problems[0]}`);
+  return { file, exists, text, parsed };
+}
+
+/** Throws if the file is invalid. It is synchronous, so that two edits cannot overwrite each other. */
+export function editServicesFile(root: string, edit: (text: string, parsed: ServicesFile) => string): void {
+  const { file, exists, text, parsed } = loadEditableFile(root);
+  const edited = edit(text, parsed);
+  if (edited === text) return;
+  mkdirSync(dirname(file), { recursive: true });
+  if (exists) replaceFile(realpathSync(file), edited);
+  // `wx` does not follow a broken link out of the project.
+  else writeFileSync(file, edited, { flag: 'wx' });
+}
+
+/** During a write in place, a scan or another window could read an empty file, and lose all corrections. */
+function replaceFile(file: string, text: string): void {
+  accessSync(file, constants.W_OK);
+  const temporaryFile = `${file}.${process.pid}`;
+  try {
+    writeFileSync(temporaryFile, text, { flag: 'wx', mode: statSync(file).mode });
+    renameSync(temporaryFile, file);
+  } finally {
+    rmSync(temporaryFile, { force: true });
+  }
+}

@@ -1,0 +1,42 @@
+/** Holds the latest publishers of one connection. Only an Eddy cluster reports them. */
+
+import { toKafkaError, unlessForbidden } from '../../../client/errors.ts';
+import type { TopicPublisher } from '../../../cluster/diagnosis/clientList.ts';
+import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';
+import type { SessionConnection } from '../viewSession.ts';
+
+export class PublisherWatcher {
+  /** Undefined for another Kafka, an older Eddy, or a user without the Describe permission on the cluster. */
+  publishers: readonly TopicPublisher[] | undefined;
+  members: readonly MemberProcess[] = [];
+  /** `failed` retains the last publishers. */
+  state: 'loading' | 'current' | 'failed' = 'loading';
+  readonly #service: Pick<SessionConnection['service'], 'eddy'>;
+  #request: Promise<void> | undefined;
+
+  constructor(service: Pick<SessionConnection['service'], 'eddy'>) {
+    this.#service = service;
+  }
+
+  /** Joins the request in progress, if there is one. Never rejects. */
+  refresh(): Promise<void> {
+    this.#request ??= this.#read().finally(() => {
+      this.#request = undefined;
+    });
+    return this.#request;
+  }
+
+  async #read(): Promise<void> {
+    try {
+      const control = await this.#service.eddy();
+      const response =
+        control && (await unlessForbidden(control.request({ type: 'listPublishers' }, 'topicPublishers')));
+      this.publishers = response?.publishers;
+      this.members = response?.members ?? [];
+      this.state = 'current';
+    } catch (error) {
+      const isUnsupported = toKafkaError(error).name === 'INVALID_REQUEST';
+      this.state = isUnsupported ? 'current' : 'failed';
+    }
+  }
+}

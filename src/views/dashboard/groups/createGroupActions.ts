@@ -1,0 +1,57 @@
+/** The actions of the Groups view: the dialogs of a group, and the actions of its findings. */
+import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
+import { type ActionInputs, runWrite } from '../actionInputs.ts';
+import type { HostDialogs } from '../host/dashboardHost.ts';
+import { createTopic } from '../topics/createTopic.ts';
+import { deleteGroup, removeMember } from './groupDialogs.ts';
+import type { GroupAction } from './groupsRequests.ts';
+import { resetOffsets } from './resetOffsets.ts';
+import { skipFindingMessage } from './skipFindingMessage.ts';
+
+const groupDialogs = { resetOffsets, removeMember, delete: deleteGroup };
+
+export function createGroupActions(inputs: ActionInputs) {
+  const { host } = inputs;
+  return {
+    groupAction: (action: GroupAction, group: string) =>
+      runWrite(inputs, [`eddy.group.${action}`, { group }], ({ service }) =>
+        groupDialogs[action](host, { service, group }),
+      ),
+    findingAction: (action: FindingAction, id: string) => runFindingAction(inputs, action, id),
+    confirmJoinGroup: (group: string, totalLag: number) => confirmJoinGroup(host, group, totalLag),
+  };
+}
+
+async function runFindingAction(inputs: ActionInputs, action: FindingAction, id: string): Promise<void> {
+  const { host, cluster } = inputs;
+  const subject = cluster.findings.state.findings.find((finding) => finding.id === id)?.subject;
+  if (subject === undefined) throw new Error(host.l10n.t('This problem is no longer reported.'));
+  const { groupId, topic, partition, offset, missingTopics = [] } = subject;
+  if (action === 'openMessage' && topic !== undefined && partition !== undefined && offset !== undefined) {
+    return inputs.show({ type: 'show', view: 'messages', topic, start: { partition, offset } });
+  }
+  await runWrite(inputs, [`eddy.finding.${action}`, { finding: id }], async ({ service }) => {
+    if (action === 'skipMessage') return await skipFindingMessage(host, service, subject);
+    if (action === 'resetOffsets' && groupId !== undefined) {
+      return await resetOffsets(host, { service, group: groupId, topic });
+    }
+    if (action !== 'createTopics') return;
+    for (const name of missingTopics) if (!(await createTopic(inputs, service, name))) return;
+  });
+}
+
+/**
+ * Prompts before practice consumers (Eddy's demo consumers) join an application's group. They would consume
+ * messages that the application has not read yet.
+ */
+async function confirmJoinGroup(host: HostDialogs, group: string, totalLag: number): Promise<boolean> {
+  const { l10n } = host;
+  const message = l10n.t('Let practice consumers join {0}?', group);
+  const detail = l10n.t(
+    'Practice consumers are real group members. They read and commit messages (current lag: {0}), so your application will not receive those messages. To practice safely, use another group name.',
+    totalLag,
+  );
+  return (
+    (await host.confirm({ severity: 'warning', message, detail, actions: [l10n.t('Join')] })) !== undefined
+  );
+}

@@ -1,0 +1,32 @@
+/** The group that a dialog changes, and the prompt for one of its topics. */
+import type { ClusterService } from '../../../client/clusterService.ts';
+import type { GroupDetail } from '../../../client/model.ts';
+import type { HostDialogs } from '../host/dashboardHost.ts';
+
+export interface GroupTarget {
+  readonly service: ClusterService;
+  readonly group: string;
+  /** If the topic or the member is missing, a dialog that needs it prompts for it. */
+  readonly topic?: string | undefined;
+  readonly member?: string | undefined;
+}
+
+/** Prompts for one of the group's topics, unless it has only one. */
+export async function pickGroupTopic(
+  host: HostDialogs,
+  { groupId, partitions, type }: Pick<GroupDetail, 'groupId' | 'partitions' | 'type'>,
+  title: string,
+): Promise<string | undefined> {
+  const { l10n } = host;
+  const topics = [...new Set(partitions.map(({ topic }) => topic))];
+  if (topics.length === 0) {
+    const message =
+      type === 'share'
+        ? l10n.t('{0} has no start offsets.', groupId)
+        : l10n.t('{0} has no committed offsets.', groupId);
+    void host.notify('info', message);
+  }
+  if (topics.length <= 1) return topics[0];
+  const items = topics.map((topic) => ({ label: topic, value: topic }));
+  return await host.pick(items, { title, placeholder: l10n.t('Select a topic') });
+}

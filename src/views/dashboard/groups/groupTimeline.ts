@@ -1,0 +1,130 @@
+/**
+ * Builds a group's timeline from the embedded cluster's events. The timeline lists broker faults and
+ * rebalances. Each rebalance has its old and new generation, and the members that joined or left.
+ */
+
+import { shortClientId } from '../../../client/groups/members.ts';
+import type { GroupEvent as CoordinatorEvent } from '../../../cluster/server/control.ts';
+import type { GroupTimelineEvent } from '../../../services/clusters/embedded/clusterEvents.ts';
+import type { GroupEvent } from '../dashboardProtocol.ts';
+
+export interface GroupTimeline {
+  /** Sorted oldest first. */
+  readonly events: readonly GroupEvent[];
+  /** The latest generation, or null if none has been reported. */
+  readonly generation: number | null;
+  /** The start time of the rebalance in progress, or null if there is none. */
+  readonly rebalancingSince: number | null;
+}
+
+type Rebalance = Extract<GroupEvent, { readonly kind: 'rebalance' }>;
+type RebalanceReason = Rebalance['reason'];
+
+/** Builds the timeline from the events of one group and of the brokers, sorted oldest first. */
+export function buildGroupTimeline(entries: readonly GroupTimelineEvent[]): GroupTimeline {
+  const timeline = new TimelineBuilder();
+  for (const entry of entries) {
+    if (entry.type === 'nodeAction')
+      timeline.events.push({ at: entry.at, kind: 'fault', request: entry.request });
+    else if (entry.type === 'clientHeld') {
+      const { at, clientId, deadline } = entry;
+      timeline.events.push({ at, kind: 'held', name: shortClientId(clientId), deadline });
+    } else timeline.add(entry.event);
+  }
+  return timeline;
+}
+
+class TimelineBuilder implements GroupTimeline {
+  readonly events: GroupEvent[] = [];
+  generation: number | null = null;
+  rebalancingSince: number | null = null;
+  /** The index in `events` of the rebalance that is waiting for its new generation. */
+  #pendingIndex: number | undefined;
+  #members: readonly string[] | undefined;
+
+  add(event: CoordinatorEvent): void {
+    switch (event.type) {
+      case 'rebalance':
+        this.#startRebalance(event);
+        break;
+      case 'generation':
+        this.#completeRebalance(event);
+        break;
+      case 'fastRejoin': {
+        const { at, clientId, savedMs } = event;
+        this.events.push({ at, kind: 'fastRejoin', name: shortClientId(clientId), savedMs });
+        break;
+      }
+      case 'stable':
+        this.rebalancingSince = null;
+        break;
+      case 'removed':
+        this.generation = null;
+        this.rebalancingSince = null;
+        this.#pendingIndex = undefined;
+        this.#members = undefined;
+    }
+  }
+
+  #startRebalance({
+    at,
+    generation,
+    reason,
+  }: Extract<CoordinatorEvent, { readonly type: 'rebalance' }>): void {
+    this.generation ??= generation;
+    this.rebalancingSince ??= at;
+    this.#pendingIndex = this.events.length;
+    const reasonWithClientIds = withClientIds(reason);
+    this.events.push({
+      at,
+      kind: 'rebalance',
+      from: generation,
+      to: null,
+      reason: reasonWithClientIds,
+      joined: [],
+      left: [],
+    });
+  }
+
+  #completeRebalance({
+    generation,
+    memberIds,
+  }: Extract<CoordinatorEvent, { readonly type: 'generation' }>): void {
+    const previousMemberIds = this.#members;
+    this.generation = generation;
+    this.#members = memberIds;
+    if (memberIds.length === 0) this.rebalancingSince = null;
+    const pending = this.#pendingIndex === undefined ? undefined : this.events[this.#pendingIndex];
+    if (this.#pendingIndex === undefined || pending?.kind !== 'rebalance') return;
+    const completed: Rebalance = {
+      ...pending,
+      to: generation,
+      joined:
+        previousMemberIds === undefined && pending.from > 0
+          ? []
+          : listClientIdsNotIn(memberIds, previousMemberIds ?? []),
+      left: listClientIdsNotIn(previousMemberIds ?? [], memberIds),
+    };
+    this.events[this.#pendingIndex] = completed;
+    this.#pendingIndex = undefined;
+  }
+}
+
+/** Replaces the member IDs in a reason with client IDs. */
+function withClientIds(reason: RebalanceReason): RebalanceReason {
+  if ('memberId' in reason) return { ...reason, memberId: toClientId(reason.memberId) };
+  return 'memberIds' in reason ? { ...reason, memberIds: reason.memberIds.map(toClientId) } : reason;
+}
+
+/** Returns the sorted client IDs of the members that are not in `others`. */
+function listClientIdsNotIn(members: readonly string[], others: readonly string[]): readonly string[] {
+  return members
+    .filter((member) => !others.includes(member))
+    .map(toClientId)
+    .sort();
+}
+
+/** Extracts the client ID. A member ID is the client ID followed by a UUID or by 16 bytes in Base64. */
+function toClientId(memberId: string): string {
+  return shortClientId(memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, ''));
+}

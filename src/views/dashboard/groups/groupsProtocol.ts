@@ -1,0 +1,248 @@
+/** The messages that the host sends to the Groups view. The view's requests are in `groupsRequests.ts`. */
+import type { GroupKind } from '../../../client/groups/groupKinds.ts';
+import type { PartitionOffset, StreamsTasks, Subtopology } from '../../../client/model.ts';
+import type { ProgressStatus } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import type { ClusterEvent, NodeRequest, RebalanceReason } from '../../../cluster/server/control.ts';
+import type { DisplayedFinding } from '../../../services/clusters/live/displayedFinding.ts';
+import type { PracticeProtocol } from './groupsRequests.ts';
+
+/** A message from the host to the Groups view. */
+export type GroupsUpdate =
+  /** `rejected` means that the requested practice consumers will not be started. */
+  | { readonly type: 'practice'; readonly practice: PracticeStatus; readonly rejected?: true }
+  | ({ readonly type: 'findings' } & GroupFindings)
+  | { readonly type: 'newProtocol'; readonly support: ProtocolSupport }
+  /**
+   * `group` is null if the group reads no topic that can be shown, and absent if it has not been described
+   * yet.
+   */
+  | { readonly type: 'group'; readonly group?: GroupTopicSnapshot | null; readonly failure?: GroupFailure };
+
+/**
+ * The cluster's support for the consumer protocol. `served` means that the protocol is enabled, `off` that it
+ * is disabled, and `absent` that the brokers do not implement it.
+ */
+export type ProtocolSupport = 'served' | 'off' | 'absent';
+
+export interface GroupFindings {
+  readonly group: string;
+  readonly findings: readonly FindingRow[];
+  /** True while a fault or a broker failure pauses the diagnosis. */
+  readonly isPaused: boolean;
+}
+
+export type FindingRow = DisplayedFinding;
+
+/** The error that prevents a group from being described. */
+export interface GroupFailure {
+  /** Kafka's error name. */
+  readonly name: string;
+  readonly message: string;
+}
+
+export interface PracticeStatus {
+  readonly group: string;
+  readonly topic: string;
+  readonly protocol: PracticeProtocol;
+  readonly consumers: readonly PracticeRow[];
+}
+
+export interface PracticeRow {
+  /** The client ID, such as `practice-1`. */
+  readonly name: string;
+  readonly phase: 'joining' | 'consuming' | 'idle' | 'closed' | 'killed' | 'failed';
+  readonly partitions: readonly number[];
+  readonly messagesPerSecond: number;
+  /** `name` is Kafka's error name, or a client error such as NETWORK. */
+  readonly error: { readonly name: string; readonly message: string } | null;
+}
+
+/**
+ * The state of one group on one topic at one poll, with the chart points that the webview does not have yet.
+ */
+export interface GroupTopicSnapshot extends LagFields {
+  readonly group: string;
+  readonly topic: string;
+  readonly kind: GroupKind;
+  /** The topics on which the group has an assignment or a committed offset. */
+  readonly topics: readonly string[];
+  /** Kafka's state name, such as `Stable`. */
+  readonly state: string;
+  readonly coordinator: number;
+  /** The time for which offsets are retained after the last member leaves, or null if unknown. */
+  readonly retentionMinutes: number | null;
+  readonly assignor: string;
+  /** The generation of a classic group. null if unknown, because only the embedded cluster reports it. */
+  readonly generation: number | null;
+  /** The group epoch. Classic groups have none. */
+  readonly epoch: number | null;
+  /** True if at least one member can be removed with an admin request. */
+  readonly canRemove: boolean;
+  /** The topology of a Kafka Streams application. Empty for other groups, and while it is unavailable. */
+  readonly topology: readonly SubtopologyRow[];
+  /** The start time of the rebalance in progress, or null if there is none. */
+  readonly rebalancingSince: number | null;
+  readonly at: number;
+  readonly partitions: readonly PartitionRow[];
+  readonly consumers: readonly ConsumerRow[];
+  readonly trend: LagTrend;
+  /** The progress of the whole group, in all its topics. null if it is unknown. */
+  readonly progress: StatusText | null;
+  /** The message to inspect if the group is not fine. It can be in another topic. */
+  readonly message: PartitionOffset | null;
+  readonly pace: GroupPace | null;
+  /** The time after which a killed practice consumer loses its partitions. */
+  readonly sessionTimeoutMs: number;
+  /** True if the cluster records the lag. Otherwise, it is known only while the dashboard is open. */
+  readonly isLagRecorded: boolean;
+  /** True if `points` replace the points that the webview has. */
+  readonly reset: boolean;
+  readonly points: readonly LagPoint[];
+  readonly events: readonly GroupEvent[];
+}
+
+/** The messages that wait for a group in one partition or topic. */
+export interface LagFields {
+  /** Their number, or null if it is unknown. */
+  readonly lag: number | null;
+  readonly isApproximate: boolean;
+  /** The age of the oldest one, or null if it is unknown. */
+  readonly timeLagMs: number | null;
+}
+
+/** The status of a group or a partition, with localized texts. */
+export interface StatusText {
+  readonly status: ProgressStatus;
+  readonly label: string;
+  /** Empty if there is no note. */
+  readonly note: string;
+  readonly isFine: boolean;
+  readonly isWarning: boolean;
+}
+
+export interface SubtopologyRow extends Subtopology {
+  /** Source topics that do not exist. */
+  readonly missing: readonly string[];
+}
+
+export interface PartitionRow extends LagFields {
+  readonly partition: number;
+  readonly leader: number;
+  /** null if unavailable, for example because the partition has no leader. */
+  readonly end: number | null;
+  /** null if the group has no committed offset for this partition. */
+  readonly committed: number | null;
+  /**
+   * The start offset of a share group, which does not commit offsets. null if it has not read this partition.
+   */
+  readonly startOffset: number | null;
+  /** The offset after the fetched messages. Only an Eddy cluster reports it. */
+  readonly position: number | null;
+  /** The lag as Kafka's tools compute it from the offsets. */
+  readonly offsetLag: number | null;
+  /** The number of messages that were deleted before the group read them. */
+  readonly removed: number;
+  readonly progress: StatusText | null;
+  readonly trend: LagTrend;
+  /** The name of the assigned consumer. For a share group, a comma-separated list of names. */
+  readonly consumer: string | null;
+}
+
+export interface ConsumerRow {
+  /** The client ID, plus a number if several members share it. */
+  readonly name: string;
+  readonly practice: boolean;
+  readonly host: string;
+  readonly partitions: readonly number[];
+  /** Committed messages per second, averaged over the last few seconds. */
+  readonly perSecond: number | null;
+  /** The partitions that this consumer must release so that another one can take them. */
+  readonly revoking: readonly number[];
+  /** The regular expression that the consumer subscribes to. */
+  readonly pattern: string | null;
+  /** True for a classic-protocol member of a consumer-protocol group. */
+  readonly isClassic: boolean;
+  /** The tasks of a Kafka Streams member. */
+  readonly tasks: StreamsTasks | null;
+  /** The endpoint at which a Kafka Streams member serves interactive queries. */
+  readonly endpoint: string | null;
+  /** The number of assigned partitions of other topics. A consumer without any partition is idle. */
+  readonly otherTopicPartitions: number;
+  /** The rate limit of a practice consumer that runs in this window. null for other consumers. */
+  readonly messagesPerSecond: number | null;
+  /** True if the consumer was killed. It remains a group member until its session times out. */
+  readonly killed: boolean;
+}
+
+/** The change of lag in messages per second. */
+export type LagTrend =
+  | { readonly kind: 'unknown' | 'steady' }
+  | { readonly kind: 'rising' | 'falling'; readonly perSecond: number };
+
+/**
+ * One second of history. `lags` is indexed by partition number. Values that were unknown at that time are
+ * null.
+ */
+export interface LagPoint {
+  readonly at: number;
+  /** True if the lines continue from the previous point, however old it is. */
+  readonly isConnected?: boolean | undefined;
+  readonly lags: readonly (number | null)[];
+  /**
+   * The age in milliseconds of the oldest message that the group has not committed yet, indexed by partition
+   * number.
+   */
+  readonly ages: readonly (number | null)[];
+  readonly total: number | null;
+  readonly produced: number | null;
+  readonly consumed: number | null;
+}
+
+export type GroupEvent =
+  /** Detected by comparing the members between polls. */
+  | { readonly at: number; readonly kind: 'joined' | 'left'; readonly names: readonly string[] }
+  /** Reported by the embedded cluster. */
+  | {
+      readonly at: number;
+      readonly kind: 'rebalance';
+      readonly from: number;
+      /** null while the coordinator is waiting for members to join. */
+      readonly to: number | null;
+      readonly reason: RebalanceReason;
+      /**
+       * `joined` and `left` contain the client IDs of the members that joined or left between the two
+       * generations.
+       */
+      readonly joined: readonly string[];
+      readonly left: readonly string[];
+    }
+  /** Fast rejoin removed a member. Kafka would have waited `savedMs` longer for it. */
+  | { readonly at: number; readonly kind: 'fastRejoin'; readonly name: string; readonly savedMs: number }
+  | {
+      readonly at: number;
+      readonly kind: 'held';
+      readonly name: string;
+      readonly deadline: Extract<ClusterEvent, { readonly type: 'clientHeld' }>['deadline'];
+    }
+  | { readonly at: number; readonly kind: 'fault'; readonly request: NodeRequest };
+
+/** A comparison of the rates at which messages arrive and are committed. */
+export type GroupPace =
+  | {
+      readonly kind: 'fallingBehind';
+      readonly partition: number;
+      /** null if the consumer is not a member, because it assigns its partitions itself. */
+      readonly consumer: string | null;
+      readonly consumedPerSecond: number;
+      readonly producedPerSecond: number;
+      /** The number of this topic's partitions that are assigned to the same consumer. */
+      readonly ownedByConsumer: number;
+      readonly idleConsumers: number;
+    }
+  | {
+      readonly kind: 'catchingUp';
+      readonly seconds: number;
+      readonly consumedPerSecond: number;
+      readonly producedPerSecond: number;
+    }
+  | { readonly kind: 'keepingUp'; readonly producedPerSecond: number };

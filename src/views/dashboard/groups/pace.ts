@@ -1,0 +1,56 @@
+/** Compares the rates of a group that is reading. The result describes its status, and never replaces it. */
+import { isPaused, type Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import type { GroupPace, PartitionRow } from '../dashboardProtocol.ts';
+import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
+
+export type PacePartition = PartitionRates & Pick<PartitionRow, 'partition' | 'lag' | 'consumer'>;
+
+/** Returns null if the rates are unknown, or if they add nothing to the status. */
+export function measurePace(
+  { status, isFine, fact }: Pick<Progress, 'status' | 'isFine'> & Partial<Pick<Progress, 'fact'>>,
+  partitions: readonly PacePartition[],
+  idleConsumers: number,
+): GroupPace | null {
+  if (status !== 'reading' && status !== 'caught-up') return null;
+  if (isPaused({ fact })) return null;
+  const total = sumRates(partitions);
+  const { producedPerSecond, consumedPerSecond } = total;
+  if (producedPerSecond === undefined || consumedPerSecond === undefined) return null;
+  const fallingBehind = findFallingBehind(partitions, idleConsumers);
+  if (fallingBehind !== undefined) return fallingBehind;
+  const lag = partitions.reduce((sum, partition) => sum + (partition.lag ?? 0), 0);
+  if (computeLagTrend(total, lag).kind === 'falling') {
+    const seconds = estimateSecondsToCatchUp(partitions);
+    return { kind: 'catchingUp', seconds, consumedPerSecond, producedPerSecond };
+  }
+  return isFine && producedPerSecond > 0 ? { kind: 'keepingUp', producedPerSecond } : null;
+}
+
+function findFallingBehind(
+  partitions: readonly PacePartition[],
+  idleConsumers: number,
+): GroupPace | undefined {
+  const rising = partitions.flatMap((row) => {
+    const trend = computeLagTrend(row, row.lag ?? undefined);
+    return trend.kind === 'rising' ? { row, perSecond: trend.perSecond } : [];
+  });
+  const worst = rising.sort((a, b) => b.perSecond - a.perSecond)[0]?.row;
+  if (worst === undefined) return undefined;
+  return {
+    kind: 'fallingBehind',
+    partition: worst.partition,
+    consumer: worst.consumer,
+    consumedPerSecond: worst.consumedPerSecond ?? 0,
+    producedPerSecond: worst.producedPerSecond ?? 0,
+    ownedByConsumer: partitions.filter(({ consumer }) => consumer === worst.consumer).length,
+    idleConsumers,
+  };
+}
+
+/** Returns the time that the slowest partition needs. */
+function estimateSecondsToCatchUp(partitions: readonly PacePartition[]): number {
+  return partitions.reduce((longest, { lag, producedPerSecond, consumedPerSecond }) => {
+    const catchUpPerSecond = (consumedPerSecond ?? 0) - (producedPerSecond ?? 0);
+    return catchUpPerSecond > 0 ? Math.max(longest, (lag ?? 0) / catchUpPerSecond) : longest;
+  }, 0);
+}

@@ -1,0 +1,123 @@
+/** Prompts for the new position of a group in Reset Offsets. */
+import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { parseDate } from '../../../base/parseDate.ts';
+import { parseTimeInput } from '../../../base/parseTimeInput.ts';
+import type { ResetTarget } from '../../../client/groups/offsetReset.ts';
+import type { HostDialogs, InputMessage, PickItem } from '../host/dashboardHost.ts';
+import { mapStepResult, promptStep, promptText, type StepHeader, type StepResult } from '../host/wizard.ts';
+
+type InputKind = 'time' | 'offset' | 'shift';
+type PositionItem = PickItem<ResetTarget | InputKind>;
+
+export async function promptForResetTarget(
+  host: HostDialogs,
+  title: string,
+): Promise<ResetTarget | undefined> {
+  const { l10n } = host;
+  const placeholder = l10n.t('Select the new position, or type a time such as 30m or 14:05');
+  // A short number is more likely an offset than a year.
+  const itemsForText = (text: string): readonly PositionItem[] =>
+    /^\d{4}$/.test(text) ? [] : createTimeItems(text, l10n);
+  const choice = await promptStep({ title, step: 1, total: 2 }, (header) =>
+    host.pick(listPositions(l10n), { ...header, placeholder, itemsForText }),
+  );
+  if (choice.kind !== 'next') return undefined;
+  if (typeof choice.value !== 'string') return choice.value;
+  const result = await promptForValue(host, choice.value, { title, step: 2, total: 3 });
+  if (result.kind === 'back') return await promptForResetTarget(host, title);
+  return result.kind === 'next' ? result.value : undefined;
+}
+
+function listPositions(l10n: FormattingLocalizer): readonly PositionItem[] {
+  return [
+    {
+      label: l10n.t('Earliest'),
+      detail: l10n.t('Read all available messages again'),
+      value: { kind: 'earliest' },
+    },
+    { label: l10n.t('Latest'), detail: l10n.t('Skip all messages not read yet'), value: { kind: 'latest' } },
+    ...createTimeItems('1h', l10n, l10n.t('1 hour ago')),
+    {
+      label: l10n.t('Date and time…'),
+      detail: l10n.t('Start at the first message at or after this time'),
+      value: 'time',
+    },
+    { label: l10n.t('Offset…'), detail: l10n.t('Use the same offset in all partitions'), value: 'offset' },
+    {
+      label: l10n.t('Move by…'),
+      detail: l10n.t('Move forward or back by a number of messages'),
+      value: 'shift',
+    },
+  ];
+}
+
+async function promptForValue(
+  host: HostDialogs,
+  kind: InputKind,
+  position: StepHeader,
+): Promise<StepResult<ResetTarget>> {
+  const { l10n } = host;
+  switch (kind) {
+    case 'time':
+      return await promptForTime(host, position);
+    case 'offset': {
+      const validate = integerValidator(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));
+      const result = await promptText(host, { prompt: l10n.t('Offset'), value: '0', validate }, position);
+      return mapStepResult(result, (text) => ({ kind: 'offset', offset: Number(text) }));
+    }
+    case 'shift': {
+      const validate = integerValidator(
+        /^[+-]?\d+$/,
+        l10n.t('Enter a whole number. Use a negative number to move back.'),
+      );
+      const result = await promptText(
+        host,
+        { prompt: l10n.t('Number of messages to move by'), value: '-10', validate },
+        position,
+      );
+      return mapStepResult(result, (text) => ({ kind: 'shift', by: Number(text) }));
+    }
+  }
+}
+
+function integerValidator(pattern: RegExp, message: string): (text: string) => string | undefined {
+  return (text) => (pattern.test(text) && Number.isSafeInteger(Number(text)) ? undefined : message);
+}
+
+async function promptForTime(host: HostDialogs, position: StepHeader): Promise<StepResult<ResetTarget>> {
+  const { l10n } = host;
+  const now = Date.now();
+  const prompt = l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
+  const validate = (text: string): InputMessage => {
+    const time = parseResetTime(text, now, l10n);
+    if (time === undefined) return { severity: 'error', message: prompt };
+    return { severity: 'info', message: describeTime(time, now, l10n) };
+  };
+  return await promptStep<ResetTarget>(position, async (header) => {
+    const text = await host.input({ ...header, prompt, validate });
+    const timestamp = parseResetTime(text ?? '', now, l10n);
+    return timestamp === undefined ? undefined : { kind: 'time', timestamp };
+  });
+}
+
+/** Returns no item if the text is not a time. */
+function createTimeItems(text: string, l10n: FormattingLocalizer, label = text): readonly PositionItem[] {
+  const now = Date.now();
+  const timestamp = parseResetTime(text, now, l10n);
+  if (timestamp === undefined) return [];
+  return [{ label, detail: describeTime(timestamp, now, l10n), value: { kind: 'time', timestamp } }];
+}
+
+/** An ISO date has JavaScript's meaning here: UTC without a time of day, and local time with one. */
+function parseResetTime(text: string, now: number, l10n: FormattingLocalizer): number | undefined {
+  const isoTime = /^\s*\d{4}(?:-|\s*$)/.test(text) ? parseDate(text.trim()) : Number.NaN;
+  const time = Number.isNaN(isoTime) ? parseTimeInput(text, now, l10n.showsUtc()) : isoTime;
+  // In ListOffsets, negative timestamps have special meanings.
+  return time === undefined ? undefined : Math.max(0, time);
+}
+
+function describeTime(time: number, now: number, l10n: FormattingLocalizer): string {
+  const text = l10n.showsUtc() ? `${l10n.dateTime(time)} UTC` : l10n.dateTime(time);
+  if (time > now) return l10n.t('{0} is in the future. All earlier messages are skipped.', text);
+  return l10n.t('Start at the first message since {0}', text);
+}

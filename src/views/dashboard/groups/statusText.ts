@@ -1,0 +1,27 @@
+/** Formats the progress of a group or a partition for the webview, which cannot import the model. */
+import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { describeNote, describeStatus } from '../../../cluster/diagnosis/progress/describeProgress.ts';
+import type { GroupProgress, PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
+import type { StatusText } from '../dashboardProtocol.ts';
+
+export function toStatusText(
+  progress: GroupProgress | PartitionProgress,
+  l10n: FormattingLocalizer,
+): StatusText {
+  const { status, isFine } = progress;
+  const note = isInStatusLine(progress) ? undefined : describeNote(progress, l10n);
+  return {
+    status,
+    label: describeStatus(progress, l10n),
+    note: note ?? '',
+    isFine,
+    isWarning: needsAttention(progress),
+  };
+}
+
+/** The view counts the consumers, and the idle ones, in its status line. */
+function isInStatusLine({ fact }: GroupProgress | PartitionProgress): boolean {
+  if (fact?.type === 'noMembers') return fact.at === undefined;
+  return fact?.type === 'idleMembers';
+}

@@ -1,0 +1,41 @@
+/** The cancellable notification that all group dialogs show while they wait for the consumers to stop. */
+import type { GroupWaitOptions } from '../../../client/groups/changeEmptyGroup.ts';
+import type { HostDialogs } from '../host/dashboardHost.ts';
+
+const timeoutMs = 5 * 60_000;
+const pollIntervalMs = 1_000;
+
+/** Runs the work, and notifies the user if it times out. */
+export async function withGroupWait<Outcome extends string>(
+  host: HostDialogs,
+  groupId: string,
+  work: (options: GroupWaitOptions) => Promise<Outcome>,
+): Promise<Outcome> {
+  const { l10n } = host;
+  // The notification has no title, because its message changes to an instruction.
+  const outcome = await host.withProgress('', (signal, progress) => {
+    progress.report({ increment: 0, message: l10n.t('Updating group {0}…', groupId) });
+    const onWaiting = (memberCount: number, stoppedCount: number): void => {
+      const runningCount = memberCount - stoppedCount;
+      const message =
+        runningCount === 0
+          ? l10n.t('The consumers of {0} have stopped. Eddy continues when their sessions time out.', groupId)
+          : l10n.t(
+              'Stop the consumers of {0} (running: {1}). Kafka allows this change only for an empty group. Eddy continues when they have stopped.',
+              groupId,
+              runningCount,
+            );
+      progress.report({ increment: 0, message });
+    };
+    return work({ signal, pollIntervalMs, timeoutMs, onWaiting });
+  });
+  if (outcome === 'timedOut')
+    void host.notify(
+      'warning',
+      l10n.t(
+        'Nothing was changed, because {0} still has members. Stop its consumers and try again.',
+        groupId,
+      ),
+    );
+  return outcome;
+}

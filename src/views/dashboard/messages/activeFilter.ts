@@ -1,0 +1,122 @@
+/**
+ * The active filter of the Messages view, its validation error, its warnings, and the records that it could
+ * not evaluate.
+ */
+
+import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/evaluationFailure.ts';
+import { compileFilter, type RecordTest } from '../../../formats/messages/filter.ts';
+import { FilterWarningCollector } from '../../../formats/messages/filterWarnings.ts';
+import type { StoredRecord } from '../../../formats/messages/message.ts';
+import { suggestExpression } from './fieldExpressions.ts';
+import type { FilterError, MessageFilter, MessagesState, UnevaluatedRecords } from './messagesProtocol.ts';
+import { UnevaluatedTally } from './unevaluatedTally.ts';
+
+export class ActiveFilter {
+  /** The validation error of the last requested filter. While it is set, the previous filter stays active. */
+  error: FilterError | null = null;
+  /** True while the filter is being applied to the records that were already read. */
+  isFiltering = false;
+  #test: RecordTest | undefined;
+  /** The text of the filter, if it is an expression. */
+  #expressions: readonly string[] = [];
+  #warningCollector = new FilterWarningCollector([]);
+  /** The text of the filter, if it is a plain text. */
+  #text = '';
+  #cachedSuggestion:
+    | { readonly input: readonly StoredRecord[]; readonly expression: string | undefined }
+    | undefined;
+  #onlyUnevaluated = false;
+  #reasons = new WeakMap<StoredRecord, EvaluationFailure>();
+  #hasUnevaluated = false;
+  /**
+   * The last summary, and the record array from which it was built. These arrays are immutable, so `===` is
+   * enough to detect a change.
+   */
+  #cachedSummary:
+    | { readonly input: readonly StoredRecord[]; readonly records: UnevaluatedRecords | null }
+    | undefined;
+
+  /**
+   * The predicate that selects the records to show. It normally accepts the records that match the filter.
+   * After `showUnevaluated(true)`, it accepts only the records that the filter could not evaluate. undefined
+   * means that all records are shown.
+   *
+   * Each access resets the warnings, because the caller applies the new predicate to all records, which may
+   * belong to another topic.
+   */
+  get test(): RecordTest | undefined {
+    const warningCollector = new FilterWarningCollector(this.#expressions);
+    this.#warningCollector = warningCollector;
+    const test = this.#test;
+    const reasons = this.#reasons;
+    const onlyUnevaluated = this.#onlyUnevaluated;
+    return (
+      test &&
+      ((record) => {
+        warningCollector.add(record);
+        const result = test(record);
+        if (typeof result === 'object') {
+          reasons.set(record, result);
+          this.#hasUnevaluated = true;
+          return onlyUnevaluated;
+        }
+        return result && !onlyUnevaluated;
+      })
+    );
+  }
+
+  /** Empty while the filter is being applied, because a later record can disprove a warning. */
+  get warnings(): readonly FilterWarning[] {
+    return this.isFiltering ? [] : this.#warningCollector.warnings;
+  }
+
+  /** Activates a filter. Returns false and keeps the previous filter if the new one is invalid. */
+  change(filter: MessageFilter): boolean {
+    const compiled = compileFilter(filter);
+    this.error = 'error' in compiled ? compiled.error : null;
+    if ('error' in compiled) return false;
+    this.#test = compiled.test;
+    this.#expressions = filter.mode === 'expression' && compiled.test !== undefined ? [filter.text] : [];
+    this.#text = filter.mode === 'text' ? filter.text : '';
+    this.#cachedSuggestion = undefined;
+    this.#reset(false);
+    return true;
+  }
+
+  /** Returns the expression for a text such as `customer.id = c-42`. */
+  suggestExpression(records: readonly StoredRecord[]): MessagesState['suggestion'] {
+    if (this.#cachedSuggestion?.input !== records)
+      this.#cachedSuggestion = { input: records, expression: suggestExpression(this.#text, records) };
+    const { expression } = this.#cachedSuggestion;
+    return expression === undefined ? undefined : { text: this.#text, expression };
+  }
+
+  showUnevaluated(onlyUnevaluated: boolean): void {
+    this.#reset(onlyUnevaluated);
+  }
+
+  /** Summarizes the records that the filter could not evaluate. Returns null if there are none. */
+  summarizeUnevaluated(records: readonly StoredRecord[]): UnevaluatedRecords | null {
+    if (this.isFiltering) return this.#buildSummary(records);
+    if (this.#cachedSummary?.input !== records) {
+      this.#cachedSummary = { input: records, records: this.#buildSummary(records) };
+    }
+    return this.#cachedSummary.records;
+  }
+
+  #reset(onlyUnevaluated: boolean): void {
+    this.#onlyUnevaluated = onlyUnevaluated;
+    this.#reasons = new WeakMap();
+    this.#hasUnevaluated = false;
+    this.#cachedSummary = undefined;
+  }
+
+  #buildSummary(records: readonly StoredRecord[]): UnevaluatedRecords | null {
+    const tally = new UnevaluatedTally();
+    for (const record of this.#hasUnevaluated ? records : []) {
+      const reason = this.#reasons.get(record);
+      if (reason !== undefined) tally.add(reason);
+    }
+    return tally.summarize(this.#onlyUnevaluated);
+  }
+}

@@ -1,0 +1,26 @@
+/**
+ * Prompts for a new column in the Messages view. The user selects a field of the messages or enters an
+ * expression.
+ */
+
+import type { Localizer } from '../../../../base/localizer.ts';
+import { compileSelector } from '../../../../formats/messages/expression.ts';
+import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
+
+/** Returns undefined if the user cancels. */
+export function pickColumn(host: HostDialogs, paths: readonly string[]): Promise<string | undefined> {
+  const { l10n } = host;
+  const items = paths.map((path) => ({ label: path, value: path }));
+  return host.pick(items, {
+    title: l10n.t('Add Column'),
+    placeholder: l10n.t('Select a field, or enter an expression such as {0}', 'value.orderId'),
+    itemsForText: (text) => (paths.includes(text) ? [] : [expressionItem(text, l10n)]),
+  });
+}
+
+function expressionItem(text: string, l10n: Localizer): PickItem<string> {
+  const compiled = compileSelector(text);
+  if ('error' in compiled)
+    return { label: text, description: compiled.error.detail, value: undefined, alwaysShow: true };
+  return { label: text, description: l10n.t('as entered'), value: text, alwaysShow: true };
+}

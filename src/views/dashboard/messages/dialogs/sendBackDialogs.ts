@@ -1,0 +1,123 @@
+/** The dialogs of Send Back to Original Topic: topic selection, confirmation, progress and result. */
+import type { FormattingLocalizer } from '../../../../base/formattingLocalizer.ts';
+import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
+import { createCountReporter } from '../../host/progress.ts';
+import type { SendBackDialogs, SendBackPlan, SendBackResult, SendBackRoute } from '../sendBack.ts';
+
+export function createSendBackDialogs(
+  host: HostDialogs,
+  checkWritable: SendBackDialogs['checkWritable'],
+): SendBackDialogs {
+  const { l10n } = host;
+  return {
+    checkWritable,
+    chooseTopic: (count, total, topics) => chooseTopic(host, count, total, topics),
+    confirmSendBack: (plan) => confirmSendBack(host, plan),
+    withProgress: (count, work) =>
+      host.withProgress(l10n.t('Sending back'), (signal, progress) =>
+        work(signal, createCountReporter(progress, count, l10n)),
+      ),
+    showResults: (results) => showResults(host, results),
+  };
+}
+
+function chooseTopic(
+  host: HostDialogs,
+  count: number,
+  total: number,
+  topics: readonly string[],
+): Promise<string | null | undefined> {
+  const { l10n } = host;
+  const items = topics.toSorted().map((topic): PickItem<string | null> => ({ label: topic, value: topic }));
+  if (count < total)
+    items.unshift({ icon: 'circle-slash', label: l10n.t('Skip these messages'), value: null });
+  return host.pick(items, {
+    title: l10n.t('Send Back to Original Topic'),
+    placeholder: l10n.t(
+      'No header names the original topic (messages: {0} of {1}). Select a topic for them',
+      l10n.count(count),
+      l10n.count(total),
+    ),
+  });
+}
+
+async function confirmSendBack(
+  host: HostDialogs,
+  plan: SendBackPlan,
+): Promise<{ readonly keepsError: boolean } | undefined> {
+  const { l10n } = host;
+  const { cluster, routes, isResend, hasErrorHeaders } = plan;
+  const skipReasons = describeSkipped(plan, l10n);
+  if (routes.length === 0) {
+    void host.notify('warning', [l10n.t('Nothing was sent.'), ...skipReasons].join(' '));
+    return undefined;
+  }
+  const question = isResend
+    ? l10n.t('Already sent back. Send again on {0}?', cluster)
+    : l10n.t('Send messages back to their original topics on {0}?', cluster);
+  const detail = [
+    routes.map((route) => routeText(route, l10n)).join('\n'),
+    ...(skipReasons.length > 0 ? [skipReasons.join('\n')] : []),
+    ...(plan.isPartial ? [l10n.t('Only messages in the list are sent. The topic can contain more.')] : []),
+    ...(hasErrorHeaders ? [l10n.t('The headers about the error are removed unless you keep them.')] : []),
+  ].join('\n\n');
+  const sendLabel = l10n.t('Send Back');
+  const keepHeadersLabel = l10n.t('Send Back, Keep Error Headers');
+  const actions = hasErrorHeaders ? [sendLabel, keepHeadersLabel] : [sendLabel];
+  const choice = await host.confirm({ severity: 'info', message: question, detail, actions });
+  return choice === undefined ? undefined : { keepsError: choice === keepHeadersLabel };
+}
+
+/** Returns one sentence for each reason why messages are skipped. */
+function describeSkipped(
+  { missing, unknownOriginCount, alreadySentCount, isResend }: SendBackPlan,
+  l10n: FormattingLocalizer,
+): readonly string[] {
+  return [
+    ...missing.map(({ topic, count }) =>
+      l10n.t('Skipped: {0}. Topic {1} does not exist. Create it first.', l10n.count(count), topic),
+    ),
+    ...(unknownOriginCount > 0
+      ? [l10n.t('Skipped: {0}. No header names the original topic.', l10n.count(unknownOriginCount))]
+      : []),
+    ...(alreadySentCount > 0 && !isResend
+      ? [l10n.t('Skipped: {0}. Already sent back.', l10n.count(alreadySentCount))]
+      : []),
+  ];
+}
+
+function routeText({ topic, count }: SendBackRoute, l10n: FormattingLocalizer): string {
+  return l10n.t('{0} to {1}', l10n.count(count), topic);
+}
+
+function showResults(host: HostDialogs, results: readonly SendBackResult[]): void {
+  const { l10n } = host;
+  const sent = results.filter((result) => result.sent > 0);
+  const routes = sent
+    .map((result) => routeText({ topic: result.topic, count: result.sent }, l10n))
+    .join(', ');
+  const summary =
+    sent.length === 0 ? l10n.t('Nothing was sent.') : l10n.t('Messages sent back: {0}.', routes);
+  const failures = results.flatMap(({ topic, count, sent: sentCount, failure }) =>
+    failure === undefined
+      ? []
+      : [
+          l10n.t(
+            'Messages not sent to {0}: {1}. Error: {2}',
+            topic,
+            l10n.count(count - sentCount),
+            failure.message,
+          ),
+          ...(failure.unsure > 0
+            ? [l10n.t('Unconfirmed messages that may have arrived: {0}.', l10n.count(failure.unsure))]
+            : []),
+        ],
+  );
+  if (failures.length > 0) {
+    void host.notify('error', [summary, ...failures].join(' '));
+  } else if (results.some((result) => result.sent < result.count)) {
+    void host.notify('info', `${l10n.t('Cancelled.')} ${summary}`);
+  } else {
+    void host.notify('info', summary);
+  }
+}

@@ -1,0 +1,282 @@
+/**
+ * Runs the query of the Messages view. Owns the reader and its store, and follows the metadata: it waits for
+ * missing topics, adds new ones that match, and starts again if a topic was recreated.
+ */
+
+import type { HistoryService } from '../../../client/history/historyReader.ts';
+import type { PartitionOffsets } from '../../../client/model.ts';
+import type { RecordTest } from '../../../formats/messages/filter.ts';
+import type { RecordBounds, RecordOrder } from '../../../formats/messages/recordList.ts';
+import type { DashboardFrame } from '../viewSession.ts';
+import type { DeliveryDependencies } from './deliveries/deliveryWatcher.ts';
+import { findExceptional, findPending } from './deliveries/findSubset.ts';
+import { SubsetReader } from './deliveries/subsetReader.ts';
+import type { MessagesDecoder } from './messagesDecoder.ts';
+import { MessagesReader, type MessagesReaderOptions } from './messagesReader.ts';
+import type { MessagesQuery } from './messagesRequests.ts';
+import { fetchPartitionBounds } from './partitionBounds.ts';
+import { findQueriedTopics, type QueriedTopics } from './queriedTopics.ts';
+import type { RecordStore, StoreBounds } from './recordStore.ts';
+
+interface MessagesSourceOptions extends DeliveryDependencies {
+  readonly frame: DashboardFrame;
+  readonly decoder: MessagesDecoder;
+  createStore(bounds: StoreBounds): RecordStore;
+  /** Called when the records or the state of reading change. */
+  onChange(): void;
+}
+
+const megabyte = 1024 * 1024;
+/**
+ * The retention limits of the list. A live tail, which follows the end of the topic, keeps only the newest
+ * records. A query with a start position has higher limits.
+ */
+const tailLimits: RecordBounds = { records: 5_000, bytes: 64 * megabyte };
+const rangeLimits: RecordBounds = { records: 100_000, bytes: 192 * megabyte };
+
+const noQuery: MessagesQuery = { topic: '', from: { kind: 'tail' }, partitions: null, uncommitted: false };
+const noTopics = findQueriedTopics(undefined, noQuery);
+
+/** An idle topic on a shared cluster costs 12 fetches per minute and leader. */
+const sharedIdleWaitMs = 5_000;
+
+export class MessagesSource {
+  readonly #options: MessagesSourceOptions;
+  #query = noQuery;
+  #topics = noTopics;
+  #store: RecordStore;
+  /** The previous records, which stay visible until the new query has read something. */
+  #previousStore: RecordStore | undefined;
+  #reader: MessagesReader | SubsetReader | undefined;
+  #isWaiting = false;
+  #isActive = false;
+  /** Serializes the starting and interrupting of the reader. */
+  #queue: Promise<void> = Promise.resolve();
+
+  constructor(options: MessagesSourceOptions) {
+    this.#options = options;
+    this.#store = options.createStore(tailLimits);
+  }
+
+  get query(): MessagesQuery {
+    return this.#query;
+  }
+
+  get topics(): QueriedTopics {
+    return this.#topics;
+  }
+
+  /** undefined before reading starts. */
+  get reader(): MessagesReader | SubsetReader | undefined {
+    return this.#reader;
+  }
+
+  /** The store that receives new records. */
+  get store(): RecordStore {
+    return this.#store;
+  }
+
+  /** The store whose records the view shows. */
+  get visibleStore(): RecordStore {
+    return this.#previousStore ?? this.#store;
+  }
+
+  /** True while none of the query's topics exists. */
+  get isWaiting(): boolean {
+    return this.#isWaiting;
+  }
+
+  get isActive(): boolean {
+    return this.#isActive;
+  }
+
+  get polledOffsets(): readonly PartitionOffsets[] {
+    return (
+      this.#options.live.snapshot?.offsets?.filter(({ topic }) => this.#topics.names.includes(topic)) ?? []
+    );
+  }
+
+  /** Returns no offsets on failure. The reader and the poll report connection errors. */
+  async fetchOffsets(): Promise<readonly PartitionOffsets[]> {
+    return (await this.#options.frame.connection?.service.offsets(this.#topics.names).catch(() => [])) ?? [];
+  }
+
+  /** Reading pauses while the source is not active. */
+  setActive(isActive: boolean): void {
+    if (isActive === this.#isActive) return;
+    this.#isActive = isActive;
+    if (this.#reader?.isActive === false) return;
+    this.#enqueue(async () => {
+      if (!this.#isActive) await this.#reader?.interrupt();
+      else await (this.#reader === undefined ? this.#startReader() : this.#reader.run());
+    });
+  }
+
+  /** Runs a query from its start position. */
+  read(query: MessagesQuery): void {
+    const isSameTopic = query.topic === this.#query.topic;
+    if (!isSameTopic) this.#isWaiting = false;
+    this.#query = query;
+    const { names } = this.#updateTopics();
+    this.#enqueue(async () => {
+      const { visibleStore } = this;
+      await this.#stopReader();
+      const isStillQueried = names.includes(visibleStore.list.all[0]?.topic ?? '');
+      this.#store = this.#options.createStore(tailLimits);
+      this.#previousStore = isSameTopic && isStillQueried ? visibleStore : undefined;
+      await this.#startReader();
+    });
+  }
+
+  /** Applies new metadata. Returns true if the query had to start again. */
+  followMetadata(): boolean {
+    if (!this.#isActive) return false;
+    const previous = this.#topics;
+    const { identities, partitions, missing, denied, omitted } = this.#updateTopics();
+    if (
+      omitted !== previous.omitted ||
+      denied !== previous.denied ||
+      missing.length !== previous.missing.length
+    )
+      this.#notify();
+    const keepsAll = previous.identities.every((identity) => identities.includes(identity));
+    if (keepsAll && identities.length === previous.identities.length) return false;
+    const reader = this.#reader;
+    if (!keepsAll || reader === undefined || !reader.isActive) {
+      this.read(this.#query);
+      return true;
+    }
+    reader.include(partitions);
+    this.#enqueue(async () => {
+      if (reader !== this.#reader || !reader.isActive || !this.#isActive) return;
+      await reader.interrupt();
+      await reader.run();
+    });
+    return false;
+  }
+
+  /** Returns true if an open transaction hides messages from the query, or if that is unknown. */
+  async mayHideMessages(): Promise<boolean> {
+    const service = this.#options.frame.connection?.service;
+    if (service === undefined) return true;
+    return await fetchPartitionBounds(service, this.#topics.partitions, this.#query.uncommitted).then(
+      (bounds) => bounds.some(({ end, high }) => end < high),
+      () => true,
+    );
+  }
+
+  async cancel(): Promise<void> {
+    await this.#enqueue(async () => await this.#reader?.cancel());
+  }
+
+  /** Drops the records, and stops reading until the next query or metadata. */
+  async stop(): Promise<void> {
+    this.#topics = noTopics;
+    await this.#enqueue(async () => {
+      this.#store = this.#options.createStore(tailLimits);
+      this.#previousStore = undefined;
+      await this.#stopReader();
+    });
+  }
+
+  /**
+   * Applies a filter to the visible records and to those of a query that is still starting. Returns false if
+   * a newer filter superseded it.
+   */
+  async refilter(test: RecordTest | undefined): Promise<boolean> {
+    const results = await Promise.all([this.#store.refilter(test), this.#previousStore?.refilter(test)]);
+    return !results.includes(false);
+  }
+
+  sort(order: RecordOrder): void {
+    this.#store.list.sort(order);
+    this.#previousStore?.list.sort(order);
+  }
+
+  /** Reloads the schemas and decodes all records again. The caller must apply the filter again. */
+  async decodeAgain(): Promise<void> {
+    await this.#enqueue(() => this.#options.decoder.start(this.#topics.names));
+    await this.#store.decodeAgain();
+  }
+
+  async #startReader(): Promise<void> {
+    const { frame, decoder, createStore } = this.#options;
+    const { connection, cluster } = frame;
+    const query = this.#query;
+    const { names, partitions } = this.#updateTopics();
+    const hasWaited = this.#isWaiting;
+    this.#isWaiting = false;
+    if (connection === undefined || cluster === undefined || query.topic === '' || !this.#isActive) {
+      return this.#notify();
+    }
+    if (names.length === 0) {
+      this.#previousStore = undefined;
+      this.#isWaiting = true;
+      return this.#notify();
+    }
+    const { kind } = query.from;
+    const limits = kind === 'tail' || kind === 'latest' ? tailLimits : rangeLimits;
+    this.#store = createStore({ ...limits, latestPerKey: kind === 'latestPerKey' });
+    const reader = this.#createReader({
+      service: connection.service,
+      // If the view was waiting for the topic to be created, all of its records are new. Use `tail`, because
+      // `latest` would skip the records that were already written.
+      query: hasWaited && kind === 'latest' ? { ...query, from: { kind: 'tail' } } : query,
+      partitions,
+      store: this.#store,
+      onChange: () => this.#notify(),
+    });
+    this.#reader = reader;
+    this.#notify();
+    await decoder.start(names);
+    await reader.run();
+  }
+
+  #createReader(
+    options: MessagesReaderOptions & { readonly service: HistoryService },
+  ): MessagesReader | SubsetReader {
+    const { from } = options.query;
+    const { isScheduled } = this.#options.frame;
+    if (from.kind === 'exceptional')
+      return new SubsetReader(options, (bounds) => findExceptional(options.service, bounds), isScheduled);
+    if (from.kind === 'pending')
+      return new SubsetReader(
+        options,
+        (bounds) =>
+          findPending(
+            this.#options.live.snapshot?.groups.find(({ groupId }) => groupId === from.group),
+            bounds,
+          ),
+        isScheduled,
+      );
+    return new MessagesReader({ ...options, idleWaitMs: isScheduled ? sharedIdleWaitMs : undefined });
+  }
+
+  async #stopReader(): Promise<void> {
+    const reader = this.#reader;
+    this.#reader = undefined;
+    this.#options.decoder.stop();
+    await reader?.interrupt();
+    this.#notify();
+  }
+
+  #updateTopics(): QueriedTopics {
+    const { frame } = this.#options;
+    const topics = findQueriedTopics(frame.cluster, this.#query);
+    this.#topics = { ...topics, denied: topics.missing.find((name) => frame.isTopicDenied(name)) };
+    return this.#topics;
+  }
+
+  #notify(): void {
+    const reader = this.#reader;
+    if (this.#store.read > 0 || (reader !== undefined && reader.phase !== 'loading')) {
+      this.#previousStore = undefined;
+    }
+    this.#options.onChange();
+  }
+
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    this.#queue = this.#queue.then(work, work);
+    return this.#queue;
+  }
+}

@@ -1,0 +1,138 @@
+/** Actions on the records in the list: copy, edit and resend, keep, filter by a field, and export. */
+
+import { toEditableText } from '../../../client/formats/editableText.ts';
+import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import { decodeLosslessText, formatHex } from '../../../formats/messages/bytes.ts';
+import { isErrorHeader } from '../../../formats/messages/deadLetter.ts';
+import { decodedText } from '../../../formats/messages/decoded.ts';
+import type { StoredRecord } from '../../../formats/messages/message.ts';
+import { toProducerText } from '../../../formats/messages/producerForm.ts';
+import type { DashboardFrame } from '../viewSession.ts';
+import { createTopicSource } from './createTopicSource.ts';
+import type { DeadLetters } from './deadLetters.ts';
+import { createFieldExpression } from './fieldExpressions.ts';
+import type { InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
+import type { MessagesActionResult } from './messagesProtocol.ts';
+import type { RecordPart } from './messagesRequests.ts';
+import type { MessagesSource } from './messagesSource.ts';
+import { type ExportableRecords, type ExportChoices, type OpenExport, runExport } from './runExport.ts';
+import type { TopicSearch } from './search/topicSearch.ts';
+import type { TraceDependencies } from './trace/messageTrace.ts';
+import { findFields, type TraceField } from './trace/traceFields.ts';
+
+export interface RecordActionsDependencies extends Pick<TraceDependencies, 'traceDialogs' | 'topicSchemas'> {
+  copyText(text: string): Promise<void>;
+  keepTestMessage(message: ProducerText): Promise<void>;
+  /** Prompts for the scope and the target file. Returns undefined if the user cancels. */
+  chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
+}
+
+/**
+ * Runs the actions. A `record` argument is undefined if the record was evicted from the list. The action then
+ * reports the eviction to the user.
+ */
+export class RecordActions {
+  readonly #frame: DashboardFrame;
+  readonly #deps: RecordActionsDependencies;
+  readonly #decoder: MessagesDecoder;
+  #exportController = new AbortController();
+
+  constructor(frame: DashboardFrame, dependencies: RecordActionsDependencies, decoder: MessagesDecoder) {
+    this.#decoder = decoder;
+    this.#frame = frame;
+    this.#deps = dependencies;
+  }
+
+  async copy(record: StoredRecord | undefined, part: RecordPart): Promise<void> {
+    if (record === undefined) {
+      return this.reportEvicted();
+    }
+    await this.#deps.copyText(formatForClipboard(record, part, await this.#decoder.inspect(record)));
+    this.#report({ kind: 'copied', part });
+  }
+
+  /** A dead letter gets its original topic as the target, and loses the headers about its failure. */
+  async resend(record: StoredRecord | undefined, deadLetters: DeadLetters): Promise<void> {
+    if (record === undefined) return this.reportEvicted();
+    let text = toEditableText(record, await this.#decoder.inspect(record));
+    const topic = deadLetters.findTarget(record);
+    if (topic !== undefined) {
+      const isError = record.headers.map(({ key }) => isErrorHeader(key));
+      text = { ...text, topic, headers: text.headers.filter((_, index) => !isError[index]) };
+    }
+    this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
+  }
+
+  async keep(record: StoredRecord | undefined): Promise<void> {
+    if (record === undefined) return this.reportEvicted();
+    await this.#deps.keepTestMessage(toEditableText(record, await this.#decoder.inspect(record)));
+  }
+
+  /** If `names` is null, prompts for the field. */
+  async filterByField(record: StoredRecord | undefined, names: TraceField['names'] | null): Promise<void> {
+    if (record === undefined) return this.reportEvicted();
+    const fields = findFields(record, await this.#decoder.inspect(record), names, 'filter');
+    if (fields.length === 0) return this.#report({ kind: 'unfilterable' });
+    const field = names === null ? await this.#deps.traceDialogs.pickField(fields, 'filter') : fields[0];
+    if (field === undefined) return;
+    const text = createFieldExpression(record, field);
+    if (text === undefined) return this.#report({ kind: 'unfilterable' });
+    this.#frame.post({ type: 'filterChosen', filter: { text, mode: 'expression', matchCase: false } });
+  }
+
+  async exportList(
+    { query: { topic }, visibleStore }: MessagesSource,
+    search: TopicSearch | undefined,
+    selected: StoredRecord | undefined,
+  ): Promise<void> {
+    const { all, shown } = search?.options.list ?? visibleStore.list;
+    const newer = search === undefined ? visibleStore.newer : 0;
+    const wholeTopic = createTopicSource(this.#frame, this.#deps.topicSchemas, topic);
+    await this.#export({ topic, all, shown, selected, newer, wholeTopic, matches: search?.allMatches });
+  }
+
+  async exportTrace(records: readonly StoredRecord[], selected: StoredRecord | undefined): Promise<void> {
+    const topic = [...new Set(records.map((record) => record.topic))].join(', ');
+    await this.#export({ topic, all: records, shown: records, selected });
+  }
+
+  async #export(records: ExportableRecords): Promise<void> {
+    await runExport(
+      { ...records, signal: this.#exportController.signal },
+      (choice) => this.#deps.chooseExport(choice),
+      (result) => this.#report(result),
+    );
+  }
+
+  /** Ends the exports that read from the cluster. */
+  cancelExport(): void {
+    this.#exportController.abort();
+    this.#exportController = new AbortController();
+  }
+
+  reportEvicted(): void {
+    this.#report({ kind: 'gone' });
+  }
+
+  #report(result: MessagesActionResult): void {
+    this.#frame.post({ type: 'recordsResult', result });
+  }
+}
+
+/**
+ * Formats part of a record as text. Binary data becomes hex, in the format that the Messages view shows and
+ * the Publish form accepts.
+ */
+export function formatForClipboard(
+  record: StoredRecord,
+  part: RecordPart,
+  inspected: InspectedSides,
+): string {
+  if (part === 'kafka') return writeProducerText(toProducerText(record));
+  const bytes = record[part];
+  if (bytes === null) return '';
+  const decoded = inspected[part]?.decoded;
+  // Kafka Connect could not read a published copy with converted decimals and dates.
+  const text = decoded?.format === 'connect-json' ? undefined : decodedText(decoded);
+  return text ?? decodeLosslessText(bytes) ?? formatHex(bytes, bytes.length);
+}

@@ -1,0 +1,185 @@
+/**
+ * Sends dead letters back: finds the original topic of each, gets a confirmation, and publishes them. The
+ * caller provides the dialogs.
+ */
+
+import { type SendMessagesResult, sendMessages } from '../../../client/produce/fileMessages.ts';
+import { followTopic } from '../../../client/produce/sendSettings.ts';
+import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/deadLetter.ts';
+import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
+import { byAge } from '../../../formats/messages/recordList.ts';
+import type { SessionConnection } from '../viewSession.ts';
+import { createTargetFinder, type TargetFinder } from './createTargetFinder.ts';
+
+type Service = SessionConnection['service'];
+
+export interface SendBackRoute {
+  readonly topic: string;
+  readonly count: number;
+}
+
+/** The plan that the user confirms before the first message is sent. */
+export interface SendBackPlan {
+  readonly cluster: string;
+  readonly routes: readonly SendBackRoute[];
+  /** The original topics that do not exist. Their messages are not sent. */
+  readonly missing: readonly SendBackRoute[];
+  /** The number of messages that are not sent because their original topic is unknown. */
+  readonly unknownOriginCount: number;
+  /**
+   * The number of messages that were already sent back. They are skipped, unless all selected messages were
+   * already sent back.
+   */
+  readonly alreadySentCount: number;
+  readonly isResend: boolean;
+  /** True if the list contains only part of its topic. */
+  readonly isPartial: boolean;
+  /** True if some messages have headers that describe the error. */
+  readonly hasErrorHeaders: boolean;
+}
+
+export interface SendBackResult extends SendMessagesResult {
+  readonly topic: string;
+  readonly count: number;
+}
+
+export interface SendBackDialogs {
+  /** Returns false and notifies the user if the cluster is read-only. */
+  checkWritable(service: Service): boolean;
+  /**
+   * Prompts for the target topic of the messages whose original topic is unknown. Returns null to skip these
+   * messages, or undefined to cancel everything.
+   */
+  chooseTopic(count: number, total: number, topics: readonly string[]): Promise<string | null | undefined>;
+  /** Returns undefined if the user cancels. */
+  confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsError: boolean } | undefined>;
+  /** Runs the work with a cancellable progress notification. */
+  withProgress<Result>(
+    count: number,
+    work: (signal: AbortSignal, onProgress: (sent: number) => void) => Promise<Result>,
+  ): Promise<Result>;
+  showResults(results: readonly SendBackResult[]): void;
+}
+
+export interface DeadLetterSelection {
+  readonly records: readonly StoredRecord[];
+  readonly isPartial: boolean;
+  /** The name of a dead-letter topic can contain a group's ID. */
+  readonly groupIds?: readonly string[];
+  wasSent(record: StoredRecord): boolean;
+  /** Called with the records that the broker acknowledged. */
+  onSent(records: readonly StoredRecord[]): void;
+}
+
+export async function sendBack(
+  selection: DeadLetterSelection,
+  service: Service,
+  dialogs: SendBackDialogs,
+): Promise<void> {
+  if (!dialogs.checkWritable(service)) return;
+  const { records, isPartial } = selection;
+  const unsent = records.filter((record) => !selection.wasSent(record));
+  const isResend = unsent.length === 0;
+  const recordsToSend = byAge(isResend ? records : unsent);
+  const topics = [...(await fetchPartitionCounts(service)).keys()];
+  const findTarget = createTargetFinder(topics, selection.groupIds ?? []);
+  const unknownOrigin = recordsToSend.filter((record) => findTarget(record) === undefined);
+  let fallbackTopic: string | null | undefined = null;
+  if (unknownOrigin.length > 0) {
+    const otherTopics = topics.filter((topic) => topic !== unknownOrigin[0]?.topic);
+    fallbackTopic = await dialogs.chooseTopic(unknownOrigin.length, recordsToSend.length, otherTopics);
+    if (fallbackTopic === undefined) return;
+  }
+  const routes = groupByOriginalTopic(recordsToSend, findTarget, fallbackTopic);
+  const existingRoutes = routes.filter(({ topic }) => topics.includes(topic));
+  const confirmation = await dialogs.confirmSendBack({
+    cluster: service.profile.name,
+    routes: existingRoutes.map(toRoute),
+    missing: routes.filter((route) => !existingRoutes.includes(route)).map(toRoute),
+    unknownOriginCount: fallbackTopic === null ? unknownOrigin.length : 0,
+    alreadySentCount: records.length - unsent.length,
+    isResend,
+    isPartial,
+    hasErrorHeaders: existingRoutes.some((route) => route.records.some(hasErrorHeaders)),
+  });
+  if (confirmation === undefined) return;
+  const partitionCounts = await fetchPartitionCounts(service);
+  // Start again if a topic was deleted during the prompts, because sending could auto-create it.
+  if (!existingRoutes.every(({ topic }) => partitionCounts.has(topic)))
+    return await sendBack(selection, service, dialogs);
+  const toMessage = (record: StoredRecord): MessageToSend => {
+    const message = toRedeliveryMessage(record, confirmation.keepsError);
+    const target = findTarget(record);
+    if (target?.partition === undefined) return message;
+    const exists = target.partition < (partitionCounts.get(target.topic) ?? 0);
+    return exists ? { ...message, partition: target.partition } : message;
+  };
+  dialogs.showResults(await sendAll(existingRoutes, toMessage, selection, service, dialogs));
+}
+
+interface RouteRecords {
+  readonly topic: string;
+  readonly records: readonly StoredRecord[];
+}
+
+/**
+ * Groups records by original topic. Records without one go to `fallbackTopic`, or are skipped if it is null.
+ */
+function groupByOriginalTopic(
+  records: readonly StoredRecord[],
+  findTarget: TargetFinder,
+  fallbackTopic: string | null,
+): readonly RouteRecords[] {
+  const routes = new Map<string, StoredRecord[]>();
+  for (const record of records) {
+    const topic = findTarget(record)?.topic ?? fallbackTopic;
+    if (topic === null) continue;
+    const route = routes.get(topic) ?? [];
+    route.push(record);
+    routes.set(topic, route);
+  }
+  return [...routes].map(([topic, topicRecords]) => ({ topic, records: topicRecords }));
+}
+
+function toRoute({ topic, records }: RouteRecords): SendBackRoute {
+  return { topic, count: records.length };
+}
+
+/** Sends to each topic in turn. A failure on one topic does not stop the others. */
+async function sendAll(
+  routes: readonly RouteRecords[],
+  toMessage: (record: StoredRecord) => MessageToSend,
+  selection: DeadLetterSelection,
+  service: Service,
+  dialogs: SendBackDialogs,
+): Promise<readonly SendBackResult[]> {
+  const total = routes.reduce((sum, { records }) => sum + records.length, 0);
+  return await dialogs.withProgress(total, async (signal, onProgress) => {
+    const results: SendBackResult[] = [];
+    let done = 0;
+    for (const { topic, records } of routes) {
+      const acknowledged = new Set<number>();
+      const result = await sendMessages({
+        service,
+        topic,
+        messages: records.map(toMessage),
+        keepsPartitions: true,
+        settings: followTopic(service),
+        signal,
+        onProgress: (sent) => onProgress(done + sent),
+        onAcknowledged: (index) => acknowledged.add(index),
+      });
+      selection.onSent(records.filter((_, index) => acknowledged.has(index)));
+      results.push({ topic, count: records.length, ...result });
+      done += records.length;
+    }
+    return results;
+  });
+}
+
+async function fetchPartitionCounts(service: Service): Promise<ReadonlyMap<string, number>> {
+  const { topics } = await service.metadata();
+  return new Map(
+    topics.filter(({ internal }) => !internal).map(({ name, partitions }) => [name, partitions.length]),
+  );
+}

@@ -1,0 +1,11 @@
+/** Distinguishes failed messages from ordinary ones, which can forward a header such as `original-topic`. */
+import { hasErrorHeaders } from '../../../formats/messages/deadLetter.ts';
+import type { StoredRecord } from '../../../formats/messages/message.ts';
+import { readFailureReason } from '../../../formats/messages/readFailure.ts';
+import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
+
+export function showsFailure(record: StoredRecord): boolean {
+  const { topic, headers } = record;
+  if (isDeadLetterName(topic) || isRetryName(topic)) return true;
+  return hasErrorHeaders(record) || readFailureReason(headers) !== undefined;
+}

@@ -1,0 +1,164 @@
+/**
+ * Follows published messages until each consumer group has committed them. The caller passes in the groups
+ * that it polls anyway. Deliveries come from the cluster's history.
+ */
+
+import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { pause } from '../../../base/retry.ts';
+import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
+import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
+import type { PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
+import {
+  describeCopy,
+  followMessages,
+  isFinal,
+  type PublishedMessages,
+  type SampledMessage,
+} from './followMessages.ts';
+import type { MessageProgress, SendProgress } from './progressProtocol.ts';
+import { type HistorySource, sampleSends } from './sampleSends.ts';
+
+interface TrackerHost {
+  readonly history: HistorySource;
+  readonly l10n: FormattingLocalizer;
+  /** Describes a group with its progress. */
+  describeGroup(groupId: string): Promise<GroupDetail>;
+  now(): number;
+}
+
+interface TrackedSend {
+  readonly messages: PublishedMessages;
+  readonly groups: Map<string, MessageProgress>;
+  samples: readonly SampledMessage[];
+  omittedGroups: number;
+  /** False until all groups have been read. An empty list would mean that no group reads the topic. */
+  isKnown: boolean;
+}
+
+const maxSends = 20;
+const maxGroupsPerSend = 10;
+const maxFollowMs = 30 * 60_000;
+
+export class SendTracker {
+  readonly #host: TrackerHost;
+  readonly #sends = new Map<string, TrackedSend>();
+
+  constructor(host: TrackerHost) {
+    this.#host = host;
+  }
+
+  get progress(): readonly SendProgress[] {
+    return [...this.#sends]
+      .filter(([, send]) => send.isKnown || send.groups.size > 0)
+      .map(([id, send]) => ({
+        id,
+        groups: [...send.groups.values()],
+        omittedGroups: send.omittedGroups,
+        deadLetterNote: describeCopy(send.samples, this.#host.l10n),
+        isFollowed: this.#isFollowed(send),
+      }));
+  }
+
+  /** Starts to follow a send. Above the limit, the oldest send is removed. */
+  add(id: string, messages: PublishedMessages): void {
+    this.#sends.set(id, { messages, groups: new Map(), samples: [], omittedGroups: 0, isKnown: false });
+    for (const oldest of [...this.#sends.keys()].slice(0, -maxSends)) this.remove(oldest);
+  }
+
+  has(id: string): boolean {
+    return this.#sends.has(id);
+  }
+
+  remove(id: string): void {
+    this.#sends.delete(id);
+  }
+
+  /** Records that the group's next commit for this message is a skip, and not the work of a consumer. */
+  markSkipped(groupId: string, { topic, partition, offset }: PartitionOffset): void {
+    for (const { messages, groups } of this.#sends.values()) {
+      const progress = groups.get(groupId);
+      const isOnlyMessage =
+        messages.topic === topic &&
+        messages.partitions.every(
+          (range) => range.partition === partition && range.first === offset && range.last === offset,
+        );
+      if (progress && isOnlyMessage)
+        groups.set(groupId, { ...progress, state: 'skipped', next: undefined, note: '' });
+    }
+  }
+
+  /** Applies the descriptions of all groups. Never rejects. */
+  async update(allGroups: readonly PolledGroup[]): Promise<void> {
+    await this.#readHistory();
+    const existing = new Set(allGroups.map(({ groupId }) => groupId));
+    const groups = allGroups.filter(({ failure }) => failure === undefined);
+    for (const send of this.#followedSends) {
+      for (const progress of send.groups.values()) {
+        if (!isFinal(progress) && !existing.has(progress.groupId)) send.groups.delete(progress.groupId);
+      }
+      send.omittedGroups = 0;
+      send.isKnown ||= !allGroups.some(({ isPending }) => isPending);
+    }
+    // Active groups come first, so that abandoned groups do not use up the limit.
+    this.#apply(groups.toSorted((a, b) => Math.sign(b.members.length) - Math.sign(a.members.length)));
+  }
+
+  /**
+   * Describes the active groups that have not committed a send, once after each delay. This measures a fast
+   * commit more precisely than regular updates can. It ends at the first error, and never rejects.
+   */
+  async sample(
+    id: string,
+    delaysMs: readonly number[],
+    signal: AbortSignal,
+    onSample: () => void,
+  ): Promise<void> {
+    for (const delayMs of delaysMs) {
+      await pause(delayMs, signal);
+      const pending = [...(this.#sends.get(id)?.groups.values() ?? [])].filter(
+        ({ state }) => state === 'waiting',
+      );
+      if (signal.aborted || pending.length === 0) return;
+      const results = await Promise.allSettled(
+        pending.map(({ groupId }) => this.#host.describeGroup(groupId)),
+      );
+      await this.#readHistory();
+      this.#apply(results.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])));
+      onSample();
+      if (results.some(({ status }) => status === 'rejected')) return;
+    }
+  }
+
+  get #followedSends(): readonly TrackedSend[] {
+    return [...this.#sends.values()].filter((send) => this.#isFollowed(send));
+  }
+
+  #isFollowed({ messages }: TrackedSend): boolean {
+    return this.#host.now() - messages.at < maxFollowMs;
+  }
+
+  /** Runs after the groups were described, so that a commit never appears without its retries. */
+  async #readHistory(): Promise<void> {
+    const sends = this.#followedSends;
+    const messages = sends.map((send) => send.messages);
+    // The dashboard reports an unreachable cluster. The offsets alone would hide a known retry.
+    const samples = await sampleSends(this.#host.history, messages).catch(() => []);
+    for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
+  }
+
+  #apply(groups: readonly GroupDetail[]): void {
+    const [now, l10n] = [this.#host.now(), this.#host.l10n];
+    for (const send of this.#followedSends) {
+      for (const group of groups) {
+        const previous = send.groups.get(group.groupId);
+        if (previous === undefined && !readsTopic(group, send.messages.topic)) continue;
+        if (previous === undefined && send.groups.size >= maxGroupsPerSend) send.omittedGroups++;
+        else
+          send.groups.set(
+            group.groupId,
+            followMessages(group, send.messages, { now, l10n, previous, samples: send.samples }),
+          );
+      }
+    }
+  }
+}

@@ -1,0 +1,221 @@
+/** Gives each copy of the form's message new IDs and a new key. */
+import { addTo } from '../../../base/multimap.ts';
+import { randomHex } from '../../../client/formats/loadTopicShape.ts';
+import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
+import { renderSeededText } from '../../../formats/kafkaFile/render.ts';
+import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
+import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
+import { createId, endsWithUuid } from '../../../formats/messages/shape/createId.ts';
+import {
+  findOwnIds,
+  isMessageId,
+  isProcessId,
+  replaceFields,
+} from '../../../formats/messages/shape/freshExample.ts';
+import { hasIdName, listEqualFields, readKey, scalarText } from '../../../formats/messages/shape/keyField.ts';
+import {
+  type JsonField,
+  type KeyField,
+  listValueFields,
+  type TopicShape,
+} from '../../../formats/messages/shape/topicShape.ts';
+import type { DashboardHost } from '../host/dashboardHost.ts';
+import type { Draft } from './publishRequests.ts';
+
+interface Original {
+  readonly draft: Draft;
+  readonly plan: ProducerPlan;
+  readonly functions: TemplateFunctions | undefined;
+}
+
+/** The constant IDs of a message. */
+interface MessageIds {
+  readonly key: string | undefined;
+  readonly fields: readonly JsonField[];
+  readonly headers: MessageText['headers'];
+}
+
+/** The key, field or header that contains an ID. Each has its own counter, because their ranges differ. */
+interface IdPlace {
+  readonly name: string;
+  readonly recentId: string | undefined;
+}
+
+export interface Variation {
+  /** The paths and header names that get new values. `key` is the message's key. */
+  readonly names: readonly string[];
+  apply(text: MessageText): MessageText;
+}
+
+const storageKey = 'publish.lastIds';
+const maxCounters = 100;
+const maxUsedDigits = 200_000;
+/** Random texts with this many hexadecimal digits do not repeat in practice. */
+const safeRandomLength = 14;
+
+export class CopyVariation {
+  readonly #workspaceState: DashboardHost['state'];
+  /** The last ID of each topic, place and prefix, so that a second send repeats no ID. */
+  #savedIds: ReadonlyMap<string, string> = new Map();
+  readonly #unsavedIds = new Map<string, string>();
+  readonly #usedDigits = new Set<string>();
+
+  constructor(workspaceState: DashboardHost['state']) {
+    this.#workspaceState = workspaceState;
+  }
+
+  /** Persists the most recently used counters, so that a reopened dashboard continues them. */
+  async saveCounters(): Promise<void> {
+    if (this.#unsavedIds.size === 0) return;
+    const others = [...this.#loadCounters()].filter(([counter]) => !this.#unsavedIds.has(counter));
+    this.#savedIds = new Map([...others, ...this.#unsavedIds].slice(-maxCounters));
+    this.#unsavedIds.clear();
+    await this.#workspaceState.update(storageKey, Object.fromEntries(this.#savedIds));
+  }
+
+  #loadCounters(): ReadonlyMap<string, string> {
+    const entries = Object.entries(this.#workspaceState.get(storageKey) ?? {});
+    return new Map(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
+  }
+
+  /** Returns undefined for a tombstone, because new keys would delete other messages. */
+  plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
+    const found = original.draft.tombstone ? undefined : findIds(original, shape);
+    if (found === undefined) return undefined;
+    this.#savedIds = this.#loadCounters();
+    const { key, fields, headers } = found;
+    const paths = fields.map(({ path }) => path);
+    const headerNames = headers.map((header) => header.key);
+    const placesById = groupPlacesById(found, shape);
+    const listVaried = (value: string | null): readonly JsonField[] =>
+      paths.length === 0 ? [] : listFields(value).filter(({ path }) => paths.includes(path));
+    const apply = (text: MessageText): MessageText => {
+      const next = new Map(
+        [...placesById].map(([id, places]) => [id, this.#createId(original.draft.topic, id, places)]),
+      );
+      const renew = (id: string | null): string => next.get(id ?? '') ?? '';
+      return {
+        key: key === undefined ? text.key : (text.key ?? '').replace(key, () => renew(key)),
+        value: text.value && replaceFields(text.value, listVaried(text.value), next),
+        headers: text.headers.map((header) =>
+          headerNames.includes(header.key)
+            ? { ...header, value: renew(header.value) || header.value }
+            : header,
+        ),
+      };
+    };
+    const names = [...paths, ...headerNames];
+    if (key !== undefined) names.unshift('key');
+    return { names, apply };
+  }
+
+  #createId(topic: string, id: string, places: readonly IdPlace[]): string {
+    // A key such as `anna` gets a counter.
+    const model = isRenewable(id) ? id : `${id}-0`;
+    const prefix = model.replace(/\d{1,18}$/, '');
+    const counters = places.map(({ name }) => `${topic} ${name} ${prefix}`);
+    const earlierIds = [
+      ...places.map(({ recentId }) => recentId),
+      ...counters.flatMap((counter) => [this.#savedIds.get(counter), this.#unsavedIds.get(counter)]),
+    ];
+    const next = createId(model, earlierIds, (length) => this.#createDigits(length, model));
+    for (const counter of counters) this.#unsavedIds.set(counter, next);
+    return next;
+  }
+
+  /** Six random digits would repeat about three times in 10,000 copies. */
+  #createDigits(length: number, model: string): string {
+    if (length >= safeRandomLength || endsWithUuid(model)) return randomHex(length);
+    if (this.#usedDigits.size >= maxUsedDigits) this.#usedDigits.clear();
+    this.#usedDigits.add(model.slice(-length).toLowerCase());
+    let digits = randomHex(length);
+    while (this.#usedDigits.has(digits)) digits = randomHex(length);
+    this.#usedDigits.add(digits);
+    return digits;
+  }
+}
+
+function groupPlacesById(
+  { key, fields, headers }: MessageIds,
+  shape: TopicShape | undefined,
+): ReadonlyMap<string, readonly IdPlace[]> {
+  const places = new Map<string, IdPlace[]>();
+  if (key !== undefined) addTo(places, key, { name: 'key', recentId: shape?.example.key });
+  const recentFields = listFields(shape?.example.value ?? null);
+  for (const field of fields) {
+    const recent = recentFields.find(({ path }) => path === field.path);
+    addTo(places, scalarText(field) ?? '', {
+      name: `value.${field.path}`,
+      recentId: recent && scalarText(recent),
+    });
+  }
+  for (const header of headers) {
+    const recent = shape?.example.headers.findLast((other) => other.key === header.key);
+    addTo(places, header.value, { name: `header.${header.key}`, recentId: recent?.value });
+  }
+  return places;
+}
+
+/** Takes the key from the rendered value, because a template can give each of them a different text. */
+export function withKeyFromField(text: MessageText, keyField: KeyField | undefined): MessageText {
+  const key = keyField && readKey(listFields(text.value), keyField);
+  return key === undefined ? text : { ...text, key };
+}
+
+function findIds(
+  { draft, plan, functions }: Original,
+  shape: TopicShape | undefined,
+): MessageIds | undefined {
+  // A text that differs between two renderings comes from a template, and stays as the template renders it.
+  const first = renderSeededText(plan, 1, 0, functions);
+  const second = renderSeededText(plan, 2, Date.UTC(2001, 1, 2), functions);
+  if ('problem' in first || 'problem' in second) return undefined;
+  const secondTexts = listFields(second.value.value).map(scalarText);
+  const fields = listFields(first.value.value).filter(
+    (field, index) => scalarText(field) === secondTexts[index],
+  );
+  const keyId = plan.keyFormat.name === 'schema' ? draft.key.replace(/^"(.*)"$/, '$1') : draft.key;
+  const isWord = plan.keyFormat.name === 'string' && /^[A-Za-z][\w-]{0,60}$/.test(keyId);
+  const variesKey = !isBytes(draft.keyFormat) && (isRenewable(keyId) || isWord) && !keyId.includes('{{');
+  const ownIds = findOwnIds(fields, draft.topic).filter((field) => isRenewable(scalarText(field) ?? ''));
+  const equalFields = variesKey ? listEqualFields(fields, keyId) : [];
+  const isTopicKey = ({ path }: JsonField): boolean => path === shape?.keyField?.path;
+  const equalIds = equalFields.filter(isIdLike);
+  const keyField =
+    equalIds.find(isTopicKey) ?? equalIds.find((field) => ownIds.includes(field)) ?? equalIds[0];
+  // A country such as `US` has no valid variants, and the key must still equal it.
+  // A number can equal the key by chance.
+  const repeatsData =
+    keyField === undefined && equalFields.some((field) => isTopicKey(field) || field.node.type === 'string');
+  const key = variesKey && !repeatsData ? keyId : undefined;
+  const varied = fields.filter((field) => field === keyField || ownIds.includes(field));
+  // A new order starts a new saga. A reply that only gets a new event ID still belongs to the existing one.
+  const hasNewEntity = varied.some(({ name }) => /^_?id$/i.test(name) || !isMessageId(name));
+  const isNewProcess = (name: string, id = ''): boolean =>
+    hasNewEntity && isProcessId(name) && isRenewable(id);
+  const isVaried = (field: JsonField): boolean =>
+    varied.includes(field) || (!field.path.includes('[]') && isNewProcess(field.name, scalarText(field)));
+  const headers = draft.headers.filter(({ key: name, value, format }) => {
+    if (isBytes(format) || value.includes('{{')) return false;
+    const repeatsKey = value === key && /(?:id|key)$/i.test(name);
+    return repeatsKey || isNewProcess(name, value) || (isMessageId(name) && isRenewable(value));
+  });
+  return { key, fields: fields.filter(isVaried), headers };
+}
+
+function isIdLike(field: JsonField): boolean {
+  if (hasIdName(field) || endsWithUuid(scalarText(field) ?? '')) return true;
+  return /(?:key|number|identifier|ref|reference|[_-]no)$/i.test(field.name) || field.name.endsWith('No');
+}
+
+function isRenewable(id: string): boolean {
+  return createId(id, [], (length) => '?'.repeat(length)) !== id;
+}
+
+function isBytes(format = ''): boolean {
+  return ['string(base64)', 'string(hex)', 'empty', 'null'].includes(format);
+}
+
+function listFields(value: string | null): readonly JsonField[] {
+  return listValueFields({ value: Buffer.from(value ?? '') });
+}

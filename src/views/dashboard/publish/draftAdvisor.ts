@@ -1,0 +1,383 @@
+/**
+ * Suggests a message for the topic of the Publish form, and warns if the form's message differs from the
+ * topic's recent messages or from the types in the code.
+ */
+
+import { setTimeout } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import type { Disposable } from '../../../base/disposable.ts';
+import { loadTopicShape } from '../../../client/formats/loadTopicShape.ts';
+import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
+import type { EncoderRequest, LoadedEncoder } from '../../../client/schemas/encoder.ts';
+import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
+import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
+import {
+  emptyText,
+  isTemplate,
+  type ProducerText,
+  planProducerText,
+} from '../../../formats/kafkaFile/producerText.ts';
+import { renderRecord } from '../../../formats/kafkaFile/render.ts';
+import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
+import { checkMessage } from '../../../formats/messages/shape/checkMessage.ts';
+import { type ShapeWarning, withoutGeneratedKey } from '../../../formats/messages/shape/compareShape.ts';
+import { createTypeSample } from '../../../formats/messages/shape/createTypeSample.ts';
+import type {
+  CodeLocation,
+  DeclaredPayload,
+  TopicPayloads,
+} from '../../../formats/messages/shape/declaredPayload.ts';
+import type { TopicShape } from '../../../formats/messages/shape/topicShape.ts';
+import { parseSchemaOrigin } from '../../../formats/schema/origin.ts';
+import type { RecordSide } from '../../../formats/schema/wire.ts';
+import { withEncoders } from '../../../services/run/planEncoders.ts';
+import type { DashboardHost } from '../host/dashboardHost.ts';
+import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
+import { CopyVariation, type Variation, withKeyFromField } from './copyVariation.ts';
+import { describeCopiedIds } from './describeCopiedIds.ts';
+import type { FormSchemas } from './draftSchemas.ts';
+import type { DraftWarning } from './publishProtocol.ts';
+import type { Draft, SendRequest } from './publishRequests.ts';
+import {
+  describeType,
+  type SourcedSuggestion,
+  suggestFromMessages,
+  suggestFromSaved,
+  suggestWithoutMessages,
+} from './suggestDraft.ts';
+
+export interface AdvisorDependencies {
+  readonly formSchemas: FormSchemas;
+  readonly workspaceState: DashboardHost['state'];
+  readonly flowCode: { onDidChange(listener: () => void): Disposable };
+  /** Creates a decoder that detects formats. Never rejects. */
+  createDecoder(topic: string): Promise<{ readonly decoder: RecordDecoder }>;
+  /** Loads the template functions when a record first needs them. */
+  loadTemplates(): Promise<TemplateFunctions>;
+  /** Returns undefined if the code cannot be read in time. Never rejects. */
+  findPayloads(topic: string, listener?: CodeLocation): Promise<TopicPayloads | undefined>;
+  openCode(location: CodeLocation): Promise<void>;
+  keepTestMessage(message: ProducerText): Promise<void>;
+  isExampleTopic(topic: string): boolean;
+}
+
+/** A draft that is ready to be rendered. Its plan has the encoders of its schemas. */
+export interface PlannedDraft {
+  readonly draft: Draft;
+  readonly plan: ProducerPlan;
+  readonly functions: TemplateFunctions | undefined;
+}
+
+type Frame = Pick<DashboardFrame, 'connection' | 'post' | 'now'>;
+
+interface SuggestionRequest {
+  readonly topic: string;
+  readonly listener: CodeLocation | undefined;
+  readonly typeName: string | undefined;
+}
+
+/** After this time, recent messages fill the form until the code has been read. */
+const maxCodeWaitMs = 500;
+
+export class DraftAdvisor {
+  readonly #frame: Frame;
+  readonly #deps: AdvisorDependencies;
+  readonly #encoderCache = new RecentEncoders();
+  readonly #variation: CopyVariation;
+  #sample: { connection: SessionConnection; topic: string; shape: TopicShape | undefined } | undefined;
+  /** The types in the code do not depend on the connection. `loaded` resolves when `payloads` is set. */
+  #declared: { topic: string; payloads: readonly DeclaredPayload[]; loaded: Promise<unknown> } | undefined;
+  #suggested:
+    | (SuggestionRequest & {
+        origin: SourcedSuggestion['origin'];
+        saved: TopicPayloads['saved'];
+        count: number;
+        fields: SourcedSuggestion['fields'];
+        noted: readonly DeclaredPayload[];
+        /** The warnings that the suggestion's notes already contain. */
+        differences: readonly string[];
+      })
+    | undefined;
+  /** Identifies the latest `suggest` call. Results of earlier calls are discarded. */
+  #suggestCount = 0;
+  #codeSubscription: Disposable | undefined;
+  /** Reading the blocks can start a scan, whose change event must not start the next read. */
+  #isReadingSaved = false;
+
+  constructor(frame: Frame, dependencies: AdvisorDependencies) {
+    this.#frame = frame;
+    this.#deps = dependencies;
+    this.#variation = new CopyVariation(dependencies.workspaceState);
+  }
+
+  /** Reads the topic and the code again, and posts a suggestion. It also works without a cluster. */
+  async suggest(topic: string, listener?: CodeLocation, typeName?: string): Promise<void> {
+    const { connection } = this.#frame;
+    const count = ++this.#suggestCount;
+    const isLatest = (): boolean => count === this.#suggestCount;
+    this.#encoderCache.clear();
+    const found = this.#findPayloads(topic, listener);
+    const shape = connection && (await this.#loadShape(connection, topic));
+    if (!isLatest()) return;
+    this.#sample = connection && { connection, topic, shape };
+    const request = { topic, listener, typeName };
+    const post = async (code: TopicPayloads | undefined): Promise<void> => {
+      const { origin, noted, ...suggestion } = await this.#createSuggestion(request, shape, code);
+      const isSaved = code?.saved?.some(({ text }) => text.value === suggestion.fields.value);
+      const { fields, differences } = isSaved
+        ? { fields: suggestion.fields, differences: [] }
+        : await this.#checkSample(topic, suggestion.fields, noted);
+      if (!isLatest()) return;
+      if (connection !== this.#frame.connection) return await this.suggest(topic, listener, typeName);
+      this.#suggested = {
+        ...request,
+        origin,
+        saved: code?.saved,
+        count,
+        fields,
+        noted,
+        differences,
+      };
+      const { l10n } = this.#deps.formSchemas;
+      const savedNotes = code?.savedNotes?.map(({ template, values }) => l10n.t(template, ...values)) ?? [];
+      const copyNotes = [
+        ...(suggestion.copyNotes ?? []),
+        ...differences.map((text) => l10n.t('In the suggestion: {0}', text)),
+      ];
+      this.#frame.post({
+        type: 'suggestion',
+        topic,
+        suggestion: {
+          ...suggestion,
+          notes: [...suggestion.notes, ...savedNotes],
+          fields,
+          copyNotes,
+          canOpen: origin !== undefined,
+        },
+      });
+    };
+    const needsCode = shape === undefined || listener !== undefined || typeName !== undefined;
+    if (!needsCode && this.#suggested?.topic !== topic && (await isSlow(found))) await post(undefined);
+    await post(await found);
+  }
+
+  /** While it is enabled, a change of the topic's PRODUCER blocks causes a new suggestion. */
+  watchSaved(isEnabled: boolean): void {
+    this.#codeSubscription?.dispose();
+    if (!isEnabled) return;
+    this.#codeSubscription = this.#deps.flowCode.onDidChange(() => {
+      if (!this.#isReadingSaved) void this.#refreshSaved();
+    });
+  }
+
+  async keep(draft: Draft): Promise<void> {
+    await this.#deps.keepTestMessage(draft);
+    await this.#refreshSaved();
+  }
+
+  async #refreshSaved(): Promise<void> {
+    if (this.#suggested === undefined) return;
+    const { topic, listener, typeName, saved = [], count } = this.#suggested;
+    this.#isReadingSaved = true;
+    const found = await this.#deps.findPayloads(topic, listener);
+    this.#isReadingSaved = false;
+    if (found === undefined || count !== this.#suggestCount) return;
+    if (!isDeepStrictEqual(found.saved ?? [], saved)) await this.suggest(topic, listener, typeName);
+  }
+
+  /** Shows the messages, the schema or the class from which the last suggestion came. */
+  async openSource(): Promise<void> {
+    if (this.#suggested?.origin === undefined) return;
+    const { topic, origin } = this.#suggested;
+    if (origin === 'messages') this.#frame.post({ type: 'show', view: 'messages', topic });
+    else if ('schema' in origin) await this.#deps.formSchemas.open(origin.schema);
+    else await this.#deps.openCode(origin.code);
+  }
+
+  /** Posts the warnings for a draft. An invalid draft has none, because publishing reports its errors. */
+  async check(id: number, draft: Draft): Promise<void> {
+    await this.#declared?.loaded;
+    const planned = await this.#plan(draft);
+    const warnings = planned ? this.findWarnings(planned) : [];
+    const variedNames = planned && this.#variation.plan(planned, this.#getShape(draft.topic))?.names;
+    this.#frame.post({ type: 'draftWarnings', id, warnings, variedNames: planned && (variedNames ?? []) });
+  }
+
+  /** Returns the function that sets the IDs and the key of each copy. */
+  createAdjuster(planned: PlannedDraft, { varies, keyField }: SendRequest): Variation['apply'] {
+    const variation = varies ? this.#variation.plan(planned, this.#getShape(planned.draft.topic)) : undefined;
+    const templateField = isTemplate(planned.draft.key) ? keyField : undefined;
+    return (text) => withKeyFromField(variation?.apply(text) ?? text, templateField);
+  }
+
+  saveCounters(): Promise<void> {
+    return this.#variation.saveCounters();
+  }
+
+  /** Compares a draft with what `suggest` has read. It sends no request, so it never delays publishing. */
+  findWarnings(planned: PlannedDraft): readonly DraftWarning[] {
+    if (this.#suggested === undefined || !this.#isSuggested(planned.draft)) return this.#compare(planned, []);
+    const { noted, differences } = this.#suggested;
+    return this.#compare(planned, noted).filter(({ message }) => !differences.includes(message));
+  }
+
+  /**
+   * Gives a sample the formats of the traffic, and returns the remaining differences. If the code and the
+   * traffic disagree, no sample satisfies both, which is not a mistake of the user.
+   */
+  async #checkSample(
+    topic: string,
+    fields: SourcedSuggestion['fields'],
+    noted: readonly DeclaredPayload[],
+  ): Promise<{ readonly fields: SourcedSuggestion['fields']; readonly differences: readonly string[] }> {
+    const draft = { ...emptyText, tombstone: false, copies: 1, stopAfter: null, topic, ...fields };
+    const planned = this.#hasModel(topic) ? await this.#plan(draft) : undefined;
+    const warnings = planned ? this.#compare(planned, noted) : [];
+    const formatChanges = warnings
+      .flatMap(({ fix }) => fix?.change ?? [])
+      .filter((change) => 'keyFormat' in change || 'valueFormat' in change);
+    const fixedFields: SourcedSuggestion['fields'] = Object.assign({}, fields, ...formatChanges);
+    const fixed = formatChanges.length > 0 ? await this.#plan({ ...draft, ...fixedFields }) : undefined;
+    if (fixed === undefined || 'problem' in renderRecord(fixed.plan, 0, this.#frame.now(), fixed.functions))
+      return { fields, differences: warnings.map(({ message }) => message) };
+    return { fields: fixedFields, differences: this.#compare(fixed, noted).map(({ message }) => message) };
+  }
+
+  #compare(
+    { draft, plan, functions }: PlannedDraft,
+    noted: readonly DeclaredPayload[],
+  ): readonly DraftWarning[] {
+    const { topic } = draft;
+    if (!this.#hasModel(topic)) return [];
+    const rendered = renderRecord(plan, 0, this.#frame.now(), functions);
+    if ('problem' in rendered) return [];
+    const warnings = checkMessage(rendered.value, this.#getShape(topic), this.#getPayloads(topic), noted);
+    return warnings.map((warning) => this.#localize(withoutGeneratedKey(warning, draft.value), draft));
+  }
+
+  /** The notes describe only the unchanged suggestion. After an edit, every listener can cause a warning. */
+  #isSuggested(draft: Draft): boolean {
+    const printContent = ({ key, value, headers = [] }: SourcedSuggestion['fields']): string =>
+      JSON.stringify([
+        key,
+        value,
+        headers.flatMap((header) => (header.key ? [header.key, header.value] : [])),
+      ]);
+    return printContent(draft) === printContent(this.#suggested?.fields ?? {});
+  }
+
+  #hasModel(topic: string): boolean {
+    return this.#getShape(topic) !== undefined || this.#getPayloads(topic).length > 0;
+  }
+
+  #getShape(topic: string): TopicShape | undefined {
+    const sample = this.#sample;
+    return sample?.topic === topic && sample.connection === this.#frame.connection ? sample.shape : undefined;
+  }
+
+  #getPayloads(topic: string): readonly DeclaredPayload[] {
+    return this.#declared?.topic === topic ? this.#declared.payloads : [];
+  }
+
+  async #loadShape({ service }: SessionConnection, topic: string): Promise<TopicShape | undefined> {
+    const { decoder } = await this.#deps.createDecoder(topic);
+    // On the example's topic, Eddy's traffic replaces the application.
+    return await loadTopicShape(service, topic, decoder, {
+      avoidsFailed: true,
+      includesOwn: this.#deps.isExampleTopic(topic),
+    });
+  }
+
+  /** The topic's earlier types stay in use until the new ones have been read. */
+  async #findPayloads(topic: string, listener: CodeLocation | undefined): Promise<TopicPayloads | undefined> {
+    const loaded = this.#deps.findPayloads(topic, listener);
+    const declared = { topic, payloads: this.#getPayloads(topic), loaded };
+    this.#declared = declared;
+    const found = await loaded;
+    declared.payloads = found?.payloads ?? [];
+    return found;
+  }
+
+  async #createSuggestion(
+    { topic, listener, typeName }: SuggestionRequest,
+    topicShape: TopicShape | undefined,
+    found: TopicPayloads | undefined,
+  ): Promise<SourcedSuggestion & { readonly noted: readonly DeclaredPayload[] }> {
+    const { l10n } = this.#deps.formSchemas;
+    const selected = createTypeSample(topic, found, topicShape, {
+      now: this.#frame.now(),
+      preferred: listener,
+      typeName,
+    });
+    const choices = {
+      types: selected.types.map((type) => ({ name: type.name, label: describeType(type, l10n) })),
+      typeName: selected.type?.name,
+      noted: selected.noted,
+    };
+    if (selected.origin === 'user')
+      return {
+        ...suggestFromSaved(selected.saved, selected.label, l10n),
+        keyField: topicShape?.keyField,
+        ...choices,
+      };
+    const shape = selected.origin === 'traffic' ? selected.shape : topicShape;
+    const loadDefault = async (side: RecordSide) => {
+      if (shape !== undefined && !shape.example[`${side}Schema`]) return undefined;
+      const origin = parseSchemaOrigin('');
+      const loaded = await this.#loadEncoder({ topic, side, origin, kind: undefined, message: undefined });
+      return loaded.failure ? undefined : loaded.encoder;
+    };
+    const [key, value] = await Promise.all([loadDefault('key'), loadDefault('value')]);
+    if (selected.origin === 'code')
+      return {
+        ...suggestWithoutMessages({ key, value }, selected.sample, found?.serializers, l10n),
+        ...choices,
+        // A schema replaces the sample's value and its notes.
+        noted: value === undefined ? selected.noted : [],
+      };
+    const notes = [...selected.notes, ...describeCopiedIds(selected.shape)];
+    const copyNotes = notes.map(({ template, values }) => l10n.t(template, ...values));
+    return { ...suggestFromMessages(selected.shape, { key, value }, l10n), copyNotes, ...choices };
+  }
+
+  async #plan(draft: Draft): Promise<PlannedDraft | undefined> {
+    const functions = hasTemplates(draft) ? await this.#deps.loadTemplates() : undefined;
+    const planned = planProducerText(draft, functions);
+    if (!('plan' in planned)) return undefined;
+    const loaded = await withEncoders(planned.plan, (request) => this.#loadEncoder(request));
+    return 'plan' in loaded ? { draft, plan: loaded.plan, functions } : undefined;
+  }
+
+  #loadEncoder(request: EncoderRequest): Promise<LoadedEncoder> {
+    const registry = this.#frame.connection?.registry;
+    return this.#encoderCache.get([request, registry?.url], this.#frame.now(), () =>
+      this.#deps.formSchemas.load(request, registry),
+    );
+  }
+
+  #localize({ field, template, values, fix }: ShapeWarning, draft: Draft): DraftWarning {
+    const { l10n } = this.#deps.formSchemas;
+    return {
+      field,
+      message: l10n.t(template, ...values),
+      fix: fix
+        ? { label: l10n.t(fix.template, ...fix.values), change: findChange(draft, fix.apply(draft)) }
+        : null,
+    };
+  }
+}
+
+function isSlow(found: Promise<unknown>): Promise<boolean> {
+  return Promise.race([found.then(() => false), setTimeout(maxCodeWaitMs, true, { ref: false })]);
+}
+
+export function hasTemplates({ key, value, headers }: Draft): boolean {
+  return [key, value, ...headers.map((header) => header.value)].some(isTemplate);
+}
+
+/** A removed schema becomes an empty string, because messages to the webview omit undefined properties. */
+function findChange(before: ProducerText, after: ProducerText): Partial<Draft> {
+  const names = Object.keys(after) as (keyof ProducerText)[];
+  const changed = names.filter((name) => !isDeepStrictEqual(before[name] ?? '', after[name] ?? ''));
+  return Object.fromEntries(changed.map((name) => [name, after[name] ?? '']));
+}

@@ -1,0 +1,199 @@
+/** The options of the file preview. They match the options of `eddy publish`. */
+import type { Localizer } from '../../../base/localizer.ts';
+import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
+import {
+  type InputFormat,
+  inputFormats,
+  isToolFormat,
+  toolNames,
+} from '../../../formats/messages/inputFormat.ts';
+import { type MessageOverrides, parseHeaderOption } from '../../../formats/messages/messageOverrides.ts';
+import type { HostDialogs } from '../host/dashboardHost.ts';
+
+export interface FileOptions extends MessageOverrides {
+  /** If undefined, the format is detected. */
+  readonly format?: InputFormat | undefined;
+  readonly usesCurrentTime?: boolean;
+}
+
+interface OptionRow {
+  readonly label: string;
+  /** Undefined if the option is not set. */
+  readonly current: string | undefined;
+  readonly detail: string;
+  /** Returns the changes, or undefined if the user cancels. */
+  edit(): Promise<FileOptions | undefined>;
+}
+
+interface TextOption extends Omit<OptionRow, 'edit'> {
+  /** `text` is undefined if the user empties the input. */
+  toChanges(text: string | undefined): FileOptions;
+  /** If it returns false, `detail` is shown as the error. */
+  isValid?(text: string): boolean;
+}
+
+export interface FileOptionsContext {
+  readonly host: HostDialogs;
+  readonly options: FileOptions;
+  /** The format in use. Undefined if the file could not be read. */
+  readonly format: InputFormat | undefined;
+  readonly partitionCount: number | undefined;
+}
+
+/** Prompts for an option and its value. Returns all options, or undefined if the user cancels. */
+export async function editFileOptions(context: FileOptionsContext): Promise<FileOptions | undefined> {
+  const { host, options } = context;
+  const items = listRows(context).map((row) => ({
+    label: row.label,
+    description: row.current ?? '',
+    detail: row.detail,
+    value: row,
+  }));
+  const selected = await host.pick(items, { title: host.l10n.t('Select an option to change') });
+  const changes = await selected?.edit();
+  return changes && { ...options, ...changes };
+}
+
+/** Returns one line for each option that is set. */
+export function describeFileOptions(context: FileOptionsContext): readonly string[] {
+  return listRows(context)
+    .filter(({ current }) => current !== undefined)
+    .map(({ label, current }) => `${label}: ${current}`);
+}
+
+/** Replaces the command-line flags in a warning of the reader with the names of these options. */
+export function toOptionNames(warning: string, l10n: Localizer): string {
+  const labels: Readonly<Record<string, string>> = {
+    '--format': l10n.t('File format'),
+    '--key-separator': l10n.t('Key separator'),
+    '--parse-headers': l10n.t('Headers in lines'),
+    '--null-marker': l10n.t('Null marker'),
+  };
+  return warning.replace(/--[a-z-]+/g, (flag) =>
+    flag in labels ? `"${l10n.t('Options…')} > ${labels[flag]}"` : flag,
+  );
+}
+
+function listRows(context: FileOptionsContext): readonly OptionRow[] {
+  const { host, options, format = options.format, partitionCount = 1 } = context;
+  const { l10n } = host;
+  return [
+    {
+      label: l10n.t('File format'),
+      current: format && describeInputFormat(format, l10n),
+      detail: l10n.t("JSON, CSV, text, or another tool's export."),
+      edit: () => pickFormat(host, format),
+    },
+    ...listKeyOptions(options, l10n).map((option) => toTextRow(host, option)),
+    ...listHeaderOptions(options, l10n).map((option) => toTextRow(host, option)),
+    toTextRow(host, {
+      label: l10n.t('Partition'),
+      current: options.partition?.toString(),
+      detail: l10n.t('Enter a partition from 0 to {0} for all messages.', partitionCount - 1),
+      isValid: (text) => /^\d+$/.test(text) && Number(text) < partitionCount,
+      toChanges: (text) => ({ partition: text === undefined ? undefined : Number(text) }),
+    }),
+    {
+      label: l10n.t('Timestamp'),
+      current: options.usesCurrentTime ? l10n.t('current time') : undefined,
+      detail: l10n.t("Switch between the file's timestamps and the current time."),
+      edit: async () => ({ usesCurrentTime: !options.usesCurrentTime }),
+    },
+    {
+      label: l10n.t('Headers in lines'),
+      current: options.parsesHeaders ? l10n.t('at the start of each line') : undefined,
+      detail: l10n.t("Switch on if each line starts with headers, as in Kafka's console tools."),
+      edit: async () => ({ parsesHeaders: !options.parsesHeaders }),
+    },
+    toTextRow(host, {
+      label: l10n.t('Null marker'),
+      current: options.nullMarker,
+      detail: l10n.t('Enter the text that means null in a line with a key or headers.'),
+      toChanges: (nullMarker) => ({ nullMarker }),
+    }),
+  ];
+}
+
+/** A key has one source, so setting one option removes the others. */
+function listKeyOptions(options: FileOptions, l10n: Localizer): readonly TextOption[] {
+  const noKey = { key: undefined, keyField: undefined, keySeparator: undefined };
+  const create = (name: keyof typeof noKey, label: string, detail: string): TextOption => ({
+    label,
+    detail,
+    current: options[name],
+    toChanges: (text) => (text === undefined ? { [name]: undefined } : { ...noKey, [name]: text }),
+  });
+  return [
+    create('key', l10n.t('Key'), l10n.t('Enter one key for all messages.')),
+    create(
+      'keyField',
+      l10n.t('Key field'),
+      l10n.t('Enter the column or field that has the key, such as customer.id.'),
+    ),
+    create(
+      'keySeparator',
+      l10n.t('Key separator'),
+      l10n.t('Enter the text between key and value in each line. {0} is a tab.', '\\t'),
+    ),
+  ];
+}
+
+/** Returns an option for each header, and one that adds a header. */
+function listHeaderOptions({ headers = [] }: FileOptions, l10n: Localizer): readonly TextOption[] {
+  return [...headers, undefined].map((header, index) => ({
+    label: header === undefined ? l10n.t('Add header') : l10n.t('Header'),
+    current: header && `${header.key}=${decodeUtf8(header.value ?? new Uint8Array())}`,
+    detail: l10n.t('Enter a header for all messages as NAME=VALUE.'),
+    isValid: (text) => parseHeaderOption(text) !== undefined,
+    toChanges(text = '') {
+      const edited = [...headers.slice(0, index), parseHeaderOption(text), ...headers.slice(index + 1)];
+      return { headers: edited.filter((entry) => entry !== undefined) };
+    },
+  }));
+}
+
+function toTextRow(host: HostDialogs, option: TextOption): OptionRow {
+  const { label, current = '', detail, isValid = () => true, toChanges } = option;
+  return {
+    ...option,
+    async edit() {
+      const entered = await host.input({
+        title: label,
+        prompt: detail,
+        value: current,
+        placeholder: host.l10n.t('Leave empty to remove this option'),
+        validate: (text) =>
+          text === '' || isValid(text) ? undefined : { severity: 'error', message: detail },
+      });
+      return entered === undefined ? undefined : toChanges(entered || undefined);
+    },
+  };
+}
+
+/** These options make the reader split lines, so they would override another format. */
+const noLineOptions: FileOptions = { keySeparator: undefined, parsesHeaders: false, nullMarker: undefined };
+
+async function pickFormat(
+  host: HostDialogs,
+  current: InputFormat | undefined,
+): Promise<FileOptions | undefined> {
+  const { l10n } = host;
+  const items = [undefined, ...inputFormats].map((format) => ({
+    label: format === undefined ? l10n.t('Detect automatically') : describeInputFormat(format, l10n),
+    value: format === 'text' ? { format } : { ...noLineOptions, format },
+    icon: format === current ? 'check' : 'blank',
+    isSelected: format === current,
+  }));
+  return await host.pick(items, { title: l10n.t('File format') });
+}
+
+function describeInputFormat(format: InputFormat, l10n: Localizer): string {
+  if (isToolFormat(format)) return toolNames[format];
+  const labels = {
+    json: l10n.t('JSON messages with key and value'),
+    values: l10n.t('JSON values, each sent whole'),
+    csv: 'CSV',
+    text: l10n.t('Text, one message per line'),
+  };
+  return labels[format];
+}

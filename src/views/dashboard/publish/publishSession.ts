@@ -1,0 +1,418 @@
+/**
+ * The host side of the Publish view. Inspects the form, publishes messages, and keeps the publish history.
+ */
+
+import { toKafkaError } from '../../../client/errors.ts';
+import type { ClusterProfile } from '../../../client/model.ts';
+import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
+import { followTopic, type SendSettings } from '../../../client/produce/sendSettings.ts';
+import {
+  planProducerText,
+  readProducerText,
+  writeProducerText,
+} from '../../../formats/kafkaFile/producerText.ts';
+import type { KafkaFileProblem } from '../../../formats/kafkaFile/syntax.ts';
+import type { Activities } from '../../../services/clusters/live/activities.ts';
+import { withEncoders } from '../../../services/run/planEncoders.ts';
+import type {
+  ClusterChoices,
+  DashboardViewId,
+  Draft,
+  DraftProblem,
+  PublishResult,
+  ScheduleStatus,
+} from '../dashboardProtocol.ts';
+import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
+import { type AdvisorDependencies, DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
+import { DraftInspector } from './draftInspector.ts';
+import { DraftSchemas } from './draftSchemas.ts';
+import type { TopicDefaults, TopicNameRules } from './inspectDraft.ts';
+import { withIsrShortage } from './isrShortage.ts';
+import { LargeValue } from './largeValue.ts';
+import type { LargeValueStore } from './largeValueStore.ts';
+import type { PublishedFiles } from './publishedFiles.ts';
+import { PublishHistory } from './publishHistory.ts';
+import { mergePublishResults, type PublishOutcome, publish } from './publishing.ts';
+import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
+
+export interface PublishDependencies extends AdvisorDependencies {
+  readonly rules: TopicNameRules;
+  /** Returns the configured partition and replica counts for a new topic. */
+  topicDefaults(): TopicDefaults;
+  explainNaming(): void;
+  clusters(): ClusterChoices;
+  startCluster(): Promise<unknown>;
+  /** Returns the localized message for a template or format problem. */
+  problemText(problem: KafkaFileProblem): string;
+  /** The localized message that is shown if the pasted text contains no PRODUCER block. */
+  readonly noProducerText: string;
+  readClipboard(): Promise<string>;
+  /** Opens the text as an untitled .kafka document. */
+  openKafkaText(text: string): Promise<void>;
+  /** Publishes messages from a file. Prompts for a topic if it is undefined. */
+  publishFile(topic: string | undefined): Promise<void>;
+  confirmMany(profile: ClusterProfile, topic: string, count: number): Promise<boolean>;
+  readonly publishedFiles: PublishedFiles;
+  every(intervalMs: number, tick: () => void): () => void;
+  readonly activities: Activities;
+  /** Persists a large form value across restarts. */
+  readonly largeValueStore: LargeValueStore;
+}
+
+interface PreparedSend extends PlannedDraft {
+  readonly id: string;
+  /**
+   * The connection that was selected when the user clicked Publish. The send never goes to another cluster.
+   */
+  readonly connection: SessionConnection;
+  readonly settings: SendSettings;
+}
+
+const activityId = 'schedule';
+
+export class PublishSession implements ViewSession {
+  readonly #frame: DashboardFrame;
+  readonly #deps: PublishDependencies;
+  readonly #schemas: DraftSchemas;
+  readonly #advisor: DraftAdvisor;
+  readonly #inspector: DraftInspector;
+  #inspectedFields = { topic: '', key: '', keyFormat: '' };
+  readonly #history: PublishHistory;
+  #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
+  readonly #largeValue: LargeValue;
+  #isClosed = false;
+  /** The controllers of the sends in progress, by send ID. */
+  readonly #abortControllers = new Map<string, AbortController>();
+
+  constructor(frame: DashboardFrame, dependencies: PublishDependencies) {
+    this.#frame = frame;
+    this.#deps = dependencies;
+    this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
+    this.#largeValue = new LargeValue(dependencies.largeValueStore);
+    this.#advisor = new DraftAdvisor(frame, dependencies);
+    this.#inspector = new DraftInspector(frame, dependencies, () => this.#postDraftInfo());
+    this.#history = new PublishHistory(dependencies.publishedFiles, (id) => {
+      this.#postHistory(id);
+      frame.notifyActivity();
+    });
+  }
+
+  receive(message: unknown): Promise<void> | undefined {
+    const request = publishRequest.safeParse(message).data;
+    return request && this.#handle(request);
+  }
+
+  sendInitialState(): void {
+    void this.#largeValue.load((value) => this.#frame.post({ type: 'largeValue', value }));
+    this.#postHistory(null);
+    this.#postSchedule();
+  }
+
+  setActiveView(view: DashboardViewId | null): void {
+    this.#advisor.watchSaved(view === 'publish');
+    if (view === 'publish') void this.#schemas.recheck();
+  }
+
+  /** Stops the schedule, which must not continue on another cluster. */
+  reconnect(): void {
+    this.#schedule?.runner.stop();
+    this.#endSchedule();
+    if (!this.#isClosed) void this.#schemas.recheck();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#history.dispose();
+    this.#advisor.watchSaved(false);
+    this.reconnect();
+  }
+
+  onMetadataUpdate(): void {
+    this.#postDraftInfo();
+  }
+
+  async #handle(request: PublishRequest): Promise<void> {
+    switch (request.type) {
+      case 'inspect':
+        return this.#inspect(request);
+      case 'checkSchema':
+        return await this.#schemas.check(request.field);
+      case 'schemaAction':
+        return await this.#schemas.runAction(request.action, request.field);
+      case 'suggest':
+        return await this.#advisor.suggest(request.topic, request.listener, request.typeName);
+      case 'openSuggestionSource':
+        return await this.#advisor.openSource();
+      case 'checkDraft':
+        return await this.#advisor.check(request.id, request.draft);
+      case 'publish':
+        if (!(await this.#confirm(request, request.draft.copies))) return;
+        if (request.setsUp && !(await this.#setUp(request))) return;
+        return await this.#publish(request).finally(() => this.#advisor.saveCounters());
+      case 'storeLargeValue':
+        return await this.#largeValue.addPart(request);
+      case 'cancelPublish':
+        return this.#abortControllers.get(request.id)?.abort();
+      case 'schedule':
+        if (!(await this.#confirm(request, Number.POSITIVE_INFINITY))) return;
+        return await this.#startSchedule(request);
+      case 'stopSchedule':
+        return this.#stopSchedule();
+      case 'pasteKafka':
+        return await this.#paste();
+      case 'keepDraft':
+        return await this.#advisor.keep(request.draft);
+      case 'saveKafka':
+        return await this.#deps.openKafkaText(writeProducerText(request.draft));
+      case 'publishFile':
+        return await this.#deps.publishFile(this.#canSend(request) ? request.topic : undefined);
+      case 'clearSends':
+        this.#history.clear();
+        return this.#postHistory(null);
+      case 'createTopic':
+        return await this.#createTopic(request.topic);
+      case 'explainNaming':
+        return this.#deps.explainNaming();
+    }
+  }
+
+  #inspect({ topic, key, keyFormat }: Extract<PublishRequest, { readonly type: 'inspect' }>): void {
+    // The error concerned the previous topic.
+    if (topic !== this.#inspectedFields.topic) this.#frame.clearActionError();
+    this.#inspectedFields = { topic, key, keyFormat };
+    this.#inspector.expirePartitioner();
+    this.#postDraftInfo();
+  }
+
+  async #confirm({ id, draft }: SendRequest, count: number): Promise<boolean> {
+    const { connection } = this.#frame;
+    if (connection === undefined) return true;
+    const isConfirmed = await this.#deps.confirmMany(connection.service.profile, draft.topic, count);
+    if (isConfirmed && this.#frame.connection === connection) return true;
+    this.#postProblems(id, []);
+    return false;
+  }
+
+  /** Starts the local cluster and creates the topic. Returns false after it has reported a failure. */
+  async #setUp({ id, draft: { topic } }: SendRequest): Promise<boolean> {
+    const { selected } = this.#deps.clusters();
+    const controller = new AbortController();
+    this.#abortControllers.set(id, controller);
+    controller.signal.addEventListener('abort', () => this.#postProblems(id, []));
+    const isWanted = (): boolean => !controller.signal.aborted && this.#deps.clusters().selected === selected;
+    let failure: string | undefined;
+    try {
+      if (this.#frame.connection === undefined && selected === 'embedded') {
+        await this.#deps.startCluster();
+        await this.#frame.refreshMetadata();
+      }
+      if (isWanted()) await this.#createTopic(topic);
+    } catch (error) {
+      const { name, message } = toKafkaError(error);
+      // A consumer that waits for the topic can create it first.
+      if (name === 'TOPIC_ALREADY_EXISTS') await this.#frame.refreshMetadata();
+      else failure = message;
+    } finally {
+      this.#abortControllers.delete(id);
+    }
+    if (isWanted() && this.#canSend({ topic })) return true;
+    if (controller.signal.aborted) return false;
+    const { l10n } = this.#deps.formSchemas;
+    const reason =
+      failure ??
+      this.#inspector.inspect(topic, '', '')?.creationError ??
+      l10n.t('The cluster is not ready. Try again.');
+    this.#postProblems(id, [{ field: null, message: l10n.t('No message was published. {0}', reason) }]);
+    return false;
+  }
+
+  async #publish(request: SendRequest): Promise<void> {
+    const { id, draft } = request;
+    const prepared = await this.#prepare(id, draft);
+    const result = prepared && (await this.#send(prepared, request));
+    if (result !== undefined && 'problem' in result) {
+      return this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);
+    }
+    if (result !== undefined && prepared !== undefined) {
+      this.#history.add(await withIsrShortage(prepared.connection.service, result.send));
+    }
+    this.#inspector.expirePartitioner();
+    if (prepared !== undefined || !this.#canSend(draft)) this.#postHistory(id);
+    this.#frame.notifyActivity();
+  }
+
+  /**
+   * Validates the draft and plans its records. Returns undefined if the draft cannot be sent. Problems in the
+   * form's fields are posted to the webview here. A deleted topic is reported separately, in a `draftInfo`
+   * update.
+   */
+  async #prepare(id: string, draft: Draft): Promise<PreparedSend | undefined> {
+    const { connection } = this.#frame;
+    if (connection === undefined || !this.#canSend(draft)) return undefined;
+    const functions = hasTemplates(draft) ? await this.#deps.loadTemplates() : undefined;
+    const planResult = planProducerText(draft, functions);
+    const settings = followTopic(connection.service);
+    if ('plan' in planResult)
+      return await this.#withSchemas({ id, connection, settings, draft, plan: planResult.plan, functions });
+    const problems = planResult.problems.map(({ field, problem }) => ({
+      field,
+      message: this.#deps.problemText(problem),
+    }));
+    this.#postProblems(id, problems);
+    return undefined;
+  }
+
+  /**
+   * Loads the current schemas from the registry and refreshes them in the form. The user can cancel while
+   * they load.
+   */
+  async #withSchemas(prepared: PreparedSend): Promise<PreparedSend | undefined> {
+    const { id, plan, connection } = prepared;
+    if (plan.keyFormat.name !== 'schema' && plan.valueFormat.name !== 'schema') return prepared;
+    const controller = new AbortController();
+    this.#abortControllers.set(id, controller);
+    controller.signal.addEventListener('abort', () => this.#postProblems(id, []));
+    const loaded = await withEncoders(plan, (request) =>
+      this.#deps.formSchemas.load(request, connection.registry),
+    ).finally(() => this.#abortControllers.delete(id));
+    if (controller.signal.aborted) return undefined;
+    void this.#schemas.recheck();
+    if ('plan' in loaded) return { ...prepared, plan: loaded.plan };
+    const message = this.#deps.formSchemas.l10n.t('No message was published. {0}', loaded.failure.message);
+    this.#postProblems(id, [{ field: null, message }]);
+    return undefined;
+  }
+
+  #canSend({ topic }: Pick<Draft, 'topic'>): boolean {
+    const { connection, cluster } = this.#frame;
+    return connection !== undefined && cluster?.topics.some(({ name }) => name === topic) === true;
+  }
+
+  async #send(prepared: PreparedSend, request: SendRequest): Promise<PublishOutcome | undefined> {
+    const { id, connection, draft } = prepared;
+    const topic = this.#frame.cluster?.topics.find(({ name }) => name === draft.topic);
+    if (topic === undefined || !this.#isCurrent(prepared)) return undefined;
+    const controller = new AbortController();
+    this.#abortControllers.set(id, controller);
+    return await publish(connection.service, {
+      ...prepared,
+      warnings: this.#advisor.findWarnings(prepared).map(({ message }) => message),
+      adjust: this.#advisor.createAdjuster(prepared, request),
+      partitions: topic.partitions.length,
+      signal: controller.signal,
+      now: () => this.#frame.now(),
+      seed: () => Math.floor(Math.random() * 2 ** 31),
+      problemText: (problem) => this.#deps.problemText(problem),
+      onProgress: (sent) => this.#frame.post({ type: 'progress', id, sent, total: draft.copies }),
+    }).finally(() => this.#abortControllers.delete(id));
+  }
+
+  /**
+   * Returns false if the cluster was switched or the dashboard was closed, which can happen while templates
+   * load.
+   */
+  #isCurrent({ connection }: PreparedSend): boolean {
+    return !this.#isClosed && this.#frame.connection === connection;
+  }
+
+  async #startSchedule(request: SendRequest): Promise<void> {
+    const { id, draft } = request;
+    const prepared = await this.#prepare(id, draft);
+    const intervalMs = prepared?.plan.intervalMs;
+    if (prepared === undefined || intervalMs === undefined || this.#schedule !== undefined) return;
+    if (!this.#isCurrent(prepared)) return;
+    let total: PublishResult | undefined;
+    const runner: PublishSchedule = new PublishSchedule({
+      intervalMs,
+      stopAfter: draft.stopAfter,
+      send: async () => {
+        const result = await this.#send(prepared, request);
+        if (result === undefined) return undefined;
+        if ('problem' in result) {
+          this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);
+          return undefined;
+        }
+        const send = await withIsrShortage(prepared.connection.service, result.send);
+        total = total === undefined ? send : mergePublishResults(total, send);
+        this.#history.add(total);
+        this.#postHistory(null);
+        const sent = total.partitions.reduce((sum, { count }) => sum + count, 0);
+        if (this.#schedule?.runner === runner) {
+          this.#schedule = { runner, status: { ...this.#schedule.status, sent } };
+          this.#postSchedule();
+        }
+        this.#frame.notifyActivity();
+        return send;
+      },
+      ended: () => {
+        if (this.#schedule?.runner !== runner) return;
+        // Post the history before the schedule is cleared, so that the form shows how many records were sent
+        // and why the schedule ended.
+        this.#postHistory(id);
+        this.#endSchedule();
+      },
+      every: this.#deps.every,
+    });
+    this.#schedule = { runner, status: { id, topic: draft.topic, intervalMs, sent: 0, isStopping: false } };
+    this.#postSchedule();
+    const activity = { kind: 'schedule', topic: draft.topic, interval: intervalMs } as const;
+    this.#deps.activities.add(activityId, activity, () => this.#stopSchedule());
+    runner.start();
+  }
+
+  /** Stops the schedule. It ends when its last send completes. */
+  #stopSchedule(): void {
+    this.#schedule?.runner.stop();
+    if (this.#schedule === undefined) return;
+    const { runner, status } = this.#schedule;
+    this.#schedule = { runner, status: { ...status, isStopping: true } };
+    this.#postSchedule();
+  }
+
+  #endSchedule(): void {
+    if (this.#schedule === undefined) return;
+    this.#schedule = undefined;
+    this.#deps.activities.remove(activityId);
+    this.#postSchedule();
+  }
+
+  async #paste(): Promise<void> {
+    const text = readProducerText(await this.#deps.readClipboard());
+    if (text === undefined)
+      return this.#postProblems('', [{ field: null, message: this.#deps.noProducerText }]);
+    this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
+  }
+
+  async #createTopic(name: string): Promise<void> {
+    const { connection } = this.#frame;
+    const info = this.#inspector.inspect(name, '', '');
+    if (connection === undefined || info === undefined || info.exists || info.creationError !== null) {
+      return;
+    }
+    const { partitions, replicas } = info;
+    await connection.service.createTopic({ name, partitions, replicationFactor: replicas });
+    this.#frame.clearActionError();
+    await this.#frame.refreshMetadata();
+  }
+
+  #postDraftInfo(): void {
+    const { topic, key, keyFormat } = this.#inspectedFields;
+    const info = this.#inspector.inspect(topic, key, keyFormat);
+    if (info === undefined) return;
+    const isDenied = !info.exists && topic !== '' && this.#frame.isTopicDenied(topic);
+    const access = isDenied ? 'denied' : 'unchecked';
+    this.#frame.postIfChanged({ type: 'draftInfo', info: isDenied === false ? info : { ...info, access } });
+  }
+
+  #postProblems(id: string, problems: readonly DraftProblem[]): void {
+    this.#frame.post({ type: 'draftProblems', id, problems });
+  }
+
+  #postSchedule(): void {
+    this.#frame.post({ type: 'schedule', schedule: this.#schedule?.status ?? null });
+  }
+
+  #postHistory(finished: string | null): void {
+    this.#frame.post({ type: 'sends', sends: this.#history.sends, finished });
+  }
+}

@@ -1,0 +1,39 @@
+/**
+ * Registers a schema file with its references, and prompts first if other people or subjects are affected.
+ */
+import { basename } from 'node:path';
+import { linkSource, registerSource } from '../../../client/schemas/registerSource.ts';
+import type { RegistryAdmin } from '../../../client/schemas/registryService.ts';
+import type { SchemaSource } from '../../../formats/schema/schema.ts';
+import type { HostDialogs } from '../host/dashboardHost.ts';
+
+interface Registration {
+  readonly registry: RegistryAdmin;
+  /** True if other people may use the registry. */
+  readonly isShared: boolean;
+  readonly file: string;
+  readonly source: SchemaSource;
+  readonly subject: string;
+}
+
+/** Returns false if the user cancels. */
+export async function registerSchemaFile(
+  host: HostDialogs,
+  { registry, isShared, file, source, subject }: Registration,
+): Promise<boolean> {
+  const { l10n } = host;
+  const name = basename(file);
+  const { missing } = await linkSource(registry, subject, source);
+  if (isShared || missing.length > 0) {
+    const lines = [l10n.t('Schema registry: {0}', registry.url)];
+    if (missing.length > 0)
+      lines.push(l10n.t('These references are registered first: {0}', missing.join(', ')));
+    const message = l10n.t('Register {0} in {1}?', name, subject);
+    const actions = [l10n.t('Register')];
+    if (!(await host.confirm({ severity: 'info', message, detail: lines.join('\n'), actions }))) return false;
+  }
+  const registered = await registerSource(registry, subject, source);
+  const version = l10n.t('{0}, version {1}', registered.subject, registered.version);
+  void host.notify('info', l10n.t('Registered {0} as {1}.', name, version));
+  return true;
+}

@@ -1,0 +1,130 @@
+/** Sends the messages of a file, and reports the result in a notification and in the publish history. */
+
+import { randomUUID } from 'node:crypto';
+import { monotonicNow } from '../../../base/clock.ts';
+import { errorMessage } from '../../../base/errors.ts';
+import { describeOutcomeLines, describeOutcomes } from '../../../client/produce/describeOutcomes.ts';
+import type { LineMessage } from '../../../client/produce/messageReader.ts';
+import { PublishPipeline, type PublishReport } from '../../../client/produce/publishPipeline.ts';
+import { cancelledError } from '../../../client/produce/sendCancellation.ts';
+import { countInDoubt } from '../../../client/produce/sendError.ts';
+import { followTopic } from '../../../client/produce/sendSettings.ts';
+import { SentOffsets } from '../../../client/produce/sentOffsets.ts';
+import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts';
+import { LineError } from '../../../formats/messages/lineError.ts';
+import { createCountReporter } from '../host/progress.ts';
+import { type FileInput, type FileTarget, toPipelineOptions } from './checkFile.ts';
+import type { PublishError } from './publishProtocol.ts';
+import { ensurePeriod } from './topicEncoding.ts';
+
+export async function sendFile(target: FileTarget, input: FileInput, messageCount: number): Promise<void> {
+  const { host, topic, publishedFiles } = target;
+  const { l10n } = host;
+  const startMs = monotonicNow();
+  const offsets = new SentOffsets();
+  const retries: string[] = [];
+  const result = await host.withProgress(l10n.t('Publishing to {0}', topic), (signal, progress) =>
+    new PublishPipeline({
+      ...toPipelineOptions(target, input),
+      produceOptions: {
+        ...followTopic(target.service),
+        signal,
+        onRetry: (error) => retries.push(error.name),
+      },
+      maxBatchMessages: chooseBatchMessages(messageCount),
+      onProgress: createCountReporter(progress, messageCount, l10n),
+      onAcknowledged: (_message, record) => offsets.add(record),
+      // The user has confirmed the warnings in the preview.
+      onWarning: () => {},
+    }).send(() => readValidated(input)),
+  );
+  const tombstoneCount = result.sentTombstones;
+  publishedFiles.add({
+    id: randomUUID(),
+    at: startMs,
+    topic,
+    key: '',
+    tombstone: false,
+    copies: messageCount,
+    file: { name: input.name, tombstoneCount },
+    partitions: offsets.ranges,
+    durationMs: monotonicNow() - startMs,
+    acks: 'all',
+    replicas: offsets.smallestIsr,
+    retries: { count: retries.length, reasons: [...new Set(retries)] },
+    error: result.sent < messageCount ? toPublishError(result) : null,
+    draft: null,
+  });
+  notifyResult(result, messageCount, tombstoneCount, target);
+}
+
+/** The file can become unreadable after its validation. The result must still count the sent messages. */
+async function* readValidated({ source }: FileInput): AsyncGenerator<readonly LineMessage[]> {
+  let line = 0;
+  try {
+    for await (const batch of source()) {
+      line = batch.at(-1)?.line ?? line;
+      yield batch;
+    }
+  } catch (error) {
+    throw error instanceof LineError ? error : new LineError(line + 1, '{0}', errorMessage(error));
+  }
+}
+
+function toPublishError({ failure, lineError }: PublishReport): PublishError {
+  if (failure === undefined && lineError !== undefined)
+    return { name: 'UNKNOWN', message: lineError.message, retriable: false };
+  const error = failure?.error ?? cancelledError();
+  const { name, message, retriable } = error;
+  return { name, message, retriable, possiblyStored: countInDoubt(error) };
+}
+
+function notifyResult(
+  { sent, failure, lineError }: PublishReport,
+  messageCount: number,
+  tombstoneCount: number,
+  target: FileTarget,
+): void {
+  const { host, topic } = target;
+  const { l10n } = host;
+  const [sentText, totalText] = [l10n.count(sent), l10n.count(messageCount)];
+  const describeFailure = (reason: string): string =>
+    l10n.t(
+      'Sent {0} of {1} messages to {2}, then failed: {3}',
+      sentText,
+      totalText,
+      topic,
+      ensurePeriod(reason),
+    );
+  const outcomes =
+    failure === undefined
+      ? []
+      : [describeOutcomes(failure, sent, messageCount, l10n), ...describeOutcomeLines(failure, l10n)];
+  if (failure !== undefined && failure.error.name !== cancelledError().name) {
+    void host.notify('error', [describeFailure(failure.error.message), ...outcomes].join(' '));
+  } else if (lineError !== undefined) {
+    void host.notify(
+      'error',
+      describeFailure(l10n.t('Line {0}: {1}', lineError.line, lineError.localize(l10n))),
+    );
+  } else if (sent < messageCount) {
+    const text = l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', sentText, totalText, topic);
+    const isInDoubt = failure !== undefined && countInDoubt(failure.error) > 0;
+    void host.notify('info', isInDoubt ? [text, ...outcomes].join(' ') : text);
+  } else if (tombstoneCount > 0) {
+    const text = l10n.t(
+      'Messages sent to {0}: {1} (tombstones: {2})',
+      topic,
+      sentText,
+      l10n.count(tombstoneCount),
+    );
+    void offerToViewMessages(text, target);
+  } else {
+    void offerToViewMessages(l10n.t('Messages sent to {0}: {1}', topic, sentText), target);
+  }
+}
+
+async function offerToViewMessages(text: string, { host, topic, showMessages }: FileTarget): Promise<void> {
+  const viewLabel = host.l10n.t('View Messages');
+  if ((await host.notify('info', text, viewLabel)) === viewLabel) await showMessages(topic);
+}

@@ -1,0 +1,153 @@
+/**
+ * Suggests the content of the Publish form for a topic. Saved and recent messages are the best evidence.
+ * Without them, the value comes from the topic's schema, or else from the types in the code. The serializers
+ * in the workspace only add formats and headers.
+ */
+
+import { basename } from 'node:path';
+import type { Localizer } from '../../../base/localizer.ts';
+import type { TopicEncoder } from '../../../client/schemas/encoder.ts';
+import { schemaExampleText } from '../../../formats/kafkaFile/schemaExample.ts';
+import type { ShapeText } from '../../../formats/messages/shape/compareShape.ts';
+import type {
+  CodeLocation,
+  ConfiguredSerializers,
+  SavedMessage,
+} from '../../../formats/messages/shape/declaredPayload.ts';
+import { typeIdHeader } from '../../../formats/messages/shape/listeners.ts';
+import type { MessageType } from '../../../formats/messages/shape/messageTypes.ts';
+import type { PayloadSample } from '../../../formats/messages/shape/payloadSample.ts';
+import type { TopicShape } from '../../../formats/messages/shape/topicShape.ts';
+import { formatNameByKind } from '../../../formats/schema/origin.ts';
+import type { RecordSide } from '../../../formats/schema/wire.ts';
+import type { DraftSuggestion } from './publishProtocol.ts';
+
+/** The encoders of the topic's default schemas. */
+type TopicEncoders = { readonly [side in RecordSide]: TopicEncoder | undefined };
+
+export interface SourcedSuggestion extends Omit<DraftSuggestion, 'canOpen'> {
+  /** The source that the label opens. */
+  readonly origin:
+    | 'messages'
+    | { readonly schema: TopicEncoder }
+    | { readonly code: CodeLocation }
+    | undefined;
+}
+
+/** The form cannot edit a longer text. */
+const maxTextLength = 64 * 1024;
+
+export function describeType({ name, origin }: MessageType, l10n: Localizer): string {
+  if (origin === 'user') return l10n.t('{0} · saved', name);
+  return origin === 'traffic' ? l10n.t('{0} · from messages', name) : l10n.t('{0} · from code', name);
+}
+
+export function suggestFromSaved(
+  { text, site }: SavedMessage,
+  label: ShapeText,
+  l10n: Localizer,
+): SourcedSuggestion {
+  const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers } = text;
+  return {
+    source: l10n.t(label.template, ...label.values),
+    origin: { code: site },
+    notes: [],
+    fields: { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers },
+  };
+}
+
+export function suggestFromMessages(
+  { example, sampleSize, keyField }: TopicShape,
+  encoders: TopicEncoders,
+  l10n: Localizer,
+): SourcedSuggestion {
+  const { keyFormat, valueFormat, headers } = example;
+  const getText = (side: RecordSide): string => (example[side].length > maxTextLength ? '' : example[side]);
+  // The latest version is not pinned, so that the form uses a new version as soon as it is registered.
+  const getSchema = (side: RecordSide): string | undefined => {
+    const latest = encoders[side]?.registered;
+    const schema = example[`${side}Schema`];
+    return latest !== undefined && schema === `${latest.subject} ${latest.version}` ? undefined : schema;
+  };
+  return {
+    source:
+      sampleSize === 1
+        ? l10n.t('Suggested from the last message')
+        : l10n.t('Suggested from the last {0} messages', sampleSize),
+    origin: 'messages',
+    keyField,
+    notes: [],
+    fields: {
+      key: getText('key'),
+      keyFormat,
+      keySchema: getSchema('key'),
+      value: getText('value'),
+      valueFormat,
+      valueSchema: getSchema('value'),
+      headers,
+    },
+  };
+}
+
+/** The label names the source of the value. The notes name the sources of the other fields. */
+export function suggestWithoutMessages(
+  encoders: TopicEncoders,
+  sample: PayloadSample,
+  serializers: ConfiguredSerializers | undefined,
+  l10n: Localizer,
+): SourcedSuggestion {
+  const { fields, usesSerializers } = combineSources(encoders, sample, serializers);
+  const { label, source } = sample;
+  const notes: string[] = [];
+  if (encoders.key) notes.push(l10n.t('The key is an example of {0}.', describeSchemaSource(encoders.key)));
+  if (serializers && usesSerializers)
+    notes.push(l10n.t('Formats and headers are from {0}.', serializers.file));
+  if (encoders.value !== undefined) {
+    const name = describeSchemaSource(encoders.value);
+    return { source: l10n.t('Suggested from {0}', name), origin: { schema: encoders.value }, notes, fields };
+  }
+  return {
+    source: l10n.t(label.template, ...label.values),
+    origin: source && { code: source.declaration ?? source.site },
+    notes: [...sample.notes.map(({ template, values }) => l10n.t(template, ...values)), ...notes],
+    fields,
+  };
+}
+
+/** For each side, a schema overrides the type in the code, which overrides the serializer. */
+export function combineSources(
+  encoders: TopicEncoders,
+  sample: PayloadSample,
+  serializers: ConfiguredSerializers | undefined,
+): { readonly fields: PayloadSample['fields']; readonly usesSerializers: boolean } {
+  let { fields } = sample;
+  let usesSerializers = false;
+  for (const side of ['key', 'value'] as const) {
+    const encoder = encoders[side];
+    const format = serializers?.[`${side}Format`] ?? '';
+    const isDeclared = side === 'key' ? fields.key !== '' : sample.source !== undefined;
+    const needsSchema = Object.values<string>(formatNameByKind).includes(format);
+    if (encoder !== undefined) {
+      const text = schemaExampleText(encoder, side, true);
+      fields = { ...fields, [side]: text, [`${side}Format`]: formatNameByKind[encoder.kind] };
+    } else if (format !== '' && format !== 'string' && (needsSchema || !isDeclared)) {
+      // Most formats cannot encode the `{}` that represents an unknown value.
+      fields = { ...fields, [side]: isDeclared ? fields[side] : '', [`${side}Format`]: format };
+      usesSerializers = true;
+    }
+  }
+  // A schema's deserializer does not read the type header, and a known type has already decided on it.
+  const hasType = encoders.value !== undefined || sample.source !== undefined;
+  const declared = fields.headers.filter(({ key }) => key !== typeIdHeader || encoders.value === undefined);
+  const configured = (serializers?.headers ?? []).filter(
+    ({ key }) => !(key === typeIdHeader && hasType) && !declared.some((header) => header.key === key),
+  );
+  return {
+    fields: { ...fields, headers: [...declared, ...configured] },
+    usesSerializers: usesSerializers || configured.length > 0,
+  };
+}
+
+function describeSchemaSource({ registered, file = '' }: TopicEncoder): string {
+  return registered?.subject ?? basename(file);
+}

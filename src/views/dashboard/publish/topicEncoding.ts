@@ -1,0 +1,52 @@
+/** Encodes the messages of a file or a selection with the topic's schemas or formats. */
+import { basename } from 'node:path';
+import type { Localizer } from '../../../base/localizer.ts';
+import type { PayloadEncoder, PayloadEncoders } from '../../../client/produce/payloadEncoders.ts';
+import { loadTopicEncoders } from '../../../client/produce/topicEncoders.ts';
+import type { RegistryService } from '../../../client/schemas/registryService.ts';
+import type { HostDialogs } from '../host/dashboardHost.ts';
+import { createEncoderContext, type PublishScope } from './publishScope.ts';
+
+export const noEncoders: PayloadEncoders = new Map();
+
+/** If a schema cannot be loaded, offers to publish without it. Returns undefined if the user declines. */
+export async function loadEncodersOrPrompt(
+  scope: PublishScope,
+  topic: string,
+  registry: RegistryService | undefined,
+): Promise<PayloadEncoders | undefined> {
+  const context = await createEncoderContext(scope, registry);
+  const loaded = await loadTopicEncoders(topic, context);
+  if ('encoders' in loaded) return loaded.encoders;
+  return (await offerUnencoded(scope.host, loaded.failure.message)) ? noEncoders : undefined;
+}
+
+/** Shows an encoding error. Returns true if the user selects to publish the text unchanged. */
+export async function offerUnencoded(host: HostDialogs, reason: string): Promise<boolean> {
+  const { l10n } = host;
+  const text = l10n.t('{0} Nothing was sent.', ensurePeriod(reason));
+  return (await host.notify('error', text, getUnencodedLabel(l10n))) !== undefined;
+}
+
+export function getUnencodedLabel(l10n: Localizer): string {
+  return l10n.t('Publish Without Encoding');
+}
+
+/** Returns one sentence for each encoder. */
+export function describeEncoders(encoders: PayloadEncoders, l10n: Localizer): readonly string[] {
+  return [...encoders].map(([side, encoder]) =>
+    side === 'key'
+      ? l10n.t('Keys are encoded with {0}.', getEncoderName(encoder, l10n))
+      : l10n.t('Values are encoded with {0}.', getEncoderName(encoder, l10n)),
+  );
+}
+
+function getEncoderName({ format, schema }: PayloadEncoder, l10n: Localizer): string {
+  if (schema === undefined) return format.name === 'string' ? `string(${format.encoding})` : format.name;
+  const { registered, file = '' } = schema;
+  return registered ? l10n.t('{0}, version {1}', registered.subject, registered.version) : basename(file);
+}
+
+export function ensurePeriod(text: string): string {
+  return /[.!?。]$/.test(text) ? text : `${text}.`;
+}

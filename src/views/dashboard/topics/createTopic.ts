@@ -1,0 +1,18 @@
+/** Creates a topic from the dashboard, without a tree that would show the result. */
+import type { ClusterService } from '../../../client/clusterService.ts';
+import type { ActionInputs } from '../actionInputs.ts';
+import { promptForTopic } from './promptForTopic.ts';
+
+/** Runs the wizard, and creates the topic. Returns false if the user cancels. */
+export async function createTopic(
+  { host, cluster, project }: ActionInputs,
+  service: ClusterService,
+  name: string,
+): Promise<boolean> {
+  const defaults = cluster.access.topicDefaults;
+  const topic = await promptForTopic(host, { service, rules: project.nameRules.rules(), defaults, name });
+  if (topic === undefined) return false;
+  await service.createTopic(topic);
+  void host.notify('info', host.l10n.t('Created topic {0}.', topic.name));
+  return true;
+}

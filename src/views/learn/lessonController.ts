@@ -1,0 +1,278 @@
+/**
+ * Runs the lessons. It checks the open lesson against the live cluster and executes the actions of its
+ * buttons. It does not depend on VS Code.
+ */
+
+import type { Disposable } from '../../base/disposable.ts';
+import { Emitter } from '../../base/emitter.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import { isPracticeClientId } from '../../base/practiceClientId.ts';
+import { toKafkaError } from '../../client/errors.ts';
+import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
+import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
+import type { WorkspaceState } from '../dashboard/messages/savedFilters.ts';
+import type { LearnRequest } from './learnProtocol.ts';
+import { type Lesson, type LessonAction, type LessonSnapshot, learnGroup, learnTopic } from './lesson.ts';
+import { LessonRun } from './lessonRun.ts';
+import { type LessonToolDependencies, LessonTools } from './lessonTools.ts';
+import { findObstacle, type LessonObstacle } from './obstacles.ts';
+import { WrittenMessages } from './writtenMessages.ts';
+
+export interface LessonControllerDependencies extends LessonToolDependencies {
+  readonly live: Pick<LiveCluster, 'cluster' | 'snapshot' | 'refresh' | 'watch' | 'onDidChange'>;
+  readonly lessons: readonly Lesson[];
+  /** Stores the lessons that the user has completed. */
+  readonly globalState: WorkspaceState;
+  /** Stores the topics that lessons have created on this workspace's cluster. */
+  readonly workspaceState: WorkspaceState;
+  readonly l10n: Localizer;
+  readonly shown: Readonly<DashboardViewState>;
+  now(): number;
+}
+
+type PressedButton = Extract<LearnRequest, { readonly type: 'press' }>['button'];
+
+const doneKey = 'eddy.learn.done';
+const topicsKey = 'eddy.learn.topics';
+const pollIntervalMs = 1_000;
+const pauseTrafficAfterMs = 60_000;
+
+export class LessonController {
+  readonly lessons: readonly Lesson[];
+  readonly #deps: LessonControllerDependencies;
+  readonly #tools: LessonTools;
+  readonly #written = new WrittenMessages();
+  readonly #changed = new Emitter();
+  readonly onDidChange = this.#changed.event;
+  readonly #liveSubscription: Disposable;
+  /** Serializes the operations that open and close lessons. */
+  #queue: Promise<void> = Promise.resolve();
+  #run: LessonRun | undefined;
+  #failure: string | undefined;
+  #isVisible = false;
+  #lastVisibleMs = 0;
+  /** True if the lesson's background publishing is paused, because the lesson has been hidden for a while. */
+  #isTrafficPaused = false;
+  #topicWatch: Disposable | undefined;
+  #stopPolling: (() => void) | undefined;
+
+  constructor(dependencies: LessonControllerDependencies) {
+    this.#deps = dependencies;
+    this.lessons = dependencies.lessons;
+    this.#tools = new LessonTools(dependencies);
+    this.#liveSubscription = dependencies.live.onDidChange(() => this.#fireChange());
+  }
+
+  /** The run of the open lesson. */
+  get run(): LessonRun | undefined {
+    return this.#run;
+  }
+
+  /** The error of the last action, if it failed. */
+  get failure(): string | undefined {
+    return this.#failure;
+  }
+
+  /**
+   * The current state of the cluster. Undefined if the embedded cluster is not running or has not been polled
+   * yet.
+   */
+  get snapshot(): LessonSnapshot | undefined {
+    const embedded = this.#deps.embeddedCluster();
+    const { snapshot } = this.#deps.live;
+    if (embedded === undefined || snapshot === undefined) return undefined;
+    return {
+      at: this.#deps.now(),
+      reading: snapshot,
+      nodes: embedded.nodes,
+      consumers: this.#deps.practice.listConsumers(learnGroup),
+      clients: embedded.clients.filter((id) => !isOwnClient(id)),
+      written: this.#written.all,
+      shown: { ...this.#deps.shown },
+    };
+  }
+
+  /** The problem that blocks the open lesson, or all lessons if none is open. */
+  get obstacle(): LessonObstacle | undefined {
+    return findObstacle(this.snapshot, this.#run?.lesson, this.#deps.l10n);
+  }
+
+  isDone({ id }: Lesson): boolean {
+    return this.#doneIds.includes(id);
+  }
+
+  /** The existing topics that lessons have created. */
+  get topics(): readonly string[] {
+    const existing = this.#deps.live.cluster?.topics.map(({ name }) => name) ?? [];
+    return [...new Set([learnTopic, ...readStoredList(this.#deps.workspaceState, topicsKey)])].filter(
+      (name) => existing.includes(name),
+    );
+  }
+
+  setVisible(visible: boolean): void {
+    this.#isVisible = visible;
+    this.#updatePolling();
+  }
+
+  /** Starts a lesson from its first step, and opens its view. Starts the cluster first if necessary. */
+  async open(lesson: Lesson): Promise<void> {
+    await this.#enqueue(() => this.#open(lesson));
+  }
+
+  /** Returns to the list of lessons. Stopped brokers stay down, and the list shows a notice about them. */
+  async close(): Promise<void> {
+    await this.#enqueue(() => this.#close());
+  }
+
+  /** Executes the action of a button. */
+  async press(button: PressedButton): Promise<void> {
+    const action = this.#findAction(button);
+    if (action === undefined) return;
+    if (button === 'step') this.#run?.recordPress(this.#deps.now());
+    await this.#runAndReport(() => action.run(this.#tools));
+    this.#checkStep();
+  }
+
+  /** Deletes the topics and the group that lessons have created. */
+  async removeLessonData(): Promise<void> {
+    await this.#enqueue(async () => {
+      await this.#close();
+      await this.#runAndReport(async () => {
+        await this.#tools.remove(this.topics);
+        await this.#deps.workspaceState.update(topicsKey, undefined);
+      });
+    });
+  }
+
+  dispose(): void {
+    this.#liveSubscription.dispose();
+    this.#changed.dispose();
+    void this.close();
+  }
+
+  #enqueue(task: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(task);
+    this.#queue = done.catch(() => undefined); // The caller receives the error through `done`.
+    return done;
+  }
+
+  async #open(lesson: Lesson): Promise<void> {
+    await this.#close();
+    await this.#runAndReport(async () => {
+      if (this.#deps.embeddedCluster() === undefined) await this.#tools.startCluster();
+      await this.#deps.live.refresh();
+      if (lesson.usesTopic && !this.topics.includes(learnTopic)) await this.#tools.createTopic();
+      if (lesson.hasTraffic) this.#tools.startTraffic();
+      await lesson.setUp?.(this.#tools);
+      const connection = this.#deps.connection();
+      if (lesson.readsMessages && connection) await this.#written.start(connection.service);
+      await this.#deps.live.refresh();
+      const { snapshot } = this;
+      if (snapshot === undefined) return;
+      this.#run = new LessonRun(lesson, snapshot);
+      await this.#tools.show(lesson.view);
+    });
+    if (this.#run === undefined) await this.#stopMessages();
+    this.#updatePolling();
+  }
+
+  async #close(): Promise<void> {
+    this.#run = undefined;
+    this.#isTrafficPaused = false;
+    this.#failure = undefined;
+    this.#updatePolling();
+    await this.#stopMessages();
+    this.#fireChange();
+  }
+
+  async #stopMessages(): Promise<void> {
+    await Promise.all([this.#tools.stopTraffic(), this.#written.stop()]);
+  }
+
+  #findAction(button: PressedButton): LessonAction | undefined {
+    const run = this.#run;
+    switch (button) {
+      case 'step':
+        return run?.currentStep?.action;
+      case 'undo':
+        return run?.status.kind === 'offTrack' ? run.status.undo : undefined;
+      case 'why':
+        return run?.lesson.why.action;
+      case 'notice':
+        return this.obstacle?.action;
+    }
+  }
+
+  get #doneIds(): readonly string[] {
+    return readStoredList(this.#deps.globalState, doneKey);
+  }
+
+  async #runAndReport(task: () => unknown): Promise<void> {
+    this.#failure = undefined;
+    try {
+      await task();
+    } catch (error) {
+      const { name, message } = toKafkaError(error);
+      this.#failure = `${name}: ${message}`;
+    }
+    this.#fireChange();
+  }
+
+  /**
+   * Runs the step timer only while a lesson is open, and polls the cluster only while the view is visible.
+   */
+  #updatePolling(): void {
+    const isOpen = this.#run !== undefined;
+    if (isOpen) this.#stopPolling ??= this.#deps.every(pollIntervalMs, () => this.#tick());
+    else this.#stopPolling = void this.#stopPolling?.();
+    if (this.#isVisible) {
+      this.#topicWatch ??= this.#deps.live.watch((topics) => ({
+        topics: topics.filter(({ name }) => name === learnTopic).map(({ name }) => name),
+      }));
+    } else this.#topicWatch = void this.#topicWatch?.dispose();
+  }
+
+  #tick(): void {
+    const now = this.#deps.now();
+    if (this.#isVisible || this.#deps.shown.view !== undefined) {
+      this.#lastVisibleMs = now;
+      if (this.#isTrafficPaused) this.#tools.startTraffic();
+      this.#isTrafficPaused = false;
+    } else if (this.#tools.hasTraffic && now - this.#lastVisibleMs > pauseTrafficAfterMs) {
+      this.#isTrafficPaused = true;
+      void this.#tools.stopTraffic();
+    }
+    if (!this.#isVisible) return;
+    if (this.#run?.lesson.killsBrokers) void this.#deps.embeddedCluster()?.refreshNodes();
+    this.#checkStep();
+  }
+
+  #checkStep(): void {
+    const { snapshot } = this;
+    const run = this.#run;
+    const completed = snapshot && run?.update(snapshot, this.#deps.embeddedCluster()?.events.events ?? []);
+    if (completed?.createdTopic !== undefined)
+      this.#addToStoredList(this.#deps.workspaceState, topicsKey, completed.createdTopic);
+    if (completed && run && run.currentStep === undefined)
+      this.#addToStoredList(this.#deps.globalState, doneKey, run.lesson.id);
+    this.#fireChange();
+  }
+
+  #addToStoredList(storage: WorkspaceState, key: string, item: string): void {
+    void storage.update(key, [...new Set([...readStoredList(storage, key), item])]);
+  }
+
+  #fireChange(): void {
+    this.#changed.fire();
+  }
+}
+
+/** Returns true for Eddy's own client IDs, including those of practice consumers. */
+function isOwnClient(id: string): boolean {
+  return id === 'eddy' || id.startsWith('eddy-') || isPracticeClientId(id);
+}
+
+function readStoredList(storage: WorkspaceState, key: string): readonly string[] {
+  const stored = storage.get(key);
+  return Array.isArray(stored) ? stored.filter((item) => typeof item === 'string') : [];
+}

@@ -1,0 +1,164 @@
+/**
+ * Implements the actions of lesson buttons. Cluster operations use the explorer's Kafka client, and editor
+ * operations use VS Code commands.
+ */
+
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { EmbeddedClusterControl } from '../../services/clusters/embedded/embeddedClusterControl.ts';
+import type { Activities } from '../../services/clusters/live/activities.ts';
+import type { CommandId } from '../commands/table.ts';
+import { removeGroup } from '../dashboard/example/example.ts';
+import type { PracticePool } from '../dashboard/groups/practicePool.ts';
+import type { SessionConnection } from '../dashboard/viewSession.ts';
+import {
+  type DashboardTarget,
+  type LessonOperations,
+  learnGroup,
+  learnTopic,
+  type OrderEvent,
+} from './lesson.ts';
+import { ordersWithKeys, toMessage } from './orders.ts';
+
+export interface LessonToolDependencies {
+  /**
+   * Returns the connection to the embedded cluster, or undefined if that is stopped or another cluster is
+   * selected.
+   */
+  connection(): LessonConnection | undefined;
+  embeddedCluster(): EmbeddedClusterControl | undefined;
+  startCluster(): Promise<unknown>;
+  readonly practice: PracticePool;
+  readonly activities: Activities;
+  every(intervalMs: number, tick: () => void): () => void;
+  show(target: DashboardTarget): Promise<unknown>;
+  runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown>;
+  topicsChanged(): Promise<unknown>;
+}
+
+export interface LessonConnection extends Pick<SessionConnection, 'startPracticeConsumer'> {
+  readonly service: Pick<
+    ClusterService,
+    'profile' | 'metadata' | 'createTopic' | 'deleteTopics' | 'produce' | 'describeGroup' | 'read' | 'offsets'
+  > & { readonly admin: Pick<ClusterService['admin'], 'removeMembers' | 'deleteGroups'> };
+}
+
+const topicSettings = { partitions: 3, replicationFactor: 3 };
+const activityId = 'learn';
+const defaultConsumerRate = 50;
+/** In messages per second. */
+const trafficRate = 30;
+const sendIntervalMs = 200;
+
+export class LessonTools implements LessonOperations {
+  readonly #deps: LessonToolDependencies;
+  #stopTrafficTimer: (() => void) | undefined;
+  #sending: Promise<unknown> | undefined;
+
+  constructor(dependencies: LessonToolDependencies) {
+    this.#deps = dependencies;
+  }
+
+  get hasTraffic(): boolean {
+    return this.#stopTrafficTimer !== undefined;
+  }
+
+  /** Starts the embedded cluster and selects it. */
+  async startCluster(): Promise<unknown> {
+    return await this.#deps.startCluster();
+  }
+
+  /** Creates the lesson topic. An existing one is deleted first, because it may have too few partitions. */
+  async createTopic(): Promise<void> {
+    const { service } = this.#connection;
+    const { topics, brokers } = await service.metadata();
+    if (topics.some(({ name }) => name === learnTopic)) await service.deleteTopics([learnTopic]);
+    const replicationFactor = Math.min(topicSettings.replicationFactor, brokers.length);
+    await service.createTopic({ ...topicSettings, name: learnTopic, replicationFactor });
+    await this.#deps.topicsChanged();
+  }
+
+  async publish(orders: readonly OrderEvent[]): Promise<void> {
+    await this.#connection.service.produce(orders.map((order) => toMessage(order, Date.now())));
+    await this.#deps.topicsChanged();
+  }
+
+  startTraffic(): void {
+    if (this.#stopTrafficTimer !== undefined) return;
+    this.#stopTrafficTimer = this.#deps.every(sendIntervalMs, () => void this.#send());
+    const activity = { kind: 'example', messagesPerSecond: trafficRate } as const;
+    this.#deps.activities.add(activityId, activity, () => void this.stopTraffic());
+  }
+
+  /** Stops the background publishing and waits for the send that is in flight. */
+  async stopTraffic(): Promise<void> {
+    this.#stopTrafficTimer?.();
+    this.#stopTrafficTimer = undefined;
+    this.#deps.activities.remove(activityId);
+    await this.#sending;
+  }
+
+  async setPracticeConsumers(count: number, messagesPerSecond = defaultConsumerRate): Promise<void> {
+    const { service, startPracticeConsumer } = this.#connection;
+    const starter = { profile: service.profile, start: startPracticeConsumer };
+    await this.#deps.practice.set(starter, { group: learnGroup, topic: learnTopic }, count);
+    this.#deps.practice.setRate(null, messagesPerSecond);
+  }
+
+  async killConsumer(name: string): Promise<void> {
+    await this.#deps.practice.kill(name);
+  }
+
+  async changeNode(type: 'killNode' | 'startNode', nodeId: number): Promise<void> {
+    await this.#deps.embeddedCluster()?.changeNode({ type, nodeId });
+  }
+
+  show(target: DashboardTarget): Promise<unknown> {
+    return this.#deps.show(target);
+  }
+
+  runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown> {
+    return this.#deps.runCommand(command, argument);
+  }
+
+  /**
+   * Deletes the given topics and the lesson group.
+   * @throws {KafkaError}
+   */
+  async remove(topics: readonly string[]): Promise<void> {
+    await this.stopTraffic();
+    if (this.#deps.practice.view.group === learnGroup) await this.#deps.practice.closeAll();
+    const { service } = this.#connection;
+    await removeGroup(service, learnGroup);
+    const existing = (await service.metadata()).topics.map(({ name }) => name);
+    const toDelete = topics.filter((name) => existing.includes(name));
+    if (toDelete.length > 0) await service.deleteTopics(toDelete);
+    await this.#deps.topicsChanged();
+  }
+
+  get #connection(): LessonConnection {
+    const connection = this.#deps.connection();
+    if (connection === undefined) throw new Error('The embedded cluster is not running.');
+    return connection;
+  }
+
+  /**
+   * Skips the send if the previous one is still in flight, so that messages do not pile up while there is no
+   * leader.
+   */
+  async #send(): Promise<void> {
+    if (this.#sending !== undefined) return;
+    const service = this.#deps.connection()?.service;
+    if (service === undefined) return void this.stopTraffic();
+    const keys = Array.from(
+      { length: (trafficRate * sendIntervalMs) / 1_000 },
+      () => `order-${Math.floor(Math.random() * 10_000)}`,
+    );
+    this.#sending = service
+      .produce(ordersWithKeys(keys).map((order) => toMessage(order, Date.now())))
+      .catch(() => undefined)
+      .finally(() => {
+        this.#sending = undefined;
+      });
+    await this.#sending;
+  }
+}

@@ -1,0 +1,116 @@
+/** Lesson 10: a topic name should show who owns the topic and what it contains. */
+import type { Localizer } from '../../../base/localizer.ts';
+import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
+import {
+  type Lesson,
+  type LessonAction,
+  type LessonSnapshot,
+  type LessonStep,
+  lessonViews,
+  type StepHistory,
+  type StepStatus,
+} from '../lesson.ts';
+
+export function namesLesson(l10n: Localizer, rules: TopicNameRules): Lesson {
+  return {
+    id: 'names',
+    title: l10n.t('Topic names'),
+    minutes: 2,
+    view: lessonViews.cluster,
+    steps: [poorName(l10n, rules), goodName(l10n, rules), deletePoorlyNamed(l10n)],
+    why: {
+      question: l10n.t('Why does a name end with a version?'),
+      answer: l10n.t('Messages in a new format can then go to a new topic while the old topic stays in use.'),
+      action: {
+        label: l10n.t('Check Topic Names'),
+        run: (tools) => tools.runCommand('eddy.naming.audit'),
+      },
+    },
+  };
+}
+
+function poorName(l10n: Localizer, rules: TopicNameRules): LessonStep {
+  return {
+    task: ({ start }) => l10n.t('Create a topic with the name {0}.', unusedPoorName(start)),
+    action: ({ start }) => createTopicAction(l10n, unusedPoorName(start)),
+    check: ({ start, now }): StepStatus => {
+      const name = unusedPoorName(start);
+      const existing = topicNames(now).filter((topic) => topic !== name);
+      const rejection = rules.validateCreation(name, existing);
+      if (rejection === undefined && !topicNames(now).includes(name)) {
+        return { kind: 'waiting', missing: l10n.t('The topic does not exist yet.') };
+      }
+      const problem = rejection ?? rules.check(name, existing)?.messages[0];
+      return { kind: 'completed', text: problem ?? l10n.t('Your naming convention accepts this name.') };
+    },
+  };
+}
+
+function goodName(l10n: Localizer, rules: TopicNameRules): LessonStep {
+  return {
+    task: () => l10n.t('Create another topic with the suggested name.'),
+    action: ({ before }) =>
+      createTopicAction(
+        l10n,
+        rules.check(poorTopic, topicNames(before))?.suggestion ?? 'shop.payment.event.created.v1',
+      ),
+    check: (history): StepStatus => {
+      const created = topicNames(history.now).filter((name) => !topicNames(history.before).includes(name));
+      const good = created.find((name) => rules.check(name, []) === null);
+      if (good !== undefined) {
+        const text = l10n.t('The name {0} shows who owns the topic and what it contains.', good);
+        return { kind: 'completed', text, createdTopic: good };
+      }
+      const [poor] = created;
+      const missing =
+        poor === undefined
+          ? l10n.t('The topic does not exist yet.')
+          : l10n.t('The name {0} does not follow the naming convention either.', poor);
+      return { kind: 'waiting', missing };
+    },
+  };
+}
+
+function deletePoorlyNamed(l10n: Localizer): LessonStep {
+  return {
+    task: (history) => l10n.t('Delete the topic {0}.', poorlyNamedTopic(history) ?? poorTopic),
+    action: (history) => ({
+      label: l10n.t('Delete topic'),
+      run: (tools) => tools.runCommand('eddy.topic.delete', { topic: poorlyNamedTopic(history) }),
+    }),
+    check: (history): StepStatus => {
+      const name = poorlyNamedTopic(history);
+      return name === undefined || !topicNames(history.now).includes(name)
+        ? { kind: 'completed', text: l10n.t('Kafka cannot rename a topic, so start with a good name.') }
+        : { kind: 'waiting', missing: l10n.t('The topic {0} still exists.', name) };
+    },
+  };
+}
+
+const poorTopic = 'payments';
+
+/** Returns the topic from the first step, or undefined if an enforced naming convention rejected it. */
+function poorlyNamedTopic({ start, before }: StepHistory): string | undefined {
+  const name = unusedPoorName(start);
+  return topicNames(before).includes(name) ? name : undefined;
+}
+
+/**
+ * Picks a poor topic name that is not in use. The lesson later deletes the topic, so it must not use an
+ * existing one.
+ */
+function unusedPoorName(snapshot: LessonSnapshot): string {
+  const taken = topicNames(snapshot);
+  for (let number = 2, name = poorTopic; ; number++) {
+    if (!taken.includes(name)) return name;
+    name = `${poorTopic}${number}`;
+  }
+}
+
+function topicNames({ reading }: LessonSnapshot): readonly string[] {
+  return reading.cluster.topics.map(({ name }) => name);
+}
+
+function createTopicAction(l10n: Localizer, name: string): LessonAction {
+  return { label: l10n.t('Create topic'), run: (tools) => tools.runCommand('eddy.topic.create', name) };
+}

@@ -1,0 +1,45 @@
+/** Collects the key, partition and offset of new messages in the lesson topic, from any producer. */
+import type { ClusterService, Reading } from '../../client/clusterService.ts';
+import { learnTopic, type WrittenMessage } from './lesson.ts';
+
+/** More than any lesson needs. */
+const maxMessages = 1_000;
+
+export class WrittenMessages {
+  #all: readonly WrittenMessage[] = [];
+  #reading: Promise<Reading> | undefined;
+
+  get all(): readonly WrittenMessage[] {
+    return this.#all;
+  }
+
+  /** @throws {KafkaError} */
+  async start(service: Pick<ClusterService, 'offsets' | 'read'>): Promise<void> {
+    await this.stop();
+    const ends = await service.offsets([learnTopic]);
+    const ranges = ends.map(({ partition, high }) => ({ topic: learnTopic, partition, offset: high }));
+    this.#reading = service.read(
+      { ranges },
+      {
+        onRecords: (records) => {
+          const written = records.map(({ partition, offset, key }) => ({
+            partition,
+            offset,
+            key: key === null ? null : Buffer.from(key).toString('utf8'),
+          }));
+          this.#all = [...this.#all, ...written].slice(0, maxMessages);
+        },
+        // The reader retries by itself. If the cluster has stopped, the lesson reports that.
+        onError: () => undefined,
+      },
+    );
+    await this.#reading;
+  }
+
+  async stop(): Promise<void> {
+    const reading = this.#reading;
+    this.#reading = undefined;
+    this.#all = [];
+    await reading?.then((reader) => reader.close()).catch(() => undefined);
+  }
+}

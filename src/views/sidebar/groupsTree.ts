@@ -1,0 +1,83 @@
+/**
+ * Builds the rows and the title description of the Consumer Groups view. Groups have their own view, so a
+ * long topic list cannot push them out of sight.
+ */
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describeNotableStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
+import { compareProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
+import type { ExplorerState } from './clusterTree.ts';
+import { markFindings } from './findingItems.ts';
+import { groupNode } from './groupItems.ts';
+import { asOfText, joinLabels } from './labels.ts';
+import { dimNode, markGroupAge, noticeNode } from './notices.ts';
+import { moreNodes, rowCountText } from './pagingItems.ts';
+import type { TreeNode } from './tree.ts';
+import { arrangeGroups } from './viewOptions.ts';
+
+export interface GroupsTree {
+  readonly rows: readonly TreeNode[];
+  /**
+   * Shown next to the view's title: the group count, the notable statuses, and the age of the data if it is
+   * outdated.
+   */
+  readonly description: string;
+}
+
+/** Returns no rows if there are no groups, so that VS Code shows the welcome view. */
+export function groupsTree(
+  {
+    snapshot,
+    failure,
+    viewOptions,
+    diagnosis,
+    risingLagGroups,
+  }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions' | 'diagnosis' | 'risingLagGroups'>,
+  l10n: FormattingLocalizer,
+): GroupsTree {
+  if (snapshot === undefined) {
+    const loadingRow = noticeNode('groups', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
+    const errorRow = noticeNode('groups', { label: l10n.t('The cluster is not responding'), icon: 'error' });
+    return { rows: [failure === undefined ? loadingRow : errorRow], description: '' };
+  }
+  const { groups, at } = snapshot;
+  const arranged = arrangeGroups(groups, viewOptions);
+  const groupRows = arranged.visible.map((group) => {
+    const row = groupNode(group, l10n);
+    // Any other status is more important.
+    const isReading = group.progress?.isFine && group.progress.status === 'reading';
+    const isFallingBehind = isReading && risingLagGroups?.has(group.groupId);
+    return markGroupAge(isFallingBehind ? markFallingBehind(row, l10n) : row, snapshot, group, l10n);
+  });
+  const rows = [...markFindings(groupRows, diagnosis.findings, l10n), ...moreNodes('groups', arranged, l10n)];
+  const countText = rowCountText(arranged, l10n);
+  const counted = arranged.focusCount === undefined ? groups : arranged.visible;
+  if (failure !== undefined)
+    return {
+      rows: rows.map((row) => dimNode(row)),
+      description: joinLabels([asOfText(at, l10n), countText]),
+    };
+  return {
+    rows,
+    description: groups.length === 0 ? '' : joinLabels([countText, ...countStatuses(counted, l10n)]),
+  };
+}
+
+function markFallingBehind(row: TreeNode, l10n: FormattingLocalizer): TreeNode {
+  const status = l10n.t('falling behind');
+  const description = joinLabels([row.view.description, status]);
+  const accessibilityLabel = joinLabels([row.view.accessibilityLabel, status]);
+  return { ...row, view: { ...row.view, icon: 'arrow-up', description, accessibilityLabel } };
+}
+
+/** Returns, for example, `1 retrying` and `2 stopped`. */
+function countStatuses(groups: readonly PolledGroup[], l10n: FormattingLocalizer): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const progress of groups
+    .flatMap(({ progress, lastWarning }) => progress ?? lastWarning ?? [])
+    .sort(compareProgress)) {
+    const status = describeNotableStatus(progress, l10n);
+    if (status !== undefined) counts.set(status, (counts.get(status) ?? 0) + 1);
+  }
+  return [...counts].map(([status, count]) => `${l10n.count(count)} ${status}`);
+}

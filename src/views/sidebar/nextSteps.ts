@@ -1,0 +1,60 @@
+/** Builds the getting-started rows of a new cluster. */
+
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { TopicInfo } from '../../client/model.ts';
+import { schemasTopic } from '../../services/clusters/live/registryWatcher.ts';
+import { joinLabels } from './labels.ts';
+import type { ItemView, TreeNode } from './tree.ts';
+
+/** Once the cluster has a user topic, only the step to connect remains, until an application connects. */
+export function nextStepNodes(
+  topics: readonly TopicInfo[],
+  hasSeenApplication: boolean | undefined,
+  bootstrapServers: readonly string[],
+  isSecured: boolean,
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
+  const servers = bootstrapServers.join(',');
+  const connectStep = stepNode('connect', {
+    label: l10n.t('Connect your application'),
+    // Clients of a secured cluster need more settings than the bootstrap servers.
+    ...(isSecured
+      ? { icon: 'code', command: 'eddy.cluster.showClientSetup' }
+      : {
+          tooltip: l10n.t('Copies {0}. Use this value as bootstrap.servers in your application.', servers),
+          icon: 'copy',
+          command: 'eddy.cluster.copyBootstrapServers',
+        }),
+  });
+  if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) {
+    // The row must not flash while the clients are still unknown.
+    return hasSeenApplication === false ? [connectStep] : [];
+  }
+  return [
+    stepNode('create', {
+      label: l10n.t('Create a topic'),
+      icon: 'add',
+      command: 'eddy.topic.create',
+    }),
+    connectStep,
+    stepNode('example', {
+      label: l10n.t('Start with an example'),
+      tooltip: l10n.t('Creates a topic with 20 messages/s and a slow consumer.'),
+      icon: 'play',
+      command: 'eddy.example.start',
+    }),
+  ];
+}
+
+function stepNode(
+  id: string,
+  view: Pick<ItemView, 'label' | 'icon' | 'command'> & Partial<ItemView>,
+): TreeNode {
+  const accessibilityLabel = joinLabels([view.label, view.description]);
+  return {
+    id: `next ${id}`,
+    target: {},
+    view: { context: 'next', collapsible: 'none', accessibilityLabel, ...view },
+    children: [],
+  };
+}

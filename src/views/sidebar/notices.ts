@@ -1,0 +1,94 @@
+/** Helpers for status rows, such as loading and error messages, and for rows with outdated data. */
+
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { NodeStatus } from '../../cluster/server/control.ts';
+import {
+  type ClusterSnapshot,
+  isStale,
+  type PolledGroup,
+} from '../../services/clusters/live/clusterSnapshot.ts';
+import { asOfText, joinLabels, noMajorityText } from './labels.ts';
+import type { ItemView, TreeNode } from './tree.ts';
+
+export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & Partial<ItemView>): TreeNode {
+  const accessibilityLabel = joinLabels([view.label, view.description]);
+  return {
+    id: `notice ${id}`,
+    target: {},
+    view: { context: 'notice', collapsible: 'none', accessibilityLabel, ...view },
+    children: [],
+  };
+}
+
+/** Adds the time `at` to a row whose data is not fresh. A warning keeps its color. */
+export function markAge(
+  node: TreeNode,
+  snapshot: Pick<ClusterSnapshot, 'at'>,
+  at: number | undefined,
+  l10n: FormattingLocalizer,
+): TreeNode {
+  if (!isStale(snapshot, at)) return node;
+  const ageText = asOfText(at, l10n);
+  const { label, description, accessibilityLabel, tooltip = label, icon } = node.view;
+  const view = {
+    ...node.view,
+    description: joinLabels([description, ageText]),
+    accessibilityLabel: joinLabels([accessibilityLabel, ageText]),
+    tooltip: `${tooltip}\n${ageText}`,
+  };
+  if (icon === 'pass') view.icon = 'history';
+  return { ...node, view };
+}
+
+/** The row of a group without a coordinator already has its time. */
+export function markGroupAge(
+  node: TreeNode,
+  snapshot: Pick<ClusterSnapshot, 'at'>,
+  { at, lastKnown }: PolledGroup,
+  l10n: FormattingLocalizer,
+): TreeNode {
+  return lastKnown ? node : markAge(node, snapshot, at, l10n);
+}
+
+/** Greys out a node and its descendants. If `ageText` is given, the node's description starts with it. */
+export function dimNode(node: TreeNode, ageText?: string): TreeNode {
+  const { view } = node;
+  const ageLabels =
+    ageText === undefined
+      ? {}
+      : {
+          description: joinLabels([ageText, view.description]),
+          accessibilityLabel: joinLabels([view.accessibilityLabel, ageText]),
+        };
+  return {
+    ...node,
+    // A check mark would claim that the outdated state is still fine.
+    view: {
+      ...view,
+      ...ageLabels,
+      ...(view.icon === 'pass' ? { icon: 'history' } : {}),
+      color: 'disabledForeground',
+    },
+    children: node.children.map((child) => dimNode(child)),
+  };
+}
+
+/** @param nodes Empty if their state is unknown. */
+export function noMajorityRow(nodes: readonly NodeStatus[], l10n: FormattingLocalizer): TreeNode {
+  if (nodes.length > 0 && nodes.every(({ state }) => state !== 'running')) {
+    return noticeNode('majority', {
+      label: l10n.t('No broker is running'),
+      tooltip: l10n.t('Right-click a broker, and select Start Broker.'),
+      icon: 'error',
+      color: 'list.errorForeground',
+    });
+  }
+  return noticeNode('majority', {
+    label: noMajorityText(l10n),
+    tooltip: l10n.t(
+      'A majority of the voters must be connected to each other. Start the brokers that are down.',
+    ),
+    icon: 'error',
+    color: 'list.errorForeground',
+  });
+}

@@ -1,0 +1,28 @@
+/** Builds the row for the changes of the cluster file that the embedded cluster has not applied. */
+import type { Localizer } from '../../base/localizer.ts';
+import {
+  formatPendingChanges,
+  hasDeletingChange,
+  type PendingChanges,
+} from '../../services/clusters/embedded/pendingChanges.ts';
+import { noticeNode } from './notices.ts';
+import type { TreeNode } from './tree.ts';
+
+export function pendingChangeNodes(
+  pending: PendingChanges | undefined,
+  l10n: Localizer,
+): readonly TreeNode[] {
+  if (pending === undefined || pending.changes.length === 0) return [];
+  const canDelete = hasDeletingChange(pending);
+  return [
+    noticeNode('pending', {
+      label: l10n.t('Pending changes: {0}', pending.changes.length),
+      description: canDelete ? l10n.t('can delete messages') : 'cluster.json',
+      tooltip: formatPendingChanges(pending, l10n),
+      icon: canDelete ? 'warning' : 'diff',
+      color: canDelete ? 'list.warningForeground' : 'list.highlightForeground',
+      context: 'pendingChanges',
+      command: 'eddy.project.apply',
+    }),
+  ];
+}

@@ -1,0 +1,100 @@
+/** Builds the rows of the stopped embedded cluster: its saved data, a port conflict, and what to do next. */
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { PortConflict, StoppedStatus } from '../../services/clusters/embedded/clusterStatus.ts';
+import type { SavedData } from '../../services/clusters/embedded/savedDataStore.ts';
+import type { CommandId } from '../commands/table.ts';
+import { joinLabels } from './labels.ts';
+import { noticeNode } from './notices.ts';
+import type { TreeNode } from './tree.ts';
+
+export interface ConflictChoice {
+  readonly label: string;
+  readonly icon: string;
+  readonly command: CommandId;
+}
+
+/** Returns no rows if there is no saved topic and no conflict, so that VS Code shows the welcome view. */
+export function stoppedClusterRows(
+  { savedData = [], conflict }: StoppedStatus,
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
+  const savedRows = savedData.map((data) => savedDataRow(data, l10n));
+  if (conflict !== undefined) return [...conflictRows(conflict, l10n), ...savedRows];
+  if (savedData.every(({ summary }) => summary?.counts?.topics === 0)) return [];
+  return [
+    noticeNode('start', { label: l10n.t('Start Cluster'), icon: 'play', command: 'eddy.cluster.start' }),
+    ...savedRows,
+    noticeNode('delete', {
+      label: l10n.t('Delete Stored Data…'),
+      icon: 'trash',
+      command: 'eddy.cluster.deleteData',
+    }),
+  ];
+}
+
+/** Returns the alternatives to another start. The view and the notification offer the same ones. */
+export function listConflictChoices(
+  conflict: PortConflict,
+  l10n: FormattingLocalizer,
+): readonly ConflictChoice[] {
+  const choices: ConflictChoice[] = [];
+  if (conflict.cluster !== undefined)
+    choices.push({ label: l10n.t('Attach to Cluster'), icon: 'plug', command: 'eddy.cluster.attach' });
+  if (!conflict.isFixed) {
+    choices.push(
+      { label: l10n.t('Use Other Ports'), icon: 'arrow-swap', command: 'eddy.cluster.useOtherPorts' },
+      { label: l10n.t('Open Settings'), icon: 'gear', command: 'eddy.cluster.openPortSetting' },
+    );
+  }
+  return choices;
+}
+
+/** Returns one line with the place, the content and the time of the save, as far as they are known. */
+export function describeSavedData(data: SavedData, l10n: FormattingLocalizer): string {
+  const place = data.place === 'disk' ? l10n.t('On disk') : l10n.t('Saved from memory');
+  return joinLabels([place, formatCounts(data, l10n), data.summary && l10n.dateTime(data.summary.savedAtMs)]);
+}
+
+function conflictRows(conflict: PortConflict, l10n: FormattingLocalizer): readonly TreeNode[] {
+  const { port, owner, explanation } = conflict;
+  return [
+    noticeNode('conflict', {
+      label:
+        owner === undefined
+          ? l10n.t('Port {0} is not available', String(port))
+          : l10n.t('Port {0} is in use', String(port)),
+      description: owner ?? '',
+      tooltip: explanation,
+      icon: 'warning',
+      color: 'list.warningForeground',
+    }),
+    noticeNode('start', { label: l10n.t('Try Again'), icon: 'play', command: 'eddy.cluster.start' }),
+    ...listConflictChoices(conflict, l10n).map((choice) => noticeNode(choice.command, choice)),
+  ];
+}
+
+function savedDataRow(data: SavedData, l10n: FormattingLocalizer): TreeNode {
+  const tooltip = [
+    describeSavedData(data, l10n),
+    l10n.t('The next start restores the topics, messages, offsets, and schemas.'),
+  ];
+  if (data.expires)
+    tooltip.push(
+      l10n.t('Eddy deletes this data one week after it was saved. Stop Cluster saves it permanently.'),
+    );
+  return noticeNode(`saved ${data.place}`, {
+    label: data.place === 'disk' ? l10n.t('On disk') : l10n.t('Saved'),
+    description: formatCounts(data, l10n) ?? l10n.t('message count unknown'),
+    tooltip: tooltip.join('\n'),
+    icon: 'database',
+  });
+}
+
+function formatCounts({ summary }: SavedData, l10n: FormattingLocalizer): string | undefined {
+  if (summary?.counts === undefined) return undefined;
+  const { topics, messages } = summary.counts;
+  return joinLabels([
+    topics === 1 ? l10n.t('1 topic') : l10n.t('{0} topics', l10n.count(topics)),
+    messages === 1 ? l10n.t('1 message') : l10n.t('{0} messages', l10n.count(messages)),
+  ]);
+}

@@ -1,0 +1,134 @@
+/**
+ * The plain data model of the tree views, and a diff between two trees. This file does not render or sort
+ * rows.
+ */
+
+import type { AclTarget } from '../../client/adminService.ts';
+import type { CommandId } from '../commands/table.ts';
+
+export type Collapsible = 'none' | 'collapsed' | 'expanded';
+
+/** The object that a row represents. Commands receive it as their argument. */
+export interface Target {
+  /** `embedded`, or the ID of a saved cluster. Set only on rows that represent a whole cluster. */
+  readonly cluster?: string;
+  readonly broker?: number;
+  readonly topic?: string;
+  readonly partition?: number;
+  readonly group?: string;
+  readonly member?: string;
+  /** A user of the embedded cluster. */
+  readonly user?: string;
+  readonly acl?: AclTarget;
+  /** A subject in the schema registry. */
+  readonly subject?: string;
+  readonly version?: number;
+  /** The ID of a running activity. */
+  readonly activity?: string;
+  /** The ID of a finding of the diagnosis. */
+  readonly finding?: string;
+  /** A service of the workspace. */
+  readonly serviceName?: string;
+  /** The way in which that service uses the topic. */
+  readonly role?: 'writes' | 'reads' | 'unknown';
+}
+
+/** The appearance and behavior of a row. */
+export interface ItemView {
+  readonly label: string;
+  readonly description?: string;
+  readonly tooltip?: string;
+  /** The name of a codicon. Without an icon, the label starts where the icon would be. */
+  readonly icon?: string;
+  /** The ID of a theme color. The icon and text must convey the same information without the color. */
+  readonly color?: string;
+  /** The problem that the icon indicates, for the folders above the row. It contains no changing age. */
+  readonly problem?: string | undefined;
+  /** The context value that the `when` clauses of menus test. */
+  readonly context: string;
+  readonly collapsible: Collapsible;
+  /** The text for screen readers. */
+  readonly accessibilityLabel: string;
+  /** The command that runs when the user selects the row. */
+  readonly command?: CommandId | 'workbench.action.openSettings';
+  /** The argument for `command`. It is read when the user selects the row, so a change needs no refresh. */
+  readonly argument?: string | object;
+  /** If set, `command` receives the row's target instead of `argument`. */
+  readonly passesTarget?: true;
+}
+
+export interface TreeNode {
+  /** Unique in the tree, and stable across refreshes. */
+  readonly id: string;
+  readonly target: Target;
+  readonly view: ItemView;
+  readonly children: readonly TreeNode[];
+}
+
+/**
+ * `root` is true if the list of top-level rows changed. Otherwise, `ids` lists the nodes whose row or list of
+ * children changed.
+ */
+export interface TreeChange {
+  readonly root: boolean;
+  readonly ids: readonly string[];
+}
+
+/**
+ * Returns the smallest set of nodes to refresh. Refreshing a node includes its descendants, so they are not
+ * listed.
+ */
+export function diffTrees(before: readonly TreeNode[], after: readonly TreeNode[]): TreeChange {
+  if (!sameIds(before, after)) {
+    return { root: true, ids: [] };
+  }
+  const ids: string[] = [];
+  collectChanges(before, after, ids);
+  return { root: false, ids };
+}
+
+/** Returns all nodes by ID. */
+export function indexTree(roots: readonly TreeNode[]): ReadonlyMap<string, TreeNode> {
+  const index = new Map<string, TreeNode>();
+  const visit = (node: TreeNode): void => {
+    index.set(node.id, node);
+    node.children.forEach(visit);
+  };
+  roots.forEach(visit);
+  return index;
+}
+
+/** Both lists must have the same IDs in the same order. */
+function collectChanges(before: readonly TreeNode[], after: readonly TreeNode[], ids: string[]): void {
+  for (const [index, node] of after.entries()) {
+    const previous = before[index];
+    if (previous === undefined || previous === node) {
+      continue;
+    }
+    if (sameView(previous.view, node.view) && sameIds(previous.children, node.children)) {
+      collectChanges(previous.children, node.children, ids);
+    } else {
+      ids.push(node.id);
+    }
+  }
+}
+
+function sameIds(before: readonly TreeNode[], after: readonly TreeNode[]): boolean {
+  return before.length === after.length && after.every((node, index) => before[index]?.id === node.id);
+}
+
+function sameView(before: ItemView, after: ItemView): boolean {
+  return viewFields.every((field) => before[field] === after[field]);
+}
+
+const viewFields = [
+  'label',
+  'description',
+  'tooltip',
+  'icon',
+  'color',
+  'context',
+  'collapsible',
+  'accessibilityLabel',
+  'command',
+] as const satisfies readonly (keyof ItemView)[];

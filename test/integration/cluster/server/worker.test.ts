@@ -1,0 +1,79 @@
+/** Tests the cluster's worker thread, started and stopped in the same way as by the editor. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import type { ServerOptions } from '../../../../src/cluster/server/control.ts';
+import { EmbeddedCluster } from '../../../../src/services/clusters/embedded/embeddedCluster.ts';
+import { createClusterWorker } from '../../../../src/services/threads/controlChannel.ts';
+import { RawClient } from '../../../storedData/rawClient.ts';
+import { temporaryDirectory } from '../../../unit/cluster/server/temporaryDirectory.ts';
+
+const worker = join(import.meta.dirname, '../../../../src/cluster/server/worker.ts');
+
+describe('the worker of an in-memory cluster', () => {
+  const directory = temporaryDirectory();
+  const cluster = new EmbeddedCluster(
+    () => createClusterWorker(worker),
+    () => {},
+    () => {},
+  );
+
+  async function start(options: Partial<ServerOptions> = {}): Promise<boolean | undefined> {
+    const result = await cluster.start({
+      ports: [0],
+      autoCreateTopics: true,
+      defaultPartitions: 1,
+      defaultReplicationFactor: 1,
+      memoryLimitMebibytes: 64,
+      topics: [],
+      memoryFile: join(directory(), 'memory', 'saved'),
+      ...options,
+    });
+    assert.ok(result.kind === 'running');
+    return result.isRestored;
+  }
+
+  const createClient = (): RawClient => new RawClient(Number(cluster.bootstrapServers[0]?.split(':')[1]));
+
+  it('reports the additional addresses of a broker as soon as it runs', async () => {
+    await start({
+      listeners: [{ brokers: [{ host: 'proxy', port: 7000, loopbackPort: 0 }], skipsSasl: false }],
+    });
+    const { state } = cluster;
+    await cluster.stop();
+    assert.ok(state.kind === 'running');
+    assert.deepEqual(state.nodes[0]?.additionalAddresses, ['proxy:7000']);
+  });
+
+  it('saves the cluster for the next worker only on request', async () => {
+    assert.equal(await start(), false);
+    await createClient().createTopic('orders', {});
+    await cluster.stop(true);
+    assert.equal(await start(), true);
+    assert.deepEqual(await createClient().topics(), ['orders']);
+    await cluster.stop();
+    assert.equal(await start(), false);
+    assert.deepEqual(await createClient().topics(), []);
+    await cluster.stop();
+  });
+
+  it('reports the client that published each message', async () => {
+    await start();
+    const profile = { id: 'embedded', name: '', bootstrapServers: cluster.bootstrapServers };
+    const clients = ['order-service', 'stock-service'].map(
+      (clientId) => new ClusterClient({ profile, clientId }),
+    );
+    try {
+      for (const client of clients) await client.produce([{ topic: 'orders', value: Buffer.from('a') }]);
+      const positions = [0, 1, 2].map((offset) => ({ topic: 'orders', partition: 0, offset }));
+      assert.deepEqual(await cluster.findPublishers(positions), [
+        'order-service',
+        'stock-service',
+        undefined,
+      ]);
+    } finally {
+      await Promise.all(clients.map((client) => client.close()));
+      await cluster.stop();
+    }
+  });
+});

@@ -1,7 +1,0 @@
-/** Tests the process look-up of Linux with a real process. */
-import { procSource } from '../../../../src/server/processes/procSource.ts';
-import { itFindsProcesses } from './itFindsProcesses.ts';
-
-describe('procSource', () => {
-  if (process.platform === 'linux') itFindsProcesses(procSource);
-});

@@ -1,0 +1,90 @@
+/** Tests identifying the cluster on a port through the Kafka protocol, which works on every platform. */
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { isEddyCluster } from '../../../../../src/client/connection/metadata.ts';
+import type { KafkaServer } from '../../../../../src/cluster/server/server.ts';
+import { startCluster } from '../../../../../src/cluster/server/startCluster.ts';
+import { KeyStore } from '../../../../../src/editor/security/keyStore.ts';
+import {
+  createEmbeddedSecurity,
+  sanitizeSecuritySettings,
+} from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { isThisMachine, probeCluster } from '../../../../../src/services/clusters/embedded/probe.ts';
+import { temporaryDirectory } from '../../../../unit/cluster/server/temporaryDirectory.ts';
+
+describe('probeCluster', () => {
+  const directory = temporaryDirectory();
+  let server: KafkaServer | undefined;
+
+  afterEach(async () => {
+    await server?.close();
+    server = undefined;
+  });
+
+  const fileStorage = (): { readonly storage: { readonly directory: string; readonly flush: 'os' } } => ({
+    storage: { directory: directory(), flush: 'os' },
+  });
+  const options = {
+    ports: [0],
+    autoCreateTopics: true,
+    defaultPartitions: 1,
+    defaultReplicationFactor: 1,
+    memoryLimitMebibytes: 64,
+    topics: [],
+  };
+  const onFailure = (error: unknown): void => assert.fail(String(error));
+  const host = { onFailure, log: () => undefined, memoryChanged: () => undefined };
+  for (const [storageKind, storage] of [
+    ['memory', () => ({})],
+    ['files', fileStorage],
+  ] as const) {
+    it(`recognizes an Eddy cluster that stores its data in ${storageKind}`, async () => {
+      server = await startCluster({ ...options, ...storage() }, host);
+      const result = await probeCluster(`127.0.0.1:${server.listening[0]?.port}`);
+      assert.ok(result);
+      assert.equal(isEddyCluster(result.info), true);
+      assert.equal(isThisMachine(result.machine), true);
+      // The ID must stay valid for Kafka's tools: 16 bytes in base64url.
+      assert.match(result.info.clusterId, /^[\w-]{22}$/);
+    });
+  }
+
+  it('recognizes a secured cluster only with matching security settings', async () => {
+    const secrets = new Map<string, string>();
+    const storage = {
+      get: async (key: string) => secrets.get(key),
+      store: async (key: string, value: string) => void secrets.set(key, value),
+    };
+    const settings = sanitizeSecuritySettings({
+      protocol: 'SASL_SSL',
+      authorizer: true,
+      clientCertificates: true,
+    });
+    const loadSecurity = async () =>
+      createEmbeddedSecurity(
+        settings,
+        await new KeyStore(storage, directory()).loadKeys(settings),
+        Date.now(),
+      );
+    server = await startCluster({ ...options, security: (await loadSecurity()).listener }, host);
+    const address = `127.0.0.1:${server.listening[0]?.port}`;
+    const result = await probeCluster(address, (await loadSecurity()).internalClient);
+    assert.equal(isThisMachine(result?.machine), true);
+    assert.equal(await probeCluster(address), undefined);
+  });
+
+  it("does not mistake another cluster ID for Eddy's", () => {
+    assert.equal(isEddyCluster({ clusterId: 'MkU3OEVBNTcwNTJENDM2Qg' }), false);
+  });
+
+  it('returns undefined for a server that is not Kafka', async () => {
+    const web = createServer((socket) => {
+      socket.on('error', () => undefined);
+      socket.end('HTTP/1.1 400 Bad Request\r\n\r\n');
+    }).listen(0, '127.0.0.1');
+    await once(web, 'listening');
+    assert.equal(await probeCluster(`127.0.0.1:${(web.address() as AddressInfo).port}`), undefined);
+    web.close();
+  });
+});

@@ -1,0 +1,184 @@
+/** Tests which segments the memory limit evicts, and when it rejects producers. */
+import assert from 'node:assert/strict';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
+import { findCoordinatorApi } from '../../../../src/formats/protocol/messages/findCoordinator.ts';
+import { offsetCommitApi } from '../../../../src/formats/protocol/messages/offsetCommit.ts';
+import { produceApi } from '../../../../src/formats/protocol/messages/produce.ts';
+import { assertError, createBatch, produceBody, TestCluster } from './testCluster.ts';
+
+const mebibyte = 1024 * 1024;
+const limitBytes = 8 * mebibyte;
+const largeValue = 'x'.repeat(200_000);
+
+function startCluster(topics: Readonly<Record<string, Readonly<Record<string, string>>>>): TestCluster {
+  const test = TestCluster.started({
+    memoryLimitBytes: limitBytes,
+    configs: { 'log.segment.bytes': String(mebibyte) },
+  });
+  for (const [name, configs] of Object.entries(topics)) test.createTopic(name, [[1, 2, 3]], configs);
+  return test;
+}
+
+/** Produces large records with the given timestamp to the leader, node 1. */
+function fill(test: TestCluster, topic: string, records: number, time = test.now, acks = -1) {
+  let last: ReturnType<TestCluster['produce']>;
+  for (let count = 0; count < records; count++) {
+    const body = produceBody(topic, createBatch([largeValue], time), acks);
+    last = test.request(1, produceApi, body, 12).responses[0]?.partitionResponses[0];
+  }
+  return last;
+}
+
+function logStartOffsets(test: TestCluster, topic: string): readonly number[] {
+  return [1, 2, 3].map((node) => test.replica(node, topic).log.logStartOffset);
+}
+
+describe('memory limit', () => {
+  it('counts replicas once and drops nothing below the limit', () => {
+    const test = startCluster({ orders: {} });
+    fill(test, 'orders', 30);
+    const { heldBytes, droppedBytes, refusing } = test.cluster.memoryLimit.usage;
+    assert.ok(heldBytes > 6_000_000 && heldBytes < 7_000_000, `${heldBytes} bytes`);
+    assert.deepEqual([droppedBytes, refusing], [0, false]);
+    assert.deepEqual(logStartOffsets(test, 'orders'), [0, 0, 0]);
+  });
+
+  it('evicts the oldest segments on every replica and keeps accepting records', () => {
+    const test = startCluster({ orders: {} });
+    assert.equal(fill(test, 'orders', 100)?.errorCode, 0);
+    const usage = test.cluster.memoryLimit.usage;
+    assert.ok(usage.heldBytes <= limitBytes, `${usage.heldBytes} bytes`);
+    assert.ok(usage.droppedBytes > 10_000_000 && !usage.refusing);
+    const [first = 0, ...others] = logStartOffsets(test, 'orders');
+    assert.ok(first > 50);
+    assert.deepEqual(others, [first, first]);
+  });
+
+  it('evicts by record timestamp instead of write order', () => {
+    const test = startCluster({ old: {}, recent: {} });
+    fill(test, 'recent', 20, test.now);
+    fill(test, 'old', 30, test.now - 60_000);
+    assert.deepEqual(logStartOffsets(test, 'recent'), [0, 0, 0]);
+    assert.ok(logStartOffsets(test, 'old').every((start) => start > 0));
+  });
+
+  it('rolls the active segment if it is the oldest', () => {
+    const test = startCluster({ old: {}, recent: {} });
+    fill(test, 'old', 2, test.now - 60_000);
+    fill(test, 'recent', 60, test.now);
+    assert.deepEqual(logStartOffsets(test, 'old'), [2, 2, 2]);
+    assert.equal(fill(test, 'old', 1)?.baseOffset, 2);
+  });
+
+  it('evicts no more than necessary while the high watermark of followers lags', () => {
+    const test = startCluster({ recent: {} });
+    test.createTopic('old', [[2, 1, 3]]);
+    for (let count = 0; count < 10; count++) test.produce(2, 'old', [largeValue]);
+    assert.equal(test.replica(1, 'old').highWatermark, 9);
+    fill(test, 'recent', 36, test.now + 1);
+    assert.deepEqual(logStartOffsets(test, 'old'), [10, 10, 10]);
+    assert.deepEqual(logStartOffsets(test, 'recent'), [0, 0, 0]);
+  });
+
+  it('never evicts compacted topics, and rejects producers if nothing can be evicted', () => {
+    const test = startCluster({ table: { 'cleanup.policy': 'compact' }, orders: {} });
+    const produceKeyed = (key: number) =>
+      test.request(1, produceApi, produceBody('table', keyedBatch(`${key}`, test.now)), 12).responses[0]
+        ?.partitionResponses[0];
+    let result = produceKeyed(0);
+    for (let key = 1; key < 60 && result?.errorCode === 0; key++) result = produceKeyed(key);
+    assertError(result?.errorCode, 'POLICY_VIOLATION');
+    assert.match(result?.errorMessage ?? '', /memory limit of 8 MiB/);
+    assert.deepEqual(logStartOffsets(test, 'table'), [0, 0, 0]);
+    assert.equal(test.cluster.memoryLimit.usage.refusing, true);
+    assertError(fill(test, 'orders', 1)?.errorCode, 'POLICY_VIOLATION');
+  });
+
+  it('accepts records again when memory is freed', () => {
+    const test = startCluster({ table: { 'cleanup.policy': 'compact' } });
+    fillTable(test);
+    assert.equal(test.cluster.memoryLimit.usage.refusing, true);
+    for (const node of [1, 2, 3]) test.replica(node, 'table').log.truncateFullyAndStartAt(0);
+    assert.equal(test.cluster.memoryLimit.usage.refusing, false);
+  });
+
+  it('accepts offset commits while producers are rejected', () => {
+    const test = startCluster({ table: { 'cleanup.policy': 'compact' } });
+    const { coordinator, commit } = setUpGroup(test);
+    assert.equal(commit(), 0);
+    fillTable(test);
+    assert.equal(test.cluster.memoryLimit.usage.refusing, true);
+    assert.equal(commit(), 0);
+    assert.ok(coordinator > 0);
+  });
+
+  it('also evicts from the log of a dead broker, which shares the same memory', () => {
+    const test = startCluster({ orders: {} });
+    fill(test, 'orders', 20);
+    test.cluster.killNode(3);
+    test.until('it is out of the ISR', () => test.replica(1, 'orders').isr.length === 2);
+    assert.equal(fill(test, 'orders', 60)?.errorCode, 0);
+    assert.ok(test.cluster.memoryLimit.usage.heldBytes <= limitBytes);
+    test.cluster.startNode(3);
+    test.until('it is in sync again', () => test.replica(1, 'orders').isr.length === 3);
+    const [first, , third] = logStartOffsets(test, 'orders');
+    assert.equal(third, first);
+  });
+
+  it('never evicts uncommitted records', () => {
+    const test = startCluster({ orders: {} });
+    test.network.isCut = (_from, to) => to === 1;
+    let result = fill(test, 'orders', 1, test.now, 1);
+    for (let count = 0; count < 60 && result?.errorCode === errorCodes.NONE; count++) {
+      result = fill(test, 'orders', 1, test.now, 1);
+    }
+    assertError(result?.errorCode, 'POLICY_VIOLATION');
+    assert.equal(test.replica(1, 'orders').log.logStartOffset, 0);
+  });
+
+  it('evicts nothing for a batch that is too large for the topic or the limit', () => {
+    const test = startCluster({ orders: {}, huge: { 'max.message.bytes': '100000000' } });
+    fill(test, 'orders', 30);
+    const tooLarge = createBatch(['y'.repeat(10_000_000)], test.now);
+    const produceTooLarge = (topic: string) =>
+      test.request(1, produceApi, produceBody(topic, tooLarge), 12).responses[0]?.partitionResponses[0]
+        ?.errorCode;
+    assertError(produceTooLarge('orders'), 'MESSAGE_TOO_LARGE');
+    assertError(produceTooLarge('huge'), 'POLICY_VIOLATION');
+    assert.deepEqual(logStartOffsets(test, 'orders'), [0, 0, 0]);
+  });
+
+  it('evicts and rejects nothing without a limit', () => {
+    const test = TestCluster.started();
+    test.createTopic('orders', [[1, 2, 3]]);
+    assert.equal(fill(test, 'orders', 60)?.errorCode, 0);
+    assert.deepEqual(logStartOffsets(test, 'orders'), [0, 0, 0]);
+  });
+});
+
+function keyedBatch(key: string, timestamp: number): Buffer {
+  return createBatch([largeValue], timestamp, {}, key);
+}
+
+function fillTable(test: TestCluster): void {
+  for (let key = 0; key < 60; key++) {
+    test.request(1, produceApi, produceBody('table', keyedBatch(`${key}`, test.now)), 12);
+  }
+}
+
+/** Waits until a group coordinator accepts commits, and returns its ID and a commit function. */
+function setUpGroup(test: TestCluster) {
+  const commit = (node: number): number | undefined => {
+    const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: null }];
+    const body = { groupId: 'billing', memberId: '', topics: [{ name: 'table', topicId: '', partitions }] };
+    return test.request(node, offsetCommitApi, body, 9).topics[0]?.partitions[0]?.errorCode;
+  };
+  test.request(1, findCoordinatorApi, { coordinatorKeys: ['billing'] }, 4);
+  let coordinator = 0;
+  test.until('a coordinator', () => {
+    coordinator = [1, 2, 3].find((node) => commit(node) === 0) ?? 0;
+    if (coordinator === 0) test.advance(100);
+    return coordinator !== 0;
+  });
+  return { coordinator, commit: () => commit(coordinator) };
+}

@@ -1,0 +1,135 @@
+/** Tests that restarts, outages and long batches cause no warning, and that similar faults still do. */
+import assert from 'node:assert/strict';
+import { needsAttention } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
+import { ConsumerScenario, orders } from '../consumerScenario.ts';
+import { fakeClient, fakeGroup, fakeMember } from '../fakeCluster.ts';
+import { readGroups, summarizeAfter } from '../summarizeGroup.ts';
+
+const client = fakeClient('app', 'java', 1);
+
+function receive(count: number): ConsumerScenario {
+  return new ConsumerScenario('java').publish(count).commit(0).start().fetch(0);
+}
+
+/** Returns the group's summary, after `!` if it needs attention. */
+function showAfter(...args: Parameters<typeof summarizeAfter>): string {
+  const summary = summarizeAfter(...args);
+  return needsAttention(readGroups(args[0].cluster)[0]) ? `! ${summary}` : summary;
+}
+
+describe('A consumer that stops', () => {
+  it('names the message that it has committed just before', () => {
+    assert.equal(
+      showAfter(receive(3).commit(3).stop(), 1),
+      'stopped 0 orders-0: Left the group at 0 s, just after receiving offset 2, which it committed.',
+    );
+    assert.match(showAfter(receive(3).commit(1).stop(), 1), /^stopped 2 .*receiving offset 0.*offset 1/);
+    const idle = receive(3).commit(3);
+    idle.run(6);
+    assert.match(showAfter(idle.stop(), 1), /^stopped 0 Its last member left/);
+  });
+
+  it('needs attention after retries or a rejected commit', () => {
+    assert.match(showAfter(receive(1).fetch(0, 0).stop(), 1), /^! stopped/);
+    const rejected = receive(1);
+    rejected.cluster.observe({ type: 'commitSent', client, groupId: 'payment', ...orders, offset: 1 });
+    assert.match(showAfter(rejected.stop(), 1), /^! stopped/);
+  });
+
+  it('needs no attention if it makes progress between its stops', () => {
+    const scenario = receive(9).commit(1).stop();
+    scenario.run(1);
+    scenario.start().fetch(1).run(1);
+    assert.match(showAfter(scenario.commit(2).stop(), 1), /^stopped 7/);
+  });
+
+  it('may disconnect without leaving if it is Kafka Streams and has committed', () => {
+    const stopAt = (offset: number): string =>
+      showAfter(Object.assign(receive(2), { kind: 'streams' }).commit(offset).kill(), 10, 'silent');
+    assert.match(stopAt(2), /^stopped 0 Disconnected/);
+    assert.match(stopAt(1), /^! stopped 1 Disconnected/);
+  });
+});
+
+describe('The wait for a commit', () => {
+  it('starts again with a new member', () => {
+    const scenario = receive(1).kill();
+    scenario.run(30, 'silent');
+    assert.match(showAfter(scenario.remove('sessionTimeout').start().fetch(0), 14), /^reading/);
+    assert.match(showAfter(scenario, 2), /^! not-committing/);
+  });
+
+  it('continues in a crash loop', () => {
+    const scenario = receive(1);
+    for (let restart = 0; restart < 6; restart++) scenario.stop().start().run(5);
+    assert.match(showAfter(scenario, 1), /^! not-committing/);
+  });
+
+  it('excludes the time after a broker has closed the connection', () => {
+    const scenario = receive(1);
+    scenario.cluster.observe({ type: 'disconnected', client, isClosedByBroker: true });
+    assert.match(showAfter(scenario, 25, 'silent'), /^reading 1 Has not reconnected yet/);
+    assert.match(showAfter(scenario, 1), /^reading 1 .*Received offset 0/);
+  });
+});
+
+describe('A partition that its owner releases in a cooperative rebalance', () => {
+  it('is rebalancing for a minute, and then unassigned', () => {
+    const scenario = receive(1);
+    scenario.run(1);
+    const { cluster } = scenario;
+    cluster.createTopic('refunds');
+    const previous = { ...fakeMember('app', { topic: 'refunds', partition: 0 }), memberId: 'app-1' };
+    const members = [previous, fakeMember('other')].map((member) => ({
+      ...member,
+      subscription: ['orders'],
+    }));
+    cluster.groups = [fakeGroup('payment', members, cluster.groups[0]?.offsets)];
+    assert.equal(readGroups(cluster)[0]?.status, 'rebalancing');
+    cluster.run(61);
+    assert.equal(readGroups(cluster)[0]?.status, 'unassigned');
+  });
+});
+
+describe('A consumer in a long batch', () => {
+  function work(scenario: ConsumerScenario, seconds: number, topic = 'labels', clientId = 'app'): string {
+    const batch = { topic, partition: 0, messageCount: 1, sizeBytes: 1, acks: 1, producerId: -1 };
+    for (let elapsed = 0; elapsed < seconds; elapsed += 10) {
+      scenario.cluster.observe({ type: 'batchSent', client: fakeClient(clientId, 'java', 9), ...batch });
+      scenario.run(10);
+    }
+    return showAfter(scenario, 0);
+  }
+
+  it('is reading while it publishes', () => {
+    const scenario = receive(60);
+    assert.equal(
+      work(scenario, 30),
+      'reading 60 Has not committed yet, but its application published at 20 s.',
+    );
+    assert.match(showAfter(scenario, 5), /^! not-committing/);
+  });
+
+  it('is not excused by input, dead letters or another client', () => {
+    for (const [topic, clientId] of [['orders'], ['orders-dlt'], ['labels', 'other']])
+      assert.match(work(receive(60), 30, topic, clientId), /^! not-committing/);
+  });
+
+  it('is not excused for longer than its messages can take', () => {
+    assert.match(work(receive(1), 20), /^! not-committing/);
+    assert.match(work(receive(60), 310), /^! not-committing/);
+  });
+
+  it('is identified by its process instead of its client ID', () => {
+    for (const [clientId, id, expected] of [
+      ['producer-1', 1, /^reading/],
+      ['app', 2, /^! not-committing/],
+    ] as const) {
+      const scenario = receive(60);
+      const producer = fakeClient(clientId, 'java', 9);
+      scenario.cluster.observe({ type: 'processFound', client, process: { id: 1, pid: 1 } });
+      scenario.cluster.observe({ type: 'processFound', client: producer, process: { id, pid: id } });
+      assert.match(work(scenario, 30, 'labels', clientId), expected);
+    }
+  });
+});

@@ -1,0 +1,105 @@
+/** Tests the batches, limits and events of the process look-up, with a fake operating system. */
+import assert from 'node:assert/strict';
+import type { ObservedClient } from '../../../../../src/cluster/diagnosis/events.ts';
+import {
+  getSocketKey,
+  type ProcessSource,
+} from '../../../../../src/cluster/server/processes/processSource.ts';
+import { ProcessTracker } from '../../../../../src/cluster/server/processes/processTracker.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
+
+function createTracker({ executable = '/shop/orders', pid = process.pid + 1, durationMs = 1 } = {}) {
+  const system = { batchCount: 0, isRunning: true, isBroken: false };
+  const events: string[] = [];
+  const source: ProcessSource = {
+    async findOwners(sockets) {
+      system.batchCount++;
+      if (system.isBroken) throw new Error('no lsof');
+      await new Promise((resolve) => setTimeout(resolve, durationMs));
+      return new Map(sockets.map((ports) => [getSocketKey(ports), pid]));
+    },
+    readLaunch: async () => ({ executable, args: [] }),
+  };
+  const tracker = new ProcessTracker({
+    source,
+    isRunning: () => system.isRunning,
+    now: Date.now,
+    emit: (event) => events.push(`${event.type} ${'process' in event && event.process.id}`),
+    log: (message) => events.push(message),
+  });
+  let connectionId = 0;
+  const connect = (): ObservedClient => {
+    const client: ObservedClient = { connectionId: ++connectionId, clientId: 'app', family: 'java' };
+    tracker.addConnection(client, { clientPort: connectionId, brokerPort: 9092 });
+    return client;
+  };
+  return { tracker, system, events, connect };
+}
+
+describe('ProcessTracker', () => {
+  const clock = useFakeClock();
+
+  it('looks up several connections together, and only once', async () => {
+    const { system, events, connect } = createTracker();
+    connect();
+    connect();
+    await clock.advance(300);
+    assert.deepEqual([system.batchCount, events], [1, ['processFound 1', 'processFound 1']]);
+  });
+
+  it('reports an exit, and treats a reused PID as a new process', async () => {
+    const { tracker, system, events, connect } = createTracker();
+    const client = connect();
+    await clock.advance(100);
+    tracker.removeConnection(client);
+    tracker.reportExits();
+    assert.deepEqual(events, ['processFound 1']);
+    system.isRunning = false;
+    tracker.reportExits();
+    connect();
+    await clock.advance(100);
+    assert.deepEqual(events, ['processFound 1', 'processExited 1', 'processFound 2']);
+  });
+
+  it('ignores forwarders and its own process', async () => {
+    const names = ['/usr/bin/ssh', '/usr/bin/socat', '/usr/bin/docker-proxy', 'com.docker.backend.exe'];
+    for (const options of [...names.map((executable) => ({ executable })), { pid: process.pid }]) {
+      const { system, events, connect } = createTracker(options);
+      connect();
+      await clock.advance(100);
+      assert.deepEqual([system.batchCount, events], [1, []]);
+    }
+  });
+
+  it('skips connections that close before or during the look-up', async () => {
+    const { tracker, system, events, connect } = createTracker({ durationMs: 100 });
+    for (const openMs of [10, 100]) {
+      const client = connect();
+      await clock.advance(openMs);
+      tracker.removeConnection(client);
+      await clock.advance(100);
+    }
+    assert.deepEqual([system.batchCount, events], [1, []]);
+  });
+
+  it('pauses after a burst if a client connects continuously', async () => {
+    const fast = createTracker();
+    const slow = createTracker({ durationMs: 1_500 });
+    for (let count = 0; count < 90; count++) {
+      fast.connect();
+      slow.connect();
+      await clock.advance(100);
+    }
+    assert.deepEqual([fast.system.batchCount, slow.system.batchCount], [13, 3]);
+  }).timeout(30_000);
+
+  it('logs a failure once, and continues with later connections', async () => {
+    const { system, events, connect } = createTracker();
+    for (const isBroken of [true, true, false]) {
+      system.isBroken = isBroken;
+      connect();
+      await clock.advance(100);
+    }
+    assert.match(events.join('\n'), /^the process look-up failed.*no lsof\nprocessFound 1$/);
+  });
+});

@@ -1,6 +1,0 @@
-/** Returns the settings of a document without their source locations. */
-import type { ClientSettings, ConfigDocument } from '../../../../src/connection/import/settings.ts';
-
-export function toClientSettings(document: ConfigDocument): ClientSettings {
-  return new Map([...document].map(([key, { text }]) => [key, text]));
-}

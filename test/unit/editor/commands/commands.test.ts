@@ -1,0 +1,187 @@
+/** The commands of the activated extension, with a fake of `vscode` and a fake cluster. */
+
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { mock } from 'node:test';
+import { localError } from '../../../../src/client/errors.ts';
+import { commandTable } from '../../../../src/views/commands/table.ts';
+import {
+  commands,
+  type Disposable,
+  registeredCommands,
+  resetUser,
+  stub,
+  user,
+  withStubs,
+  workspace,
+} from '../fakeVscode.ts';
+
+const { activate, deactivate } = await import('../../../../src/extension.ts');
+const { WindowClusters } = await import('../../../../src/editor/clusters/windowClusters.ts');
+
+const { Explorer } = await import('../../../../src/editor/explorer/explorer.ts');
+
+const readOnlyWarning = 'warning: staging is read-only. To allow changes, edit the cluster.';
+const lostRowWarning = 'warning: The tree was being updated, so the command did not run. Select it again.';
+const moves = [0, 1, 2].map((partition) => ({ topic: 'orders', partition, from: [1], to: [2] }));
+
+/** Selects a cluster with the topic `orders`, whose partitions are being moved. */
+function selectCluster(overrides: object = {}, readOnly = false): void {
+  const service = {
+    profile: { id: 'staging', name: 'staging', readOnly },
+    metadata: async () => ({ topics: [{ name: 'orders', internal: false, partitions: [] }] }),
+    admin: { listReassignments: async () => moves },
+    ...overrides,
+  };
+  mock.method(WindowClusters.prototype, 'ensureConnection', async () => ({ service }));
+  mock.getter(WindowClusters.prototype, 'current', () => ({ service }));
+}
+
+describe('commands of the extension', () => {
+  const subscriptions: Disposable[] = [];
+  let storage: string;
+
+  before(() => {
+    storage = mkdtempSync(join(tmpdir(), 'eddy-commands-'));
+    const state = withStubs({ get: (_key: string, fallback: unknown) => fallback });
+    const storageUri = { fsPath: storage };
+    const context = { subscriptions, storageUri, globalStorageUri: storageUri, secrets: stub };
+    activate(withStubs({ ...context, workspaceState: state, globalState: state }) as never);
+  });
+
+  beforeEach(resetUser);
+  afterEach(() => mock.restoreAll());
+
+  after(async () => {
+    await deactivate();
+    for (const subscription of subscriptions) subscription.dispose();
+    rmSync(storage, { recursive: true });
+  });
+
+  it('registers exactly the commands of the table', () => {
+    // The collapsed Learn view overrides VS Code's command.
+    const expected = [...Object.keys(commandTable), 'eddy.learn.focus'];
+    assert.deepEqual([...registeredCommands.keys()].sort(), expected.sort());
+  });
+
+  it('prompts for the topic, runs the handler and refreshes', async () => {
+    const createPartitions = mock.fn();
+    const refresh = mock.method(Explorer.prototype, 'refresh', async () => {});
+    selectCluster({ admin: { createPartitions } });
+    Object.assign(user, { selects: 'orders', types: '3' });
+    await commands.executeCommand('eddy.topic.addPartitions', { topic: 7 });
+    assert.deepEqual(createPartitions.mock.calls[0]?.arguments, ['orders', 3]);
+    assert.equal(refresh.mock.callCount(), 1);
+  });
+
+  for (const id of ['eddy.topic.messages', 'eddy.topic.publish', 'eddy.topic.delete', 'eddy.group.watch']) {
+    it(`prompts for the target of ${id} in the palette`, async () => {
+      mock.method(Explorer.prototype, 'refresh', async () => {});
+      selectCluster({ groups: async () => [{ groupId: 'billing' }] });
+      await commands.executeCommand(id);
+      assert.deepEqual([user.quickPicks.length, user.messages], [1, []]);
+    });
+
+    it(`shows a hint instead of an empty list for ${id}`, async () => {
+      mock.method(Explorer.prototype, 'refresh', async () => {});
+      selectCluster({ metadata: async () => ({ topics: [] }), groups: async () => [] });
+      await commands.executeCommand(id);
+      assert.deepEqual(user.quickPicks, []);
+      assert.match(user.messages.join(), /^information: Eddy found no (topics|consumer groups)/);
+    });
+  }
+
+  // VS Code calls a row's command with the row and the selection. During a redraw, it cannot resolve them.
+  for (const [id, ...args] of [
+    ['eddy.topic.messages', undefined, undefined],
+    ['eddy.topic.publish', undefined, undefined],
+    ['eddy.group.watch', undefined, undefined],
+    ['eddy.topic.copyAsCommand', undefined, undefined],
+    ['eddy.broker.editConfigs', undefined, undefined],
+    ['eddy.broker.kill', undefined, undefined],
+    ['eddy.topic.delete', { topic: 'orders' }, [{ topic: 'orders' }, undefined]],
+  ] as const) {
+    it(`does not run ${id} if the tree has lost a row of its context menu`, async () => {
+      selectCluster();
+      const execute = mock.method(commands, 'executeCommand');
+      await commands.executeCommand(id, ...args);
+      assert.deepEqual(user.messages, [lostRowWarning]);
+      assert.deepEqual([execute.mock.callCount(), user.quickPicks], [1, []]);
+    });
+  }
+
+  it("runs a command of the view's title bar without a row", async () => {
+    selectCluster({ metadata: () => Promise.reject(localError('NETWORK', 'No broker is reachable.')) });
+    await commands.executeCommand('eddy.topic.create', undefined, undefined);
+    assert.deepEqual(user.messages, ['error: No broker is reachable. (NETWORK)']);
+  });
+
+  it('shows the error of a handler, and still refreshes', async () => {
+    const refresh = mock.method(Explorer.prototype, 'refresh', async () => {});
+    selectCluster({ describeGroup: () => Promise.reject(localError('NETWORK', 'No coordinator.')) });
+    await commands.executeCommand('eddy.group.delete', { group: 'billing' });
+    assert.deepEqual(user.messages, ['error: No coordinator. (NETWORK)']);
+    assert.equal(refresh.mock.callCount(), 1);
+  });
+
+  it('warns if the cluster has no schema registry', async () => {
+    selectCluster();
+    await commands.executeCommand('eddy.schemas.open');
+    assert.deepEqual(user.messages, ['warning: This cluster has no schema registry.']);
+  });
+
+  it('shows an error that occurs while the topics are listed for the prompt', async () => {
+    selectCluster({ metadata: () => Promise.reject(localError('NETWORK', 'No broker is reachable.')) });
+    await commands.executeCommand('eddy.topic.addPartitions');
+    assert.deepEqual(user.messages, ['error: No broker is reachable. (NETWORK)']);
+  });
+
+  for (const name of ['addPartitions', 'deleteRecords', 'publishFile']) {
+    it(`rejects ${name} on a read-only cluster before any prompt`, async () => {
+      selectCluster({}, true);
+      await commands.executeCommand(`eddy.topic.${name}`);
+      assert.deepEqual(user.quickPicks, []);
+      assert.deepEqual(user.messages, [readOnlyWarning]);
+    });
+  }
+
+  for (const [directive, message] of [
+    ['', readOnlyWarning],
+    [
+      '-- @cluster: local\n',
+      'error: This block is for cluster "local", but "staging" is selected. Switch to "local" to run it.',
+    ],
+  ] as const) {
+    it(`does not publish a block to a read-only cluster: ${message}`, async () => {
+      selectCluster({}, true);
+      const text = `${directive}PRODUCER order\ntopic: orders\n{}\n`;
+      mock.method(workspace, 'openTextDocument', async () => ({ version: 1, getText: () => text }));
+      await commands.executeCommand('eddy.kafkaFile.produce', { uri: 'a.kafka', key: 'producer order 1' });
+      assert.deepEqual(user.messages, [message]);
+    });
+  }
+
+  it('lists the moves of a read-only cluster, but does not cancel one', async () => {
+    selectCluster({}, true);
+    user.selects = 'orders · Partition 1';
+    await commands.executeCommand('eddy.topic.cancelMoves');
+    assert.equal(user.quickPicks[0]?.length, 3);
+    // The fake cluster cannot cancel a move, so an attempt would show an error.
+    assert.deepEqual(user.messages, []);
+  });
+
+  it('lists the move of the clicked partition first, and selects it', async () => {
+    selectCluster();
+    await commands.executeCommand('eddy.topic.cancelMoves', { topic: 'orders', partition: 1 });
+    assert.deepEqual(
+      user.quickPicks[0]?.map(({ label, picked }) => [label, picked]),
+      [
+        ['orders · Partition 1', true],
+        ['orders · Partition 0', false],
+        ['orders · Partition 2', false],
+      ],
+    );
+  });
+});

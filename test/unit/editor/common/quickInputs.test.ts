@@ -1,0 +1,93 @@
+/** Tests the pickers and the text input of the dashboard's host, with a fake of `vscode`. */
+import assert from 'node:assert/strict';
+import { setImmediate as settle } from 'node:timers/promises';
+import { createDeferred } from '../../deferred.ts';
+import { EventEmitter, type PickItem, window, withStubs } from '../fakeVscode.ts';
+
+const { input, pick } = await import('../../../../src/editor/common/quickInputs.ts');
+
+/** Replaces the next quick pick or input box with one that the test controls. */
+function fakeQuickInput() {
+  const [accepted, back] = [new EventEmitter<void>(), new EventEmitter<void>()];
+  const changed = new EventEmitter<string>();
+  const fake = withStubs({
+    value: '',
+    items: [] as readonly PickItem[],
+    selectedItems: [] as readonly PickItem[],
+    validationMessage: undefined as unknown,
+    isDisposed: false,
+    onDidAccept: accepted.event,
+    onDidChangeValue: changed.event,
+    onDidTriggerButton: back.event,
+    goBack: () => back.fire(),
+    dispose(): void {
+      fake.isDisposed = true;
+    },
+    type(text: string): void {
+      fake.value = text;
+      changed.fire(text);
+    },
+    async accept(label?: string): Promise<void> {
+      fake.selectedItems = fake.items.filter((item) => item.label === label);
+      accepted.fire();
+      await settle();
+    },
+  });
+  Object.assign(window, { createQuickPick: () => fake, createInputBox: () => fake });
+  return fake;
+}
+
+describe('quick inputs', () => {
+  const { createQuickPick, createInputBox } = window as typeof window & { createQuickPick: unknown };
+  afterEach(() => void Object.assign(window, { createQuickPick, createInputBox }));
+
+  it('keeps a picker open until the next prompt ends, so that the dashboard cannot take the focus', async () => {
+    const picker = fakeQuickInput();
+    const nextPrompt = createDeferred();
+    const result = pick([{ label: 'a', value: 1 }], { followUp: () => nextPrompt.promise });
+    await picker.accept('a');
+    assert.equal(picker.isDisposed, false);
+    nextPrompt.resolve();
+    assert.deepEqual([await result, picker.isDisposed], [1, true]);
+  });
+
+  it('lists late and typed items last, and does not accept an item without a value', async () => {
+    const picker = fakeQuickInput();
+    const result = pick<string | null>([{ icon: 'warning', label: 'note', value: undefined }], {
+      moreEntries: Promise.resolve([{ label: 'late', value: null }]),
+      itemsForText: (text) => [{ label: text, value: text }],
+    });
+    picker.type(' typed ');
+    await picker.accept('$(warning) note');
+    assert.deepEqual(
+      picker.items.map(({ label }) => label),
+      ['$(warning) note', 'late', 'typed'],
+    );
+    await picker.accept('late');
+    assert.equal(await result, null);
+  });
+
+  it('keeps an input open until both validations pass', async () => {
+    const box = fakeQuickInput();
+    const result = input({
+      validate: (text) => (text === '' ? { severity: 'error', message: 'Empty.' } : undefined),
+      validateOnAccept: async (text) => (text === 'taken' ? 'Taken.' : undefined),
+    });
+    await box.accept();
+    box.type('taken');
+    await settle();
+    await box.accept();
+    assert.deepEqual([box.isDisposed, box.validationMessage], [false, 'Taken.']);
+    box.type('free');
+    await box.accept();
+    assert.equal(await result, 'free');
+  });
+
+  it('reports Back before it cancels the prompt', async () => {
+    const box = fakeQuickInput();
+    const events: string[] = [];
+    const result = input({ step: { number: 2, total: 3, onBack: () => events.push('back') } });
+    box.goBack();
+    assert.deepEqual([await result, events], [undefined, ['back']]);
+  });
+});

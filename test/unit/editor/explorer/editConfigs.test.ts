@@ -1,0 +1,49 @@
+/** Tests that the list of configs confirms a change that can delete messages. */
+import assert from 'node:assert/strict';
+import { mock } from 'node:test';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { EventEmitter, resetUser, stub, user, window, withStubs } from '../fakeVscode.ts';
+
+const { editConfigs } = await import('../../../../src/editor/explorer/editConfigs.ts');
+
+const topicConfig = { name: 'retention.ms', value: '600000', source: 'default', synonyms: [] };
+const brokerConfig = {
+  name: 'log.retention.ms',
+  source: 'default',
+  synonyms: [{ name: 'log.retention.hours', value: '1', source: 'static-broker' }],
+};
+
+/** Selects the config once, enters the value, and returns the number of applied changes. */
+async function edit(entry: object, writableSource: string, value: string): Promise<number> {
+  const selections = [{ entry }];
+  const createQuickPick = () =>
+    withStubs({
+      selectedItems: selections.splice(0),
+      onDidAccept: queueMicrotask,
+      onDidHide: new EventEmitter().event,
+    });
+  Object.assign(window, { createQuickPick });
+  user.types = value;
+  const alter = mock.fn(async (_admin: unknown, _change: unknown, _options?: unknown) => {});
+  const owner = { writableSource, overrideSources: [writableSource], read: async () => [entry], alter };
+  await editConfigs(stub, owner as never, 'Configs', englishLocalizer as never);
+  return alter.mock.calls.filter(({ arguments: [, , options] }) => options === undefined).length;
+}
+
+describe('editConfigs', () => {
+  beforeEach(resetUser);
+  afterEach(() => Reflect.deleteProperty(window, 'createQuickPick'));
+
+  for (const [entry, source] of [
+    [topicConfig, 'dynamic-topic'],
+    [brokerConfig, 'dynamic-broker'],
+  ] as const) {
+    it(`raises ${entry.name} without a prompt, and lowers it only after confirmation`, async () => {
+      assert.equal(await edit(entry, source, '7200000'), 1);
+      assert.deepEqual(user.messages, []);
+      assert.equal(await edit(entry, source, '6'), 0);
+      user.selects = 'Apply Anyway';
+      assert.equal(await edit(entry, source, '6'), 1);
+    });
+  }
+});

@@ -1,0 +1,191 @@
+/** The project commands, with a fake of `vscode`, a fake cluster and a real folder. */
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { mock } from 'node:test';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { SnapshotStore } from '../../../../src/editor/project/snapshotStore.ts';
+import { commands, resetUser, stub, user, workspace } from '../fakeVscode.ts';
+
+const { clusterDataCommands } = await import('../../../../src/editor/project/clusterDataCommands.ts');
+const { importFromCompose } = await import('../../../../src/editor/project/importFromCompose.ts');
+const { saveClusterAsFile } = await import('../../../../src/editor/project/saveClusterAsFile.ts');
+
+const kafkaService =
+  'services:\n  kafka:\n    image: apache/kafka\n    ports: ["9092:9092"]\n  app: { image: shop }\n';
+
+describe('the project commands', () => {
+  let root: string;
+  const clusterFile = () => join(root, '.eddy', 'cluster.json');
+  const readClusterFile = () => readFileSync(clusterFile(), 'utf8');
+  const writeClusterFile = (text: string) => {
+    mkdirSync(join(root, '.eddy'));
+    writeFileSync(clusterFile(), text);
+  };
+
+  beforeEach(() => {
+    resetUser();
+    root = mkdtempSync(join(tmpdir(), 'eddy-project-'));
+    const workspaceFolders = [{ index: 0, name: 'shop', uri: { scheme: 'file', fsPath: root } }];
+    Object.assign(workspace, { isTrusted: true, workspaceFolders });
+  });
+  afterEach(() => {
+    mock.restoreAll();
+    Object.assign(workspace, { isTrusted: stub, workspaceFolders: undefined });
+    rmSync(root, { recursive: true });
+  });
+
+  describe('Import from Docker Compose', () => {
+    const run = (topicReferences: readonly object[] = []) => {
+      const names = {
+        scan: async () => {},
+        index: {
+          model: { references: topicReferences, declaredTopics: [] },
+        },
+      };
+      return importFromCompose({ select: async () => {} } as never, names as never, undefined);
+    };
+    beforeEach(() => writeFileSync(join(root, 'compose.yaml'), kafkaService));
+
+    it('writes both files, shows the command and starts the cluster', async () => {
+      const execute = mock.method(commands, 'executeCommand', async () => {});
+      await run();
+      assert.match(readClusterFile(), /"port": 9092/);
+      assert.ok(existsSync(join(root, '.eddy', 'compose.override.yaml')));
+      assert.match(
+        user.messages[0] ?? '',
+        /docker compose -f compose.yaml -f .eddy\/compose.override.yaml up$/,
+      );
+      assert.deepEqual(execute.mock.calls[0]?.arguments, ['eddy.cluster.start']);
+    });
+
+    it('lists only the Compose files with Kafka if there are several', async () => {
+      writeFileSync(join(root, 'compose.test.yaml'), kafkaService);
+      writeFileSync(join(root, 'compose.db.yaml'), 'services:\n  db:\n    image: postgres\n');
+      user.selects = 'compose.test.yaml';
+      await run();
+      assert.deepEqual(
+        user.quickPicks[0]?.map(({ label }) => label),
+        ['compose.yaml', 'compose.test.yaml'],
+      );
+      assert.match(readClusterFile(), /Imported from compose.test.yaml/);
+    });
+
+    it('replaces an existing cluster file only after confirmation', async () => {
+      writeClusterFile('{}');
+      await run();
+      assert.equal(readClusterFile(), '{}');
+      user.selects = 'Replace';
+      await run();
+      assert.match(readClusterFile(), /"port": 9092/);
+    });
+
+    it("adds the selected topics of the folder's code", async () => {
+      const use = (name: string, folder: string) => {
+        return { name, root: folder, act: 'reads', path: 'app.js', line: 0, service: 'shop' };
+      };
+      user.selects = 'orders';
+      await run([use('orders', root), use('payments', root), use('other', `${root}-other`)]);
+      assert.deepEqual(
+        user.quickPicks[0]?.map(({ label }) => label),
+        ['orders', 'payments'],
+      );
+      assert.match(readClusterFile(), /"topics": \{\s+"orders": \{\}\s+\}/);
+    });
+
+    it('shows warnings last, in a message of their own', async () => {
+      writeFileSync(join(root, 'Makefile'), 'up:\n\tdocker compose -p shop up');
+      await run();
+      assert.match(user.messages.at(-1) ?? '', /^warning: .*\(1\): Makefile runs Compose with -p\./);
+    });
+
+    it('rejects an untrusted workspace', async () => {
+      Object.assign(workspace, { isTrusted: false });
+      await assert.rejects(run(), /trust it first/);
+    });
+  });
+
+  describe('Save Cluster as Project File', () => {
+    const service = {
+      metadata: async () => ({
+        brokers: [{ id: 1 }],
+        topics: [{ name: 'orders', internal: false, partitions: [{ replicas: [1] }] }],
+      }),
+      admin: { describeTopicConfigs: async () => ({ values: new Map(), errors: new Map() }) },
+    } as never;
+
+    it('writes the topics and the schema files', async () => {
+      const source = { kind: 'AVRO', text: '"string"', references: [] };
+      const registry = {
+        level: async () => undefined,
+        subjects: async () => ['orders-value'],
+        version: async () => ({}),
+        loadSource: async () => source,
+      } as never;
+      await saveClusterAsFile({ service, registry });
+      const { topics, schemas } = JSON.parse(readClusterFile());
+      assert.deepEqual(topics, { orders: { partitions: 1, replicationFactor: 1 } });
+      assert.equal(readFileSync(join(root, schemas['orders-value']), 'utf8'), source.text);
+    });
+
+    for (const [choice, keys] of [
+      [undefined, ['port']],
+      ['Merge', ['brokers', 'port', 'topics']],
+      ['Replace', ['brokers', 'topics']],
+    ] as const) {
+      it(`leaves ${keys.join(', ')} in an existing file after ${choice ?? 'Cancel'}`, async () => {
+        writeClusterFile('{ "port": 9094 }');
+        user.selects = choice;
+        await saveClusterAsFile({ service });
+        assert.deepEqual(Object.keys(JSON.parse(readClusterFile())), keys);
+      });
+    }
+  });
+
+  describe('Reset Cluster and Save Snapshot', () => {
+    function createHandlers(embedded: object | undefined, keptTopics: readonly string[] = []) {
+      const local = {
+        reset: mock.fn(async () => keptTopics),
+        saveSnapshot: mock.fn(async (path: string) => writeFileSync(path, '')),
+      };
+      const store = new SnapshotStore(root, englishLocalizer);
+      return { local, handlers: clusterDataCommands({ embedded, local } as never, store) };
+    }
+
+    it('resets only after confirmation', async () => {
+      const { local, handlers } = createHandlers({});
+      await handlers['eddy.cluster.reset']();
+      assert.equal(local.reset.mock.callCount(), 0);
+      user.selects = 'Reset';
+      await handlers['eddy.cluster.reset']();
+      assert.equal(local.reset.mock.callCount(), 1);
+    });
+
+    it('shows a notice only if the reset has left topics of Kafka Connect', async () => {
+      user.selects = 'Reset';
+      for (const topics of [[], ['configs', 'offsets']])
+        await createHandlers({}, topics).handlers['eddy.cluster.reset']();
+      const notices = user.messages.filter((message) => message.includes('was reset'));
+      assert.equal(notices.length, 1);
+      assert.match(notices.join(), /Kafka Connect was kept in these topics: configs, offsets\.$/);
+    });
+
+    it('does not reset while another cluster is selected', async () => {
+      const { local, handlers } = createHandlers(undefined);
+      user.selects = 'Reset';
+      await handlers['eddy.cluster.reset']();
+      assert.equal(local.reset.mock.callCount(), 0);
+      assert.match(user.messages.join(), /needs the embedded cluster/);
+    });
+
+    it('prompts before it replaces a snapshot', async () => {
+      const { local, handlers } = createHandlers({});
+      user.types = 'demo';
+      await handlers['eddy.cluster.saveSnapshot']();
+      await handlers['eddy.cluster.saveSnapshot']();
+      assert.deepEqual(user.messages, ['warning: Replace snapshot "demo"?']);
+      assert.equal(local.saveSnapshot.mock.callCount(), 1);
+    });
+  });
+});

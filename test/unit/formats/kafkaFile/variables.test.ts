@@ -1,0 +1,89 @@
+/** Tests variable diagnostics and the substitution of variables in consumers and expectations. */
+import assert from 'node:assert/strict';
+import { faker } from '@faker-js/faker/locale/en';
+import { findFileProblems } from '../../../../src/formats/kafkaFile/findProblems.ts';
+import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
+import { planConsumer } from '../../../../src/formats/kafkaFile/plan.ts';
+import {
+  undefinedVariableProblems,
+  unknownColumnProblems,
+} from '../../../../src/formats/kafkaFile/variables/problems.ts';
+import { referenceAt } from '../../../../src/formats/kafkaFile/variables/reference.ts';
+import { createBlockScope } from '../../../../src/formats/kafkaFile/variables/scope.ts';
+import { substituteText } from '../../../../src/formats/kafkaFile/variables/substitute.ts';
+import { createTemplateFunctions } from '../../../../src/services/run/templateFunctions.ts';
+import { createRunVariables } from '../../../../src/services/run/variables.ts';
+import { countingFunctions } from './countingFunctions.ts';
+
+const head = 'PRODUCER created\ntopic: t\n';
+
+function problems(text: string): string {
+  const file = parseKafkaFile(text);
+  return [
+    ...findFileProblems(file, countingFunctions()),
+    ...undefinedVariableProblems(file, ['region']),
+    ...file.blocks.flatMap((located) => unknownColumnProblems(located, ['name'])),
+  ]
+    .map(
+      ({ severity, start, end, fix }) =>
+        `${severity} ${text.slice(start, end)}${fix ? ` → ${fix.newText}` : ''}`,
+    )
+    .join('; ');
+}
+
+describe('variables', () => {
+  const table: readonly (readonly [string, string])[] = [
+    [`-- @var a = 1\n${head}{{a}} {{region}} {{env.X}} {{created.value.id}} {{'{{b}}'}}`, ''],
+    [`${head}key: {{row.name}}\n-- @messages: lines\n{"name":1}\n-- {"name":2}`, ''],
+    [`${head}{{regoin}}`, 'warning {{regoin}} → {{region}}'],
+    [`${head}{{craeted.key}}`, 'error {{craeted.key}} → {{created.key}}'],
+    [`${head}-- @messages: a.csv\n{{row.nmae}}`, 'error {{row.nmae}} → {{row.name}}'],
+    [`${head}{{row.name}}`, 'error {{row.name}}'],
+    [`${head}-- @var a = 1\nv\n###\nCONSUMER\ntopic: {{a}}`, 'warning {{a}}'],
+    [`${head}{"a":"{{string.uuid","b":{"c":1}}`, 'warning {{string.uuid'],
+    ['-- @var a = {{b}}\n-- @var b = 1', 'warning {{b}}'],
+    ['-- @var a b = 1\n-- @var c', 'error a b; error -- @var c'],
+    ['-- @var a = {{string.nope}}', 'error nope'],
+  ];
+  for (const [text, expected] of table) {
+    it(`${JSON.stringify(text)}: ${expected || 'no problem'}`, () => assert.equal(problems(text), expected));
+  }
+
+  const file = parseKafkaFile(
+    `-- @var n = 2\n-- @var q = it's "x"\nCONSUMER g{{n}}\ntopic: t{{n}}\npartitions: {{n}}`,
+  );
+  const [located] = file.blocks;
+  assert.ok(located);
+  const scope = createBlockScope(file, located, createRunVariables());
+
+  it('substitutes variables in a consumer', () => {
+    assert.ok(located.block.kind === 'consumer');
+    const planned = planConsumer(located.block, scope);
+    assert.ok('plan' in planned);
+    assert.deepEqual(
+      [planned.plan.group, planned.plan.topic.text, planned.plan.partitions],
+      ['g2', 't2', [2]],
+    );
+  });
+
+  it('escapes values inside the strings of an expression', () => {
+    assert.deepEqual(substituteText(`"{{q}}" + '{{q}}' + {{n}}`, scope, 'expression'), {
+      value: String.raw`"it's \"x\"" + 'it\'s \"x\"' + 2`,
+    });
+  });
+
+  it('rejects a malformed reference in an expression', () => {
+    for (const text of ['"{{Nope}}"', '"{{ n }}"', '"{{n}"'])
+      assert.ok('problem' in substituteText(text, scope, 'expression'), text);
+  });
+
+  it('never treats a template function as a variable', () => {
+    const calls = [...createTemplateFunctions(faker).modules].flatMap(([module, methods]) =>
+      [...methods].map((method) => `{{${module}.${method}}}`),
+    );
+    assert.deepEqual(
+      calls.filter((call) => referenceAt(call, 0) !== undefined),
+      [],
+    );
+  });
+});

@@ -1,0 +1,115 @@
+/** Tests the warnings about missing fields and binary data, and that correct filters get none. */
+import assert from 'node:assert/strict';
+import { FilterWarningCollector } from '../../../../src/formats/messages/filterWarnings.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
+
+const order = record(0, {
+  key: '{"region": "eu"}',
+  value: {
+    status: 'PAID',
+    note: null,
+    customer: { email: 'a@b' },
+    items: [{ sku: 'A' }, { sku: 'B', quantity: 2 }],
+    errors: [],
+    prices: { eur: { amount: 1 } },
+  },
+  headers: { 'trace-id': '1' },
+});
+
+/** Returns each warning as its kind, its part, and its suggestion or format. */
+function warn(expression: string, ...records: readonly StoredRecord[]): readonly string[] {
+  const collector = new FilterWarningCollector([expression]);
+  for (const item of records) collector.add(item);
+  return collector.warnings.map((warning) =>
+    [warning.kind, warning.part, warning.kind === 'binary' ? warning.format : warning.suggestion]
+      .join(' ')
+      .trim(),
+  );
+}
+
+describe('warnings about missing fields', () => {
+  for (const [expression, expected] of Object.entries({
+    'value.staus != "PAID"': 'value.staus value.status',
+    'has(value.Status)': 'value.Status value.status',
+    'value.?staus.orValue("") == ""': 'value.staus value.status',
+    'value["staus"] == 1 || value[?"staus"].hasValue()': 'value.staus value.status',
+    'value.customer.emial == "x"': 'value.customer.emial value.customer.email',
+    'value.custmer.email == "x" && has(value.custmer.name)': 'value.custmer value.customer',
+    'value.email == "x"': 'value.email value.customer.email',
+    'value.items.exists(i, i.quantty > 1)': 'value.items[*].quantty value.items[*].quantity',
+    'value.items.sku == "A"': 'value.items.sku value.items[0].sku',
+    'value.prices[key.region].amont > 0': 'value.prices[*].amont value.prices[*].amount',
+    'key.regoin == "eu"': 'key.regoin key.region',
+    'headers["traceId"] == "1"': 'headers.traceId headers["trace-id"]',
+    '"source" in headers': 'headers.source',
+    'size(headers.all("source")) > 0': 'headers.source',
+    'offset > 5 && value.unrelated == 1': 'value.unrelated',
+  })) {
+    it(`reports ${expression}`, () =>
+      assert.deepEqual(warn(expression, order), [`missingField ${expected}`]));
+  }
+
+  for (const expression of [
+    'value.status == "NEW" && has(value.customer.email) && headers["trace-id"] == "2" && key.region == "us"',
+    'value.note == "x"',
+    'value.items[5].quantity > 1',
+    'value.errors.exists(e, e.code == 1)',
+    'value.items.exists(value, value.sku == "A")',
+    'value.items.map(i, {"n": i.sku}).exists(key, key.n == "A")',
+    '"gift" in value.items && value.status.startsWith("P") && {"a": 1}.a == 1',
+  ]) {
+    it(`accepts ${expression}`, () => assert.deepEqual(warn(expression, order), []));
+  }
+
+  it('does not warn before a message was read', () => assert.deepEqual(warn('value.a == 1 && key == 3'), []));
+
+  it('does not warn if a single late message has the field, however its name is written', () => {
+    const others = Array.from({ length: 1500 }, () => order);
+    for (const [expression, last] of [
+      ['has(value.customer.vip)', record(1, { value: { customer: { vip: true } } })],
+      ['has(value.vip)', record(1, { value: '{"\\u0076ip": 1}' })],
+      ['value["이름"] == 1', record(1, { value: '{"\\uc774\\ub984": 1}' })],
+      ['value["a/b"] == 1', record(1, { value: '{"a\\/b": 1}' })],
+      ['has(headers.vip)', record(1, { headers: { vip: '' } })],
+      ['has(value.vip)', { ...record(1), decoded: { value: { json: '{"vip":1}', format: 'msgpack' } } }],
+    ] as const) {
+      assert.equal(warn(expression, ...others).length, 1, expression);
+      assert.deepEqual(warn(expression, ...others, last), [], expression);
+    }
+  });
+
+  it('does not warn about messages whose fields are unknown', () => {
+    const large = record(1, { value: { vip: true, padding: 'x'.repeat(17_000_000) } });
+    assert.deepEqual(warn('has(value.vip)', order, large), []);
+    assert.deepEqual(warn('has(value.vip)', { ...order, decoded: { value: { reason: 'No schema' } } }), []);
+  });
+});
+
+describe('warnings about binary data', () => {
+  const withKey = (key: string | Buffer | null) => record(0, { key });
+  const long = withKey(Buffer.alloc(8));
+
+  it('suggests the number format that has the size of the data', () => {
+    for (const expression of ['key == 3', '3 < key', 'key in [1, 2]', 'key % 2 == 0', 'key == -1']) {
+      assert.deepEqual(warn(expression, long, withKey(null)), ['binary key long'], expression);
+    }
+    const integer = withKey(Buffer.alloc(4));
+    assert.deepEqual(warn('key == 3', integer, integer, withKey('text')), ['binary key integer']);
+    assert.deepEqual(warn('key == 3', long, integer), ['binary key']);
+    assert.deepEqual(warn('value > 1', record(0, { value: Buffer.alloc(2) })), ['binary value short']);
+    assert.deepEqual(warn('headers.n == 1', record(0, { headers: { n: '\0' } })), ['binary headers.n']);
+  });
+
+  it('reports binary data instead of its missing fields', () => {
+    const packed = record(0, { value: Buffer.from('81a16e07', 'hex') });
+    assert.deepEqual(warn('value.n == 7 && value.a.b == 1', packed), ['binary value']);
+  });
+
+  it('does not warn about text, decoded data, a comparison with null, or if one key is a number', () => {
+    assert.deepEqual(warn('key == 3', withKey('order-1')), []);
+    assert.deepEqual(warn('key == 3', { ...long, decoded: { key: { json: '0', format: 'long' } } }), []);
+    assert.deepEqual(warn('key != null && size > 3', long), []);
+    assert.deepEqual(warn('key == 3', ...Array.from({ length: 1500 }, () => long), withKey('4')), []);
+  });
+});

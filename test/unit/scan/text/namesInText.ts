@@ -1,7 +1,0 @@
-/** Finds the topic names in a file whose format needs no syntax tree. */
-import type { NameOccurrence } from '../../../../src/scan/recogniser.ts';
-import { findRecogniser } from '../../../../src/scan/recognisers.ts';
-
-export function namesInText(path: string, text: string): readonly NameOccurrence[] {
-  return findRecogniser(path)?.find({ path, text, topicProperties: new Set() }).names ?? [];
-}

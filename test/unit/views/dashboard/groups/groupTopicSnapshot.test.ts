@@ -1,0 +1,201 @@
+import assert from 'node:assert/strict';
+import { shortClientId } from '../../../../../src/client/groups/members.ts';
+import type { GroupMember } from '../../../../../src/client/model.ts';
+import {
+  assignMemberNames,
+  createLagSample,
+  diffMembers,
+  listGroupTopics,
+} from '../../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
+import { detail, sampleGroupTopicSnapshot, topic, topicName } from '../../../webview/fixtures/sampleData.ts';
+import { withProgress } from '../withProgress.ts';
+
+function member(memberId: string, clientId: string): GroupMember {
+  return { memberId, clientId, host: '/127.0.0.1', assignment: [] };
+}
+
+describe('group snapshot', () => {
+  const snapshot = sampleGroupTopicSnapshot();
+
+  it('sorts partitions by number and consumers by name', () => {
+    assert.deepEqual(
+      snapshot.partitions.map((row) => row.partition),
+      [0, 1, 2],
+    );
+    assert.deepEqual(
+      snapshot.consumers.map((row) => row.name),
+      ['billing-1', 'practice-2', 'practice-3', 'practice-4', 'practice-5'],
+    );
+  });
+
+  it('keeps the row order when partitions are reassigned', () => {
+    const [first, second, ...rest] = detail.members;
+    assert.ok(first !== undefined && second !== undefined);
+    const swapped = [
+      { ...second, assignment: first.assignment },
+      { ...first, assignment: second.assignment },
+      ...rest,
+    ];
+    const after = sampleGroupTopicSnapshot({ members: swapped });
+    assert.deepEqual(
+      after.consumers.map((row) => row.name),
+      snapshot.consumers.map((row) => row.name),
+    );
+    assert.equal(after.partitions[0]?.consumer, 'practice-2');
+    assert.equal(after.partitions[2]?.consumer, 'billing-1');
+  });
+
+  it('marks practice consumers, their rate limits and idle consumers', () => {
+    assert.deepEqual(
+      snapshot.consumers.map((row) => [row.practice, row.messagesPerSecond, row.partitions.length]),
+      [
+        [false, null, 1],
+        [true, 50, 1],
+        [true, 21, 1],
+        [true, 50, 0],
+        [true, 50, 0],
+      ],
+    );
+  });
+
+  it('reports that partition 1 falls behind', () => {
+    assert.ok(snapshot.pace?.kind === 'fallingBehind');
+    assert.equal(snapshot.pace.partition, 1);
+    assert.equal(snapshot.pace.consumer, 'practice-3');
+    assert.equal(snapshot.pace.idleConsumers, 2);
+  });
+
+  it('shows the waiting messages as lag, and has no time lag behind a marker', () => {
+    const { lag, timeLagMs, partitions, message } = sampleGroupTopicSnapshot(
+      {},
+      { status: 'caught-up', waiting: 0 },
+    );
+    assert.deepEqual([lag, timeLagMs, message], [0, 0, null]);
+    assert.deepEqual([partitions[0]?.lag, partitions[0]?.offsetLag], [0, 12]);
+  });
+
+  it('shows the status and note of a failing group, and leads to its next message', () => {
+    const fact = { type: 'redelivered', offset: 7, count: 10, at: 0 } as const;
+    const failing = { status: 'retrying', isFine: false, fact, next: 7, position: 9, waiting: 2 } as const;
+    const { progress, message, pace, partitions } = sampleGroupTopicSnapshot({}, failing);
+    assert.deepEqual([progress?.label, progress?.isWarning, pace], ['retrying', true, null]);
+    assert.match(progress?.note ?? '', /Received offset 7 repeatedly \(10 times\)/);
+    assert.deepEqual([message, partitions[0]?.position], [{ topic: topicName, partition: 0, offset: 7 }, 9]);
+  });
+
+  it('leads to a message that the group has retried and then committed', () => {
+    const fact = { type: 'redeliveredAndCommitted', offset: 7, count: 10, at: 0 } as const;
+    const { progress, message } = sampleGroupTopicSnapshot({}, { status: 'caught-up', isFine: false, fact });
+    assert.deepEqual([progress?.isWarning, message?.offset], [true, 7]);
+  });
+
+  it('shows no lag and no status if the progress is unknown', () => {
+    const { lag, progress, pace } = sampleGroupTopicSnapshot({ progress: undefined });
+    assert.deepEqual([lag, progress, pace], [null, null, null]);
+  });
+
+  it('includes a Kafka Streams topology and its missing topics', () => {
+    const subtopology = {
+      id: '0',
+      sourceTopics: [topicName, 'missing'],
+      repartitionTopics: [],
+      changelogTopics: [],
+    };
+    const after = sampleGroupTopicSnapshot({ type: 'streams', topology: [subtopology] });
+    assert.deepEqual(after.topology, [{ ...subtopology, missing: ['missing'] }]);
+    assert.equal(after.canRemove, false);
+  });
+
+  it('omits per-consumer rates for a share group and lists all consumers of a partition', () => {
+    const members = ['a', 'b'].map((id) => ({
+      ...member(id, id),
+      assignment: [{ topic: topicName, partitions: [0] }],
+    }));
+    const after = sampleGroupTopicSnapshot({ type: 'share', members });
+    assert.deepEqual(
+      after.consumers.map(({ perSecond }) => perSecond),
+      [null, null],
+    );
+    assert.equal(after.partitions[0]?.consumer, 'a, b');
+  });
+
+  it('allows removing only members that Kafka can remove', () => {
+    const canRemove = (change: Partial<GroupMember>, type: 'classic' | 'consumer'): boolean =>
+      sampleGroupTopicSnapshot({ type, members: [{ ...member('a', 'a'), ...change }] }).canRemove;
+    assert.equal(canRemove({}, 'classic'), true);
+    assert.equal(canRemove({}, 'consumer'), false);
+    assert.equal(canRemove({ groupInstanceId: 'static' }, 'consumer'), true);
+    assert.equal(canRemove({ isClassic: true }, 'consumer'), true);
+  });
+
+  it('does not count a consumer of another topic as idle', () => {
+    const otherTopicMember = { ...member('m', 'other'), assignment: [{ topic: 'x.y', partitions: [0, 1] }] };
+    const row = sampleGroupTopicSnapshot({ members: [otherTopicMember] }).consumers[0];
+    assert.equal(row?.otherTopicPartitions, 2);
+    assert.deepEqual(row?.partitions, []);
+  });
+});
+
+describe('createLagSample', () => {
+  it("uses the topic's end offsets for partitions that the group does not report", () => {
+    const [first] = detail.partitions;
+    assert.ok(first !== undefined);
+    const sample = createLagSample(
+      withProgress({ ...detail, partitions: [first] }, { waiting: 5, oldestAgeMs: 40 }),
+      topic,
+      new Map([[1, 77]]),
+      5,
+    );
+    assert.deepEqual(sample, {
+      at: 5,
+      lags: [5, undefined, undefined],
+      ages: [40, undefined, undefined],
+      ends: [20_512, 77, undefined],
+      committed: [20_500, undefined, undefined],
+    });
+  });
+
+  it('measures a share group by its reported lag, not by its start offset', () => {
+    const [first] = detail.partitions;
+    assert.ok(first !== undefined);
+    const partitions = [{ ...first, committed: undefined, startOffset: 20_000, lag: 3 }];
+    const sample = createLagSample({ ...detail, type: 'share', partitions }, topic, new Map(), 5);
+    assert.deepEqual(sample.committed, [20_509, undefined, undefined]);
+  });
+});
+
+describe('group members', () => {
+  it('shortens Kafka Streams client IDs to instance and thread', () => {
+    const instance = 'word-count-093ff89e-c834-4a94-a9e0-fff6dc6c1d61';
+    assert.equal(shortClientId(`${instance}-StreamThread-1-consumer`), '093f…Thread-1');
+    assert.equal(shortClientId('counter-a-StreamThread-12-consumer'), 'counter-a-Thread-12');
+    assert.equal(shortClientId('orders-consumer'), 'orders-consumer');
+  });
+
+  it('names members by client ID and numbers duplicates', () => {
+    const names = assignMemberNames([
+      member('b', 'app'),
+      member('a', 'app'),
+      member('c', 'other'),
+      member('d', ''),
+    ]);
+    assert.deepEqual(Object.fromEntries(names), { a: 'app #1', b: 'app #2', c: 'other', d: 'd' });
+  });
+
+  it('emits events when members join and leave', () => {
+    const events = diffMembers(
+      [member('a', 'one'), member('b', 'two')],
+      [member('b', 'two'), member('c', 'three')],
+      9,
+    );
+    assert.deepEqual(events, [
+      { at: 9, kind: 'joined', names: ['three'] },
+      { at: 9, kind: 'left', names: ['one'] },
+    ]);
+  });
+
+  it("lists a group's topics from its assignments and commits", () => {
+    const other = { ...member('x', 'x'), assignment: [{ topic: 'a.first', partitions: [0] }] };
+    assert.deepEqual(listGroupTopics({ ...detail, members: [other] }), ['a.first', topicName]);
+  });
+});

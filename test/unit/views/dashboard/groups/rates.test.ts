@@ -1,0 +1,178 @@
+import assert from 'node:assert/strict';
+import type { LagSample } from '../../../../../src/views/dashboard/groups/lagHistory.ts';
+import {
+  buildLagPoints,
+  computeLagTrend,
+  computePartitionRates,
+  sumRates,
+} from '../../../../../src/views/dashboard/groups/rates.ts';
+
+/** Returns samples of one partition, one second apart. */
+function samplesPerSecond(
+  ends: readonly number[],
+  committed: readonly (number | undefined)[],
+): readonly LagSample[] {
+  return ends.map((end, index) => ({
+    at: index * 1_000,
+    lags: [committed[index] === undefined ? undefined : end - committed[index]],
+    ages: [committed[index] === undefined ? undefined : 3_000],
+    ends: [end],
+    committed: [committed[index]],
+  }));
+}
+
+function steady(count: number, from: number, step: number): readonly number[] {
+  return Array.from({ length: count }, (_, index) => from + index * step);
+}
+
+describe('partition rates', () => {
+  it('computes produced and consumed messages per second', () => {
+    const rates = computePartitionRates(samplesPerSecond(steady(20, 0, 32), steady(20, 0, 21)), 0);
+    assert.equal(rates.producedPerSecond, 32);
+    assert.equal(rates.consumedPerSecond, 21);
+  });
+
+  it('returns no rates for a single sample, and no consume rate without a commit', () => {
+    assert.deepEqual(computePartitionRates(samplesPerSecond([5], [5]), 0), {
+      producedPerSecond: undefined,
+      consumedPerSecond: undefined,
+    });
+    assert.equal(
+      computePartitionRates(samplesPerSecond([5, 6, 7], [undefined, undefined, undefined]), 0)
+        .consumedPerSecond,
+      undefined,
+    );
+  });
+
+  it('reports a produce rate of zero and the consume rate three seconds after a burst', () => {
+    // Ten idle seconds, a burst of 1,000, then 50 a second.
+    const ends = [...steady(10, 0, 0), ...steady(5, 1_000, 0)];
+    const committed = [...steady(10, 0, 0), 0, 50, 100, 150, 200];
+    const rates = computePartitionRates(samplesPerSecond(ends, committed), 0);
+    assert.equal(rates.producedPerSecond, 0);
+    assert.ok(
+      rates.consumedPerSecond !== undefined && rates.consumedPerSecond >= 40,
+      `${rates.consumedPerSecond}`,
+    );
+  });
+
+  it('reports rising lag between two bursts if the group has stopped committing', () => {
+    const ends = [...steady(6, 50, 0), ...steady(5, 60, 0)];
+    const rates = computePartitionRates(samplesPerSecond(ends, steady(11, 0, 0)), 0);
+    assert.deepEqual(computeLagTrend(rates, 60), { kind: 'rising', perSecond: 1 });
+  });
+
+  it('smooths commits that arrive every five seconds', () => {
+    const committed = steady(31, 0, 0).map((_, index) => Math.floor(index / 5) * 160);
+    const { consumedPerSecond } = computePartitionRates(samplesPerSecond(steady(31, 100, 32), committed), 0);
+    assert.equal(consumedPerSecond, 32);
+  });
+
+  it('drops to zero soon after consumption ends', () => {
+    const committed = [0, 100, 200, 300, 300, 300, 300, 300, 300];
+    assert.equal(computePartitionRates(samplesPerSecond(committed, committed), 0).consumedPerSecond, 0);
+  });
+
+  it('ignores samples before a gap', () => {
+    const samples = [
+      ...samplesPerSecond([0, 10], [0, 10]),
+      { at: 60_000, lags: [0], ages: [0], ends: [9_000], committed: [9_000] },
+      { at: 61_000, lags: [0], ages: [0], ends: [9_005], committed: [9_005] },
+    ];
+    assert.equal(computePartitionRates(samples, 0).producedPerSecond, 5);
+  });
+
+  it('returns zero instead of a negative rate after an offset reset', () => {
+    assert.equal(
+      computePartitionRates(samplesPerSecond([100, 100, 100], [90, 50, 10]), 0).consumedPerSecond,
+      0,
+    );
+  });
+
+  it('sums the known rates', () => {
+    const sum = sumRates([
+      { producedPerSecond: 3, consumedPerSecond: undefined },
+      { producedPerSecond: 4, consumedPerSecond: undefined },
+    ]);
+    assert.deepEqual(sum, { producedPerSecond: 7, consumedPerSecond: undefined });
+  });
+});
+
+describe('computeLagTrend', () => {
+  it('rises by the difference when producers are faster', () => {
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 32, consumedPerSecond: 21 }, 1_204), {
+      kind: 'rising',
+      perSecond: 11,
+    });
+  });
+
+  it('falls by the difference when consumers are faster', () => {
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 50 }, 600), {
+      kind: 'falling',
+      perSecond: 50,
+    });
+  });
+
+  it('is steady if the rates are within a tenth or the lag is normal between commits', () => {
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 32, consumedPerSecond: 31 }, 5_000), {
+      kind: 'steady',
+    });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 40, consumedPerSecond: 32 }, 90), {
+      kind: 'steady',
+    });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 20 }, 0), { kind: 'steady' });
+  });
+
+  it('is unknown without rates or lag', () => {
+    assert.deepEqual(computeLagTrend({ producedPerSecond: undefined, consumedPerSecond: 3 }, 5), {
+      kind: 'unknown',
+    });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 3, consumedPerSecond: 3 }, undefined), {
+      kind: 'unknown',
+    });
+  });
+});
+
+describe('buildLagPoints', () => {
+  const samples = samplesPerSecond(steady(10, 0, 30), steady(10, 0, 20));
+
+  it('returns the lag and rates of each sample after a given time', () => {
+    const points = buildLagPoints(samples, 7_000);
+    assert.deepEqual(
+      points.map((point) => point.at),
+      [8_000, 9_000],
+    );
+    assert.deepEqual(points[1], {
+      at: 9_000,
+      isConnected: undefined,
+      lags: [90],
+      ages: [3_000],
+      total: 90,
+      produced: 30,
+      consumed: 20,
+    });
+  });
+
+  it('omits the total while an end offset is unknown, to avoid a jump in the chart', () => {
+    const complete = { at: 1_000, lags: [5, 5], ages: [], ends: [10, 10], committed: [5, 5] };
+    const incomplete = { ...complete, at: 2_000, ends: [10, undefined] };
+    assert.deepEqual(
+      buildLagPoints([complete, incomplete], 0).map(({ total }) => total),
+      [10, null],
+    );
+  });
+
+  it('returns null for unknown values and for the rates of the first sample', () => {
+    assert.deepEqual(buildLagPoints(samplesPerSecond([5], [undefined]), -1), [
+      {
+        at: 0,
+        isConnected: undefined,
+        lags: [null],
+        ages: [null],
+        total: null,
+        produced: null,
+        consumed: null,
+      },
+    ]);
+  });
+});

@@ -1,0 +1,101 @@
+/** Tests the dialogs for export, columns, filters and sending back, with a scripted host. */
+import assert from 'node:assert/strict';
+import { chooseExport } from '../../../../../../src/views/dashboard/messages/dialogs/chooseExport.ts';
+import { pickColumn } from '../../../../../../src/views/dashboard/messages/dialogs/pickColumn.ts';
+import { pickFilter } from '../../../../../../src/views/dashboard/messages/dialogs/pickFilter.ts';
+import { createSendBackDialogs } from '../../../../../../src/views/dashboard/messages/dialogs/sendBackDialogs.ts';
+import { SavedFilters } from '../../../../../../src/views/dashboard/messages/savedFilters.ts';
+import type { SendBackPlan } from '../../../../../../src/views/dashboard/messages/sendBack.ts';
+import { ScriptedHost } from '../../host/scriptedHost.ts';
+
+describe('chooseExport', () => {
+  it('offers only the scopes that differ, and writes to a file named after the topic', async () => {
+    const host = new ScriptedHost('Messages shown (2)');
+    const target = await chooseExport(host, { topic: 'orders', shown: 2, all: 2, selected: undefined });
+    await target?.write('[]');
+    await target?.close();
+    assert.deepEqual(new Set(host.pickers[0]), new Set(['Messages shown (2)']));
+    assert.deepEqual([...host.savedFiles], [['orders.json', '[]']]);
+  });
+
+  it('exports the selected message of several topics to a file with a general name', async () => {
+    const host = new ScriptedHost('This message: partition 1, offset 7');
+    const selected = { partition: 1, offset: 7 };
+    const target = await chooseExport(host, { topic: 'a,b', shown: 2, all: 5, selected });
+    assert.deepEqual([target?.scope, target?.name], ['selected', 'messages.json']);
+    assert.ok(host.pickers[0]?.includes('All loaded messages (5)'));
+  });
+});
+
+describe('pickColumn', () => {
+  const type = (text: string) => pickColumn(new ScriptedHost({ types: text, label: text }), ['value.id']);
+
+  it('accepts a typed expression only if it is valid', async () => {
+    assert.equal(await type('value.total'), 'value.total');
+    assert.equal(await type('value.('), undefined);
+  });
+});
+
+describe('pickFilter', () => {
+  const current = { text: 'refund', mode: 'text', matchCase: false } as const;
+
+  it('saves the current filter under a valid name, and then offers it', async () => {
+    const host = new ScriptedHost('Save the Current Filter…', ' ', ' Refunds ', 'Refunds');
+    assert.deepEqual(
+      await pickFilter(host, 'orders', new SavedFilters(host.state, 'orders'), current),
+      current,
+    );
+    assert.deepEqual(host.messages, ['error: Enter a name of up to 100 characters.']);
+    assert.deepEqual(host.pickers.at(-1), ['-- Saved', 'Refunds']);
+  });
+
+  it('renames and deletes a filter with its buttons', async () => {
+    const host = new ScriptedHost({ label: 'Old', button: 'Rename…' }, 'New', {
+      label: 'New',
+      button: 'Delete',
+    });
+    const filters = new SavedFilters(host.state, 'orders');
+    await filters.save('Old', current);
+    assert.equal(await pickFilter(host, 'orders', filters, current), undefined);
+    assert.deepEqual(filters.all, []);
+  });
+});
+
+describe('the dialogs of Send Back', () => {
+  const plan: SendBackPlan = {
+    cluster: 'Staging',
+    routes: [{ topic: 'orders', count: 1200 }],
+    missing: [{ topic: 'payments', count: 2 }],
+    unknownOriginCount: 0,
+    alreadySentCount: 0,
+    isResend: false,
+    isPartial: false,
+    hasErrorHeaders: true,
+  };
+  const dialogs = (host: ScriptedHost) => createSendBackDialogs(host, () => true);
+
+  it('distinguishes skipping the messages without an origin from cancelling', async () => {
+    assert.equal(await dialogs(new ScriptedHost('Skip these messages')).chooseTopic(1, 2, ['orders']), null);
+    assert.equal(await dialogs(new ScriptedHost()).chooseTopic(1, 2, ['orders']), undefined);
+  });
+
+  it('confirms the routes, and can keep the error headers', async () => {
+    const host = new ScriptedHost('Send Back, Keep Error Headers');
+    assert.deepEqual(await dialogs(host).confirmSendBack(plan), { keepsError: true });
+    assert.match(host.confirmations[0]?.detail ?? '', /^1,200 to orders\n\nSkipped: 2\. Topic payments/);
+    assert.equal(await dialogs(host).confirmSendBack(plan), undefined);
+  });
+
+  it('reports a failure with the messages that may have arrived', () => {
+    const host = new ScriptedHost();
+    const failure = {
+      name: 'NETWORK_EXCEPTION',
+      retriable: true,
+      message: 'Timed out.',
+      acknowledged: 0,
+      unsure: 2,
+    };
+    dialogs(host).showResults([{ topic: 'orders', count: 5, sent: 3, failure }]);
+    assert.match(host.messages.join(), /^error: Messages sent back: 3 to orders\..*may have arrived: 2\.$/);
+  });
+});

@@ -1,0 +1,58 @@
+/** Tests the expressions that Eddy builds from a typed comparison or from a field of a message. */
+import assert from 'node:assert/strict';
+import { ActiveFilter } from '../../../../../src/views/dashboard/messages/activeFilter.ts';
+import {
+  createFieldExpression,
+  suggestExpression,
+} from '../../../../../src/views/dashboard/messages/fieldExpressions.ts';
+import { findFields } from '../../../../../src/views/dashboard/messages/trace/traceFields.ts';
+import { record } from './recordFixtures.ts';
+
+const value = '{"id":9007199254740993,"customer":{"id":"c-42"},"zip":"123","items":[{"qty":2}],"gift":true}';
+const order = { ...record(1, { headers: { 'trace-id': '7', type: '"a"' } }), value: Buffer.from(value) };
+
+describe('expressions for fields', () => {
+  for (const [text, expected] of Object.entries({
+    'customer.id = c-42': 'value.customer.id == "c-42"',
+    'value.customer.id == c-7': 'value.customer.id == "c-7"',
+    '"id": "c-42"': 'value.customer.id == "c-42"',
+    'ZIP=456': 'value.zip == "456"',
+    'qty >= 5': 'value.items.exists(item, item.qty >= 5)',
+    'trace-id: 7': 'headers["trace-id"] == "7"',
+    'key = 5': 'key == "5"',
+    'partition = 2': 'partition == 2',
+    'value.gift && value.id > 1': 'value.gift && value.id > 1',
+    'unknown = 1': undefined,
+    'zip ==': undefined,
+    'c-42': undefined,
+  })) {
+    it(`suggests ${expected ?? 'nothing'} for ${text}`, () => {
+      assert.equal(suggestExpression(text, [order]), expected);
+    });
+  }
+
+  it('replaces the suggestion when the text changes', () => {
+    const filter = new ActiveFilter();
+    const records = [order];
+    for (const zip of ['4', '45']) {
+      filter.change({ text: `zip = ${zip}`, mode: 'text', matchCase: false });
+      assert.equal(filter.suggestExpression(records)?.expression, `value.zip == "${zip}"`);
+    }
+  });
+
+  it('builds an expression with the type of each field', () => {
+    assert.deepEqual(
+      findFields(order, {}, null, 'filter').map((field) => createFieldExpression(order, field)),
+      [
+        'key == "order-1"',
+        'headers["trace-id"] == "7"',
+        'headers.type == "\\"a\\""',
+        'value.id == 9007199254740993',
+        'value.customer.id == "c-42"',
+        'value.zip == "123"',
+        'value.items[0].qty == 2',
+        'value.gift == true',
+      ],
+    );
+  });
+});

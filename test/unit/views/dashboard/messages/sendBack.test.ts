@@ -1,0 +1,287 @@
+/** Tests sending dead letters back, from the request in the Messages view to the marks in its list. */
+
+import assert from 'node:assert/strict';
+import { localError } from '../../../../../src/client/errors.ts';
+import { SendError } from '../../../../../src/client/produce/sendError.ts';
+import type { RecordToSend } from '../../../../../src/formats/messages/message.ts';
+import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
+import { DashboardViewState } from '../../../../../src/views/dashboard/dashboardViewState.ts';
+import { MessagesSession } from '../../../../../src/views/dashboard/messages/messagesSession.ts';
+import type {
+  SendBackDialogs,
+  SendBackPlan,
+  SendBackResult,
+} from '../../../../../src/views/dashboard/messages/sendBack.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
+import { FakeCluster } from '../fakeCluster.ts';
+import { noSchemas } from './noSchemas.ts';
+import { record, traceDialogs } from './recordFixtures.ts';
+
+const topic = 'orders.DLT';
+const deadLetterFrom = (original: string) => ({
+  topic,
+  headers: { 'kafka_dlt-original-topic': original, own: 'a' },
+});
+
+describe('sending dead letters back', () => {
+  const clock = useFakeClock();
+  let cluster: FakeCluster;
+  let session: MessagesSession;
+  let posted: DashboardUpdate[];
+  let sent: RecordToSend[];
+  let plans: SendBackPlan[];
+  let outcomes: readonly SendBackResult[] | undefined;
+  let dialogs: { -readonly [Key in keyof SendBackDialogs]: SendBackDialogs[Key] };
+  let rejectedTopic: string | undefined;
+  /** The position in each batch of a record that is not acknowledged. */
+  let failingIndex: number | undefined;
+
+  beforeEach(async () => {
+    cluster = new FakeCluster();
+    for (const name of [topic, 'orders', 'payments']) cluster.topics.set(name, [0]);
+    [posted, sent, plans, outcomes, rejectedTopic] = [[], [], [], undefined, undefined];
+    failingIndex = undefined;
+    const { connection } = cluster;
+    const produce = async (records: readonly RecordToSend[]) => {
+      if (records.some((item) => item.topic === rejectedTopic)) throw new Error('not allowed');
+      const results = records.map((record, index) =>
+        index === failingIndex
+          ? undefined
+          : { topic: record.topic, partition: 0, offset: sent.push(record) - 1, inSync: 1, replicas: 1 },
+      );
+      if (results.includes(undefined))
+        throw new SendError(
+          localError('NETWORK', 'lost'),
+          undefined,
+          results,
+          new Set([results.indexOf(undefined)]),
+        );
+      return results.filter((result) => result !== undefined);
+    };
+    const post = (message: DashboardUpdate): void => void posted.push(structuredClone(message));
+    dialogs = {
+      checkWritable: () => true,
+      chooseTopic: async () => null,
+      confirmSendBack: async (plan) => {
+        plans.push(plan);
+        return { keepsError: false };
+      },
+      withProgress: (_count, work) => work(new AbortController().signal, () => undefined),
+      showResults: (results) => {
+        outcomes = results;
+      },
+    };
+    session = new MessagesSession(
+      {
+        connection: { ...connection, service: { ...connection.service, produce } },
+        cluster: await connection.service.metadata(),
+        view: 'messages',
+        post,
+        postIfChanged: post,
+        isTopicDenied: () => false,
+        clearActionError: () => undefined,
+        poll: async () => undefined,
+        notifyActivity: () => undefined,
+        refreshMetadata: async () => undefined,
+        now: () => 2_000_000,
+      },
+      {
+        shown: new DashboardViewState(),
+        copyText: async () => undefined,
+        topicSchemas: noSchemas,
+        keepTestMessage: async () => {},
+        chooseExport: async () => undefined,
+        sendBackDialogs: dialogs,
+        workspaceState: { get: () => undefined, update: async () => undefined },
+        traceDialogs,
+        control: () => undefined,
+        live: { snapshot: undefined },
+        pickColumn: async () => undefined,
+      },
+    );
+    await cluster.add([
+      record(0, deadLetterFrom('orders')),
+      record(1, deadLetterFrom('payments')),
+      record(2, deadLetterFrom('orders')),
+      { ...record(3, { topic }), value: Buffer.from('{"error":"late","originalValue":{}}') },
+      record(4, deadLetterFrom('gone')),
+    ]);
+    await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
+    const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted: false };
+    await session.receive({ type: 'readRecords', query });
+    session.setActiveView('messages');
+    await clock.advance(150);
+  });
+
+  afterEach(() => session.close());
+
+  const sendBack = (offset?: number) =>
+    session.receive({
+      type: 'sendBack',
+      position: offset === undefined ? null : { topic, partition: 0, offset },
+    });
+
+  /** Returns the offsets of the rows that are marked as sent back. */
+  function markedOffsets(): readonly number[] {
+    const update = posted.findLast((message) => message.type === 'recordRows');
+    assert.ok(update?.type === 'recordRows');
+    return update.rows.items.filter((row) => row.sentBack).map(({ offset }) => offset);
+  }
+
+  const arrived = () => sent.map((item) => `${item.topic} ${item.key}`);
+
+  it('confirms the count per topic, skips messages without a target, and marks sent ones', async () => {
+    await sendBack();
+    assert.deepEqual(plans, [
+      {
+        cluster: 'Embedded',
+        routes: [
+          { topic: 'orders', count: 2 },
+          { topic: 'payments', count: 1 },
+        ],
+        missing: [{ topic: 'gone', count: 1 }],
+        unknownOriginCount: 1,
+        alreadySentCount: 0,
+        isResend: false,
+        isPartial: false,
+        hasErrorHeaders: true,
+      },
+    ]);
+    assert.deepEqual(arrived(), ['orders order-0', 'orders order-2', 'payments order-1']);
+    assert.deepEqual(
+      sent.map(({ headers }) => headers?.map(({ key }) => key)),
+      [['own'], ['own'], ['own']],
+    );
+    assert.deepEqual(markedOffsets(), [2, 1, 0]);
+  });
+
+  it('sends several selected messages oldest first, and none if one has left the list', async () => {
+    const at = (offset: number) => ({ topic, partition: 0, offset });
+    await session.receive({ type: 'sendBack', position: at(2), others: [at(99)] });
+    assert.deepEqual(arrived(), []);
+    await session.receive({ type: 'sendBack', position: at(2), others: [at(0)] });
+    assert.deepEqual(arrived(), ['orders order-0', 'orders order-2']);
+  });
+
+  it('skips messages that were already sent back, unless no others are selected', async () => {
+    await sendBack(0);
+    assert.deepEqual([arrived(), markedOffsets()], [['orders order-0'], [0]]);
+    await sendBack();
+    assert.deepEqual([plans[1]?.alreadySentCount, plans[1]?.isResend], [1, false]);
+    assert.deepEqual(arrived().slice(1), ['payments order-1', 'orders order-2']);
+    await sendBack(0);
+    assert.deepEqual([plans[2]?.alreadySentCount, plans[2]?.isResend], [1, true]);
+    assert.equal(arrived().length, 4);
+  });
+
+  it('prompts for a topic if the value wraps the original, and sends only the shown messages', async () => {
+    const offered: unknown[] = [];
+    dialogs.chooseTopic = async (...args) => {
+      offered.push(args);
+      return 'payments';
+    };
+    await session.receive({
+      type: 'filterRecords',
+      filter: { text: 'offset >= 2 && offset < 4', mode: 'expression', matchCase: false },
+    });
+    await sendBack();
+    assert.deepEqual(offered, [[1, 2, ['orders', 'payments']]]);
+    assert.deepEqual(arrived(), ['orders order-2', 'payments order-3']);
+    dialogs.chooseTopic = async () => undefined;
+    await session.receive({ type: 'filterRecords', filter: { text: '', mode: 'text', matchCase: false } });
+    await sendBack();
+    assert.equal(plans.length, 2, 'cancelling the topic prompt shows no confirmation');
+  });
+
+  it('warns that the topic may contain more messages than the list', async () => {
+    const query = { topic, from: { kind: 'offset', offset: 2 }, partitions: null, uncommitted: false };
+    await session.receive({ type: 'readRecords', query });
+    await clock.advance(150);
+    await sendBack();
+    await sendBack(2);
+    assert.deepEqual(
+      plans.map(({ isPartial }) => isPartial),
+      [true, false],
+    );
+  });
+
+  it('reports a failed topic and still sends to the others', async () => {
+    rejectedTopic = 'orders';
+    await sendBack();
+    assert.deepEqual(
+      outcomes?.map((item) => [item.topic, item.sent, item.count, item.failure?.message]),
+      [
+        ['orders', 0, 2, 'not allowed'],
+        ['payments', 1, 1, undefined],
+      ],
+    );
+    assert.deepEqual(markedOffsets(), [1]);
+  });
+
+  it('marks the acknowledged messages of a batch that partly failed, and does not send them again', async () => {
+    failingIndex = 0;
+    await sendBack();
+    assert.deepEqual(
+      outcomes?.map((outcome) => [outcome.topic, outcome.sent, outcome.failure?.unsure]),
+      [
+        ['orders', 1, 1],
+        ['payments', 0, 1],
+      ],
+    );
+    failingIndex = undefined;
+    await sendBack();
+    assert.deepEqual(
+      sent.map((message) => message.topic),
+      ['orders', 'orders', 'payments'],
+    );
+  });
+
+  it('sends nothing if the cluster is read-only or the user declines', async () => {
+    dialogs.checkWritable = () => false;
+    await sendBack();
+    assert.equal(plans.length, 0);
+    dialogs.checkWritable = () => true;
+    dialogs.confirmSendBack = async () => undefined;
+    await sendBack();
+    assert.deepEqual(sent, []);
+  });
+
+  it('prompts again if a topic was deleted during the confirmation, and does not re-create it', async () => {
+    dialogs.confirmSendBack = async (plan) => {
+      plans.push(plan);
+      cluster.topics.delete('payments');
+      return { keepsError: true };
+    };
+    await sendBack();
+    assert.deepEqual(
+      plans.map(({ missing }) => missing.map((item) => item.topic)),
+      [['gone'], ['payments', 'gone']],
+    );
+    assert.deepEqual(arrived(), ['orders order-0', 'orders order-2']);
+    assert.equal(sent[0]?.headers?.length, 2);
+  });
+
+  it('finds the target by a custom header or by name, and keeps a partition that exists', async () => {
+    await cluster.add([
+      record(5, { topic }),
+      record(6, { topic, headers: { 'original-topic': 'payments', 'original-partition': '0' } }),
+      record(7, { topic, headers: { originalTopic: 'payments', originalPartition: '1' } }),
+    ]);
+    await clock.advance(1_500);
+    for (const offset of [5, 6, 7]) await sendBack(offset);
+    assert.deepEqual(
+      sent.map((message) => [message.topic, message.partition]),
+      [
+        ['orders', undefined],
+        ['payments', 0],
+        ['payments', undefined],
+      ],
+    );
+  });
+
+  it('edits a dead letter for its original topic, without the error headers', async () => {
+    await session.receive({ type: 'resendRecord', position: { topic, partition: 0, offset: 1 } });
+    const draft = posted.find((message) => message.type === 'draft')?.draft;
+    assert.deepEqual([draft?.topic, draft?.headers.length], ['payments', 1]);
+  });
+});

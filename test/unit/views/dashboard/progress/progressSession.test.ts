@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict';
+import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
+import type { ClusterSnapshot } from '../../../../../src/services/clusters/live/clusterSnapshot.ts';
+import type { ProgressUpdate, PublishResult } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
+import { ProgressSession } from '../../../../../src/views/dashboard/progress/progressSession.ts';
+import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSession.ts';
+import { FakeGroupService, topic } from '../../../client/groups/fakeGroupService.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
+import { withProgress } from '../withProgress.ts';
+
+describe('ProgressSession', () => {
+  const clock = useFakeClock();
+  let service: FakeGroupService;
+  let session: ProgressSession;
+  let update: ProgressUpdate | undefined;
+  let status: 'reading' | 'retrying';
+  let topics: { name: string; id: string }[];
+
+  beforeEach(() => {
+    service = new FakeGroupService();
+    update = undefined;
+    status = 'reading';
+    topics = [{ name: topic, id: 'first' }];
+    const frame = {
+      connection: { service },
+      cluster: { topics },
+      now: () => Date.now(),
+      notifyActivity: () => undefined,
+      postIfChanged(message: ProgressUpdate) {
+        update = message;
+      },
+    };
+    const live = {
+      failure: undefined,
+      describeGroup: () => service.describeGroup(),
+      get snapshot() {
+        return { groups: [withProgress(service.group, { status })] } as unknown as ClusterSnapshot;
+      },
+    };
+    session = new ProgressSession(frame as unknown as DashboardFrame, {
+      live,
+      l10n: englishFormatter,
+      embedded: () => undefined,
+    });
+  });
+
+  afterEach(() => session.close());
+
+  function publish(acks = 'all'): void {
+    const partitions = [{ partition: 0, first: 2, last: 2, count: 1 }];
+    session.onHistoryChange(
+      [{ id: 'a', at: Date.now(), topic, acks, partitions } as unknown as PublishResult],
+      'a',
+    );
+  }
+
+  /** Publishes a message on which the group gets stuck, and starts to skip it. */
+  async function startSkip(): Promise<void> {
+    publish();
+    status = 'retrying';
+    session.onMetadataUpdate();
+    await clock.advance(1);
+    void session.receive({ type: 'skipMessage', id: 'a', group: 'stock' });
+    await clock.advance(1);
+    assert.deepEqual(update?.skips, [{ id: 'a', group: 'stock', state: 'waiting', members: 1 }]);
+  }
+
+  it('does not count a stopped member as running while a skip waits', async () => {
+    await startSkip();
+    const { group } = service;
+    const members = group.members.flatMap((member) => [member, { ...member, memberId: 'stopped' }]);
+    service.describeGroup = async () => ({ ...group, members });
+    Object.assign(service, { eddy: async () => ({ request: async () => ({ memberIds: ['stopped'] }) }) });
+    await clock.advance(2_000);
+    assert.deepEqual(update?.skips, [{ id: 'a', group: 'stock', state: 'waiting', members: 1 }]);
+  });
+
+  it('describes a group on a remote cluster only twice, and not while the dashboard is hidden', async () => {
+    publish();
+    await clock.advance(5_000);
+    assert.equal(service.describes, 2);
+    publish();
+    session.setActiveView(null);
+    await clock.advance(2_000);
+    assert.equal(service.describes, 2);
+  });
+
+  it('does not follow a send with acks=0', async () => {
+    publish('0');
+    await clock.advance(1);
+    assert.equal(update, undefined);
+  });
+
+  it('completes a skip while the dashboard is hidden', async () => {
+    await startSkip();
+    session.setActiveView(null);
+    service.clientId = undefined;
+    await clock.advance(2_100);
+    assert.deepEqual(
+      [service.committed, update?.sends[0]?.groups[0]?.state, update?.skips],
+      [3, 'skipped', []],
+    );
+  });
+
+  const cancellations: Readonly<Record<string, () => unknown>> = {
+    'the user cancels it': () => session.receive({ type: 'cancelSkip', id: 'a', group: 'stock' }),
+    'the history is cleared': () => session.onHistoryChange([], null),
+    'another cluster is selected': () => session.reconnect(),
+    'the topic is created again': () => {
+      topics[0] = { name: topic, id: 'second' };
+      session.onMetadataUpdate();
+    },
+  };
+  for (const [reason, cancel] of Object.entries(cancellations)) {
+    it(`ends a skip when ${reason}`, async () => {
+      await startSkip();
+      await cancel();
+      service.clientId = undefined;
+      await clock.advance(2_100);
+      assert.deepEqual([service.committed, update?.skips], [2, []]);
+    });
+  }
+});

@@ -1,0 +1,269 @@
+import assert from 'node:assert/strict';
+import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
+import type {
+  GroupDelivery,
+  MessageHistory,
+} from '../../../../../src/cluster/diagnosis/history/messageHistory.ts';
+import type { PartitionProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import type { HistorySource } from '../../../../../src/views/dashboard/progress/sampleSends.ts';
+import { SendTracker } from '../../../../../src/views/dashboard/progress/sendTracker.ts';
+import { FakeGroupService, topic } from '../../../client/groups/fakeGroupService.ts';
+import { withProgress } from '../withProgress.ts';
+
+const messages = { topic, partitions: [{ partition: 0, first: 2, last: 2 }], at: 0 };
+const committed: GroupDelivery = { group: 'stock', state: 'committed', count: 1, isExceptional: false };
+const retried: GroupDelivery = {
+  ...committed,
+  count: 10,
+  repeat: { reason: 'seek', at: 0 },
+  isExceptional: true,
+};
+
+let service: FakeGroupService;
+let tracker: SendTracker;
+let now: number;
+let isHistoryDown: boolean;
+/** The histories that differ from an ordinary commit, by offset. Undefined for another Kafka. */
+let recorded: Map<number, Partial<MessageHistory>> | undefined;
+
+const history: HistorySource = {
+  async listExceptions() {
+    if (isHistoryDown) throw new Error('timed out');
+    if (recorded === undefined) return undefined;
+    const spans = [...recorded.keys()].map((start) => ({ start, end: start + 1 }));
+    return [{ topic, partition: 0, spans, completeFrom: 0 }];
+  },
+  readRecorded: async (positions) =>
+    positions.map(({ offset }) => ({
+      publisher: undefined,
+      deliveries: [committed],
+      ...recorded?.get(offset),
+    })),
+};
+
+function recordDelivery(delivery: GroupDelivery, offset = 2): void {
+  recorded = new Map([[offset, { deliveries: [delivery] }]]);
+}
+
+function createTracker(): void {
+  recorded = undefined;
+  isHistoryDown = false;
+  service = new FakeGroupService();
+  now = 0;
+  tracker = new SendTracker({
+    history,
+    l10n: englishFormatter,
+    describeGroup: () => service.describeGroup(),
+    now: () => now,
+  });
+  tracker.add('send', messages);
+}
+
+/** Returns the state, the elapsed time, the next offset and the note after an update. */
+async function progressAt(timeMs: number, progress: Partial<PartitionProgress> = {}) {
+  now = timeMs;
+  await tracker.update([withProgress(service.group, progress)]);
+  const { state, elapsedMs, next, note } = tracker.progress[0]?.groups[0] ?? {};
+  return [state, elapsedMs, next?.offset, note] as const;
+}
+
+describe('SendTracker', () => {
+  beforeEach(createTracker);
+
+  it('retains the time at which it first observed the commit', async () => {
+    assert.deepEqual(await progressAt(10), ['waiting', 10, undefined, '']);
+    service.committed = 3;
+    await progressAt(40);
+    assert.deepEqual(await progressAt(5_000), ['committed', 40, undefined, '']);
+  });
+
+  it('does not report that no group reads the topic while a group is still unread', async () => {
+    await tracker.update([{ ...service.group, members: [], partitions: [], isPending: true }]);
+    assert.equal(tracker.progress.length, 0);
+    await tracker.update([]);
+    assert.deepEqual(tracker.progress[0]?.groups, []);
+  });
+
+  it('distinguishes a stall on the message from a stall on an earlier one', async () => {
+    assert.deepEqual(await progressAt(1, { status: 'not-committing', next: 1 }), ['stuckEarlier', 1, 1, '']);
+    assert.equal((await progressAt(60_000))[0], 'waiting');
+    assert.deepEqual(await progressAt(61_000, { status: 'retrying' }), ['stuck', 61_000, 2, '']);
+  });
+
+  it('reports a group without members as stopped, and a skip as skipped', async () => {
+    service.clientId = undefined;
+    assert.deepEqual(await progressAt(60_000, { status: 'stopped' }), ['stopped', 60_000, 2, '']);
+    service.committed = 3;
+    tracker.markSkipped('stock', { topic, partition: 0, offset: 2 });
+    recordDelivery(retried);
+    assert.equal((await progressAt(61_000))[0], 'skipped');
+  });
+
+  it('reports a received message that an offset reset has passed as skipped', async () => {
+    recordDelivery({ ...retried, state: 'skipped' });
+    assert.equal((await progressAt(1))[0], 'skipped');
+  });
+
+  it('shows how a stopped group ended', async () => {
+    service.clientId = undefined;
+    const fact = { type: 'departed', cause: 'left-uncommitted', offset: 2, at: 0 } as const;
+    assert.match((await progressAt(1, { status: 'stopped', fact })).join(), /^stopped.*Left just after/);
+  });
+
+  it('reports a late start, also without a history', async () => {
+    service.committed = undefined;
+    const fact = { type: 'startedLate', offset: 3, count: 3 } as const;
+    assert.equal((await progressAt(1, { fact }))[0], 'missed');
+    service.committed = 3;
+    assert.equal((await progressAt(2))[0], 'missed');
+  });
+
+  it('omits a group that no longer subscribes to the topic', async () => {
+    await progressAt(1, { status: 'unassigned', fact: { type: 'unsubscribed', topic } });
+    assert.deepEqual(tracker.progress[0]?.groups, []);
+  });
+
+  it('shows what a consumer without a commit has received', async () => {
+    service.committed = undefined;
+    const fact = { type: 'received', offset: 2, at: 0, hasCommitted: false } as const;
+    assert.match(
+      (await progressAt(1_000, { fact, next: 2 })).join(),
+      /^waiting.*Received offset 2 .* committed nothing/,
+    );
+    assert.match(
+      (await progressAt(16_000, { fact, next: 2, status: 'not-committing' })).join(),
+      /^stuck,16000,2,Received/,
+    );
+  });
+
+  it('uses the start offset of a share group, and ignores an offset beyond the end', async () => {
+    service.committed = 50;
+    assert.equal((await progressAt(0))[0], 'waiting');
+    Object.assign(service, { type: 'share', committed: 2 });
+    assert.equal((await progressAt(60_000))[0], 'waiting');
+    service.committed = 3;
+    assert.equal((await progressAt(61_000))[0], 'committed');
+  });
+
+  it('samples a group only until it has committed', async () => {
+    await progressAt(0);
+    await tracker.sample('send', [0, 0, 0, 0], new AbortController().signal, () => {
+      service.committed = 3;
+    });
+    assert.equal(service.describes, 2);
+  });
+
+  it('limits the groups, the sends and the time', async () => {
+    await tracker.update(
+      Array.from({ length: 13 }, (_, index) => ({ ...service.group, groupId: `g${index}` })),
+    );
+    assert.deepEqual([tracker.progress[0]?.groups.length, tracker.progress[0]?.omittedGroups], [10, 3]);
+    for (let index = 0; index < 25; index++) tracker.add(`${index}`, messages);
+    await progressAt(0);
+    assert.equal(tracker.progress.length, 20);
+    assert.deepEqual(await progressAt(30 * 60_000), ['waiting', 0, undefined, '']);
+    assert.equal(tracker.progress[0]?.isFollowed, false);
+  });
+});
+
+describe('SendTracker with the history of an Eddy cluster', () => {
+  beforeEach(() => {
+    createTracker();
+    service.committed = 3;
+  });
+
+  const cases: readonly (readonly [string, GroupDelivery, RegExp])[] = [
+    ['an upper bound of the recorded commit time', { ...committed, committedAt: 40 }, /^committed,540,,$/],
+    ['its own time if the clocks differ', { ...committed, committedAt: -40 }, /^committed,7000,,$/],
+    ['a retry', retried, /^retried,.*after 10 deliveries.*after a seek/],
+    ['a timeout', { ...retried, repeat: { reason: 'sessionTimeout', at: 0 } }, /^repeated,.*session timeout/],
+    [
+      'no warning for a normal wait',
+      { ...committed, count: 3, repeat: { reason: 'backoff', at: 0 } },
+      /^committed/,
+    ],
+    ['a message that was never received', { ...committed, state: 'skipped', count: 0 }, /^missed/],
+    ['no retry of another group', { ...retried, group: 'audit' }, /^committed/],
+  ];
+  for (const [name, delivery, expected] of cases) {
+    it(`reports ${name}`, async () => {
+      recordDelivery(delivery);
+      assert.match((await progressAt(7_000)).join(), expected);
+    });
+  }
+
+  it('finds an exception in the middle of a large send, and ignores one before it', async () => {
+    tracker.add('send', { ...messages, partitions: [{ partition: 0, first: 2, last: 1e6 }] });
+    recordDelivery(retried, 1);
+    assert.equal((await progressAt(1))[0], 'committed');
+    recordDelivery(retried, 5_000);
+    assert.match((await progressAt(2)).join(), /^retried,.*Offset 5000 /);
+  });
+
+  it('shows no ordinary commit of a retried message while the history cannot be read', async () => {
+    recordDelivery({ ...retried, state: 'received' });
+    await progressAt(1);
+    isHistoryDown = true;
+    assert.equal((await progressAt(2))[0], 'waiting');
+  });
+
+  it('retains a result that the history has discarded', async () => {
+    recordDelivery(retried);
+    await progressAt(1);
+    recordDelivery({ ...committed, count: undefined, gap: 'beyondHistory' });
+    assert.equal((await progressAt(2))[0], 'retried');
+  });
+
+  it('counts each forwarded message of a send once', async () => {
+    const link = {
+      topic: 'dlt',
+      partition: 0,
+      offset: 0,
+      kind: 'deadLetter',
+      group: 'stock',
+      reason: 'No stock',
+    } as const;
+    tracker.add('send', { ...messages, partitions: [{ partition: 0, first: 2, last: 5 }] });
+    recorded = new Map([[5, { deadLetters: [link, { ...link, offset: 1 }] }]]);
+    await progressAt(1);
+    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /^Offset 5 /);
+    recorded.set(4, { deadLetters: [link] });
+    await progressAt(2);
+    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /^At least 2 messages were forwarded\. Offset/);
+  });
+
+  it('reports a dead letter, and attributes it only to the group that it names', async () => {
+    const link = {
+      topic: 'orders-dlt',
+      partition: 0,
+      offset: 0,
+      kind: 'deadLetter',
+      reason: 'No stock',
+    } as const;
+    recorded = new Map([[2, { deadLetters: [{ ...link, group: undefined }] }]]);
+    assert.equal((await progressAt(1))[0], 'committed');
+    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /forwarded to orders-dlt\. No stock/);
+    recorded.set(2, { deadLetters: [{ ...link, group: 'stock' }] });
+    assert.equal((await progressAt(2))[0], 'forwarded');
+  });
+});
+
+describe('SendTracker with a group that stops', () => {
+  beforeEach(createTracker);
+
+  it('reports a stuck group as interrupted until it runs again', async () => {
+    const { clientId } = service;
+    await progressAt(1, { status: 'not-committing', next: 2 });
+    service.clientId = undefined;
+    await progressAt(2, { status: 'stopped' });
+    assert.deepEqual(await progressAt(3, { status: 'stopped' }), ['interrupted', 3, 2, '']);
+    service.clientId = clientId;
+    assert.equal((await progressAt(4))[0], 'waiting');
+  });
+
+  it('reports a group that has received the message as interrupted', async () => {
+    service.clientId = undefined;
+    recordDelivery({ ...committed, state: 'received' });
+    assert.equal((await progressAt(1, { status: 'stopped' }))[0], 'interrupted');
+  });
+});

@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict';
+import { planProducerText } from '../../../../../src/formats/kafkaFile/producerText.ts';
+import { summarizeShape, type TopicShape } from '../../../../../src/formats/messages/shape/topicShape.ts';
+import type { Draft } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
+import { CopyVariation, withKeyFromField } from '../../../../../src/views/dashboard/publish/copyVariation.ts';
+import { initialDraft } from '../../../../../webview/publish/publishState.ts';
+
+function createCopies(stored = new Map<string, unknown>()): CopyVariation {
+  return new CopyVariation({
+    get: (key) => stored.get(key),
+    update: async (key, value) => void stored.set(key, JSON.parse(JSON.stringify(value))),
+  });
+}
+
+function vary(fields: Partial<Draft>, copies = createCopies(), shape?: TopicShape) {
+  const draft = { ...initialDraft, topic: 'orders', ...fields };
+  const planned = planProducerText(draft);
+  assert.ok('plan' in planned);
+  const variation = copies.plan({ draft, plan: planned.plan, functions: undefined }, shape);
+  return variation && { names: variation.names, ...variation.apply(draft) };
+}
+
+describe('CopyVariation', () => {
+  it('renews an ID in the key, the value and a header, and retains references', () => {
+    assert.deepEqual(
+      vary({ key: '7', value: '{"customerId":7,"orderId":7}', headers: [{ key: 'order-id', value: '7' }] }),
+      {
+        names: ['key', 'orderId', 'order-id'],
+        key: '8',
+        value: '{"customerId":7,"orderId":8}',
+        headers: [{ key: 'order-id', value: '8' }],
+      },
+    );
+  });
+
+  it('renews and names the IDs of a process if its entity is new', () => {
+    const value = '{"sagaId":"s-4","orderId":1,"customerId":1}';
+    assert.deepEqual(
+      vary({ topic: 'stock', key: '1', value, headers: [{ key: 'X-Workflow-Id', value: 'w-1' }] }),
+      {
+        names: ['key', 'sagaId', 'orderId', 'X-Workflow-Id'],
+        key: '2',
+        value: '{"sagaId":"s-5","orderId":2,"customerId":1}',
+        headers: [{ key: 'X-Workflow-Id', value: 'w-2' }],
+      },
+    );
+    assert.deepEqual(vary({ value })?.names, ['sagaId', 'orderId']);
+  });
+
+  it('retains the saga of a reply whose entity stays', () => {
+    const value = '{"eventId":3,"sagaId":"s-4","orderId":1}';
+    assert.deepEqual(vary({ topic: 'replies', value })?.names, ['eventId']);
+    assert.deepEqual(vary({ topic: 'replies', key: '3', value })?.names, ['key', 'eventId']);
+  });
+
+  it('continues a counter in the next send', () => {
+    const copies = createCopies();
+    assert.deepEqual(
+      ['anna', 'anna', 'o-9', 'o-9'].map((key) => vary({ key }, copies)?.key),
+      ['anna-1', 'anna-2', 'o-10', 'o-11'],
+    );
+  });
+
+  it('continues a counter in another dashboard', async () => {
+    const stored = new Map<string, unknown>();
+    const [first, second] = [createCopies(stored), createCopies(stored)];
+    const keys: unknown[] = [];
+    for (const copies of [first, second, first]) {
+      keys.push(vary({ key: 'o-9' }, copies)?.key);
+      await copies.saveCounters();
+    }
+    assert.deepEqual(keys, ['o-10', 'o-11', 'o-12']);
+  });
+
+  it('retains a key that repeats a field other than an ID', () => {
+    for (const key of ['US', 'us-east-1'])
+      assert.deepEqual(vary({ key, value: `{"id":1,"region":"${key}"}` }), {
+        names: ['id'],
+        key,
+        value: `{"id":2,"region":"${key}"}`,
+        headers: initialDraft.headers,
+      });
+  });
+
+  it('varies a key together with a field that is named like an ID', () => {
+    for (const name of ['customerId', 'orderNumber', 'order_no', 'key'])
+      assert.deepEqual(vary({ key: 'a-1', value: `{"note":"a-1","${name}":"a-1"}` })?.names, ['key', name]);
+  });
+
+  it('counts each ID separately, so that a small ID stays within its type', () => {
+    const copies = createCopies();
+    const shape = summarizeShape([], { ...initialDraft, value: '{"id":20,"eventId":1700000000005}' });
+    const send = () => vary({ value: '{"id":7,"eventId":1700000000000}' }, copies, shape)?.value;
+    assert.deepEqual(
+      [send(), send()],
+      ['{"id":21,"eventId":1700000000006}', '{"id":22,"eventId":1700000000007}'],
+    );
+  });
+
+  it('does not repeat a short random ID', () => {
+    const draft = { ...initialDraft, topic: 'parcels', key: 'parcel_9f3a1c' };
+    const planned = planProducerText(draft);
+    assert.ok('plan' in planned);
+    const variation = createCopies().plan({ draft, plan: planned.plan, functions: undefined }, undefined);
+    const keys = Array.from({ length: 20_000 }, () => variation?.apply(draft).key);
+    assert.equal(new Set(keys).size, keys.length);
+  });
+
+  it('retains a header that refers to something else, or equals the key by chance', () => {
+    const headers = [
+      { key: 'tenant-id', value: '3' },
+      { key: 'version', value: '7' },
+    ];
+    assert.deepEqual(vary({ key: '7', headers })?.headers, headers);
+  });
+
+  it('does not change tombstones, bytes or templates', () => {
+    assert.equal(vary({ key: 'o-1', tombstone: true }), undefined);
+    assert.deepEqual(
+      vary({ key: '99', keyFormat: 'string(hex)', value: '{"id":{{$timestamp}} }' })?.names,
+      [],
+    );
+  });
+
+  it('takes a followed key from the rendered value', () => {
+    const text = { key: 'a', value: '{"id":"b"}', headers: [] };
+    assert.equal(withKeyFromField(text, { path: 'id', isQuoted: false }).key, 'b');
+  });
+});

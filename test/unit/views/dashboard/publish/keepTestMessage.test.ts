@@ -1,0 +1,102 @@
+/** Tests Keep as Test Message, from the action to the next sample. */
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { FolderScan } from '../../../../../src/analysis/workspace/folderScan.ts';
+import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
+import { findNearestChoices } from '../../../../../src/client/schemas/findNearestChoices.ts';
+import {
+  emptyText,
+  type ProducerText,
+  readProducerText,
+} from '../../../../../src/formats/kafkaFile/producerText.ts';
+import { toProducerText } from '../../../../../src/formats/messages/producerForm.ts';
+import { createTypeSample } from '../../../../../src/formats/messages/shape/createTypeSample.ts';
+import { createTopicSample } from '../../../../../src/services/run/topicSample.ts';
+import { keepTestMessage } from '../../../../../src/views/dashboard/publish/keepTestMessage.ts';
+import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
+import { TestFolder } from '../../../services/lint/testFolder.ts';
+
+const order: ProducerText = { ...emptyText, tombstone: false, topic: 'orders', value: '{"id":1}' };
+const ownBlock = 'PRODUCER mine\ntopic: orders\n{"type":"a"}';
+const listener = `import org.springframework.kafka.annotation.KafkaListener; record Order(String type) {}
+  class App { @KafkaListener(topics = "orders") void on(Order o) { if (!"a".equals(o.type())) return; } }`;
+const lens = { now: 0, preferred: { path: 'App.java', line: 1 } };
+
+describe('keepTestMessage', () => {
+  const folder = new TestFolder();
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+  const getFile = (): string => join(folder.root, 'test-messages.kafka');
+  const findPayloads = () => new FolderScan(folder.root, installedGrammars).findTopicPayloads('orders');
+
+  async function keep(message: ProducerText): Promise<string> {
+    const notices: string[] = [];
+    await keepTestMessage({ l10n, notify: async (_, text) => void notices.push(text) }, folder.root, message);
+    return notices.join();
+  }
+
+  it('gives the lens and scripts the same data, before the next scan', async () => {
+    folder.write({ 'App.java': listener, 'a.kafka': ownBlock });
+    const scan = new FolderScan(folder.root, installedGrammars);
+    await scan.scan();
+    const text = '{{name}}, {{$uuid}}';
+    const value = `${text}\n###\nend`;
+    const headers = [{ key: 'h', value: Buffer.from(text) }];
+    const record = { topic: 'orders', key: Buffer.from(text), value: Buffer.from(text), headers };
+    assert.match(await keep(toProducerText({ ...record, value: Buffer.from(value) })), /^Saved/);
+    await keep(toProducerText(record));
+    const found = await scan.findTopicPayloads('orders');
+    assert.equal(createTypeSample('orders', found, undefined, lens).type?.name, 'kept-orders');
+    const choices = await findNearestChoices(folder.root);
+    const schemas = { registry: undefined, choices, folder: folder.root, l10n };
+    const { line } = await createTopicSample('orders', { found, schemas }, undefined, '--type');
+    assert.deepEqual(JSON.parse(line), { key: text, value: text, headers: [['h', text]] });
+  });
+
+  it('stores the schema, but not the options of one send', async () => {
+    const message = { ...order, valueFormat: 'avro', valueSchema: 'order.avsc' };
+    await keep({ ...message, every: '3s', partition: 2 });
+    assert.deepEqual((await findPayloads()).saved?.[0]?.text, { ...message, keySchema: undefined });
+  });
+
+  it('makes the path of a schema file relative', async () => {
+    await keep({ ...order, valueFormat: `avro(${join(folder.root, 'schemas', 'order.avsc')})` });
+    assert.equal((await findPayloads()).saved?.[0]?.text.valueFormat, 'avro(schemas/order.avsc)');
+  });
+
+  for (const ending of ['', '\n', '\n###', '\r\n###\r\n'])
+    it(`replaces only its own block, after one that ends with ${JSON.stringify(ending)}`, async () => {
+      folder.write({ 'test-messages.kafka': ownBlock + ending });
+      await keep(order);
+      await keep({ ...order, topic: 'refunds' });
+      const before = readFileSync(getFile(), 'utf8');
+      assert.deepEqual(readProducerText(before), readProducerText(ownBlock + ending));
+      await keep({ ...order, value: '{"id":2}' });
+      assert.equal(readFileSync(getFile(), 'utf8'), before.replace('"id":1', '"id":2'));
+      assert.equal(
+        createTypeSample('orders', await findPayloads(), undefined, lens).type?.name,
+        'kept-orders',
+      );
+    });
+
+  it('rejects a message that cannot be a sample', async () => {
+    assert.match(await keep({ ...order, tombstone: true }), /needs a topic and a value/);
+    assert.match(await keep({ ...order, value: 'x'.repeat(70_000) }), /64 KB/);
+    assert.match(await keep({ ...order, valueFormat: 'unknown' }), /not saved.*unknown/);
+    assert.equal(existsSync(getFile()), false);
+  });
+
+  it('selects the block of a test by its label, even if a production type has that name', async () => {
+    folder.write({ 'App.java': listener, 'test/bad.kafka': ownBlock.replace('mine', 'Order') });
+    const found = await findPayloads();
+    assert.equal(createTypeSample('orders', found, undefined, { now: 0, typeName: 'Order' }).origin, 'user');
+    assert.equal(createTypeSample('orders', found, undefined, lens).origin, 'code');
+  });
+
+  it('ranks the block of a test below the production code', async () => {
+    folder.write({ 'App.java': listener, 'test/bad.kafka': ownBlock.replace(' mine', '') });
+    const { origin, types } = createTypeSample('orders', await findPayloads(), undefined, lens);
+    assert.deepEqual([origin, types.map(({ name }) => name)], ['code', ['Order', 'Order 2']]);
+  });
+});

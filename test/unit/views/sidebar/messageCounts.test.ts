@@ -1,0 +1,29 @@
+/** Tests the message counts of topics. */
+import assert from 'node:assert/strict';
+import {
+  addMessageCounts,
+  explainGaps,
+  messagesText,
+  shortMessagesText,
+  sumMessages,
+} from '../../../../src/views/sidebar/messageCounts.ts';
+import { l10n } from './support.ts';
+
+const first = { topic: 't', partition: 0, low: 0, high: 7 };
+const counts = [{ topic: 't', partition: 0, count: 4, isApproximate: false }];
+
+describe('message counts', () => {
+  it('shows the counted messages, and explains why there are more offsets', () => {
+    const partitions = addMessageCounts([first], counts);
+    assert.equal(messagesText(sumMessages(partitions), l10n), '4 messages');
+    assert.match(explainGaps(partitions, l10n).join(), /transaction markers/);
+  });
+
+  it('shows an upper bound if a partition with offsets was not counted', () => {
+    const total = (high: number) =>
+      sumMessages(addMessageCounts([first, { ...first, partition: 1, high }], counts));
+    assert.equal(messagesText(total(1_000), l10n), 'up to 1,004 messages');
+    assert.equal(shortMessagesText(total(1_000), l10n), '~1,004 messages');
+    assert.equal(messagesText(total(0), l10n), '4 messages');
+  });
+});

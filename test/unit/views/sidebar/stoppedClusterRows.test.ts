@@ -1,0 +1,99 @@
+/** Tests the rows of the stopped embedded cluster. */
+import assert from 'node:assert/strict';
+import type {
+  PortConflict,
+  StoppedStatus,
+} from '../../../../src/services/clusters/embedded/clusterStatus.ts';
+import type { SavedData } from '../../../../src/services/clusters/embedded/savedDataStore.ts';
+import type { SavedCluster } from '../../../../src/services/savedClusters/savedCluster.ts';
+import { describeSavedData, stoppedClusterRows } from '../../../../src/views/sidebar/stoppedClusterRows.ts';
+import { buildTree } from './buildTree.ts';
+import { l10n } from './support.ts';
+
+const summary = { savedAtMs: 0, cause: 'stop', counts: { topics: 1, messages: 1200 } } as const;
+const inMemory: SavedData = { place: 'memory', summary, expires: false };
+const onDisk: SavedData = { place: 'disk', summary: undefined, expires: false };
+const conflict: PortConflict = { port: 9092, owner: 'java', explanation: 'In use.', isFixed: false };
+
+function listRows(status: Omit<StoppedStatus, 'kind'>): readonly (string | undefined)[][] {
+  const rows = stoppedClusterRows({ kind: 'stopped', ...status }, l10n);
+  return rows.map(({ view }) => [view.accessibilityLabel, view.command]);
+}
+
+describe('stoppedClusterRows', () => {
+  it('leaves room for the welcome view if nothing is saved', () => {
+    assert.deepEqual(listRows({ savedData: [] }), []);
+  });
+
+  it('leaves room for the welcome view if the saved cluster is known to have no topic', () => {
+    const empty = { ...inMemory, summary: { ...summary, counts: { topics: 0, messages: 0 } } };
+    assert.deepEqual(listRows({ savedData: [empty] }), []);
+    assert.equal(listRows({ savedData: [empty, onDisk] }).length, 4);
+  });
+
+  it('shows the saved data between the commands that start and delete it', () => {
+    assert.deepEqual(listRows({ savedData: [inMemory, onDisk] }), [
+      ['Start Cluster', 'eddy.cluster.start'],
+      ['Saved · 1 topic · 1,200 messages', undefined],
+      ['On disk · message count unknown', undefined],
+      ['Delete Stored Data…', 'eddy.cluster.deleteData'],
+    ]);
+  });
+
+  it('mentions the expiry only for data that expires', () => {
+    for (const expires of [true, false]) {
+      const [, row] = stoppedClusterRows({ kind: 'stopped', savedData: [{ ...inMemory, expires }] }, l10n);
+      assert.equal(row?.view.tooltip?.includes('one week'), expires);
+    }
+  });
+
+  it('shows a port conflict with its choices above the saved data', () => {
+    assert.deepEqual(listRows({ conflict, savedData: [inMemory] }), [
+      ['Port 9092 is in use · java', undefined],
+      ['Try Again', 'eddy.cluster.start'],
+      ['Use Other Ports', 'eddy.cluster.useOtherPorts'],
+      ['Open Settings', 'eddy.cluster.openPortSetting'],
+      ['Saved · 1 topic · 1,200 messages', undefined],
+    ]);
+  });
+
+  it('offers to attach to a Kafka cluster on the port', () => {
+    const cluster = {
+      bootstrapServers: ['127.0.0.1:9092'],
+      owner: 'java',
+      schemaRegistry: undefined,
+      security: {},
+    };
+    assert.deepEqual(listRows({ conflict: { ...conflict, cluster } })[2], [
+      'Attach to Cluster',
+      'eddy.cluster.attach',
+    ]);
+  });
+
+  it('offers no other port if the cluster file needs the denied one', () => {
+    assert.deepEqual(listRows({ conflict: { port: 80, explanation: 'Denied.', isFixed: true } }), [
+      ['Port 80 is not available', undefined],
+      ['Try Again', 'eddy.cluster.start'],
+    ]);
+  });
+
+  it('puts its rows below the embedded cluster if other clusters are listed', () => {
+    const status = { kind: 'stopped', savedData: [inMemory] } as const;
+    const remote: Partial<SavedCluster> = { id: 'x1', name: 'staging', bootstrapServers: [] };
+    const [embedded] = buildTree({ status, remotes: [remote as SavedCluster] });
+    assert.deepEqual(
+      [embedded?.view.label, embedded?.view.collapsible, embedded?.children],
+      ['Embedded cluster', 'expanded', stoppedClusterRows(status, l10n)],
+    );
+  });
+});
+
+describe('describeSavedData', () => {
+  it('contains only the known facts', () => {
+    assert.equal(describeSavedData(onDisk, l10n), 'On disk');
+    assert.equal(
+      describeSavedData(inMemory, l10n),
+      `Saved from memory · 1 topic · 1,200 messages · ${l10n.dateTime(0)}`,
+    );
+  });
+});
