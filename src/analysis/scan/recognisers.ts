@@ -2,27 +2,36 @@
  * The recognisers for all supported file types. A file is read by the first recogniser whose `paths` matches.
  */
 import { createCodeRecogniser } from './code/codeRecogniser.ts';
-import { csharpLibraries, csharpRules, expandCsharpLiteral } from './code/csharpRules.ts';
-import { csharpSyntax } from './code/csharpSyntax.ts';
-import { goLibraries, goNeutralModules, goRules } from './code/goRules.ts';
-import { goSyntax } from './code/goSyntax.ts';
-import { javaSyntax } from './code/javaSyntax.ts';
-import { jvmLibraries, jvmNeutralModules } from './code/jvmModules.ts';
-import { jvmRules } from './code/jvmRules.ts';
-import { kotlinSyntax } from './code/kotlinSyntax.ts';
-import { phpLibraries, phpNeutralModules, phpRules } from './code/phpRules.ts';
-import { phpSyntax } from './code/phpSyntax.ts';
-import { pythonLibraries, pythonNeutralModules, pythonRules } from './code/pythonRules.ts';
-import { pythonSyntax } from './code/pythonSyntax.ts';
-import { rubyLibraries, rubyNeutralModules, rubyRules } from './code/rubyRules.ts';
-import { rubySyntax } from './code/rubySyntax.ts';
-import { expandRustLiteral, rustLibraries, rustNeutralModules, rustRules } from './code/rustRules.ts';
-import { rustSyntax } from './code/rustSyntax.ts';
-import { scalaRules } from './code/scalaRules.ts';
-import { scalaSyntax } from './code/scalaSyntax.ts';
+import { csharpLibraries, csharpRules, expandCsharpLiteral } from './code/languages/csharp/csharpRules.ts';
+import { csharpSyntax } from './code/languages/csharp/csharpSyntax.ts';
+import { goLibraries, goNeutralModules, goRules } from './code/languages/go/goRules.ts';
+import { goSyntax } from './code/languages/go/goSyntax.ts';
+import { javaSyntax } from './code/languages/jvm/javaSyntax.ts';
+import { jvmLibraries, jvmNeutralModules } from './code/languages/jvm/jvmModules.ts';
+import { jvmRules } from './code/languages/jvm/jvmRules.ts';
+import { kotlinSyntax } from './code/languages/jvm/kotlinSyntax.ts';
+import { scalaRules } from './code/languages/jvm/scalaRules.ts';
+import { scalaSyntax } from './code/languages/jvm/scalaSyntax.ts';
+import { phpLibraries, phpNeutralModules, phpRules } from './code/languages/php/phpRules.ts';
+import { phpSyntax } from './code/languages/php/phpSyntax.ts';
+import { pythonLibraries, pythonNeutralModules, pythonRules } from './code/languages/python/pythonRules.ts';
+import { pythonSyntax } from './code/languages/python/pythonSyntax.ts';
+import { rubyLibraries, rubyNeutralModules, rubyRules } from './code/languages/ruby/rubyRules.ts';
+import { rubySyntax } from './code/languages/ruby/rubySyntax.ts';
+import {
+  expandRustLiteral,
+  rustLibraries,
+  rustNeutralModules,
+  rustRules,
+} from './code/languages/rust/rustRules.ts';
+import { rustSyntax } from './code/languages/rust/rustSyntax.ts';
+import {
+  typescriptLibraries,
+  typescriptNeutralModules,
+  typescriptRules,
+} from './code/languages/typescript/typescriptRules.ts';
+import { typescriptSyntax } from './code/languages/typescript/typescriptSyntax.ts';
 import { expandPlaceholders } from './code/springPlaceholder.ts';
-import { typescriptLibraries, typescriptNeutralModules, typescriptRules } from './code/typescriptRules.ts';
-import { typescriptSyntax } from './code/typescriptSyntax.ts';
 import type { Recogniser } from './recogniser.ts';
 import { textRecognisers } from './text/textRecognisers.ts';
 import { tokenRecognisers } from './tokens/tokenRecognisers.ts';

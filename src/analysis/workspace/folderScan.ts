@@ -14,7 +14,7 @@ import type {
 } from '../../formats/messages/shape/declaredPayload.ts';
 import { findSavedMessages } from '../../formats/messages/shape/findSavedMessages.ts';
 import { maxKeptFileBytes } from '../../formats/messages/shape/keptMessage.ts';
-import type { LanguageFamily } from '../scan/code/outline.ts';
+import type { LanguageFamily } from '../scan/code/resolve/outline.ts';
 import { createWordSet } from '../scan/code/wordSet.ts';
 import type { TopicSite } from '../scan/payload/payloadType.ts';
 import { findRecogniser } from '../scan/recognisers.ts';

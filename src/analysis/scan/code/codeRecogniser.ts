@@ -1,17 +1,17 @@
 /** Builds a recogniser from the syntax of a language and the rules of its libraries. */
 import { lazy } from '../../../base/lazy.ts';
 import type { GrammarName, Recogniser } from '../recogniser.ts';
-import { toPropertyKey } from './accessPath.ts';
 import { createExcerpt, type Excerpt, wordPatterns } from './excerpt.ts';
 import { type FileContext, findNames } from './findNames.ts';
 import { mayDeclareFactory } from './ids/factoryBeans.ts';
 import { idPrefilter } from './ids/idSites.ts';
 import { declaresOutbox } from './outboxes.ts';
-import { type LanguageSyntax, readProgram } from './readProgram.ts';
+import { toPropertyKey } from './resolve/accessPath.ts';
 import { RulePrefilter, wordPattern } from './rulePrefilter.ts';
 import { type LanguageRules, topicComparisonRule } from './rules.ts';
 import type { Sink } from './sinks.ts';
-import { hasSqlStatement, sqlStatementPattern } from './sqlStatements.ts';
+import { type LanguageSyntax, readProgram } from './syntax/readProgram.ts';
+import { hasSqlStatement, sqlStatementPattern } from './syntax/sqlStatements.ts';
 
 export interface LanguageDefinition extends LanguageRules {
   readonly paths: RegExp;

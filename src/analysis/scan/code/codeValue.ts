@@ -2,7 +2,7 @@
 import { ExactEvaluator } from './exact/exactEvaluator.ts';
 import { toText } from './exact/exactValue.ts';
 import type { Expression } from './program.ts';
-import type { ValueResolver } from './valueResolver.ts';
+import type { ValueResolver } from './resolve/valueResolver.ts';
 
 /** The possible texts of a value. A setting is a placeholder, with its default in code: `${key:default}`. */
 export type CodeValue =

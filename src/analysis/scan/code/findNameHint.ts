@@ -1,7 +1,7 @@
 /** Describes a topic whose name is only partly known, such as `record.topic() + ".DLT"`. */
 import { hasDeadLetterWord, type NameHint } from '../../../formats/naming/nameHint.ts';
 import { type Expression, simpleName } from './program.ts';
-import type { ValueResolver } from './valueResolver.ts';
+import type { ValueResolver } from './resolve/valueResolver.ts';
 
 const maxDepth = 6;
 /** Matches from the first placeholder to the last, because placeholders can be nested. */

@@ -6,14 +6,11 @@
  */
 
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
-import { formatAccessPath } from './accessPath.ts';
 import { messageWord } from './callPatterns.ts';
-import { anchorAtTopLevel, CrossFileResolver, type OpenFile, type Project } from './crossFileResolver.ts';
 import { findTopicDeclarations, type TopicDeclaration } from './declared/findTopicDeclarations.ts';
 import { type ExternalLiteral, FindingsCollector, type TopicUse } from './findingsCollector.ts';
 import { findNameHint } from './findNameHint.ts';
 import { findIds, type ProgramIds } from './ids/findIds.ts';
-import type { ImportContext } from './imports.ts';
 import { findOutboxProperties } from './outboxes.ts';
 import {
   anyElement,
@@ -25,14 +22,22 @@ import {
   simpleTypeName,
 } from './program.ts';
 import { resolveFieldTypes, takesPayloadFirst } from './projectClasses.ts';
+import { formatAccessPath } from './resolve/accessPath.ts';
+import {
+  anchorAtTopLevel,
+  CrossFileResolver,
+  type OpenFile,
+  type Project,
+} from './resolve/crossFileResolver.ts';
+import type { ImportContext } from './resolve/imports.ts';
+import { splitLiteral } from './resolve/stringLiterals.ts';
+import { SymbolTable } from './resolve/symbolTable.ts';
+import { TypeResolver } from './resolve/typeResolver.ts';
+import { ValueResolver } from './resolve/valueResolver.ts';
 import { findTopicSites, type LanguageRules, type TopicCallSite, type TopicSite } from './rules.ts';
 import { findSiblingConstants } from './siblingConstants.ts';
 import { type ClientFieldSink, type Sink, SinkCollector, type SinkLink, sinkId } from './sinks.ts';
-import { splitLiteral } from './stringLiterals.ts';
-import { SymbolTable } from './symbolTable.ts';
 import { findPropertySites } from './topicProperties.ts';
-import { TypeResolver } from './typeResolver.ts';
-import { ValueResolver } from './valueResolver.ts';
 import { WorkBudget } from './workBudget.ts';
 import { createWrapperSink, findWrapperSites } from './wrappers.ts';
 

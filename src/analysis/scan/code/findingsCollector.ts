@@ -2,14 +2,14 @@
 
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import { destinationKey } from '../text/streamBindings.ts';
-import { findChainRoot } from './externalSymbols.ts';
 import { findNameHint, traceOrigins } from './findNameHint.ts';
 import { type Expression, type LiteralOrigin, type StringLiteral, simpleName } from './program.ts';
+import { findChainRoot } from './resolve/externalSymbols.ts';
+import { unknownPrefix } from './resolve/sections.ts';
+import { hasFormatPlaceholder } from './resolve/stringLiterals.ts';
+import type { ValueResolver } from './resolve/valueResolver.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
-import { unknownPrefix } from './sections.ts';
 import { readTemplate } from './springPlaceholder.ts';
-import { hasFormatPlaceholder } from './stringLiterals.ts';
-import type { ValueResolver } from './valueResolver.ts';
 
 /** A call site that uses a topic. The topic's name may be declared elsewhere. */
 export interface TopicUse extends TopicCallSite {

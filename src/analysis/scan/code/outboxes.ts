@@ -3,8 +3,8 @@
  * reads the topic column. A value in that column is therefore tentative: it counts as a topic only if another
  * file uses the same topic. See `UsePurpose.tentative`.
  */
-import { toPropertyKey } from './accessPath.ts';
-import type { OpenFile } from './crossFileResolver.ts';
+import { toPropertyKey } from './resolve/accessPath.ts';
+import type { OpenFile } from './resolve/crossFileResolver.ts';
 import type { PropertySink } from './sinks.ts';
 
 /** The columns from which an outbox relay takes the topic name. Debezium's default is `aggregatetype`. */

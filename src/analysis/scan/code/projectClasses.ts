@@ -1,7 +1,8 @@
 /** Finds the class of an expression, if any file of the project declares that class. */
-import { toPropertyKey } from './accessPath.ts';
-import { anchorAtTopLevel, type OpenFile } from './crossFileResolver.ts';
+
 import { type Expression, expressionText, type Instance, simpleTypeName, unknownValue } from './program.ts';
+import { toPropertyKey } from './resolve/accessPath.ts';
+import { anchorAtTopLevel, type OpenFile } from './resolve/crossFileResolver.ts';
 
 /** Limits the chain of files through which an object is imported, even if the imports have a cycle. */
 const maxImportDepth = 3;

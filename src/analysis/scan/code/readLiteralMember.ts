@@ -1,6 +1,7 @@
 /** Reads a member or an item of a mapping, list or string. */
-import { getMappingValues } from './mappings.ts';
+
 import { anyElement, type Expression } from './program.ts';
+import { getMappingValues } from './resolve/mappings.ts';
 
 /** Members of a string or list whose value is neither the string nor the first item. */
 const computedMember = /^(?:-\d+|length|size|count|last|lastIndex|tail|to(?:Upper|Lower)Case)$/i;

@@ -23,10 +23,10 @@ import {
   simpleTypeName,
   unknownValue,
 } from './program.ts';
+import type { TypeResolver } from './resolve/typeResolver.ts';
+import type { ValueResolver } from './resolve/valueResolver.ts';
 import { getRole, isAdministrative } from './roles.ts';
 import type { TopicExtractor } from './topicExtractors.ts';
-import type { TypeResolver } from './typeResolver.ts';
-import type { ValueResolver } from './valueResolver.ts';
 
 /** Describes how code uses a topic: whether it reads, writes or manages the topic. */
 export interface UsePurpose {

@@ -3,9 +3,10 @@
  * in a project's own `publish(topic, event)`. Sinks are found in the file that calls Kafka. The scanner then
  * analyses every file that mentions a sink, even if that file imports no Kafka library.
  */
-import { formatAccessPath, toPropertyKey } from './accessPath.ts';
-import { getLanguageFamily } from './outline.ts';
+
 import type { AccessStep, Declaration } from './program.ts';
+import { formatAccessPath, toPropertyKey } from './resolve/accessPath.ts';
+import { getLanguageFamily } from './resolve/outline.ts';
 import type { UsePurpose } from './rules.ts';
 import { toCalledWord } from './wordSet.ts';
 

@@ -5,7 +5,7 @@
 import { parsePlaceholder } from '../../../base/parsePlaceholder.ts';
 import type { NameOccurrence, RecogniserResult } from '../recogniser.ts';
 import { type StringLiteral, toPropertyName } from './program.ts';
-import { unknownPrefix } from './sections.ts';
+import { unknownPrefix } from './resolve/sections.ts';
 
 /**
  * Returns the names and setting keys in a literal. Kotlin writes `\$` for `$`. A literal without placeholders

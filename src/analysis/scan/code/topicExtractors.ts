@@ -4,7 +4,7 @@
  */
 import { isTuningKey } from '../text/topicKeys.ts';
 import { type Expression, expressionText, type StringLiteral } from './program.ts';
-import type { ValueResolver } from './valueResolver.ts';
+import type { ValueResolver } from './resolve/valueResolver.ts';
 
 export type TopicExtractor = (args: readonly Expression[], values: ValueResolver) => readonly Expression[];
 

@@ -2,9 +2,7 @@
  * Some properties are used as topic names, such as the `topic` of an outbox row. This file finds the code
  * that assigns values to them. See `PropertySink`.
  */
-import { applyAccessPath, toPropertyKey, toSetterKey } from './accessPath.ts';
-import type { OpenFile } from './crossFileResolver.ts';
-import { findChainRoot } from './externalSymbols.ts';
+
 import {
   type Call,
   type Expression,
@@ -14,6 +12,9 @@ import {
   toPropertyName,
 } from './program.ts';
 import { resolveClasses } from './projectClasses.ts';
+import { applyAccessPath, toPropertyKey, toSetterKey } from './resolve/accessPath.ts';
+import type { OpenFile } from './resolve/crossFileResolver.ts';
+import { findChainRoot } from './resolve/externalSymbols.ts';
 import type { TopicSite } from './rules.ts';
 import { type PropertySink, sinkId } from './sinks.ts';
 

@@ -4,16 +4,16 @@
  */
 
 import { addTo } from '../../../base/multimap.ts';
-import { applyAccessPath } from './accessPath.ts';
 import { selfReference, stringLikeType } from './callPatterns.ts';
-import type { OpenFile } from './crossFileResolver.ts';
-import { findChainRoot } from './externalSymbols.ts';
 import { type Call, type Expression, type Instance, type ParameterValue, simpleName } from './program.ts';
 import { resolveClasses } from './projectClasses.ts';
+import { applyAccessPath } from './resolve/accessPath.ts';
+import type { OpenFile } from './resolve/crossFileResolver.ts';
+import { findChainRoot } from './resolve/externalSymbols.ts';
+import { findArgument } from './resolve/symbolTable.ts';
+import type { TypeResolver } from './resolve/typeResolver.ts';
 import type { TopicSite, UsePurpose } from './rules.ts';
 import { sinkId, type WrapperSink } from './sinks.ts';
-import { findArgument } from './symbolTable.ts';
-import type { TypeResolver } from './typeResolver.ts';
 
 /** An untyped receiver with such a name is assumed to be the project's Kafka wrapper. */
 const messagingReceiverName = /kafka|producer|publisher|bus$|broker/i;

@@ -1,5 +1,5 @@
 /** Recognises an `if` that can skip a message, in all languages. It evaluates nothing. */
-import type { SyntaxNode } from '../code/syntaxNode.ts';
+import type { SyntaxNode } from '../code/syntax/syntaxNode.ts';
 
 /** An operand of a guard's condition, without `&&`, `||` and negations. */
 export interface GuardTest {

@@ -7,7 +7,7 @@ import type {
   DeclaredTypeId,
   Discriminator,
 } from '../../../formats/messages/shape/declaredPayload.ts';
-import type { SyntaxNode } from '../code/syntaxNode.ts';
+import type { SyntaxNode } from '../code/syntax/syntaxNode.ts';
 
 export type PayloadType =
   | { readonly kind: 'string'; readonly format?: StringFormat | undefined }

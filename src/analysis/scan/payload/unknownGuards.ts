@@ -3,7 +3,7 @@
  * to the sample.
  */
 import type { CodeLocation } from '../../../formats/messages/shape/declaredPayload.ts';
-import type { SyntaxNode } from '../code/syntaxNode.ts';
+import type { SyntaxNode } from '../code/syntax/syntaxNode.ts';
 import { simplifyName } from './dynamic/messageSlot.ts';
 import { type GuardTest, listGuardTests } from './guardSyntax.ts';
 import type { PayloadSite } from './payloadType.ts';

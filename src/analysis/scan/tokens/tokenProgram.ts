@@ -3,7 +3,7 @@
  * operator, such as `"orders-" + region`, has an unknown value. This ensures that part of a name is never
  * mistaken for a whole name.
  */
-import { createCall, createMember, createReference } from '../code/expressionReaders.ts';
+
 import {
   type Argument,
   type Call,
@@ -14,6 +14,7 @@ import {
   simpleName,
   unknownValue,
 } from '../code/program.ts';
+import { createCall, createMember, createReference } from '../code/syntax/expressionReaders.ts';
 import { type Lexicon, type Token, tokenise } from './tokens.ts';
 
 export interface TokenSyntax extends Lexicon {

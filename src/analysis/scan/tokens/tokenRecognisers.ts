@@ -2,10 +2,11 @@
  * The recognisers for C, C++, Elixir, Erlang, Groovy, F# and Clojure. These languages are tokenised instead
  * of parsed, and have no cross-file analysis.
  */
-import { csharpRules, expandCsharpLiteral } from '../code/csharpRules.ts';
+
 import { findNames } from '../code/findNames.ts';
-import { jvmLibraries, jvmNeutralModules } from '../code/jvmModules.ts';
-import { jvmRules } from '../code/jvmRules.ts';
+import { csharpRules, expandCsharpLiteral } from '../code/languages/csharp/csharpRules.ts';
+import { jvmLibraries, jvmNeutralModules } from '../code/languages/jvm/jvmModules.ts';
+import { jvmRules } from '../code/languages/jvm/jvmRules.ts';
 import type { LanguageRules } from '../code/rules.ts';
 import { expandPlaceholders } from '../code/springPlaceholder.ts';
 import type { NameOccurrence, Recogniser } from '../recogniser.ts';

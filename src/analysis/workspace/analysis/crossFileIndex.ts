@@ -5,9 +5,9 @@
  */
 
 import { addTo } from '../../../base/multimap.ts';
-import { expressionKey } from '../../scan/code/crossFileResolver.ts';
 import type { ExternalUse, FileContext, FileExports } from '../../scan/code/findNames.ts';
-import { getLanguageFamily, type LanguageFamily } from '../../scan/code/outline.ts';
+import { expressionKey } from '../../scan/code/resolve/crossFileResolver.ts';
+import { getLanguageFamily, type LanguageFamily } from '../../scan/code/resolve/outline.ts';
 import { formatChain } from '../../scan/code/rules.ts';
 import { getRequiredWords, type Sink, sinkId } from '../../scan/code/sinks.ts';
 import { hashWord, hasWord, type WordSet } from '../../scan/code/wordSet.ts';

@@ -5,13 +5,13 @@
 
 import { addTo } from '../../../base/multimap.ts';
 import type { Language } from '../../scan/code/codeRecogniser.ts';
-import type { ParsedFile, Project, Resolution } from '../../scan/code/crossFileResolver.ts';
-import { aliasKeyPrefix, fileKeyPrefix, wholeProjectKey } from '../../scan/code/dependencies.ts';
 import type { Excerpt } from '../../scan/code/excerpt.ts';
-import type { OutlineIndex } from '../../scan/code/imports.ts';
-import { getLanguageFamily, type LanguageFamily, type Outline } from '../../scan/code/outline.ts';
-import { readProgram } from '../../scan/code/readProgram.ts';
-import { SymbolTable } from '../../scan/code/symbolTable.ts';
+import type { ParsedFile, Project, Resolution } from '../../scan/code/resolve/crossFileResolver.ts';
+import { aliasKeyPrefix, fileKeyPrefix, wholeProjectKey } from '../../scan/code/resolve/dependencies.ts';
+import type { OutlineIndex } from '../../scan/code/resolve/imports.ts';
+import { getLanguageFamily, type LanguageFamily, type Outline } from '../../scan/code/resolve/outline.ts';
+import { SymbolTable } from '../../scan/code/resolve/symbolTable.ts';
+import { readProgram } from '../../scan/code/syntax/readProgram.ts';
 import { isGenerated } from '../../scan/generated.ts';
 import { TypescriptModules } from '../../scan/payload/typescript/typescriptModules.ts';
 import type { SyntaxTree } from '../../scan/syntaxTree.ts';

@@ -2,7 +2,7 @@
 import { LineIndex } from '../../../base/lineIndex.ts';
 import { isTestPath } from '../../../base/projectPaths.ts';
 import type { DeclaredPayload } from '../../../formats/messages/shape/declaredPayload.ts';
-import { SyntaxNode } from '../../scan/code/syntaxNode.ts';
+import { SyntaxNode } from '../../scan/code/syntax/syntaxNode.ts';
 import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
 import { findPayloads } from '../../scan/payload/findPayloads.ts';
 import type { SourceWorkspace, TopicSite } from '../../scan/payload/payloadType.ts';

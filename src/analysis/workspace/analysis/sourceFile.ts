@@ -18,7 +18,7 @@ import {
   getLanguageFamily,
   type LanguageFamily,
   type Outline,
-} from '../../scan/code/outline.ts';
+} from '../../scan/code/resolve/outline.ts';
 import { createWordSet, type WordSet } from '../../scan/code/wordSet.ts';
 import { isGenerated } from '../../scan/generated.ts';
 import type { Recogniser } from '../../scan/recogniser.ts';

@@ -4,7 +4,7 @@
  */
 
 import { isTestPath } from '../../../base/projectPaths.ts';
-import { getLanguageFamily } from '../../scan/code/outline.ts';
+import { getLanguageFamily } from '../../scan/code/resolve/outline.ts';
 import { destinationKey } from '../../scan/text/streamBindings.ts';
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 import type { FolderSettings } from '../analysis/folderSettings.ts';

@@ -7,7 +7,7 @@
 import { posix } from 'node:path';
 import { addTo } from '../../../base/multimap.ts';
 import { isTestPath, nearestFiles } from '../../../base/projectPaths.ts';
-import { unknownPrefix } from '../../scan/code/sections.ts';
+import { unknownPrefix } from '../../scan/code/resolve/sections.ts';
 import { createKeyPattern, normaliseKey } from '../../scan/text/topicKeyIndex.ts';
 import type { TopicSetting } from '../analysis/findTopicSettings.ts';
 import type { LocatedName } from '../analysis/locatedName.ts';

@@ -1,6 +1,6 @@
 /** Decides by names whether an application refers to a library's file, directly or through other files. */
 import { posix } from 'node:path';
-import { findExportedNames } from '../../scan/code/outline.ts';
+import { findExportedNames } from '../../scan/code/resolve/outline.ts';
 import type { Activation } from './evaluateCondition.ts';
 import { readGoOutline } from './goOutline.ts';
 import { type ModuleSource, mentions, mentionsName } from './moduleSources.ts';

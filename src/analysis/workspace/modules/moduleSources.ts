@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { addTo } from '../../../base/multimap.ts';
 import { isTestPath } from '../../../base/projectPaths.ts';
-import type { LanguageFamily, Outline } from '../../scan/code/outline.ts';
+import type { LanguageFamily, Outline } from '../../scan/code/resolve/outline.ts';
 import { hashWord, hasWord, type WordSet } from '../../scan/code/wordSet.ts';
 import type { JvmMember } from './jvmMembers.ts';
 import { findEnclosingFolder } from './moduleGraph.ts';

@@ -1,8 +1,8 @@
 /** Finds the topics that a program creates, directly or through a helper function in another file. */
 import { ExactEvaluator } from '../exact/exactEvaluator.ts';
 import { type Call, expressionText, type Mapping, type Program, simpleName } from '../program.ts';
+import type { ValueResolver } from '../resolve/valueResolver.ts';
 import type { LanguageRules, TopicSite } from '../rules.ts';
-import type { ValueResolver } from '../valueResolver.ts';
 import { creationRules } from './creationRules.ts';
 import { findRetryableTopics } from './findRetryableTopics.ts';
 import { type Creation, readCreation, type TopicTemplate, unknownTemplate } from './readCreation.ts';

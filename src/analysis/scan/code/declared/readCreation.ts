@@ -10,8 +10,8 @@ import {
   simpleName,
   spreadKey,
 } from '../program.ts';
-import type { SymbolTable } from '../symbolTable.ts';
-import type { ValueResolver } from '../valueResolver.ts';
+import type { SymbolTable } from '../resolve/symbolTable.ts';
+import type { ValueResolver } from '../resolve/valueResolver.ts';
 import { type CreationRule, fieldSetters, type TopicField } from './creationRules.ts';
 
 /** Texts may contain placeholders. `null` is unknown, and an absent field is not set. */

@@ -7,7 +7,7 @@ import {
   simpleName,
   spreadKey,
 } from '../program.ts';
-import type { SymbolTable } from '../symbolTable.ts';
+import type { SymbolTable } from '../resolve/symbolTable.ts';
 import { createText, type ExactEntry, type ExactValue } from './exactValue.ts';
 
 /** Calls that change a collection in a way that is not modelled. */

@@ -2,8 +2,8 @@
 import { equalsAny } from '../../patterns.ts';
 import { formatCall, listFactory, mapFactory, orElseCall, pairFactory } from '../callPatterns.ts';
 import { type Call, type Expression, expressionText, simpleName, spreadKey } from '../program.ts';
-import { isLookup } from '../settingLookups.ts';
-import { fillTemplate } from '../stringLiterals.ts';
+import { isLookup } from '../resolve/settingLookups.ts';
+import { fillTemplate } from '../resolve/stringLiterals.ts';
 import {
   createNumber,
   createText,

@@ -6,7 +6,7 @@
  * values of a run belong together. `enumerate` runs every selection. Conditions and filters are
  * not evaluated, and callers in other files are not searched.
  */
-import { toPropertyKey } from '../accessPath.ts';
+
 import {
   anyElement,
   type Call,
@@ -21,10 +21,11 @@ import {
   toPropertyName,
   updatedValue,
 } from '../program.ts';
-import { getSettingKey } from '../settingLookups.ts';
-import { maxValues } from '../stringLiterals.ts';
-import { findArgument } from '../symbolTable.ts';
-import type { ValueResolver } from '../valueResolver.ts';
+import { toPropertyKey } from '../resolve/accessPath.ts';
+import { getSettingKey } from '../resolve/settingLookups.ts';
+import { maxValues } from '../resolve/stringLiterals.ts';
+import { findArgument } from '../resolve/symbolTable.ts';
+import type { ValueResolver } from '../resolve/valueResolver.ts';
 import { WorkBudget } from '../workBudget.ts';
 import { applyChanges } from './applyChanges.ts';
 import { evaluateLibraryCall, filterCall, readCollectionView } from './evaluateLibraryCall.ts';

@@ -1,7 +1,7 @@
 /** Queries about the fields and methods of the objects that `ExactEvaluator` reads. */
 import { selfReference } from '../callPatterns.ts';
 import { type Call, type Declaration, type Expression, type MemberAccess, simpleName } from '../program.ts';
-import { findArgument } from '../symbolTable.ts';
+import { findArgument } from '../resolve/symbolTable.ts';
 import type { ExactObject, ExactValue, Frame } from './exactValue.ts';
 
 /** Returns true for a field of an object whose origin is unknown, or whose creator calls its setter. */

@@ -1,6 +1,6 @@
 /** The values of `ExactEvaluator`. An unknown value is `undefined`. */
 import type { Call } from '../program.ts';
-import type { ValueResolver } from '../valueResolver.ts';
+import type { ValueResolver } from '../resolve/valueResolver.ts';
 
 export type ExactValue =
   /** The text may contain placeholders: `${key:default}`. */

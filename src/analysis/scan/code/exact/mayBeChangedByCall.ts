@@ -1,6 +1,6 @@
 /** Detects a list or map that changes in a function to which it is passed, as in `fill(configs)`. */
 import { type Call, type Declaration, type Expression, expressionText, simpleName } from '../program.ts';
-import { findArgument, type SymbolTable } from '../symbolTable.ts';
+import { findArgument, type SymbolTable } from '../resolve/symbolTable.ts';
 import { untrackedChange } from './applyChanges.ts';
 import type { ExactValue, Frame } from './exactValue.ts';
 

@@ -2,10 +2,10 @@
 import { addTo } from '../../../../base/multimap.ts';
 import { partitionPoint } from '../../../../base/partitionPoint.ts';
 import { type CodeValue, toCodeValue } from '../codeValue.ts';
-import type { OpenFile } from '../crossFileResolver.ts';
 import { ExactEvaluator } from '../exact/exactEvaluator.ts';
 import { type Frame, toText } from '../exact/exactValue.ts';
 import { type Call, type Declaration, simpleName } from '../program.ts';
+import type { OpenFile } from '../resolve/crossFileResolver.ts';
 import type { IdSite } from './idSites.ts';
 
 export interface FactoryBean {

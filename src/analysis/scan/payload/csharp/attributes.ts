@@ -1,7 +1,7 @@
 /** Reads C# attributes, and the constraints of System.ComponentModel.DataAnnotations. */
-import { readName } from '../../code/csharpNodes.ts';
-import { findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { readName } from '../../code/languages/csharp/csharpNodes.ts';
+import { findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { listChildren } from '../dynamic/expressions.ts';
 import type { Constraints } from '../dynamic/typeAlgebra.ts';
 import type { PayloadType } from '../payloadType.ts';

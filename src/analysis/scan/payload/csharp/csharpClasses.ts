@@ -1,7 +1,7 @@
 /** Finds the declarations of C# types and their members, through namespaces and `using` directives. */
-import { findInitializer, readName } from '../../code/csharpNodes.ts';
-import { findAncestor, findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findInitializer, readName } from '../../code/languages/csharp/csharpNodes.ts';
+import { findAncestor, findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { listChildren } from '../dynamic/expressions.ts';
 import { escapePattern, getRoot, listFolders, type Sources } from '../dynamic/sources.ts';
 import type { Declaration } from '../interpreter/language.ts';

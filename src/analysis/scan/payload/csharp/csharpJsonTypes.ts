@@ -1,7 +1,7 @@
 /** Describes the JSON that System.Text.Json or Json.NET reads into a C# type. */
-import { readName } from '../../code/csharpNodes.ts';
-import { findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { readName } from '../../code/languages/csharp/csharpNodes.ts';
+import { findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { listChildren } from '../dynamic/expressions.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import { anyType, createUnknown, describeGeneric, stringType } from '../dynamic/typeAlgebra.ts';

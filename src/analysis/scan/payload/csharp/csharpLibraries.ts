@@ -1,5 +1,5 @@
 /** Models the calls of System.Text.Json, Json.NET, Confluent's client and .NET's dependency injection. */
-import { readName } from '../../code/csharpNodes.ts';
+import { readName } from '../../code/languages/csharp/csharpNodes.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { Call } from '../interpreter/language.ts';

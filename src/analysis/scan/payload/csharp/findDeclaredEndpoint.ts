@@ -1,6 +1,6 @@
 /** Finds the message type that MassTransit's registrations and CAP's attribute declare next to the topic. */
-import { readName } from '../../code/csharpNodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { readName } from '../../code/languages/csharp/csharpNodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import { describeUse } from '../interpreter/describeUse.ts';
 import type { Language } from '../interpreter/language.ts';

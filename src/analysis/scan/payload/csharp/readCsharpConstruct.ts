@@ -1,7 +1,7 @@
 /** Reads C#'s statements, expressions and method signatures for the interpreter. */
-import { findBody, findInitializer, readName } from '../../code/csharpNodes.ts';
-import { findAncestor, findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findBody, findInitializer, readName } from '../../code/languages/csharp/csharpNodes.ts';
+import { findAncestor, findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { listChildren } from '../dynamic/expressions.ts';
 import { getRoot } from '../dynamic/sources.ts';
 import type { Construct, Entry, Signature, SwitchCase } from '../interpreter/language.ts';

@@ -1,6 +1,6 @@
 /** Splits a payload into one message type per branch, in TypeScript, Python, Go and C#. */
 import type { CodeLocation } from '../../../../formats/messages/shape/declaredPayload.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Field, PayloadSite, PayloadType } from '../payloadType.ts';
 import type { Constant } from './expressions.ts';
 import { changeSlot, findFields, type MessageSlot, simplifyName, withField } from './messageSlot.ts';

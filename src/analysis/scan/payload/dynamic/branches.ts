@@ -1,6 +1,6 @@
 /** Reads `if`, `switch` and `match` statements in TypeScript and Python as one list of branches. */
-import { findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { handlesMessage, type TypeBranch } from './branchTypes.ts';
 import { isConjunction, listChildren, readAlternatives, readItems, unwrap } from './expressions.ts';
 

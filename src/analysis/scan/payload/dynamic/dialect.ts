@@ -1,5 +1,5 @@
 /** The knowledge of one language that the shared analysis of handlers and publishers needs. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { PayloadType } from '../payloadType.ts';
 import type { Constant } from './expressions.ts';
 import type { Sources } from './sources.ts';

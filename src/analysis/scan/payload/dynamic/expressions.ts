@@ -1,6 +1,6 @@
 /** Reads the expressions that TypeScript and Python have in common. Their grammars differ mostly in names. */
-import { namedChildren, splitNodeTypes, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { namedChildren, splitNodeTypes, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 
 export type Constant = string | number | boolean;
 

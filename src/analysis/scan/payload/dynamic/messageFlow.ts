@@ -2,8 +2,8 @@
  * Follows a message from a consumer through variables, callbacks and calls to the code that gives it a type.
  * Only expressions that derive from the message count, so the type of another listener is never reported.
  */
-import { findAncestor, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findAncestor, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type Branch, classifyBranch, endsWithExit, readAbsenceTest, readBranches } from './branches.ts';
 import { handlesMessage, isTypeField } from './branchTypes.ts';
 import { type Dialect, getInitializer } from './dialect.ts';

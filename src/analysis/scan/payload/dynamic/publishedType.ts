@@ -1,5 +1,5 @@
 /** Infers the type of the value that a call publishes. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { PayloadSite, PayloadType } from '../payloadType.ts';
 import { type Dialect, getInitializer } from './dialect.ts';
 import {

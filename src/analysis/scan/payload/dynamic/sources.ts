@@ -1,6 +1,6 @@
 /** The parsed files of one request in TypeScript or Python, and the limit on the work for it. */
 import type { CodeLocation } from '../../../../formats/messages/shape/declaredPayload.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { SourceWorkspace } from '../payloadType.ts';
 
 const maxDepth = 100;

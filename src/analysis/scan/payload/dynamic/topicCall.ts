@@ -1,6 +1,6 @@
 /** Finds the call at which the linter has seen a topic. */
-import { splitNodeTypes } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { splitNodeTypes } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { TopicSite } from '../payloadType.ts';
 import type { Dialect } from './dialect.ts';
 import { callTypes, functionTypes, readCall } from './expressions.ts';

@@ -1,6 +1,6 @@
 /** Describes the JSON that `encoding/json` reads into a Go type. */
-import { textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import { anyType, createUnknown, describeGeneric, expand, stringType } from '../dynamic/typeAlgebra.ts';
 import { type CodeField, listCaseVariants } from '../interpreter/describeUse.ts';

@@ -1,6 +1,6 @@
 /** Finds the declarations of Go names, through packages and imports. */
-import { findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { listChildren } from '../dynamic/expressions.ts';
 import { escapePattern, getRoot, listFolders, type Sources } from '../dynamic/sources.ts';
 import type { Declaration } from '../interpreter/language.ts';

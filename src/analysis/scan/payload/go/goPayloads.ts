@@ -1,5 +1,5 @@
 /** Finds the payload types of consumers and producers in Go. */
-import { findAncestor } from '../../code/nodes.ts';
+import { findAncestor } from '../../code/syntax/nodes.ts';
 import { Sources } from '../dynamic/sources.ts';
 import type { Call, Language } from '../interpreter/language.ts';
 import { traceTopic } from '../interpreter/traceTopic.ts';

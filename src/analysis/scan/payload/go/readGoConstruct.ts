@@ -1,6 +1,6 @@
 /** Reads Go's statements, expressions and function signatures for the interpreter. */
-import { findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { listChildren } from '../dynamic/expressions.ts';
 import type { Construct, Signature } from '../interpreter/language.ts';
 

@@ -2,7 +2,7 @@
  * Executes `if` and `switch`. It skips the branches for other topics, and records the field values and
  * headers that select a branch.
  */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { handlesMessage, isTypeField, type TypeBranch } from '../dynamic/branchTypes.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Construct } from './language.ts';

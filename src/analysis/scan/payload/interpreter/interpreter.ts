@@ -2,7 +2,7 @@
  * Executes Go or C# code with abstract values, to follow a topic to its consumer and a record to its handler.
  * A loop runs once, and all branches run.
  */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import { runIf, runSwitch } from './branches.ts';
 import type { Call, Construct, Declaration, EntryPoint, Language } from './language.ts';

@@ -1,5 +1,5 @@
 /** The knowledge of Go or C# that the interpreter needs. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Constant } from '../dynamic/expressions.ts';
 import type { PayloadType } from '../payloadType.ts';
 import type { Interpreter } from './interpreter.ts';

@@ -1,5 +1,5 @@
 /** Records the subscriptions, publications and JSON conversions that the interpreter reaches. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { findParsedFormat } from '../dynamic/parsedTexts.ts';
 import type { TopicSite } from '../payloadType.ts';
 import { UnknownGuards } from '../unknownGuards.ts';

@@ -4,7 +4,7 @@
  */
 
 import { isTestPath } from '../../../../base/projectPaths.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import type { PayloadSite, TopicSite } from '../payloadType.ts';
 import { isNamedAfter } from './branches.ts';

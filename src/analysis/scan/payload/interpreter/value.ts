@@ -1,5 +1,5 @@
 /** The abstract values of the interpreter. They record only the facts that link a topic to a type. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { TypeBranch } from '../dynamic/branchTypes.ts';
 import type { Constant } from '../dynamic/expressions.ts';
 import type { PartType, StringFormat } from '../payloadType.ts';

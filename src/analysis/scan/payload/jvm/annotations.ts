@@ -1,6 +1,6 @@
 /** Reads the annotations and modifiers of Java and Kotlin declarations. */
-import { childAt, findChild, namedChildren, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { childAt, findChild, namedChildren, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { getSimpleName } from './jvmType.ts';
 
 export interface Annotation {

@@ -1,6 +1,6 @@
 /** Finds the declarations of Java and Kotlin types and constants in the workspace. It serves one request. */
 import type { CodeLocation } from '../../../../formats/messages/shape/declaredPayload.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { SourceWorkspace } from '../payloadType.ts';
 import { getBinaryName, isAbstract, type JvmClass, listClasses, listScopes } from './jvmClass.ts';
 import { bindType, getSimpleName, type JvmType } from './jvmType.ts';

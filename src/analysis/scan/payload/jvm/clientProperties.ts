@@ -5,7 +5,7 @@
 
 import { isTestPath } from '../../../../base/projectPaths.ts';
 import { relaxKey } from '../../../../base/settingKeys.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type Annotation, findAnnotation, listValues } from './annotations.ts';
 import { evaluateText } from './evaluateText.ts';
 import { findVariable, getCode, type JvmCall, listCalls, readClassLiteral } from './expressions.ts';

@@ -1,5 +1,5 @@
 /** Describes the message that a call such as `KafkaTemplate.send` publishes. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { PayloadSite } from '../payloadType.ts';
 import type { ClassIndex } from './classIndex.ts';
 import { getSerializerClass, readTemplateProperties } from './clientProperties.ts';

@@ -1,5 +1,5 @@
 /** Evaluates the constant expressions in annotations and configuration code. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { findAnnotation, listValues } from './annotations.ts';
 import type { ClassIndex } from './classIndex.ts';
 import { readClassLiteral } from './expressions.ts';

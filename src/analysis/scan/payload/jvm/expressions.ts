@@ -1,6 +1,6 @@
 /** Reads calls, class literals and variables in the bodies of Java and Kotlin methods. */
-import { childAt, findChild, namedChildren, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { childAt, findChild, namedChildren, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type JvmClass, type JvmMethod, type JvmVariable, listScopes } from './jvmClass.ts';
 import { type JvmType, parseType } from './jvmType.ts';
 

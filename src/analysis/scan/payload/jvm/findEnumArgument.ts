@@ -1,5 +1,5 @@
 /** Finds the constructor argument that an enum constant stores in a field. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { getVariableName } from './expressions.ts';
 import type { EnumConstant, JvmClass } from './jvmClass.ts';
 

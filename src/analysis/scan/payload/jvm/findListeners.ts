@@ -1,5 +1,5 @@
 /** Finds the listener whose annotation or subscription is on a line of code. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import {
   type Annotation,
   findAnnotation,

@@ -1,5 +1,5 @@
 /** Converts Java and Kotlin types to their JSON form, by the rules of the library that reads them. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Field, ObjectType, PayloadType } from '../payloadType.ts';
 import { type Annotated, findAnnotation, getWord, hasAnnotation, listValues } from './annotations.ts';
 import { findScalarType, javaTimePattern, listPattern, mapPattern, timePattern } from './builtinTypes.ts';

@@ -1,5 +1,5 @@
 /** The declarations of a Java or Kotlin file, in one form for both languages. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Annotation } from './annotations.ts';
 import type { JvmType } from './jvmType.ts';
 

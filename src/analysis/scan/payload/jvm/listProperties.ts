@@ -1,5 +1,5 @@
 /** Lists the properties that a JSON library binds in one class, without the inherited ones. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type Annotated, hasAnnotation } from './annotations.ts';
 import type { JvmClass, JvmMethod, JvmVariable } from './jvmClass.ts';
 import type { JvmType } from './jvmType.ts';

@@ -1,5 +1,5 @@
 /** Converts Bean Validation annotations to keywords of JSON Schema. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { PayloadType } from '../payloadType.ts';
 import { type Annotated, getWord, listValues } from './annotations.ts';
 

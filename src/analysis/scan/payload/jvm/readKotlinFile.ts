@@ -1,6 +1,6 @@
 /** Reads the declarations of a Kotlin file. */
-import { childAt, findChild, namedChildren, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { childAt, findChild, namedChildren, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type Annotation, readAnnotation, readModifiers } from './annotations.ts';
 import { listArguments } from './expressions.ts';
 import {

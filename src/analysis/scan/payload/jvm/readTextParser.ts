@@ -1,5 +1,5 @@
 /** Recognizes the calls that parse a text as a number, a UUID, a time or an enum. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { PayloadType } from '../payloadType.ts';
 import { findScalarType, javaTimePattern } from './builtinTypes.ts';
 import type { ClassIndex } from './classIndex.ts';

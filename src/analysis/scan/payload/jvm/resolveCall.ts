@@ -1,6 +1,6 @@
 /** Finds the method that a call invokes, and the class to which a call converts its argument. */
-import { childAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { childAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { ClassIndex } from './classIndex.ts';
 import { findVariable, type JvmCall, readCall, readClassLiteral } from './expressions.ts';
 import { isAbstract, type JvmClass, type JvmMethod, listScopes } from './jvmClass.ts';

@@ -1,5 +1,5 @@
 /** Reads the handlers of FastStream, FastKafka and Faust, whose frameworks decode the message. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { getKeywordArgument, getLastName, listParameters, readCall } from '../dynamic/expressions.ts';
 import { type MessageFlow, topContext } from '../dynamic/messageFlow.ts';
 import { type MessagePart, recordPart, valuePart } from '../dynamic/messageParts.ts';

@@ -1,5 +1,5 @@
 /** Reads one field of a model, or one parameter of a handler: its wire name, default and constraints. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type CallParts, getKeywordArgument, readCall } from '../dynamic/expressions.ts';
 import { type Constraints, createField, createUnknown, withoutNull } from '../dynamic/typeAlgebra.ts';
 import type { Field } from '../payloadType.ts';

@@ -1,6 +1,6 @@
 /** Reads a Python class as JSON: Pydantic models, dataclasses, `TypedDict`, Faust records and enums. */
-import { textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import {
   getKeywordArgument,
   getLastName,

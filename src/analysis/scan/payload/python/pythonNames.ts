@@ -1,6 +1,6 @@
 /** Resolves Python names to their declarations, through scopes, imports, packages and attributes. */
-import { findAncestor, findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findAncestor, findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import {
   type Constant,
   classTypes,

@@ -1,7 +1,7 @@
 /**
  * Finds the type of a message in Python: at FastStream and Faust handlers, in consumers and at publishers.
  */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Decoding, Dialect } from '../dynamic/dialect.ts';
 import { type CallParts, getKeywordArgument, readCall } from '../dynamic/expressions.ts';
 import { MessageFlow } from '../dynamic/messageFlow.ts';

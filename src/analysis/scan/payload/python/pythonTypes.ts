@@ -1,5 +1,5 @@
 /** Reads Python annotations as the JSON that they describe. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type CallParts, listChildren, readCall, readLiteral } from '../dynamic/expressions.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import {

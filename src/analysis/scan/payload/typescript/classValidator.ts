@@ -1,5 +1,5 @@
 /** Applies the decorators of class-validator and class-transformer to a field. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type CallParts, readCall, readEntries, readLiteral } from '../dynamic/expressions.ts';
 import { type Constraints, stringType, withoutNull } from '../dynamic/typeAlgebra.ts';
 import type { Field, PayloadType } from '../payloadType.ts';

@@ -1,6 +1,6 @@
 /** Resolves TypeScript names to their declarations, through scopes, imports, re-exports and members. */
-import { findAncestor, findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findAncestor, findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import {
   type Constant,
   classTypes,

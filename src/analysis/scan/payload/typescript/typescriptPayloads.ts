@@ -1,5 +1,5 @@
 /** Finds the type of a message in TypeScript: at NestJS handlers, in consumers and at publishers. */
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Decoding, Dialect } from '../dynamic/dialect.ts';
 import { listChildren, listParameters, readCall, readLiteral } from '../dynamic/expressions.ts';
 import { MessageFlow, topContext } from '../dynamic/messageFlow.ts';

@@ -1,6 +1,6 @@
 /** Reads TypeScript types as the JSON that they describe. */
-import { findChild, textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { findChild, textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import {
   type Constant,
   functionTypes,

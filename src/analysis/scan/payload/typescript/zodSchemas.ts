@@ -1,6 +1,6 @@
 /** Reads a Zod schema as the type of the input that it accepts. */
-import { textAt } from '../../code/nodes.ts';
-import type { SyntaxNode } from '../../code/syntaxNode.ts';
+import { textAt } from '../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import {
   type CallParts,
   listChildren,

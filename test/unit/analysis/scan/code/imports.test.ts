@@ -1,17 +1,20 @@
 /** Tests the parsing of packages, imports and exports, which cross-file name resolution depends on. */
 import assert from 'node:assert/strict';
-import { csharpSyntax } from '../../../../../src/analysis/scan/code/csharpSyntax.ts';
-import { goSyntax } from '../../../../../src/analysis/scan/code/goSyntax.ts';
-import { javaSyntax } from '../../../../../src/analysis/scan/code/javaSyntax.ts';
-import { kotlinSyntax } from '../../../../../src/analysis/scan/code/kotlinSyntax.ts';
-import { phpSyntax } from '../../../../../src/analysis/scan/code/phpSyntax.ts';
+import { csharpSyntax } from '../../../../../src/analysis/scan/code/languages/csharp/csharpSyntax.ts';
+import { goSyntax } from '../../../../../src/analysis/scan/code/languages/go/goSyntax.ts';
+import { javaSyntax } from '../../../../../src/analysis/scan/code/languages/jvm/javaSyntax.ts';
+import { kotlinSyntax } from '../../../../../src/analysis/scan/code/languages/jvm/kotlinSyntax.ts';
+import { scalaSyntax } from '../../../../../src/analysis/scan/code/languages/jvm/scalaSyntax.ts';
+import { phpSyntax } from '../../../../../src/analysis/scan/code/languages/php/phpSyntax.ts';
+import { pythonSyntax } from '../../../../../src/analysis/scan/code/languages/python/pythonSyntax.ts';
+import { rubySyntax } from '../../../../../src/analysis/scan/code/languages/ruby/rubySyntax.ts';
+import { rustSyntax } from '../../../../../src/analysis/scan/code/languages/rust/rustSyntax.ts';
+import { typescriptSyntax } from '../../../../../src/analysis/scan/code/languages/typescript/typescriptSyntax.ts';
 import type { Program } from '../../../../../src/analysis/scan/code/program.ts';
-import { pythonSyntax } from '../../../../../src/analysis/scan/code/pythonSyntax.ts';
-import { type LanguageSyntax, readProgram } from '../../../../../src/analysis/scan/code/readProgram.ts';
-import { rubySyntax } from '../../../../../src/analysis/scan/code/rubySyntax.ts';
-import { rustSyntax } from '../../../../../src/analysis/scan/code/rustSyntax.ts';
-import { scalaSyntax } from '../../../../../src/analysis/scan/code/scalaSyntax.ts';
-import { typescriptSyntax } from '../../../../../src/analysis/scan/code/typescriptSyntax.ts';
+import {
+  type LanguageSyntax,
+  readProgram,
+} from '../../../../../src/analysis/scan/code/syntax/readProgram.ts';
 import type { GrammarName } from '../../../../../src/analysis/scan/recogniser.ts';
 import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
 

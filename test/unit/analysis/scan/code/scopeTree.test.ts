@@ -1,6 +1,6 @@
 /** Tests lookups in nested and disjoint scopes. */
 import assert from 'node:assert/strict';
-import { type Scope, ScopeTree } from '../../../../../src/analysis/scan/code/scopeTree.ts';
+import { type Scope, ScopeTree } from '../../../../../src/analysis/scan/code/resolve/scopeTree.ts';
 
 interface ScopedItem {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** Reads the branches of `if`, `switch` and `when`, in one form for Java and Kotlin. */
-import { childAt, namedChildren } from '../../../code/nodes.ts';
-import type { SyntaxNode } from '../../../code/syntaxNode.ts';
+import { childAt, namedChildren } from '../../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../../code/syntax/syntaxNode.ts';
 import { type JvmCall, listCalls } from '../expressions.ts';
 
 interface BranchSyntax {

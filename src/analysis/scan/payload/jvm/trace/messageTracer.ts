@@ -2,8 +2,8 @@
  * Follows a message through a listener and the methods that receive it. It records each read and conversion
  * with the conditions under which it runs, and skips the branches of other topics.
  */
-import { childAt, findChild, textAt } from '../../../code/nodes.ts';
-import type { SyntaxNode } from '../../../code/syntaxNode.ts';
+import { childAt, findChild, textAt } from '../../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../../code/syntax/syntaxNode.ts';
 import { listPattern } from '../builtinTypes.ts';
 import { type JvmCall, readCall, readClassLiteral } from '../expressions.ts';
 import type { JvmMethod } from '../jvmClass.ts';

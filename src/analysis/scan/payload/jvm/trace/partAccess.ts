@@ -1,7 +1,7 @@
 /** The members of records, classes, JSON trees and maps that lead to a part of the message. */
 
-import { childAt, findChild, textAt } from '../../../code/nodes.ts';
-import type { SyntaxNode } from '../../../code/syntaxNode.ts';
+import { childAt, findChild, textAt } from '../../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../../code/syntax/syntaxNode.ts';
 import { findAnnotation, listValues } from '../annotations.ts';
 import { findScalarType, listPattern } from '../builtinTypes.ts';
 import type { ClassIndex } from '../classIndex.ts';

@@ -1,6 +1,6 @@
 /** Reads the constants with which a listener compares a field, a header or the topic. */
-import { childAt, textAt } from '../../../code/nodes.ts';
-import type { SyntaxNode } from '../../../code/syntaxNode.ts';
+import { childAt, textAt } from '../../../code/syntax/nodes.ts';
+import type { SyntaxNode } from '../../../code/syntax/syntaxNode.ts';
 import { evaluateText } from '../evaluateText.ts';
 import { findVariable, readCall, readClassLiteral } from '../expressions.ts';
 import { findEnumArgument } from '../findEnumArgument.ts';

@@ -1,5 +1,5 @@
 /** Applies reads, casts and conversions to the parts of a message, and records them for a trace. */
-import type { SyntaxNode } from '../../../code/syntaxNode.ts';
+import type { SyntaxNode } from '../../../code/syntax/syntaxNode.ts';
 import { UnknownGuards } from '../../unknownGuards.ts';
 import { findScalarType, listPattern } from '../builtinTypes.ts';
 import { evaluateText } from '../evaluateText.ts';

@@ -1,0 +1,226 @@
+/**
+ * Resolves the symbols that a file uses but that are declared in other files. Also records what each lookup
+ * depends on.
+ */
+import { selfReference } from '../callPatterns.ts';
+import {
+  type Argument,
+  type Call,
+  type Expression,
+  type Instance,
+  type Reference,
+  type StringLiteral,
+  simpleName,
+  unknownValue,
+} from '../program.ts';
+import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
+import { Dependencies } from './dependencies.ts';
+import { findStaticImports, type OutlineIndex, resolveSymbol, type SymbolLocation } from './imports.ts';
+
+/** Resolves an argument to string literals, so that it can be passed to another file. */
+type ResolveStrings = (argument: Expression) => readonly StringLiteral[];
+
+/**
+ * The maximum number of class names to resolve in a type such as `Map<String, Outbox>`. Later type arguments
+ * do not lead to a topic.
+ */
+const maxNamesPerType = 6;
+
+export class ExternalSymbols {
+  readonly #file: ParsedFile;
+  readonly #resolver: CrossFileResolver;
+  readonly #outlines: OutlineIndex;
+  readonly #symbolCache = new Map<string, readonly SymbolLocation[]>();
+  readonly #dependencies = new Dependencies();
+  #importedNames: ReadonlySet<string | undefined> | undefined;
+
+  constructor(file: ParsedFile, resolver: CrossFileResolver) {
+    this.#file = file;
+    this.#resolver = resolver;
+    this.#outlines = this.#dependencies.withRecording(resolver.project.outlines);
+  }
+
+  get path(): string {
+    return this.#file.importContext.path;
+  }
+
+  /**
+   * The dependency keys of all direct and indirect lookups through this object. A result is valid until a
+   * file or lookup behind one of these keys changes.
+   */
+  get dependencies(): ReadonlySet<string> {
+    return this.#dependencies.keys;
+  }
+
+  /** Resolves a chain of members and calls whose first name is declared in another file. */
+  resolve(expression: Expression, resolveStrings: ResolveStrings): readonly Expression[] {
+    const root = findChainRoot(expression);
+    if (root === undefined || selfReference.test(root.name) || !this.#isExternal(root)) return [];
+    const symbols = this.locateSymbol(root.name, findFirstMember(expression));
+    const locations = symbols.length > 0 ? symbols : this.#locateStaticMember(root.name);
+    return locations.flatMap(({ path, names }) => {
+      const translated = translateChain(expression, names, (call) =>
+        this.exportArguments(path, call, resolveStrings),
+      );
+      return translated === undefined ? [] : this.resolveIn(path, translated);
+    });
+  }
+
+  /** Resolves an expression in the top-level scope of the file at `path`. */
+  resolveIn(path: string, expression: Expression): readonly Expression[] {
+    this.#dependencies.addFile(path);
+    const resolution = this.#resolver.resolve(path, expression);
+    if (resolution === undefined) return [];
+    this.#dependencies.addAll(resolution.dependencies);
+    return resolution.values.map((value) => this.#importValue(value));
+  }
+
+  /** Runs `read` on another file, and adds the dependencies of that file to those of this file. */
+  inspect<T>(path: string, read: (file: OpenFile) => T): T | undefined {
+    this.#dependencies.addFile(path);
+    const file = this.#resolver.open(path);
+    if (file === undefined) return undefined;
+    const result = read(file);
+    this.#dependencies.addAll(file.externalSymbols.dependencies);
+    return result;
+  }
+
+  /**
+   * Replaces each argument with its possible literals, because this file's symbols are not visible in the
+   * other file.
+   */
+  exportArguments(
+    path: string,
+    { callee, arguments: args }: Call,
+    resolveStrings: ResolveStrings,
+  ): readonly Argument[] {
+    const name = simpleName(callee) ?? '';
+    // Skip the arguments if the callee ignores them, because resolving an argument may open many more files.
+    if (args.length === 0 || this.inspect(path, ({ scopes }) => scopes.ignoresArguments(name)) !== false)
+      return args.map(() => ({ value: unknownValue }));
+    const withOrigin = (text: StringLiteral): StringLiteral => ({
+      ...text,
+      origin: text.origin ?? { path: this.path, expression: text },
+    });
+    return args.map(({ name, value }) => ({
+      name,
+      value: { kind: 'choice', options: resolveStrings(value).map(withOrigin) },
+    }));
+  }
+
+  /**
+   * Returns the other files that declare a name. In `Topics.ORDERS`, `name` is `Topics` and `memberName` is
+   * `ORDERS`.
+   */
+  locateSymbol(name: string, memberName?: string): readonly SymbolLocation[] {
+    const key = `${name}.${memberName ?? ''}`;
+    const locations =
+      this.#symbolCache.get(key) ?? resolveSymbol(name, memberName, this.#file.importContext, this.#outlines);
+    this.#symbolCache.set(key, locations);
+    return locations;
+  }
+
+  /**
+   * Returns an instance for each project class in a type: `Outbox` in `List<Outbox>`, `Config` in
+   * `*config.Config`.
+   */
+  resolveType(type: string): readonly Instance[] {
+    const names = type.match(/[\w$]+(?:\.[\w$]+)*/g) ?? [];
+    return names.slice(0, maxNamesPerType).flatMap((name) => {
+      const [first = '', ...rest] = name.split('.');
+      const owner = rest.at(-1) ?? first;
+      if (!/^[A-Z]/.test(owner) && this.#file.importContext.family !== 'go') return [];
+      const isDeclaredHere = rest.length === 0 && this.#declaresClass(owner);
+      const paths = isDeclaredHere ? [this.path] : this.locateSymbol(first, rest[0]).map(({ path }) => path);
+      return paths.map((path): Instance => ({ kind: 'instance', path, owner, access: [] }));
+    });
+  }
+
+  isImported(name: string): boolean {
+    this.#importedNames ??= new Set(this.#file.importContext.imports.map(({ local }) => local));
+    return this.#importedNames.has(name);
+  }
+
+  #locateStaticMember(name: string): readonly SymbolLocation[] {
+    return findStaticImports(name, this.#file.importContext, this.#outlines).filter(
+      ({ path, names: [owner = ''] }) =>
+        this.inspect(path, ({ scopes }) => scopes.getMembers(owner, name).length > 0),
+    );
+  }
+
+  /** A Kotlin file may add extension functions to a class of another file. */
+  #declaresClass(name: string): boolean {
+    const { scopes } = this.#file;
+    const members = scopes.getMembers(name);
+    const isOnlyExtended =
+      this.path.endsWith('.kt') &&
+      members.every(({ isFunction }) => isFunction) &&
+      !scopes.getClassHeader(name);
+    return members.length > 0 && !(isOnlyExtended && this.locateSymbol(name).length > 0);
+  }
+
+  #isExternal(root: Reference): boolean {
+    return !this.#file.scopes.declares(root) || this.isImported(root.name);
+  }
+
+  /**
+   * Clears the `origin` of literals that belong to this file. Another file can return such a literal, for
+   * example if this file passed it as an argument.
+   */
+  #importValue(value: Expression): Expression {
+    if (value.kind === 'sequence')
+      return { ...value, items: value.items.map((item) => this.#importValue(item)) };
+    const isOwnText = value.kind === 'text' && value.origin?.path === this.path;
+    return isOwnText ? { ...value, origin: undefined } : value;
+  }
+}
+
+/** Returns the reference at the start of a chain of members and calls. */
+export function findChainRoot(expression: Expression): Reference | undefined {
+  let link = expression;
+  while (link.kind === 'member' || link.kind === 'call')
+    link = link.kind === 'member' ? link.object : link.callee;
+  return link.kind === 'reference' ? link : undefined;
+}
+
+/** Returns the name of the member that follows the root of a chain. */
+function findFirstMember(expression: Expression): string | undefined {
+  let memberName: string | undefined;
+  for (let link = expression; link.kind === 'member' || link.kind === 'call'; ) {
+    if (link.kind === 'member') memberName = link.name;
+    link = link.kind === 'member' ? link.object : link.callee;
+  }
+  return memberName;
+}
+
+/**
+ * Replaces the first name of a chain such as `a.b().c` with the qualified name that it has in another file.
+ * Returns undefined if the whole chain refers only to the module of that file.
+ */
+function translateChain(
+  expression: Expression,
+  names: readonly string[],
+  exportArguments: (call: Call) => readonly Argument[],
+): Expression | undefined {
+  const offset = 0;
+  switch (expression.kind) {
+    case 'reference': {
+      const [first, ...rest] = names;
+      if (first === undefined) return undefined;
+      const root: Expression = { kind: 'reference', name: first, offset };
+      return rest.reduce<Expression>((object, name) => ({ kind: 'member', object, name, offset }), root);
+    }
+    case 'member': {
+      const { name } = expression;
+      const object = translateChain(expression.object, names, exportArguments);
+      if (object !== undefined) return { kind: 'member', object, name, offset };
+      return expression.object.kind === 'reference' ? { kind: 'reference', name, offset } : undefined;
+    }
+    case 'call': {
+      const callee = translateChain(expression.callee, names, exportArguments);
+      return callee && { ...expression, callee, arguments: exportArguments(expression), offset };
+    }
+    default:
+      return undefined;
+  }
+}
