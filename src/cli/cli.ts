@@ -1,40 +1,40 @@
 /** The entry point of the command line. It selects the command; each command has its own file. */
 import { errorMessage, UsageError } from '../base/errors.ts';
-import { hasHelpOption } from './helpOption.ts';
-import { exitOnBrokenPipe, getTerminal, printError, printErrorLines } from './output.ts';
+import { exitOnBrokenPipe, getTerminal, printError, printErrorLines } from './common/output.ts';
+import { hasHelpOption } from './help/helpOption.ts';
 
 /** Each command returns its exit code. Commands are loaded on demand, to keep the startup fast. */
 const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>> = new Map([
-  ['init', async (args) => (await import('./initCommand.ts')).initCommand(args)],
+  ['init', async (args) => (await import('./init/initCommand.ts')).initCommand(args)],
   ['lint', async (args) => (await import('../services/lint/runLint.ts')).runLint(args, getTerminal())],
-  ['topics', async (args) => (await import('./topicsCommand.ts')).topicsCommand(args)],
-  ['read', async (args) => (await import('./readCommand.ts')).readCommand(args)],
-  ['ui', async (args) => (await import('./uiCommand.ts')).uiCommand(args)],
-  ['trace', async (args) => (await import('./traceCommand.ts')).traceCommand(args)],
-  ['groups', async (args) => (await import('./groupsCommand.ts')).groupsCommand(args)],
-  ['wait', async (args) => (await import('./waitCommand.ts')).waitCommand(args)],
+  ['topics', async (args) => (await import('./admin/topicsCommand.ts')).topicsCommand(args)],
+  ['read', async (args) => (await import('./read/readCommand.ts')).readCommand(args)],
+  ['ui', async (args) => (await import('./ui/uiCommand.ts')).uiCommand(args)],
+  ['trace', async (args) => (await import('./trace/traceCommand.ts')).traceCommand(args)],
+  ['groups', async (args) => (await import('./admin/groupsCommand.ts')).groupsCommand(args)],
+  ['wait', async (args) => (await import('./wait/waitCommand.ts')).waitCommand(args)],
   ['reset', async (args) => (await import('./control/resetCommand.ts')).resetCommand(args)],
   ['fault', async (args) => (await import('./control/faultCommand.ts')).faultCommand(args)],
   ['status', async (args) => (await import('./control/statusCommand.ts')).statusCommand(args)],
-  ['doctor', async (args) => (await import('./doctorCommand.ts')).doctorCommand(args)],
+  ['doctor', async (args) => (await import('./doctor/doctorCommand.ts')).doctorCommand(args)],
   ['topic', async (args) => (await import('./admin/topicCommand.ts')).topicCommand(args)],
   ['group', async (args) => (await import('./admin/groupCommand.ts')).groupCommand(args)],
   ['schema', async (args) => (await import('./admin/schemaCommand.ts')).schemaCommand(args)],
   ['completion', async (args) => (await import('./completion/completionCommand.ts')).completionCommand(args)],
-  ['token', async (args) => (await import('./tokenCommand.ts')).tokenCommand(args)],
-  ['run', async (args) => (await import('./runCommand.ts')).runCommand(args)],
-  ['exec', async (args) => (await import('./execCommand.ts')).execCommand(args)],
-  ['mcp', async (args) => (await import('./mcpCommand.ts')).mcpCommand(args)],
-  ['apply', async (args) => (await import('./applyCommand.ts')).applyCommand(args)],
-  ['sample', async (args) => (await import('./sampleCommand.ts')).sampleCommand(args)],
-  ['publish', async (args) => (await import('./publishCommand.ts')).publishCommand(args)],
+  ['token', async (args) => (await import('./broker/tokenCommand.ts')).tokenCommand(args)],
+  ['run', async (args) => (await import('./run/runCommand.ts')).runCommand(args)],
+  ['exec', async (args) => (await import('./exec/execCommand.ts')).execCommand(args)],
+  ['mcp', async (args) => (await import('./mcp/mcpCommand.ts')).mcpCommand(args)],
+  ['apply', async (args) => (await import('./apply/applyCommand.ts')).applyCommand(args)],
+  ['sample', async (args) => (await import('./sample/sampleCommand.ts')).sampleCommand(args)],
+  ['publish', async (args) => (await import('./publish/publishCommand.ts')).publishCommand(args)],
 ]);
 
 async function main(args: readonly string[]): Promise<void> {
   const [command, ...rest] = args;
   const isHelp = command === 'help';
   if (isHelp || hasHelpOption(args)) {
-    const { helpText } = await import('./help.ts');
+    const { helpText } = await import('./help/help.ts');
     exitOnBrokenPipe();
     process.stdout.write(helpText(isHelp ? rest[0] : command));
     return;
@@ -48,11 +48,11 @@ async function main(args: readonly string[]): Promise<void> {
     const noProxy = process.env.no_proxy || process.env.NO_PROXY || '';
     (await import('./proxy/proxyAgent.ts')).installProxyAgent({ proxy, noProxy, warn: printError });
   }
-  if (command === 'broker') return (await import('./brokerCommand.ts')).brokerCommand(rest);
+  if (command === 'broker') return (await import('./broker/brokerCommand.ts')).brokerCommand(rest);
   if (command === undefined) throw new UsageError('missing command');
   const run = commands.get(command);
   if (run === undefined) {
-    const suggestion = (await import('./help.ts')).suggestCommand(command);
+    const suggestion = (await import('./help/help.ts')).suggestCommand(command);
     throw new UsageError(`unknown command: ${command}${suggestion ? `. Did you mean "${suggestion}"?` : ''}`);
   }
   exitOnBrokenPipe();

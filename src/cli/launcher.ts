@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { checkNodeVersion } from '../base/checkNodeVersion.ts';
 import { runWithCodeCache } from '../base/codeCache.ts';
-import { hasHelpOption } from './helpOption.ts';
+import { hasHelpOption } from './help/helpOption.ts';
 
 const versionError = checkNodeVersion();
 if (versionError !== undefined) {

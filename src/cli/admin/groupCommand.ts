@@ -15,19 +15,19 @@ import type { ResetTarget } from '../../client/groups/offsetReset.ts';
 import { applyReset } from '../../client/groups/previewReset.ts';
 import type { GroupDetail, GroupMember } from '../../client/model.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
-import { parseClusterArguments, withCluster } from '../clusterCommand.ts';
-import { confirm } from '../confirm.ts';
-import { parseFormat } from '../formats.ts';
+import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
+import { confirm } from '../common/confirm.ts';
+import { parseFormat } from '../common/formats.ts';
+import { getTerminal, type TerminalInfo } from '../common/output.ts';
+import { formatTable } from '../common/table.ts';
+import { joinNegativeValues, parsePartitions } from '../read/readArguments.ts';
 import {
   addOtherEnds,
   formatProgressTable,
   listOmittedPartitions,
   toPipedGroup,
   toProgressFields,
-} from '../groupRows.ts';
-import { getTerminal, type TerminalInfo } from '../output.ts';
-import { joinNegativeValues, parsePartitions } from '../readArguments.ts';
-import { formatTable } from '../table.ts';
+} from './groupRows.ts';
 import {
   countOf,
   type OutputFormat,

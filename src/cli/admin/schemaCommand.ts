@@ -6,10 +6,10 @@ import { getRegistrationStatus, type RegistrationStatus } from '../../client/sch
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
 import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
-import { parseClusterArguments, withRegistry } from '../clusterCommand.ts';
-import { parseFormat } from '../formats.ts';
-import { getTerminal, ignoreBrokenPipe, printErrorLines } from '../output.ts';
-import { formatTable } from '../table.ts';
+import { parseClusterArguments, withRegistry } from '../common/clusterCommand.ts';
+import { parseFormat } from '../common/formats.ts';
+import { getTerminal, ignoreBrokenPipe, printErrorLines } from '../common/output.ts';
+import { formatTable } from '../common/table.ts';
 import { type OutputFormat, parseCount, printResult, printTables, selectSubcommand } from './subcommands.ts';
 
 const maxVersion = 2 ** 31 - 1;

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
-import { escapeControls, writeStdout, writeStyled } from '../output.ts';
+import { escapeControls, writeStdout, writeStyled } from '../common/output.ts';
 
 export type OutputFormat = 'text' | 'json';
 

@@ -1,7 +1,7 @@
 /** Parses the arguments of the `topic` command. */
 import { UsageError } from '../../base/errors.ts';
-import { type ClusterArguments, parseClusterArguments } from '../clusterCommand.ts';
-import { parseFormat } from '../formats.ts';
+import { type ClusterArguments, parseClusterArguments } from '../common/clusterCommand.ts';
+import { parseFormat } from '../common/formats.ts';
 import { type OutputFormat, parseCount, selectSubcommand } from './subcommands.ts';
 
 const subcommands = {

@@ -8,13 +8,13 @@ import { findTopicInfo } from '../../client/connection/metadata.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import type { TopicInfo } from '../../client/model.ts';
-import { withCluster } from '../clusterCommand.ts';
-import { confirm } from '../confirm.ts';
-import { getTerminal, printError } from '../output.ts';
-import { formatTable } from '../table.ts';
-import { sumMessageCounts } from '../topicsCommand.ts';
+import { withCluster } from '../common/clusterCommand.ts';
+import { confirm } from '../common/confirm.ts';
+import { getTerminal, printError } from '../common/output.ts';
+import { formatTable } from '../common/table.ts';
 import { countOf, printPreview, printResult, printTables } from './subcommands.ts';
 import { parseTopicArguments, type TopicArguments } from './topicArguments.ts';
+import { sumMessageCounts } from './topicsCommand.ts';
 
 /** In CreateTopics, selects the cluster's default partition count or replication factor. */
 const clusterDefault = -1;

@@ -3,8 +3,8 @@
 import { UsageError } from '../../base/errors.ts';
 import { parseOptions } from '../../base/parseOptions.ts';
 import { printResult } from '../admin/subcommands.ts';
-import { parseFormat } from '../formats.ts';
-import { commandHelps } from '../help.ts';
+import { parseFormat } from '../common/formats.ts';
+import { commandHelps } from '../help/help.ts';
 import { toCompletion } from './completionTable.ts';
 import { shellScripts } from './shellScripts.ts';
 

@@ -5,8 +5,8 @@ import { toKafkaError } from '../../client/errors.ts';
 import type { ClusterRequest, NodeStatus } from '../../cluster/server/control.ts';
 import { type FaultCommand, parseFaultCommand } from '../../cluster/server/controlCommands.ts';
 import { waitForBroker } from '../../cluster/server/waitForBroker.ts';
-import { parseClusterArguments } from '../clusterCommand.ts';
-import { printError, writeStdout } from '../output.ts';
+import { parseClusterArguments } from '../common/clusterCommand.ts';
+import { printError, writeStdout } from '../common/output.ts';
 import { withControl } from './withControl.ts';
 
 const startTimeoutSeconds = 30;

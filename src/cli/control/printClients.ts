@@ -3,8 +3,8 @@ import type { EddyControl } from '../../client/eddyControl.ts';
 import type { ClientSummary } from '../../cluster/diagnosis/clientList.ts';
 import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import { printResult } from '../admin/subcommands.ts';
-import { getTerminal, printError } from '../output.ts';
-import { formatTable } from '../table.ts';
+import { getTerminal, printError } from '../common/output.ts';
+import { formatTable } from '../common/table.ts';
 
 interface ClientRow extends Partial<Omit<ClientProcess, 'id'>> {
   readonly clientId: string;

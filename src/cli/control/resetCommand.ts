@@ -5,9 +5,9 @@ import { findEditorCluster } from '../../services/project/editorCluster.ts';
 import { type LoadedClusterFile, loadClusterFile } from '../../services/project/loadClusterFile.ts';
 import { resetCluster } from '../../services/project/resetCluster.ts';
 import { printPreview } from '../admin/subcommands.ts';
-import { parseClusterArguments } from '../clusterCommand.ts';
-import { confirm } from '../confirm.ts';
-import { printError, writeStdout } from '../output.ts';
+import { parseClusterArguments } from '../common/clusterCommand.ts';
+import { confirm } from '../common/confirm.ts';
+import { printError, writeStdout } from '../common/output.ts';
 import { type ControlledCluster, withControl } from './withControl.ts';
 
 const options = { yes: { type: 'boolean' } } as const;

@@ -2,8 +2,8 @@
 import { UsageError } from '../../base/errors.ts';
 import { formatStatus, toStatusJson } from '../../cluster/server/formatStatus.ts';
 import { printResult } from '../admin/subcommands.ts';
-import { parseClusterArguments } from '../clusterCommand.ts';
-import { parseFormat } from '../formats.ts';
+import { parseClusterArguments } from '../common/clusterCommand.ts';
+import { parseFormat } from '../common/formats.ts';
 import { printClients } from './printClients.ts';
 import { withControl } from './withControl.ts';
 

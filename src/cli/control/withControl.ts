@@ -6,9 +6,9 @@ import type { StatusResponse } from '../../cluster/server/control.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { findClusterFile } from '../../services/project/loadClusterFile.ts';
 import { defaultPort } from '../../services/project/mergeServerOptions.ts';
-import { type ClusterArguments, withCluster } from '../clusterCommand.ts';
-import { printError } from '../output.ts';
-import { getProcessContext, readNearestPorts, resolveCluster } from '../resolveCluster.ts';
+import { type ClusterArguments, withCluster } from '../common/clusterCommand.ts';
+import { printError } from '../common/output.ts';
+import { getProcessContext, readNearestPorts, resolveCluster } from '../common/resolveCluster.ts';
 
 export interface ControlledCluster {
   readonly control: EddyControl;

@@ -1,5 +1,5 @@
 /** The help of the `ui` command, and the options of `broker --ui`. */
-import { defaultUiPort } from '../uiArguments.ts';
+import { defaultUiPort } from '../launch/uiArguments.ts';
 import { apicurioIdHelp, type CommandHelp, connectionOptions } from './commandHelp.ts';
 
 export const uiHelp: CommandHelp = {

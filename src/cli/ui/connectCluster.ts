@@ -13,7 +13,7 @@ import type { ClusterControl } from '../../services/clusters/embedded/clusterCon
 import type { WatchedCluster } from '../../services/clusters/live/liveCluster.ts';
 import { type OpenConnection, openConnection } from '../../services/clusters/openConnection.ts';
 import type { ClusterChoices } from '../../views/dashboard/dashboardProtocol.ts';
-import type { InProcessControl } from '../clusterRecorder.ts';
+import type { InProcessControl } from '../launch/clusterRecorder.ts';
 import { type ClusterIdentity, ClusterProbe, type ProbeResult } from './connectProbe.ts';
 
 export interface ConnectOptions {

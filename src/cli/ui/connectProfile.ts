@@ -5,7 +5,7 @@ import {
   getProcessContext,
   readNearestPorts,
   resolveCluster,
-} from '../resolveCluster.ts';
+} from '../common/resolveCluster.ts';
 
 /**
  * Unlike other commands, the dashboard waits for a cluster. It therefore uses the port of the cluster file

@@ -26,7 +26,7 @@ import { conventionFor } from '../../formats/naming/teamConfig.ts';
 import { TemplateFunctionLoader } from '../../services/run/templates.ts';
 import type { DashboardProject } from '../../views/dashboard/dashboardInputs.ts';
 import { createFlowCode } from '../../views/dashboard/flow/createFlowCode.ts';
-import { withCodeProgress } from '../withCodeProgress.ts';
+import { withCodeProgress } from '../common/withCodeProgress.ts';
 import { SchemaFileWatcher } from './folderFiles.ts';
 import { FolderSettings } from './folderSettings.ts';
 

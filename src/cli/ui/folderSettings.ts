@@ -9,7 +9,7 @@ import { defaultConvention, type NamingConvention } from '../../formats/naming/c
 import { conventionFor, type TeamConfig } from '../../formats/naming/teamConfig.ts';
 import { findNearestConfig } from '../../services/lint/namingConfig.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
-import { readNearestFile } from '../resolveCluster.ts';
+import { readNearestFile } from '../common/resolveCluster.ts';
 
 const pollIntervalMs = 2_000;
 

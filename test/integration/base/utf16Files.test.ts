@@ -6,7 +6,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSmallFile } from '../../../src/base/readSmallFile.ts';
-import { readClientConfig } from '../../../src/cli/clientConfig.ts';
+import { readClientConfig } from '../../../src/cli/common/clientConfig.ts';
 import { readAwsProfiles } from '../../../src/client/auth/awsProfiles.ts';
 import { planPortMoves } from '../../../src/services/clusters/embedded/planPortMoves.ts';
 import { temporaryDirectory } from '../../unit/cluster/server/temporaryDirectory.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { toCompletion } from '../../../src/cli/completion/completionTable.ts';
 import { shellScripts } from '../../../src/cli/completion/shellScripts.ts';
-import { commandHelps } from '../../../src/cli/help.ts';
+import { commandHelps } from '../../../src/cli/help/help.ts';
 
 const table = commandHelps.map(([command, help]) => toCompletion(command, help));
 const findCommand = (name: string) => table.find(({ command }) => command === name);

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseSecurity } from '../../../src/cli/securityArguments.ts';
+import { parseSecurity } from '../../../src/cli/broker/securityArguments.ts';
 
 describe('--tls', () => {
   let directory: string;

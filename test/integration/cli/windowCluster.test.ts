@@ -3,7 +3,11 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type ClusterSelection, resolveCluster, resolveRegistry } from '../../../src/cli/resolveCluster.ts';
+import {
+  type ClusterSelection,
+  resolveCluster,
+  resolveRegistry,
+} from '../../../src/cli/common/resolveCluster.ts';
 import { announceEditorCluster } from '../../../src/services/project/editorCluster.ts';
 
 const project = { port: 29092 };

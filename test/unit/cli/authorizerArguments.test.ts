@@ -1,6 +1,6 @@
 /** Tests the command-line options that configure the authorizer. */
 import assert from 'node:assert/strict';
-import { parseAuthorizer } from '../../../src/cli/authorizerArguments.ts';
+import { parseAuthorizer } from '../../../src/cli/broker/authorizerArguments.ts';
 
 describe('parseAuthorizer', () => {
   it('accepts super users with or without the User: prefix', () => {

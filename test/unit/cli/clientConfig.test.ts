@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../src/base/errors.ts';
-import { readClientConfig } from '../../../src/cli/clientConfig.ts';
+import { readClientConfig } from '../../../src/cli/common/clientConfig.ts';
 import { temporaryDirectory } from '../cluster/server/temporaryDirectory.ts';
 import { fixture } from '../services/savedClusters/keyStore/support.ts';
 

@@ -1,7 +1,7 @@
 /** The confirmation of changes on the command line. */
 import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
-import { confirm } from '../../../src/cli/confirm.ts';
+import { confirm } from '../../../src/cli/common/confirm.ts';
 
 function createStreams(typed: string, isTTY: boolean) {
   return {

@@ -1,6 +1,6 @@
 /** The help of the command line, and its suggestions for unknown commands. */
 import assert from 'node:assert/strict';
-import { commandHelps, commandNames, helpText, suggestCommand } from '../../../src/cli/help.ts';
+import { commandHelps, commandNames, helpText, suggestCommand } from '../../../src/cli/help/help.ts';
 import { listParsedOptions } from './listParsedOptions.ts';
 
 describe('command-line help', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { HistoryLookup } from '../../../src/cli/historyLookup.ts';
-import { formatHistorySuffix, writeJsonWithHistory } from '../../../src/cli/historyText.ts';
+import { HistoryLookup } from '../../../src/cli/read/historyLookup.ts';
+import { formatHistorySuffix, writeJsonWithHistory } from '../../../src/cli/read/historyText.ts';
 import { localError } from '../../../src/client/errors.ts';
 import type { MessageHistory } from '../../../src/cluster/diagnosis/history/messageHistory.ts';
 import { isMessageLine } from '../../../src/formats/messages/jsonLine.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { initFolder } from '../../../src/cli/initCommand.ts';
+import { initFolder } from '../../../src/cli/init/initCommand.ts';
 import { checkOverride } from '../../../src/services/project/compose/checkOverride.ts';
 import { writeProjectFiles } from '../../../src/services/project/compose/initProject.ts';
 import { loadClusterFile } from '../../../src/services/project/loadClusterFile.ts';

@@ -5,7 +5,7 @@ import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { emptyModel } from '../../../src/analysis/workspace/model/workspaceModel.ts';
-import { initFolder } from '../../../src/cli/initCommand.ts';
+import { initFolder } from '../../../src/cli/init/initCommand.ts';
 import { parseClusterFile } from '../../../src/services/project/parseClusterFile.ts';
 import { declareTopic } from '../analysis/workspace/declareTopic.ts';
 import { oneBroker, useTemporaryProjects } from '../services/project/compose/temporaryProject.ts';

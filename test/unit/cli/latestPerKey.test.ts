@@ -1,7 +1,7 @@
 /** Tests the results, limits and warnings of `read --latest-per-key`. */
 import assert from 'node:assert/strict';
-import { LatestPerKey } from '../../../src/cli/latestPerKey.ts';
-import { SplitKeys } from '../../../src/cli/splitKeys.ts';
+import { LatestPerKey } from '../../../src/cli/read/latestPerKey.ts';
+import { SplitKeys } from '../../../src/cli/read/splitKeys.ts';
 import { offsetsOf, record } from '../views/dashboard/messages/recordFixtures.ts';
 
 describe('LatestPerKey', () => {

@@ -1,7 +1,7 @@
 /** Checks that a line break in an ID does not start a new line of output. */
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
-import { printError } from '../../../src/cli/output.ts';
+import { printError } from '../../../src/cli/common/output.ts';
 import type { StatusResponse } from '../../../src/cluster/server/control.ts';
 import { formatStatus } from '../../../src/cluster/server/formatStatus.ts';
 import { parseFault } from '../../../src/formats/faults/faultSyntax.ts';

@@ -1,6 +1,6 @@
 /** Tests which messages `eddy read` prints and when it stops reading. */
 import assert from 'node:assert/strict';
-import { parseReadArguments } from '../../../src/cli/readArguments.ts';
+import { parseReadArguments } from '../../../src/cli/read/readArguments.ts';
 import { MessageSelection } from '../../../src/client/search/messageSelection.ts';
 import { codecs } from '../../../src/formats/compression/codecs.ts';
 import type { StoredRecord } from '../../../src/formats/messages/message.ts';

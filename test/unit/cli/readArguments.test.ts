@@ -1,7 +1,7 @@
 /** Tests the parsing of the arguments of `eddy read`. */
 import assert from 'node:assert/strict';
 import { UsageError } from '../../../src/base/errors.ts';
-import { parseReadArguments } from '../../../src/cli/readArguments.ts';
+import { parseReadArguments } from '../../../src/cli/read/readArguments.ts';
 
 const now = new Date(2026, 10, 22, 14, 7).getTime();
 const parse = (...args: readonly string[]) => parseReadArguments(['orders', ...args], now);

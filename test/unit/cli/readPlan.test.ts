@@ -1,6 +1,6 @@
 /** The offset ranges that `eddy read` selects. */
 import assert from 'node:assert/strict';
-import type { ReadArguments } from '../../../src/cli/readArguments.ts';
+import type { ReadArguments } from '../../../src/cli/read/readArguments.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { planRead } from '../../../src/client/consume/readPlan.ts';
 import { FakeCluster } from '../views/dashboard/fakeCluster.ts';

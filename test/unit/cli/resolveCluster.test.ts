@@ -3,7 +3,11 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type ClusterSelection, resolveCluster, resolveRegistry } from '../../../src/cli/resolveCluster.ts';
+import {
+  type ClusterSelection,
+  resolveCluster,
+  resolveRegistry,
+} from '../../../src/cli/common/resolveCluster.ts';
 
 const project = { brokers: 2, port: 29092, schemaRegistry: { port: 28081 } };
 const variables = { EDDY_BOOTSTRAP_SERVERS: 'exec:1', EDDY_SCHEMA_REGISTRY_URL: 'http://exec:2' };

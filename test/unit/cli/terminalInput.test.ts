@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { readTerminal } from '../../../src/cli/terminalInput.ts';
+import { readTerminal } from '../../../src/cli/publish/terminalInput.ts';
 
 describe('readTerminal', () => {
   const type = (...lines: readonly string[]) => Readable.from(lines.map((line) => Buffer.from(line)));

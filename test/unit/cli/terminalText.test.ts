@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { displayWidth, truncateToWidth } from '../../../src/base/textWidth.ts';
-import { createTextFormatter } from '../../../src/cli/messageText.ts';
-import { formatTable } from '../../../src/cli/table.ts';
+import { formatTable } from '../../../src/cli/common/table.ts';
+import { createTextFormatter } from '../../../src/cli/read/messageText.ts';
 import type { StoredRecord } from '../../../src/formats/messages/message.ts';
 
 const screen = { columns: 60, isColoured: false };

@@ -1,6 +1,6 @@
 /** Tests the rows that `eddy topics` prints. */
 import assert from 'node:assert/strict';
-import { toTopicRow } from '../../../src/cli/topicsCommand.ts';
+import { toTopicRow } from '../../../src/cli/admin/topicsCommand.ts';
 import type { TopicInfo } from '../../../src/client/model.ts';
 
 describe('toTopicRow', () => {

@@ -1,6 +1,6 @@
 /** Tests the key and header options, the lines of Kafka's console tools, and CSV rows as objects. */
 import assert from 'node:assert/strict';
-import { parseOverrides } from '../../../../src/cli/publishOverrides.ts';
+import { parseOverrides } from '../../../../src/cli/publish/publishOverrides.ts';
 import type { MessageReaderOptions } from '../../../../src/client/produce/messageReader.ts';
 import type { PayloadEncoders } from '../../../../src/client/produce/payloadEncoders.ts';
 import { toCodeRowType } from '../../../../src/client/produce/rowTypes.ts';

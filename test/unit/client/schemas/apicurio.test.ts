@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { withApicurioId } from '../../../../src/cli/withApicurioId.ts';
+import { withApicurioId } from '../../../../src/cli/common/withApicurioId.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { SchemaDecoder } from '../../../../src/client/schemas/schemaDecoder.ts';
 import { listDecodingWarnings } from '../../../../src/formats/messages/decoded.ts';

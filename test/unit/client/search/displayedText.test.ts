@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { parseReadArguments } from '../../../../src/cli/readArguments.ts';
+import { parseReadArguments } from '../../../../src/cli/read/readArguments.ts';
 import { type DecoderOptions, RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
 import { MessageSelection } from '../../../../src/client/search/messageSelection.ts';

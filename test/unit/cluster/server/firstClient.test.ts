@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { type AddressInfo, connect, type Server } from 'node:net';
-import { startRunCluster } from '../../../../src/cli/runCluster.ts';
+import { startRunCluster } from '../../../../src/cli/launch/runCluster.ts';
 
 const listenChannel = 'tracing:net.server.listen:asyncEnd';
 /** Metadata v0, for all topics. */

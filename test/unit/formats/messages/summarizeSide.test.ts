@@ -1,6 +1,6 @@
 /** Tests how the dashboard and the terminal show envelopes and change events. */
 import assert from 'node:assert/strict';
-import { createTextFormatter } from '../../../../src/cli/messageText.ts';
+import { createTextFormatter } from '../../../../src/cli/read/messageText.ts';
 import { toRecordRow } from '../../../../src/views/dashboard/messages/recordViews.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 

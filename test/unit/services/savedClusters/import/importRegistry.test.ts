@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readClientConfig } from '../../../../../src/cli/clientConfig.ts';
+import { readClientConfig } from '../../../../../src/cli/common/clientConfig.ts';
 import { readProperties } from '../../../../../src/services/savedClusters/import/propertiesFile.ts';
 import { findSpringClients } from '../../../../../src/services/savedClusters/import/springConfig.ts';
 import { fixture } from '../keyStore/support.ts';

@@ -1,0 +1,272 @@
+/** The `broker` command: runs a cluster in the foreground and reads control commands from standard input. */
+
+import { createInterface } from 'node:readline';
+import { errorMessage, errorStack, UsageError } from '../../base/errors.ts';
+import { parseOptions } from '../../base/parseOptions.ts';
+import type {
+  AdditionalListener,
+  FlushPolicy,
+  ServerOptions,
+  StorageLoss,
+} from '../../cluster/server/control.ts';
+import { runControlCommand } from '../../cluster/server/controlCommands.ts';
+import { NamingGuard } from '../../cluster/server/namingGuard.ts';
+import { StorageError } from '../../cluster/server/storageError.ts';
+import { defaultConvention } from '../../formats/naming/convention.ts';
+import { addFileListeners } from '../../services/project/addFileListeners.ts';
+import { addInternalUser } from '../../services/project/internalUser.ts';
+import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import type { ExplicitOptions } from '../../services/project/mergeServerOptions.ts';
+import { printError } from '../common/output.ts';
+import { ClusterRecorder, type InProcessControl } from '../launch/clusterRecorder.ts';
+import {
+  type LaunchedCluster,
+  launchCluster,
+  mergeArguments,
+  selectClusterFile,
+} from '../launch/launchCluster.ts';
+import {
+  parseIntegerOption,
+  parsePort,
+  parseSchema,
+  parseStartArguments,
+  type StartArguments,
+  sharedStartOptions,
+} from '../launch/startArguments.ts';
+import {
+  announceUi,
+  parseUiOrigin,
+  parseUiPort,
+  type RunningUi,
+  type UiAddress,
+} from '../launch/uiArguments.ts';
+import { parseSecurity, type SecurityArguments } from './securityArguments.ts';
+import { tokenOptions } from './tokenArguments.ts';
+
+const minMemoryMebibytes = 16;
+const maxMemoryMebibytes = 1_048_576;
+
+/** Starts the cluster and returns. The cluster runs until it receives a signal or `quit`. */
+export async function brokerCommand(args: readonly string[]): Promise<void> {
+  const values = parseBrokerOptions(args);
+  const explicit = parseExplicitOptions(values);
+  const uiAddress = parseUiOptions(values);
+  const schemas = (values.schema ?? []).map(parseSchema);
+  const file = await selectClusterFile(values);
+  const merged = mergeArguments(file, explicit);
+  const options = file === undefined ? merged : addFileListeners(merged, file);
+  if (options.schemaRegistryPort === undefined && schemas.length > 0)
+    throw new UsageError('--schema requires --schema-registry');
+  let hasStrayDirectories = false;
+  const log = (message: string, loss?: StorageLoss): void => {
+    printError(message);
+    hasStrayDirectories ||= loss === 'movedAside';
+  };
+  const namingGuard = new NamingGuard(log);
+  if (values['enforce-naming']) namingGuard.enforce({ convention: defaultConvention });
+  // With a cluster file, `launchCluster` adds the user.
+  const uiAccess = values.ui && file === undefined ? addInternalUser(options) : undefined;
+  const recorder = values.ui ? new ClusterRecorder() : undefined;
+  const cluster = await launchCluster(
+    { file, options: uiAccess?.options ?? options, schemas, allowsDeletion: values['allow-deletion'] },
+    {
+      ...recorder?.host,
+      createTopicPolicy: (name) => namingGuard.validate(name),
+      onFailure: (error) => {
+        process.stderr.write(`eddy: the cluster failed: ${formatFailure(error)}\n`);
+        process.exit(1);
+      },
+      log,
+      memoryChanged: () => {},
+    },
+  );
+  if (values['hold-paused-clients']) cluster.server.setHold('always');
+  const { bootstrapServers, registryUrl } = cluster;
+  const control = recorder?.attach(cluster.server);
+  const ui =
+    uiAddress === undefined ? undefined : await startUi({ ...cluster, ...uiAccess }, uiAddress, control);
+  process.stdout.write(`ready ${bootstrapServers.join(',')}\n`);
+  if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
+  printListeners(options);
+  if (ui !== undefined) announceUi(ui, values['no-open']);
+  if (hasStrayDirectories)
+    log('to restore the directories that were moved aside, start once with --restore-strays');
+  runUntilStopped(cluster, file, ui, control, values['stop-with-stdin']);
+}
+
+function runUntilStopped(
+  cluster: LaunchedCluster,
+  file: LoadedClusterFile | undefined,
+  ui: RunningUi | undefined,
+  control: InProcessControl | undefined,
+  stopsWithStdin: boolean,
+): void {
+  const { server } = cluster;
+  const close = async (): Promise<void> => {
+    // The dashboard's consumers leave their groups while the brokers still run.
+    if (ui !== undefined) await ui.close();
+    await server.close();
+  };
+  const stop = (): void => {
+    close().then(
+      () => process.exit(0),
+      (error: unknown) => {
+        process.stderr.write(`eddy: ${formatFailure(error)}\n`);
+        process.exit(1);
+      },
+    );
+  };
+  process.once('SIGINT', stop);
+  process.once('SIGTERM', stop);
+  const lines = createInterface({ input: process.stdin });
+  if (stopsWithStdin) lines.once('close', stop);
+  lines.on('line', (line) => {
+    if (line.trim() === 'quit') {
+      stop();
+      return;
+    }
+    runControlCommand(server, line, file && (() => resetAndSeed(file, cluster)), control?.changeNode).then(
+      (response) => process.stdout.write(response),
+      (error: unknown) => process.stderr.write(`eddy: ${errorMessage(error)}\n`),
+    );
+  });
+}
+
+/** Returns the address of the dashboard, or undefined without `--ui`. */
+function parseUiOptions(values: BrokerOptionValues): UiAddress | undefined {
+  if (values.ui)
+    return {
+      port: parseUiPort(values['ui-port'], '--ui-port'),
+      origin: parseUiOrigin(values['ui-origin'], '--ui-origin'),
+    };
+  if (values['ui-origin'] !== undefined) throw new UsageError('--ui-origin requires --ui');
+  if (values['ui-port'] !== undefined) throw new UsageError('--ui-port requires --ui');
+  if (values['no-open']) throw new UsageError('--no-open requires --ui');
+  return undefined;
+}
+
+/** Closes the cluster if the dashboard cannot start. */
+async function startUi(
+  cluster: LaunchedCluster,
+  address: UiAddress,
+  inProcess: InProcessControl | undefined,
+): Promise<RunningUi> {
+  const { server, bootstrapServers, registryUrl, security } = cluster;
+  const schemaRegistry = registryUrl === undefined ? undefined : { url: registryUrl };
+  const profile = {
+    id: 'terminal',
+    name: '',
+    bootstrapServers,
+    security,
+    ...(schemaRegistry && { schemaRegistry }),
+  };
+  try {
+    const { serveUi } = await import('../ui/serveUi.ts');
+    return await serveUi({ ...address, portOption: '--ui-port', profile, allowsWrites: true, inProcess });
+  } catch (error) {
+    await server.close();
+    throw error;
+  }
+}
+
+/** Prints the first broker's address on each additional listener. */
+function printListeners({ listeners = [], containers }: ServerOptions): void {
+  const print = (label: string, { brokers: [first] }: AdditionalListener): void => {
+    if (first !== undefined)
+      process.stdout.write(`${label} ${first.host}:${first.port} via 127.0.0.1:${first.loopbackPort}\n`);
+  };
+  for (const listener of containers?.listeners ?? []) print('containers', listener);
+  for (const listener of listeners) print('listener', listener);
+}
+
+async function resetAndSeed(file: LoadedClusterFile, cluster: LaunchedCluster): Promise<void> {
+  const { resetCluster } = await import('../../services/project/resetCluster.ts');
+  await resetCluster(file, cluster, () => cluster.server.resetMessages());
+}
+
+/** Returns only the message for a storage error. Other errors are bugs, so their stack is included. */
+function formatFailure(error: unknown): string | undefined {
+  if (error instanceof StorageError) return error.message;
+  return errorStack(error);
+}
+
+function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
+  const { 'memory-limit': memoryLimit, 'data-dir': directory, flush, advertise } = values;
+  const restoresStrays = values['restore-strays'];
+  for (const [option, isGiven] of [
+    ['--flush', flush !== undefined],
+    ['--restore-strays', restoresStrays],
+    ['--allow-deletion', values['allow-deletion']],
+  ])
+    if (isGiven === true && directory === undefined) throw new UsageError(`${option} requires --data-dir`);
+  const schemaRegistryPort = parsePort(values['schema-registry'], '--schema-registry');
+  return {
+    ...parseStartArguments(values),
+    ...(schemaRegistryPort !== undefined && { schemaRegistry: true, schemaRegistryPort }),
+    memoryLimitMebibytes: parseIntegerOption(
+      memoryLimit,
+      '--memory-limit',
+      minMemoryMebibytes,
+      maxMemoryMebibytes,
+    ),
+    ...(directory !== undefined && {
+      storage: { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
+    }),
+    security: parseSecurity(values),
+    ...(advertise !== undefined && { advertisedHost: advertise }),
+  };
+}
+
+interface BrokerOptionValues extends SecurityArguments, StartArguments {
+  readonly 'schema-registry'?: string | undefined;
+  readonly 'memory-limit': string;
+  readonly 'data-dir'?: string | undefined;
+  readonly flush?: string | undefined;
+  readonly advertise?: string | undefined;
+  readonly 'enforce-naming': boolean;
+  readonly 'restore-strays': boolean;
+  readonly 'allow-deletion': boolean;
+  readonly 'stop-with-stdin': boolean;
+  readonly 'hold-paused-clients': boolean;
+  readonly ui: boolean;
+  readonly 'ui-port'?: string | undefined;
+  readonly 'ui-origin'?: string | undefined;
+  readonly 'no-open': boolean;
+}
+
+function parseBrokerOptions(args: readonly string[]): BrokerOptionValues {
+  return parseOptions({
+    args: [...args],
+    options: {
+      ...sharedStartOptions,
+      'schema-registry': { type: 'string' },
+      'memory-limit': { type: 'string', default: '1024' },
+      'data-dir': { type: 'string' },
+      flush: { type: 'string' },
+      'restore-strays': { type: 'boolean', default: false },
+      'allow-deletion': { type: 'boolean', default: false },
+      tls: { type: 'string' },
+      'tls-client-ca': { type: 'string' },
+      sasl: { type: 'string', multiple: true },
+      user: { type: 'string', multiple: true },
+      'max-reauth-ms': { type: 'string' },
+      ...tokenOptions,
+      authorizer: { type: 'boolean' },
+      'super-user': { type: 'string', multiple: true },
+      'allow-everyone-if-no-acl-found': { type: 'boolean' },
+      advertise: { type: 'string' },
+      'enforce-naming': { type: 'boolean', default: false },
+      'stop-with-stdin': { type: 'boolean', default: false },
+      'hold-paused-clients': { type: 'boolean', default: false },
+      ui: { type: 'boolean', default: false },
+      'ui-port': { type: 'string' },
+      'ui-origin': { type: 'string' },
+      'no-open': { type: 'boolean', default: false },
+    },
+  }).values;
+}
+
+function parseFlush(text: string): FlushPolicy {
+  if (text === 'os' || text === 'always') return text;
+  throw new UsageError(`--flush ${text}: expected os or always`);
+}

@@ -1,0 +1,215 @@
+/** Shared code for the commands that connect to a cluster: the connection options and error reporting. */
+
+import type { ParseArgsConfig } from 'node:util';
+import { errorMessage, UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { parseOptions } from '../../base/parseOptions.ts';
+import { ClusterClient } from '../../client/clusterClient.ts';
+import type { ClusterService, ProduceOptions } from '../../client/clusterService.ts';
+import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import type { ClusterProfile } from '../../client/model.ts';
+import { type ConnectionFinding, probeConnection } from '../../client/probeConnection.ts';
+import type { PackedMessages } from '../../client/produce/packedMessages.ts';
+import { RegistryClient } from '../../client/schemas/registryClient.ts';
+import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
+import type { RecordToSend } from '../../formats/messages/message.ts';
+import { serversVariable } from '../../services/project/clusterVariables.ts';
+import { defaultPort } from '../../services/project/mergeServerOptions.ts';
+import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
+import { checkClusterOwner } from './checkClusterOwner.ts';
+import { getTerminal, printError, printErrorLines } from './output.ts';
+import { findReadOnlyReason, readOnlyOption } from './readOnlyOption.ts';
+import {
+  type ClusterSelection,
+  type ResolvedCluster,
+  resolveCluster,
+  resolveRegistry,
+} from './resolveCluster.ts';
+
+/**
+ * The connection options. Every command that connects to a cluster accepts them in addition to its own
+ * options.
+ */
+const clusterOptions = {
+  ...readOnlyOption,
+  'bootstrap-servers': { type: 'string' },
+  config: { type: 'string' },
+  'schema-registry': { type: 'string' },
+  'apicurio-id': { type: 'string' },
+} as const;
+
+export interface ClusterArguments extends ClusterSelection {
+  /** If true, the address is printed on standard error before the command runs. */
+  readonly isChange?: boolean;
+  /** If true, a command that changes nothing does not print the address. */
+  readonly isQuiet?: boolean;
+  /** If true, the command can delete data, and never falls back to another project's cluster. */
+  readonly canDelete?: boolean;
+  /** The path of the cluster file, if an option selects it. */
+  readonly file?: string | undefined;
+  /** The ID and name of the cluster. They are compared with the `-- @cluster:` lines of a `.kafka` file. */
+  readonly naming?: Pick<ClusterProfile, 'id' | 'name'>;
+  /** The login for a cluster that the command has started. */
+  readonly security?: ClusterProfile['security'] | undefined;
+}
+
+/** @throws {UsageError} */
+export function parseClusterArguments<Options extends NonNullable<ParseArgsConfig['options']>>(
+  args: readonly string[],
+  options: Options,
+) {
+  // Kafka's own tools use the singular. The arguments after `--` are not options.
+  const optionCount = args.includes('--') ? args.indexOf('--') : args.length;
+  const renamed = args.map((argument, index) =>
+    index < optionCount ? argument.replace(/^--bootstrap-server(?==|$)/, '--bootstrap-servers') : argument,
+  );
+  return parseOptions({ args: renamed, allowPositionals: true, options: { ...clusterOptions, ...options } });
+}
+
+/** A client that prints its address before it sends the first message. */
+class TerminalClient extends ClusterClient {
+  #addressNote: string | undefined;
+
+  constructor(profile: ClusterProfile, addressNote: string | undefined) {
+    super({ profile });
+    this.#addressNote = addressNote;
+  }
+
+  override produce(records: readonly RecordToSend[], options?: ProduceOptions) {
+    this.#printAddressOnce();
+    return super.produce(records, options);
+  }
+
+  override producePacked(topic: string, messages: PackedMessages, options?: ProduceOptions) {
+    this.#printAddressOnce();
+    return super.producePacked(topic, messages, options);
+  }
+
+  #printAddressOnce(): void {
+    if (this.#addressNote !== undefined) printError(this.#addressNote);
+    this.#addressNote = undefined;
+  }
+}
+
+/**
+ * Connects, runs `work` and returns its exit code. After a failure, it prints the reason and returns 2 for a
+ * usage error or 3 for a cluster error.
+ * @throws {UsageError} if the connection options are invalid
+ */
+export async function withCluster(
+  cluster: ClusterArguments,
+  work: (service: ClusterService, registry: RegistryClient | undefined) => Promise<number>,
+): Promise<number> {
+  const resolved = await resolveCluster(cluster);
+  const { isChange, security } = cluster;
+  const profile = { ...resolved.profile, ...selectNaming(cluster, resolved), ...(security && { security }) };
+  const registry = profile.schemaRegistry;
+  const note = formatAddressNote(resolved);
+  const needsHint = isRedirected(resolved, cluster) && !cluster.isQuiet && getTerminal() === undefined;
+  const printsNote = isChange || needsHint;
+  if (printsNote) printError(needsHint ? `${note}. To select another one, add --bootstrap-servers` : note);
+  // A pipeline that publishes to the address in its own arguments stays silent.
+  const isAddressKnown = printsNote || resolved.source === '--bootstrap-servers';
+  let warning: Promise<void> | undefined;
+  const beforeWrite = (): Promise<void> => (warning ??= warnIfNotEddy(service, resolved));
+  const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
+  try {
+    if (cluster.canDelete) await checkClusterOwner(service, resolved, cluster.file);
+    return await work(service, registry && new RegistryClient(registry, profile.readOnlyReason));
+  } catch (error) {
+    if (error instanceof UsageError) {
+      printError(error.message);
+      return 2;
+    }
+    const messages =
+      error instanceof RegistryError ? [error.message] : await explainError(toKafkaError(error), profile);
+    if (!printsNote && resolved.source === serversVariable) printError(note);
+    for (const message of messages) printError(message);
+    return 3;
+  } finally {
+    await service.close();
+  }
+}
+
+/**
+ * Like `withCluster`, for a command that needs only the schema registry.
+ * @throws {UsageError} if the connection options are invalid or specify no registry
+ */
+export async function withRegistry(
+  cluster: ClusterArguments,
+  work: (registry: RegistryAdmin) => Promise<number>,
+): Promise<number> {
+  const registry = await resolveRegistry(cluster);
+  if (registry === undefined)
+    throw new UsageError(
+      'missing schema registry. Add --schema-registry URL, or --config with schema.registry.url',
+    );
+  if (cluster.isChange) printError(`using the registry at ${registry.url}`);
+  try {
+    return await work(new RegistryClient(registry, findReadOnlyReason(cluster)));
+  } catch (error) {
+    printErrorLines(errorMessage(error));
+    return error instanceof UsageError ? 2 : 3;
+  }
+}
+
+/**
+ * Returns true if 0.2.0 would have selected another address. Only its commands that pass `project` used the
+ * port of the cluster file.
+ */
+function isRedirected({ profile, source }: ResolvedCluster, { project }: ClusterArguments): boolean {
+  if (source === '--bootstrap-servers' || source === '--config') return false;
+  const port = project?.port ?? defaultPort;
+  return !['127.0.0.1', 'localhost'].some((host) => profile.bootstrapServers.includes(`${host}:${port}`));
+}
+
+/** A local port can be a tunnel to a shared cluster. A failure of this check does not prevent the change. */
+async function warnIfNotEddy(service: ClusterService, { profile, source }: ResolvedCluster): Promise<void> {
+  if (source === '--bootstrap-servers' || source === '--config' || source === 'the editor window') return;
+  const isOtherKafka = await service.eddy().then(
+    (control) => control === undefined,
+    () => false,
+  );
+  if (!isOtherKafka) return;
+  printError(
+    `warning: writing to ${profile.bootstrapServers.join(',')}, which is not an Eddy cluster. To select it explicitly, add --bootstrap-servers. To reject changes, add --read-only or set EDDY_READ_ONLY=1`,
+  );
+}
+
+function formatAddressNote({ profile, source }: ResolvedCluster): string {
+  const origin = source === 'default' ? '' : `, from ${source}`;
+  return `using the cluster at ${profile.bootstrapServers.join(',')}${origin}`;
+}
+
+/** The variable can name a remote cluster, which must not run the blocks for `-- @cluster: embedded`. */
+function selectNaming(
+  { naming }: ClusterArguments,
+  { profile, source }: ResolvedCluster,
+): ClusterArguments['naming'] {
+  const { bootstrapServers } = profile;
+  const isLocal = bootstrapServers.every((server) => /^(127\.0\.0\.1|localhost|\[::1\]):/.test(server));
+  if (source !== serversVariable || isLocal || naming?.name !== 'embedded') return naming;
+  return { id: 'terminal', name: bootstrapServers.join(',') };
+}
+
+/**
+ * Returns true if the error may be a connection problem that `probeConnection` can explain. `UNKNOWN` is
+ * included because the certificate errors of Node.js have that name.
+ */
+export function isUnreachable({ name }: KafkaError): boolean {
+  return ['NETWORK', 'AUTHENTICATION', 'UNKNOWN'].includes(name) || name.includes('SASL');
+}
+
+/** Returns false if the command's own error is more informative than the finding. */
+function isExplanation(finding: ConnectionFinding): boolean {
+  if (finding.kind === 'advertised') return isExplanation(finding.cause);
+  return finding.kind !== 'connected' && finding.kind !== 'interrupted';
+}
+
+async function explainError(error: KafkaError, profile: ClusterProfile): Promise<readonly string[]> {
+  const findings = isUnreachable(error) ? await probeConnection(profile) : [];
+  const problems = findings.filter(isExplanation);
+  return problems.length === 0
+    ? [error.message]
+    : problems.map((problem) => formatFinding(problem, englishLocalizer));
+}

@@ -1,0 +1,39 @@
+/** The options of `publish` and `run` that select the partitioner and the compression. */
+import { errorMessage, UsageError } from '../../base/errors.ts';
+import { compressionChoices, requireCodec } from '../../client/produce/batchCompression.ts';
+import { partitionerChoices, type SendChoices } from '../../client/produce/sendSettings.ts';
+import { printError } from './output.ts';
+
+export const sendOptions = {
+  partitioner: { type: 'string' },
+  compression: { type: 'string' },
+} as const;
+
+type SendArguments = { readonly [Name in keyof typeof sendOptions]?: string | undefined };
+
+/** @throws {UsageError} */
+export function parseSendChoices(values: SendArguments): SendChoices {
+  const partitioner = parseChoice(values, 'partitioner', partitionerChoices);
+  const compression = parseChoice(values, 'compression', compressionChoices);
+  try {
+    requireCodec(compression);
+  } catch (error) {
+    throw new UsageError(`--compression: ${errorMessage(error)}`);
+  }
+  return { partitioner, compression };
+}
+
+export function printSendWarning(text: string): void {
+  printError(`warning: ${text}`);
+}
+
+function parseChoice<Choice extends string>(
+  values: SendArguments,
+  option: keyof SendArguments,
+  choices: readonly Choice[],
+): Choice | undefined {
+  const text = values[option];
+  const choice = choices.find((candidate) => candidate === text);
+  if (choice === text) return choice;
+  throw new UsageError(`--${option} ${text}: expected one of ${choices.join(', ')}`);
+}

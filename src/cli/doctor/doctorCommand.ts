@@ -1,0 +1,110 @@
+/** The `doctor` command: checks the connection, and prints the findings and the facts of groups. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { UsageError } from '../../base/errors.ts';
+import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
+import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
+import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
+import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
+import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
+import type { FindingsReader, FindingsReport } from '../../client/diagnosis/findingsReader.ts';
+import { probeConnection } from '../../client/probeConnection.ts';
+import { checkServicesFile, getFolderIndex } from '../../services/lint/folderIndexes.ts';
+import type { ClusterFile } from '../../services/project/clusterFile.ts';
+import { findProjectFolder } from '../../services/project/findProjectFolder.ts';
+import {
+  ClusterFileError,
+  findClusterFile,
+  loadClusterFile,
+} from '../../services/project/loadClusterFile.ts';
+import { WorkspaceFindingsReader } from '../../services/project/workspaceFindingsReader.ts';
+import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
+import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
+import { parseDurationOption } from '../common/durationOption.ts';
+import { formatFindingText, locateFindings } from '../common/findingText.ts';
+import { parseFormat } from '../common/formats.ts';
+import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
+
+const options = {
+  duration: { type: 'string' },
+  file: { type: 'string' },
+  format: { type: 'string' },
+} as const;
+
+/** Rules report a state only after it has lasted for up to 20 seconds. */
+const defaultDurationMs = 30_000;
+const pollIntervalMs = 2_000;
+/** One read of a large cluster transfers several megabytes. */
+const largePollIntervalMs = 10_000;
+
+export async function doctorCommand(args: readonly string[]): Promise<number> {
+  ignoreBrokenPipe();
+  const { values, positionals } = parseClusterArguments(args, options);
+  if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
+  const isJson = parseFormat(values.format, ['text', 'json']) === 'json';
+  const durationMs =
+    values.duration === undefined ? undefined : parseDurationOption('--duration', values.duration);
+  const path = values.file ?? (await findClusterFile(process.cwd()));
+  const file = await readClusterFile(path);
+  return await withCluster({ ...values, project: file }, async (service) => {
+    if (!(await checkConnection(service))) return 3;
+    const code = getFolderIndex(findProjectFolder(path));
+    const reader = new WorkspaceFindingsReader(service, {
+      disabledRules: () => file.disabledRules ?? [],
+      checkTypeId: code.checkTypeId,
+      readCode: () => code.read(),
+    });
+    const report = await observe(reader, durationMs);
+    for (const note of describeOfflineTopics(await service.metadata())) printError(note);
+    for (const note of describeGaps(report, 'Heal the cluster')) printError(note);
+    // A fact is not a finding. Standard output and the exit code contain only the findings.
+    const groups = await reader.readProgress();
+    for (const fact of describeGroupFacts(groups, englishFormatter)) printError(fact);
+    for (const fact of await describeLateStarts(service, report.connect)) printError(fact);
+    for (const fact of await describeDeadLetters(service, groups, () => code.read())) printError(fact);
+    for (const problem of await checkServicesFile(findProjectFolder(path))) printError(problem);
+    const findings = await locateFindings(report.findings, path);
+    if (isJson) await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
+    else await writeStdout(`${findings.map(formatFindingText).join('')}${formatSummary(report)}\n`);
+    return findings.length === 0 ? 0 : 1;
+  });
+}
+
+async function readClusterFile(path: string | undefined): Promise<ClusterFile> {
+  try {
+    return path === undefined ? {} : (await loadClusterFile(path)).content;
+  } catch (error) {
+    throw error instanceof ClusterFileError ? new UsageError(error.message) : error;
+  }
+}
+
+/** Prints the result of the check. Returns true if a client can reach at least one broker. */
+async function checkConnection(service: ClusterService): Promise<boolean> {
+  const results = await probeConnection(service.profile);
+  for (const result of results) printError(formatFinding(result, englishLocalizer));
+  if (results.some(({ kind }) => kind === 'connected')) return true;
+  const unreachableCount = results.filter(({ kind }) => kind === 'advertised').length;
+  return unreachableCount > 0 && unreachableCount < (await service.metadata()).brokers.length;
+}
+
+/** Returns the report at the end of the duration. */
+async function observe(reader: FindingsReader, option: number | undefined): Promise<FindingsReport> {
+  let report = await reader.read();
+  const durationMs = option ?? (report.isPolled ? defaultDurationMs : 0);
+  if (durationMs > 0)
+    printError(`observing the cluster for ${durationMs / 1_000} s. To change that, use --duration`);
+  const endMs = performance.now() + durationMs;
+  for (let leftMs = durationMs; leftMs > 0; leftMs = endMs - performance.now()) {
+    const intervalMs = report.omittedTopicCount > 0 ? largePollIntervalMs : pollIntervalMs;
+    await sleep(Math.min(intervalMs, leftMs));
+    report = await reader.read();
+  }
+  return report;
+}
+
+function formatSummary({ findings: { length }, isPaused }: FindingsReport): string {
+  if (isPaused) return 'No rules were checked.';
+  return length === 1 ? '1 finding.' : `${length || 'No'} findings.`;
+}

@@ -1,0 +1,223 @@
+/** The `init` command: writes the project's cluster file, from its Compose file if there is one. */
+import { join } from 'node:path';
+import { longScanTimeoutMs, type WorkspaceIndex } from '../../analysis/workspace/workspaceIndex.ts';
+import { UsageError } from '../../base/errors.ts';
+import { parseOptions } from '../../base/parseOptions.ts';
+import { configRules } from '../../cluster/server/configRules.ts';
+import { validateTopicConfig } from '../../cluster/server/validateConfigs.ts';
+import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
+import { type ClusterFile, clusterFilePath } from '../../services/project/clusterFile.ts';
+import { quoteArgument, readCommandFiles } from '../../services/project/compose/composeCommand.ts';
+import { overridePath } from '../../services/project/compose/composeOverride.ts';
+import { describeImport, type ImportReport } from '../../services/project/compose/describeImport.ts';
+import { addTopics, type CodeTopics, findCodeTopics } from '../../services/project/compose/findCodeTopics.ts';
+import { findComposeFiles } from '../../services/project/compose/findComposeFiles.ts';
+import { type ComposeImport, importCompose } from '../../services/project/compose/importCompose.ts';
+import {
+  findExistingFiles,
+  formatProjectFiles,
+  formatStarterFiles,
+  starterContent,
+  writeProjectFiles,
+} from '../../services/project/compose/initProject.ts';
+import { ComposeError, ProjectFolder } from '../../services/project/compose/projectFolder.ts';
+import { ClusterFileError, loadClusterFile } from '../../services/project/loadClusterFile.ts';
+import { type PromptStreams, prompt } from '../common/confirm.ts';
+import { escapeControls, getTerminal, writeStdout, writeStyled } from '../common/output.ts';
+import { withCodeProgress } from '../common/withCodeProgress.ts';
+
+const options = {
+  from: { type: 'string', multiple: true },
+  force: { type: 'boolean' },
+  'add-topics': { type: 'boolean' },
+  'override-only': { type: 'boolean' },
+} as const;
+
+export interface InitDependencies {
+  /** Without a terminal, the command does not prompt. */
+  readonly terminal?: PromptStreams | undefined;
+  /** Without it, no topics are offered. */
+  readonly code?: Pick<WorkspaceIndex, 'read'>;
+  readonly environment?: NodeJS.ProcessEnv;
+}
+
+const maxListedItems = 8;
+const shellFileWarning =
+  'COMPOSE_FILE is set in your shell, and the command ignores it. To import its files, pass each with --from.';
+const warningsTitle = /^Warnings \(\d+\):$/m;
+
+export async function initCommand(args: readonly string[]): Promise<number> {
+  const { stdin: input, stderr: output, stdout } = process;
+  const terminal = input.isTTY && output.isTTY && stdout.isTTY ? { input, output } : undefined;
+  const root = process.cwd();
+  try {
+    const text = await initFolder(root, args, {
+      terminal,
+      code: getFolderIndex(root),
+      environment: process.env,
+    });
+    if (!getTerminal()?.isColoured) await writeStdout(text);
+    else await writeStyled(escapeControls(text).replace(warningsTitle, '\x1b[1;33m$&\x1b[0m'));
+    return 0;
+  } catch (error) {
+    throw error instanceof ComposeError || error instanceof ClusterFileError
+      ? new UsageError(error.message)
+      : error;
+  }
+}
+
+/** Writes the files, and returns the output. */
+export async function initFolder(
+  root: string,
+  args: readonly string[],
+  dependencies: InitDependencies = {},
+): Promise<string> {
+  const { values } = parseOptions({ args: [...args], options });
+  const { force, 'add-topics': hasAddTopics, 'override-only': isOverrideOnly } = values;
+  if (hasAddTopics && isOverrideOnly) throw new UsageError('use either --add-topics or --override-only');
+  const from = values.from ?? (hasAddTopics || isOverrideOnly ? readImportedFiles(root) : undefined);
+  const candidates = from === undefined ? await findComposeFiles(root) : [];
+  const paths = from ?? (await selectFile(candidates, dependencies.terminal));
+  const imported = paths.length === 0 ? undefined : await importCompose(root, paths, configRules);
+  if (isOverrideOnly) return await updateOverride(root, imported);
+  const files = formatProjectFiles(imported);
+  // The output of an import suggests `--add-topics`, which must then work without `--force`.
+  const [existing] = findExistingFiles(root, files, hasAddTopics ? files : undefined);
+  if (existing !== undefined && !force)
+    throw new UsageError(`${existing} already exists. Use --force to replace it.`);
+  if (imported === undefined) return await writeStarter(root, hasAddTopics, dependencies);
+  const { topics, hints, warnings } = await offerTopics(imported.content, hasAddTopics, dependencies);
+  const result = addTopics(imported, topics);
+  writeProjectFiles(root, formatProjectFiles(result));
+  const report = describeImport(root, result);
+  const shellWarnings =
+    values.from === undefined && dependencies.environment?.COMPOSE_FILE ? [shellFileWarning] : [];
+  const others = dependencies.terminal ? [] : candidates.filter((path) => !result.files.includes(path));
+  return formatLines([
+    report.summary,
+    `Wrote ${[...files.keys()].join(' and ')}.`,
+    ...formatSection(
+      'Other Compose files with Kafka, for --force --from:',
+      shorten(others.map(quoteArgument)),
+    ),
+    ...hints,
+    ...formatSection('Start the cluster:', ['eddy broker']),
+    ...formatNextSteps('Then start your services in another terminal:', {
+      ...report,
+      warnings: [...report.warnings, ...warnings, ...shellWarnings],
+    }),
+  ]);
+}
+
+async function writeStarter(
+  root: string,
+  hasAddTopics: boolean | undefined,
+  dependencies: InitDependencies,
+): Promise<string> {
+  const { topics, hints, warnings } = await offerTopics(
+    starterContent,
+    hasAddTopics,
+    hasAddTopics ? dependencies : {},
+  );
+  writeProjectFiles(root, formatStarterFiles(topics));
+  return formatLines([
+    'Found no Compose file with Kafka.',
+    `Wrote ${clusterFilePath}. To import a file instead, run "eddy init --from FILE".`,
+    ...hints,
+    ...warnings,
+    ...formatSection('Start the cluster:', ['eddy broker']),
+  ]);
+}
+
+/** Returns the Compose files of the previous import, which may not be the default choice. */
+function readImportedFiles(root: string): readonly string[] | undefined {
+  const files = readCommandFiles(new ProjectFolder(root).tryRead(overridePath, new Set()) ?? '');
+  return files.length === 0 ? undefined : files;
+}
+
+async function selectFile(
+  candidates: readonly string[],
+  terminal: PromptStreams | undefined,
+): Promise<readonly string[]> {
+  if (terminal === undefined || candidates.length <= 1) return candidates.slice(0, 1);
+  const items = candidates.map((path, index) => `  ${index + 1}  ${path}`);
+  terminal.output.write(escapeControls(formatLines(['These Compose files have Kafka:', ...items])));
+  const reply = await prompt('Which one do you use for development? [1]', terminal);
+  const path = reply === undefined ? undefined : candidates[Number(reply || 1) - 1];
+  if (path === undefined)
+    throw new UsageError(
+      `nothing was written. Enter a number from 1 to ${candidates.length}, or use --from FILE`,
+    );
+  return [path];
+}
+
+/** Returns the topics to add, and the lines for the output. */
+async function offerTopics(
+  content: ClusterFile,
+  hasAddTopics: boolean | undefined,
+  { code, terminal }: InitDependencies,
+): Promise<{ topics: CodeTopics; hints: readonly string[]; warnings: readonly string[] }> {
+  const none = { topics: new Map(), hints: [], warnings: [] };
+  const model = await withCodeProgress(async (progress) =>
+    code?.read({ timeoutMs: longScanTimeoutMs, progress }),
+  );
+  const { references = [], declaredTopics = [], problem } = model ?? {};
+  if (problem !== undefined) {
+    const warning = `No topics were added from your code ("eddy init --add-topics"). ${problem}`;
+    return { ...none, warnings: [warning] };
+  }
+  const { topics, notes } = findCodeTopics({ references, declaredTopics }, content, validateTopicConfig);
+  if (topics.size === 0 && !hasAddTopics) return none;
+  if (topics.size === 0)
+    return { ...none, hints: notes.length > 0 ? notes : ['Found no further topics in your code.'] };
+  const names = shorten([...topics.keys()]).join(', ');
+  if (hasAddTopics) return { ...none, topics, hints: [`Added topics from your code: ${names}.`, ...notes] };
+  const fact = `Your code uses topics that the Compose file does not create: ${names}.`;
+  if (terminal === undefined)
+    return { ...none, hints: formatSection(`${fact} To add them:`, ['eddy init --add-topics']) };
+  terminal.output.write(`${fact}\n`);
+  const reply = await prompt('Add them to the cluster file? [Y/n]', terminal);
+  return reply !== undefined && /^(?:y|yes)?$/i.test(reply) ? { ...none, topics, hints: notes } : none;
+}
+
+/** Writes the override for the existing cluster file, and returns the output. */
+async function updateOverride(root: string, imported: ComposeImport | undefined): Promise<string> {
+  if (imported === undefined) throw createMissingFileError();
+  const { content } = await loadClusterFile(join(root, clusterFilePath));
+  if (content.containers === undefined && imported.content.containers !== undefined)
+    throw new UsageError(`${clusterFilePath} has no "containers". Add it, or import it again with --force`);
+  writeProjectFiles(root, new Map([[overridePath, imported.formatOverrideFor(content)]]));
+  // The warnings describe a new import, and not the edited cluster file.
+  const report = { ...describeImport(root, imported), warnings: [] };
+  return formatLines([`Wrote ${overridePath}.`, ...formatNextSteps('Start your services again:', report)]);
+}
+
+function createMissingFileError(): UsageError {
+  return new UsageError('found no Compose file with Kafka. Select one with --from FILE');
+}
+
+/** The warnings are last, so that they are visible when the command ends. */
+function formatNextSteps(
+  title: string,
+  { command, instructions, warnings }: ImportReport,
+): readonly string[] {
+  return [
+    ...formatSection(title, command === undefined ? [] : [command]),
+    ...instructions.flatMap((instruction) => ['', instruction]),
+    ...formatSection(
+      `Warnings (${warnings.length}):`,
+      warnings.map((warning) => `! ${warning}`),
+    ),
+  ];
+}
+
+function shorten(items: readonly string[]): readonly string[] {
+  if (items.length <= maxListedItems) return items;
+  return [...items.slice(0, maxListedItems), `and ${items.length - maxListedItems} more`];
+}
+
+function formatSection(title: string, items: readonly string[]): readonly string[] {
+  return items.length === 0 ? [] : ['', title, ...items.map((item) => `  ${item}`)];
+}
+
+const formatLines = (lines: readonly string[]) => `${lines.join('\n')}\n`;

@@ -1,0 +1,92 @@
+/** Parses the cluster options that `broker`, `run` and `exec` share. */
+
+import { UsageError } from '../../base/errors.ts';
+import { validateBrokerConfig } from '../../cluster/server/validateConfigs.ts';
+import type { ExplicitOptions, ExplicitTopic } from '../../services/project/mergeServerOptions.ts';
+import type { InitialSchema } from './initialSchemas.ts';
+
+const maxBrokers = 9;
+const maxPort = 65_535;
+
+/** The options have no defaults, because only those that the user has set override the cluster file. */
+export const sharedStartOptions = {
+  file: { type: 'string' },
+  'no-file': { type: 'boolean' },
+  port: { type: 'string' },
+  brokers: { type: 'string' },
+  topic: { type: 'string', multiple: true },
+  schema: { type: 'string', multiple: true },
+  set: { type: 'string', multiple: true },
+  'fast-rejoin': { type: 'boolean' },
+  'no-process-lookup': { type: 'boolean' },
+} as const;
+
+export interface FileArguments {
+  readonly file?: string | undefined;
+  readonly 'no-file'?: boolean | undefined;
+}
+
+export interface StartArguments extends FileArguments {
+  readonly port?: string | undefined;
+  readonly brokers?: string | undefined;
+  readonly topic?: readonly string[] | undefined;
+  readonly schema?: readonly string[] | undefined;
+  readonly set?: readonly string[] | undefined;
+  readonly 'fast-rejoin'?: boolean | undefined;
+  readonly 'no-process-lookup'?: boolean | undefined;
+}
+
+/** @throws {UsageError} */
+export function parseStartArguments({
+  port,
+  brokers,
+  topic = [],
+  set = [],
+  'fast-rejoin': fastRejoin,
+  'no-process-lookup': skipsProcessLookup,
+}: StartArguments): ExplicitOptions {
+  const count = brokers === undefined ? undefined : parseIntegerOption(brokers, '--brokers', 1, maxBrokers);
+  return {
+    brokers: count,
+    port: parsePort(port, '--port', count),
+    topics: topic.map(parseTopic),
+    configs: Object.fromEntries(set.map(parseConfig)),
+    ...(fastRejoin !== undefined && { fastRejoin }),
+    ...(skipsProcessLookup && { processLookup: false }),
+  };
+}
+
+/** @param count the number of consecutive ports that are needed */
+export function parsePort(text: string | undefined, option: string, count = 1): number | undefined {
+  return text === undefined ? undefined : parseIntegerOption(text, option, 0, maxPort - count + 1);
+}
+
+function parseTopic(text: string): ExplicitTopic {
+  const [name = '', partitions, ...extra] = text.split(':');
+  if (name === '' || extra.length > 0) throw new UsageError(`--topic ${text}: expected name:partitions`);
+  if (partitions === undefined) return { name };
+  return { name, partitions: parseIntegerOption(partitions, `--topic ${text}`, 1, 10_000) };
+}
+
+function parseConfig(text: string): readonly [string, string] {
+  const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+  if (name === undefined || value === undefined) throw new UsageError(`--set ${text}: expected NAME=VALUE`);
+  const reason = validateBrokerConfig(name, value);
+  if (reason !== undefined) throw new UsageError(`--set: ${reason}`);
+  return [name, value];
+}
+
+export function parseSchema(text: string): InitialSchema {
+  const [, subject, file] = /^([^=]+)=(.+)$/.exec(text) ?? [];
+  if (subject === undefined || file === undefined)
+    throw new UsageError(`--schema ${text}: expected SUBJECT=FILE`);
+  return { subject, file };
+}
+
+export function parseIntegerOption(text: string, option: string, min: number, max: number): number {
+  const value = Number(text);
+  if (!/^\d+$/.test(text) || value < min || value > max) {
+    throw new UsageError(`${option}: expected a whole number from ${min} to ${max}, got ${text}`);
+  }
+  return value;
+}

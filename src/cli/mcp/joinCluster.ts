@@ -1,0 +1,48 @@
+/** Finds a running Eddy cluster that `eddy mcp` uses instead of starting one. */
+import { ClusterClient } from '../../client/clusterClient.ts';
+import type { ClusterFile } from '../../services/project/clusterFile.ts';
+import { serversVariable, windowVariable } from '../../services/project/clusterVariables.ts';
+import { loadClusterFile } from '../../services/project/loadClusterFile.ts';
+import { getProcessContext, resolveCluster } from '../common/resolveCluster.ts';
+import type { RunCluster } from '../launch/runCluster.ts';
+
+/**
+ * Returns the cluster of Eddy's variables, or the one on the port of the cluster file. Agents can delete its
+ * messages, so the default port is not tried, and no other kind of cluster is accepted.
+ * @throws {Error} if the variables do not name a running Eddy cluster
+ */
+export async function joinCluster(
+  path: string | undefined,
+): Promise<
+  | (Pick<RunCluster, 'servers' | 'registryUrl' | 'security' | 'close'> & { readonly isJoined: true })
+  | undefined
+> {
+  const project = path === undefined ? {} : (await loadClusterFile(path)).content;
+  // An agent inherits the variable of its terminal, but can work in a folder outside that window's workspace.
+  const environment = { ...process.env, [windowVariable]: undefined };
+  const { profile, source } = await resolveCluster({ project }, { ...getProcessContext(), environment });
+  if (source === 'default') return undefined;
+  const servers = profile.bootstrapServers.join(',');
+  const client = new ClusterClient({ profile });
+  const isUsable = await isProjectCluster(client, source === serversVariable ? {} : project)
+    .catch(() => false)
+    .finally(() => client.close());
+  if (isUsable)
+    return {
+      servers,
+      registryUrl: profile.schemaRegistry?.url,
+      security: {},
+      isJoined: true,
+      close: async () => {},
+    };
+  if (source !== serversVariable) return undefined;
+  throw new Error(
+    `${serversVariable} is ${servers}, but no Eddy cluster without a login runs there. Ask the user to start it, or to remove the variable.`,
+  );
+}
+
+/** Several projects can have the same port. The cluster of this project has the topics of its file. */
+async function isProjectCluster(client: ClusterClient, { topics = {} }: ClusterFile): Promise<boolean> {
+  const existing = new Set((await client.metadata()).topics.map(({ name }) => name));
+  return Object.keys(topics).every((name) => existing.has(name)) && (await client.eddy()) !== undefined;
+}

@@ -1,0 +1,268 @@
+/**
+ * The `publish` command: sends the messages of a file or of standard input, in order. It validates a whole
+ * file before it sends the first message. It stops at the first failure and reports it.
+ */
+
+import { createReadStream } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { UsageError } from '../../base/errors.ts';
+import { findSimilarName } from '../../base/findSimilarName.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
+import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
+import {
+  type LineMessage,
+  type MessageReaderOptions,
+  readMessageBatches,
+} from '../../client/produce/messageReader.ts';
+import { MissingEncoderError } from '../../client/produce/payloadEncoders.ts';
+import { loadPublishEncoders } from '../../client/produce/publishEncoders.ts';
+import { PublishPipeline, type PublishReport } from '../../client/produce/publishPipeline.ts';
+import type { PublishWarning } from '../../client/produce/publishStage.ts';
+import { countInDoubt } from '../../client/produce/sendError.ts';
+import { createSendSettings, type SendChoices } from '../../client/produce/sendSettings.ts';
+import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
+import { suggestCompression } from '../../client/produce/topicLimits.ts';
+import {
+  type InputFormat,
+  inputFormats,
+  isToolFormat,
+  toolNames,
+} from '../../formats/messages/inputFormat.ts';
+import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
+import { describeKafkaError } from '../../services/savedClusters/failure.ts';
+import { isUnreachable, parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
+import { consoleInputHint, isEditorConsole } from '../common/editorConsole.ts';
+import { parseFormat } from '../common/formats.ts';
+import { printError, writeStdout } from '../common/output.ts';
+import { isRegistryImplicit } from '../common/resolveCluster.ts';
+import { schemaOptions } from '../common/schemaOptions.ts';
+import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
+import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
+import { overrideOptions, parseOverrides } from './publishOverrides.ts';
+import { readTerminal } from './terminalInput.ts';
+import { toSchemaTarget } from './toSchemaTarget.ts';
+import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
+
+/** The state of one run of the command. */
+interface Publishing extends SendChoices {
+  readonly topic: string;
+  /** If undefined, standard input is read. */
+  readonly file: string | undefined;
+  readonly reading: MessageReaderOptions;
+  readonly pipeline: PublishPipeline;
+  readonly interrupt: AbortController;
+  /** The topics that existed before, if known. */
+  readonly topicNames: Promise<readonly string[] | undefined>;
+}
+
+/** The option that solves each kind of warning. */
+const warningHints: Partial<Record<PublishWarning['kind'], string>> = {
+  timestamp: ' To use the current time, add --timestamp now.',
+  retryHeaders: ' To remove them, add --reset-retries.',
+};
+
+const progressIntervalMs = 200;
+/** The exit code that shells use for Ctrl+C. */
+const interruptedExitCode = 130;
+
+const options = {
+  'keep-partition': { type: 'boolean', default: false },
+  format: { type: 'string' },
+  timestamp: { type: 'string' },
+  workspace: { type: 'string' },
+  ...overrideOptions,
+  ...sendOptions,
+  ...schemaOptions,
+  'key-format': { type: 'string' },
+  'value-format': { type: 'string' },
+  'reset-retries': { type: 'boolean', default: false },
+  'map-schema-ids': { type: 'boolean', default: false },
+  'no-schema-id': { type: 'boolean', default: false },
+} as const;
+
+export async function publishCommand(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseClusterArguments(args, options);
+  const [topic, file, ...extra] = positionals;
+  if (topic === undefined)
+    throw new UsageError('publish requires a topic, for example: publish orders orders.jsonl');
+  if (extra.length > 0) throw new UsageError(`publish takes one file; unexpected: ${extra.join(' ')}`);
+  const overrides = parseOverrides(values);
+  const keepsPartition = values['keep-partition'] || overrides.partition !== undefined;
+  const query = { topic, file: file === '-' ? undefined : file, ...parseSendChoices(values) };
+  const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
+  if (values.timestamp !== undefined && values.timestamp !== 'now')
+    throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
+  const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
+  const onImplicitRegistry = isRegistryImplicit(values) ? printError : undefined;
+  return await withCluster(values, async (service, registry) => {
+    const reading: MessageReaderOptions = {
+      fileName,
+      format,
+      overrides,
+      findRowTypes: createWorkspaceRowTypeFinder(topic, registry, values.workspace),
+      schemaTarget: toSchemaTarget(topic, registry, values['map-schema-ids']),
+      allowsText: true,
+      onFormat: format === undefined ? printDetectedFormat : () => {},
+      encoders: await loadPublishEncoders({ ...values, onImplicitRegistry }, topic, registry),
+      l10n: englishLocalizer,
+      onWarning: (text) => printError(`warning: ${text}`),
+    };
+    const topicNames = service.metadata().then(
+      ({ topics }) => topics.map(({ name }) => name),
+      () => undefined,
+    );
+    const interrupt = new AbortController();
+    const pipeline = new PublishPipeline({
+      service,
+      registry,
+      topic,
+      keepsPartition,
+      usesCurrentTime: values.timestamp === 'now',
+      retryHeaders: values['reset-retries'] ? 'remove' : undefined,
+      comparesShape: true,
+      l10n: englishLocalizer,
+      produceOptions: {
+        ...createSendSettings(service, query, printSendWarning),
+        awaitsRecovery: true,
+        signal: interrupt.signal,
+      },
+      onWarning: printWarning,
+    });
+    return await validateAndPublish({ ...query, reading, pipeline, interrupt, topicNames });
+  });
+}
+
+function printWarning({ kind, line, text }: PublishWarning): void {
+  printError(`warning: line ${line}: ${text}${warningHints[kind] ?? ''}`);
+}
+
+async function validateAndPublish(publishing: Publishing): Promise<number> {
+  const { reading, pipeline } = publishing;
+  const { fileName } = reading;
+  if (fileName === undefined) return await publish(publishing);
+  let messageCount: number;
+  try {
+    messageCount = await pipeline.validate(
+      () => readInput(publishing),
+      (count) => showProgress(() => `validated ${formatMessageCount(count)}, none sent yet`),
+    );
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    const hint = suggestCompression(error, publishing.compression);
+    printError(`${fileName}:${error.line}: ${formatLineError(error, reading)}${hint} No message was sent.`);
+    return 1;
+  }
+  const rereading = { ...reading, isValidated: true, onWarning: () => {}, onFormat: () => {} };
+  return await publish({ ...publishing, reading: rereading }, messageCount);
+}
+
+/**
+ * Returns true for a regular file, which can be read twice. Other inputs, such as pipes, can be read only
+ * once.
+ */
+async function isRegularFile(file: string): Promise<boolean> {
+  const stats = await stat(file).catch(() => undefined);
+  if (stats === undefined || stats.isDirectory()) throw new UsageError(`file not found: ${file}`);
+  return stats.isFile();
+}
+
+function printDetectedFormat(format: InputFormat): void {
+  if (isToolFormat(format))
+    printError(
+      `detected the format of ${toolNames[format]}. To send each object whole, add --format values.`,
+    );
+}
+
+function formatLineError(error: LineError, { format }: MessageReaderOptions): string {
+  const reason = escapeUnprintable(error.message).replace(/(?<![.?])$/, '.');
+  if (error instanceof MissingEncoderError)
+    return `${reason} To encode it only this time, add --${error.side}-schema or --${error.side}-format.`;
+  const mayBeText = error instanceof FileSyntaxError && format === undefined;
+  return mayBeText ? `${reason} To send each line unchanged, add --format text.` : reason;
+}
+
+function readInput({ file, reading, interrupt }: Publishing): AsyncIterable<readonly LineMessage[]> {
+  const input = file === undefined ? process.stdin : createReadStream(file);
+  interrupt.signal.addEventListener('abort', () => input.destroy());
+  const terminal = file === undefined && process.stdin.isTTY ? readTerminal(input) : undefined;
+  if (terminal !== undefined) printError(`enter one message per line; press ${terminal.endKeys} to finish`);
+  return readMessageBatches(terminal?.chunks ?? input, reading);
+}
+
+/** Sends the input, and shows the progress unless the user types the messages. */
+async function sendAll(publishing: Publishing, messageCount?: number): Promise<PublishReport> {
+  const { file, pipeline } = publishing;
+  const isTyped = file === undefined && process.stdin.isTTY;
+  let shownCount = 0;
+  const timer = setInterval(() => {
+    // While nothing is sent, an earlier program of the pipeline may use the terminal.
+    if (isTyped || pipeline.sent === shownCount) return;
+    shownCount = pipeline.sent;
+    showProgress(() => `sent ${formatMessageCount(shownCount, messageCount)}`);
+  }, progressIntervalMs);
+  try {
+    return await pipeline.send(() => readInput(publishing));
+  } finally {
+    clearInterval(timer);
+    clearProgress();
+  }
+}
+
+async function publish(publishing: Publishing, messageCount?: number): Promise<number> {
+  const { topic, reading, interrupt } = publishing;
+  const topicNames = await publishing.topicNames;
+  // A second Ctrl+C ends the process.
+  process.once('SIGINT', () => interrupt.abort());
+  const { sent, sentTombstones, failure, lineError } = await sendAll(publishing, messageCount);
+  const hasRejectedLine = failure?.line !== undefined;
+  if (failure !== undefined && !hasRejectedLine && sent === 0 && isUnreachable(failure.error)) {
+    if (countInDoubt(failure.error) === 0) throw failure.error;
+    printFailure(failure, publishing, sent, messageCount);
+    return 3;
+  }
+  // This is not an error, because a script's `<nul` looks the same as the console.
+  if (sent === 0 && publishing.file === undefined && isEditorConsole('stdin'))
+    printError(`warning: there was no input. Pass a file, or use a pipe. ${consoleInputHint}`);
+  if (sent > 0 && topicNames?.includes(topic) === false) printError(describeNewTopic(topic, topicNames));
+  if (failure !== undefined) printFailure(failure, publishing, sent, messageCount);
+  else if (lineError !== undefined)
+    printError(`line ${lineError.line}: ${formatLineError(lineError, reading)}`);
+  if (interrupt.signal.aborted && messageCount !== undefined)
+    printError(`interrupted after ${formatMessageCount(sent, messageCount)}`);
+  await writeStdout(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);
+  if (sentTombstones > 0) printError(`tombstones (null values): ${sentTombstones} of ${sent}`);
+  if (interrupt.signal.aborted) return interruptedExitCode;
+  if (failure !== undefined && failure.line === undefined) return isWrongTopic(failure) ? 2 : 3;
+  return failure === undefined && lineError === undefined ? 0 : 1;
+}
+
+function describeNewTopic(topic: string, otherTopics: readonly string[]): string {
+  const similar = findSimilarName(topic, otherTopics)?.name;
+  const note = `the topic ${topic} did not exist, and was created.`;
+  return similar === undefined ? note : `${note} Did you mean ${similar}?`;
+}
+
+/** Returns true if the topic is invalid or unknown. This is a usage error, as in the `read` command. */
+function isWrongTopic({ error }: StreamPublishFailure): boolean {
+  return error.name === 'INVALID_TOPIC_EXCEPTION' || error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
+}
+
+function printFailure(
+  failure: StreamPublishFailure,
+  { topic, compression }: Publishing,
+  sent: number,
+  messageCount: number | undefined,
+): void {
+  const { error, line } = failure;
+  // If a specific line was rejected, the topic exists and only the partition is missing.
+  const isUnknownPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
+  const message = isUnknownPartition
+    ? error.message
+    : describeKafkaError(error, topic, englishLocalizer).message;
+  const text = line === undefined ? message : `line ${line}: ${message}`;
+  printError(text + suggestCompression(error, compression));
+  if (sent === 0 && countInDoubt(error) === 0) return;
+  printError(describeOutcomes(failure, sent, messageCount, englishLocalizer));
+  for (const sentence of describeOutcomeLines(failure, englishLocalizer)) printError(sentence);
+}

@@ -1,0 +1,67 @@
+/** Parses the options of `publish` that set the key, the headers and the partition. */
+import { UsageError } from '../../base/errors.ts';
+import {
+  type MessageOverrides,
+  parseHeaderOption,
+  splitsLines,
+} from '../../formats/messages/messageOverrides.ts';
+
+export const overrideOptions = {
+  key: { type: 'string' },
+  'key-field': { type: 'string' },
+  'key-separator': { type: 'string' },
+  'parse-headers': { type: 'boolean' },
+  'null-marker': { type: 'string' },
+  header: { type: 'string', multiple: true },
+  partition: { type: 'string' },
+} as const;
+
+const keyOptions = ['key', 'key-field', 'key-separator'] as const;
+
+type OverrideArguments = {
+  readonly [Name in (typeof keyOptions)[number] | 'null-marker' | 'partition' | 'format']?:
+    | string
+    | undefined;
+} & {
+  readonly header?: readonly string[] | undefined;
+  readonly 'parse-headers'?: boolean | undefined;
+  readonly 'keep-partition'?: boolean | undefined;
+};
+
+/** @throws {UsageError} */
+export function parseOverrides(values: OverrideArguments): MessageOverrides {
+  const [first, second] = keyOptions.filter((name) => values[name] !== undefined);
+  if (second !== undefined) throw new UsageError(`use either --${first} or --${second}`);
+  if (first !== undefined && values[first] === '') throw new UsageError(`--${first} must not be empty`);
+  const overrides: MessageOverrides = {
+    key: values.key,
+    keyField: values['key-field'],
+    keySeparator: values['key-separator'],
+    parsesHeaders: values['parse-headers'],
+    nullMarker: values['null-marker'],
+    partition: parsePartition(values),
+    headers: values.header?.map((text) => {
+      const header = parseHeaderOption(text);
+      if (header === undefined)
+        throw new UsageError(`--header ${text}: expected NAME=VALUE, such as source=web`);
+      return header;
+    }),
+  };
+  const { format = 'text' } = values;
+  if (splitsLines(overrides) && format !== 'text')
+    throw new UsageError(
+      `--key-separator, --parse-headers and --null-marker read plain lines; remove --format ${format}`,
+    );
+  return overrides;
+}
+
+function parsePartition({
+  partition,
+  'keep-partition': keepsPartition,
+}: OverrideArguments): number | undefined {
+  if (partition === undefined) return undefined;
+  if (keepsPartition) throw new UsageError('use either --partition or --keep-partition');
+  if (!/^\d{1,9}$/.test(partition))
+    throw new UsageError(`--partition ${partition}: expected one partition number, such as 0`);
+  return Number(partition);
+}

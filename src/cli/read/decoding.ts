@@ -1,0 +1,190 @@
+/** Selects the schemas and formats that `read` decodes with, and reports decoding failures. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
+import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
+import { decodeByTopic } from '../../client/formats/decodeByTopic.ts';
+import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
+import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
+import type { RegistryService } from '../../client/schemas/registryService.ts';
+import {
+  findTopicChoice,
+  originToChoice,
+  type RecordField,
+  type SchemaChoice,
+  type TopicChoices,
+} from '../../client/schemas/topicChoices.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
+import { parseSchemaOrigin } from '../../formats/schema/origin.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
+import { getTerminal, printError } from '../common/output.ts';
+import { isRegistryImplicit } from '../common/resolveCluster.ts';
+import { anyHeader, parseFormatOption } from './formatOptions.ts';
+import type { ReadArguments } from './readArguments.ts';
+
+interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
+  decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
+  getDecoder(topic: string): RecordDecoder | undefined;
+}
+
+/**
+ * The maximum number of distinct failure reasons to print. Each reason is printed only for the first message
+ * that has it.
+ */
+const maxReasons = 5;
+
+/**
+ * Returns undefined if messages are not decoded: with `--raw`, or for JSON and CSV output without a schema,
+ * format or registry.
+ * @throws {UsageError}
+ */
+export async function createDecoding(
+  query: ReadArguments,
+  topics: readonly string[],
+  registry: RegistryService | undefined,
+): Promise<Decoding | undefined> {
+  if (query.raw) return undefined;
+  const teamChoices = await findNearestChoices();
+  for (const problem of teamChoices.problems) printError(escapeUnprintable(problem));
+  const decodings = new Map<string, Decoding | undefined>();
+  // With --follow, a pattern can match further topics later.
+  const getDecoding = (topic: string): Decoding | undefined => {
+    if (!decodings.has(topic)) decodings.set(topic, createTopicDecoding(query, topic, teamChoices, registry));
+    return decodings.get(topic);
+  };
+  const [first] = topics.flatMap((topic) => getDecoding(topic) ?? []);
+  const mayDecodeLater = query.follow && query.isMultiTopic && teamChoices.choices.length > 0;
+  if (!query.isMultiTopic || (first === undefined && !mayDecodeLater)) return first;
+  return {
+    decode: (records) =>
+      decodeByTopic(records, (topic, topicRecords) => getDecoding(topic)?.decode(topicRecords)),
+    getDecoder: (topic) => getDecoding(topic)?.getDecoder(topic),
+    forgetSchemas: () => {
+      for (const decoding of decodings.values()) decoding?.forgetSchemas();
+    },
+  };
+}
+
+function createTopicDecoding(
+  query: ReadArguments,
+  topic: string,
+  teamChoices: TopicChoices,
+  registry: RegistryService | undefined,
+): Decoding | undefined {
+  const sideChoices = {
+    key: chooseDecoding(query, topic, 'key', teamChoices),
+    value: chooseDecoding(query, topic, 'value', teamChoices),
+  };
+  const override = (field: RecordField): SchemaChoice | undefined => {
+    if (field === 'key' || field === 'value') return sideChoices[field];
+    const format =
+      query.headerFormats.get(field.slice('header:'.length)) ??
+      findTopicChoice(teamChoices, topic, field)?.format ??
+      query.headerFormats.get(anyHeader);
+    return format === undefined ? undefined : { format };
+  };
+  const hasChoice =
+    (sideChoices.key ?? sideChoices.value) !== undefined ||
+    query.headerFormats.size > 0 ||
+    teamChoices.choices.some(({ side }) => findTopicChoice(teamChoices, topic, side));
+  // Without a choice or registry, the decoder could only report that the registry is missing. Programs that
+  // read JSON or CSV output do not need that hint, so the decoder is skipped to save time.
+  if (query.format !== 'text' && registry === undefined && !hasChoice) return undefined;
+  // Scripts rely on the output, so formats are detected by default only for a reader at a terminal.
+  const detects = query.format === 'text' && getTerminal() !== undefined;
+  const decoder = createTopicDecoder(topic, {
+    registry,
+    teamChoices,
+    override,
+    detects,
+    detectsConnectJson: detects,
+    l10n: englishLocalizer,
+  });
+  const report = (message: string): void => printError(query.isMultiTopic ? `${topic}: ${message}` : message);
+  const reportedReasons = new Set<string>();
+  const reportedFormats = new Set<string>();
+  // Scripts that were written for 0.2.0 expect no decoding unless an option selects the registry.
+  let needsRawHint = registry !== undefined && isRegistryImplicit(query.cluster) && !detects;
+  if (needsRawHint && query.format === 'csv' && !hasChoice) {
+    report("the cluster's schema registry adds the columns exactKey and exactValue. To omit them, add --raw");
+    needsRawHint = false;
+  }
+  const decode: Decoding['decode'] = async (records) => {
+    const decoded = await decoder.decode(records);
+    for (const record of decoded) reportFailures(record, reportedReasons, report);
+    if (needsRawHint && decoded.some(hasRegisteredSchema)) {
+      report("messages are decoded with the cluster's schema registry. For their bytes, add --raw");
+      needsRawHint = false;
+    }
+    if (detects) reportDetectedFormats(decoded, reportedFormats, report);
+    const { schemaProblem } = decoder;
+    if (schemaProblem !== undefined && !reportedReasons.has(schemaProblem)) {
+      reportedReasons.add(schemaProblem);
+      report(escapeUnprintable(schemaProblem));
+    }
+    return decoded;
+  };
+  return { decode, getDecoder: () => decoder, forgetSchemas: () => decoder.forgetSchemas() };
+}
+
+function hasRegisteredSchema({ decoded }: StoredRecord): boolean {
+  return (decoded?.key?.schema?.id ?? decoded?.value?.schema?.id) !== undefined;
+}
+
+/** Options override `.eddy/schemas.json`. */
+function chooseDecoding(
+  query: ReadArguments,
+  topic: string,
+  side: RecordSide,
+  teamChoices: TopicChoices,
+): SchemaChoice | undefined {
+  const { schema, format } = query.schemas[side];
+  const parsed = format === undefined ? undefined : parseFormatOption(`--${side}-format`, format);
+  const payloadFormat = parsed !== undefined && 'inner' in parsed ? parsed.inner : parsed;
+  const schemaFormat = payloadFormat?.name === 'schema' ? payloadFormat : undefined;
+  const origin = schema === undefined ? schemaFormat?.origin : parseSchemaOrigin(schema);
+  const requested = origin && originToChoice(origin, resolve());
+  if (requested?.file !== undefined && !existsSync(requested.file))
+    throw new UsageError(
+      `--${side}-${schema === undefined ? `format ${format}` : `schema ${schema}`}: file not found`,
+    );
+  const choice =
+    requested === undefined
+      ? findTopicChoice(teamChoices, topic, side)
+      : { ...requested, protoPaths: teamChoices.protoPaths };
+  const message = query.schemas[side].message ?? schemaFormat?.message;
+  return (message ?? format) === undefined
+    ? choice
+    : { ...choice, ...(message && { message }), ...(format && { format }) };
+}
+
+function reportDetectedFormats(
+  records: readonly StoredRecord[],
+  reported: Set<string>,
+  report: (message: string) => void,
+): void {
+  for (const side of ['key', 'value'] as const) {
+    const format = records.find(({ decoded }) => decoded?.[side]?.isDetected)?.decoded?.[side]?.format;
+    if (format === undefined || reported.has(`${side} ${format}`)) continue;
+    reported.add(`${side} ${format}`);
+    report(`${side} format: ${format}, detected; change it with --${side}-format`);
+  }
+}
+
+function reportFailures(
+  { partition, offset, decoded }: StoredRecord,
+  reportedReasons: Set<string>,
+  report: (message: string) => void,
+): void {
+  for (const side of ['key', 'value'] as const) {
+    const reason = decoded?.[side]?.reason;
+    if (reason === undefined || reportedReasons.has(reason) || reportedReasons.size > maxReasons) continue;
+    report(
+      reportedReasons.add(reason).size > maxReasons
+        ? 'more messages could not be decoded, for other reasons'
+        : `${side} not decoded, first at ${partition}:${offset}: ${escapeUnprintable(reason)}`,
+    );
+  }
+}

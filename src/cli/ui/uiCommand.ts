@@ -1,0 +1,38 @@
+/** The `ui` command: serves the dashboard of a cluster to the browser, until it receives a signal. */
+
+import { UsageError } from '../../base/errors.ts';
+import { parseClusterArguments } from '../common/clusterCommand.ts';
+import { printError } from '../common/output.ts';
+import { announceUi, parseUiOrigin, parseUiPort } from '../launch/uiArguments.ts';
+import { resolveUiProfile } from './connectProfile.ts';
+import { limitMemory } from './limitMemory.ts';
+
+const options = {
+  port: { type: 'string' },
+  origin: { type: 'string' },
+  'no-open': { type: 'boolean', default: false },
+  'allow-writes': { type: 'boolean', default: false },
+} as const;
+
+export async function uiCommand(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseClusterArguments(args, options);
+  if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
+  const port = parseUiPort(values.port, '--port');
+  const origin = parseUiOrigin(values.origin, '--origin');
+  const profile = await resolveUiProfile(values);
+  const { serveUi } = await import('./serveUi.ts');
+  const ui = await serveUi({
+    port,
+    origin,
+    portOption: '--port',
+    profile,
+    allowsWrites: values['allow-writes'],
+  });
+  const stop = (): void => void ui.close().then(() => process.exit(0));
+  process.once('SIGINT', stop).once('SIGTERM', stop);
+  announceUi(ui, values['no-open']);
+  printError(`showing the cluster at ${profile.bootstrapServers.join(',')}. Press Ctrl+C to stop`);
+  // The code cache is saved first, because V8 rejects a cache that was created with other flags.
+  setImmediate(limitMemory);
+  return 0;
+}

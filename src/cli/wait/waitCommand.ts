@@ -1,0 +1,61 @@
+/** The `wait` command: waits until a consumer group receives new messages, or has committed all of them. */
+import { UsageError } from '../../base/errors.ts';
+import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
+import { FindingsReader } from '../../client/diagnosis/findingsReader.ts';
+import { waitForCondition } from '../../client/diagnosis/groupCondition.ts';
+import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
+import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
+import { describeRelatedFindings } from '../../cluster/diagnosis/relatedFindings.ts';
+import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
+import { parseDurationOption } from '../common/durationOption.ts';
+import { printError } from '../common/output.ts';
+
+const options = {
+  'caught-up': { type: 'boolean', default: false },
+  timeout: { type: 'string', default: '30s' },
+} as const;
+
+export async function waitCommand(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseClusterArguments(args, options);
+  const [groupId, extra] = positionals;
+  if (!groupId) throw new UsageError('missing group. Name it, as in "eddy wait billing"');
+  if (extra !== undefined) throw new UsageError(`wait takes one group; unexpected: ${extra}`);
+  const timeoutMs = parseDurationOption('--timeout', values.timeout);
+  const isCaughtUp = values['caught-up'];
+  return await withCluster({ ...values, isQuiet: true }, async (service) => {
+    const reader = new ProgressReader(service);
+    const obstacle = await waitForCondition(service, { groupId, isCaughtUp }, { timeoutMs, reader });
+    if (obstacle === undefined) return 0;
+    const goal = isCaughtUp ? 'did not catch up' : 'was not ready';
+    printError(`the group "${groupId}" ${goal} within ${values.timeout}. ${obstacle}`);
+    // A failure of these requests must not change the exit code.
+    const details = await explainTimeout(service, reader, groupId, obstacle).catch(() => []);
+    for (const line of details) printError(line);
+    return 1;
+  });
+}
+
+/** Returns the facts that the obstacle does not contain, and the findings about the group or its topics. */
+async function explainTimeout(
+  service: ClusterService,
+  reader: ProgressReader,
+  groupId: string,
+  obstacle: string,
+): Promise<readonly string[]> {
+  const group = await service.describeGroup(groupId);
+  const progress = (await reader.addProgress([group]))[0]?.progress;
+  const note = progress && describeNote(progress, englishFormatter);
+  const isRepeated = note !== undefined && obstacle.includes(note);
+  const lines = describeGroupFacts(progress ? [progress] : [], englishFormatter);
+  const facts = isRepeated ? lines.map((line) => line.replace(` ${note}`, '')) : lines;
+  // Only an Eddy cluster has findings without a long observation.
+  if ((await service.eddy()) === undefined) return facts;
+  const { findings } = await new FindingsReader(service).read();
+  const topics = [
+    ...group.partitions.map(({ topic }) => topic),
+    ...group.members.flatMap(({ subscribedTopics }) => subscribedTopics ?? []),
+  ];
+  return [...facts, ...describeRelatedFindings(findings, { groupId, topics }, englishFormatter)];
+}
