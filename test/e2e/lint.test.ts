@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LintThread } from '../../src/services/threads/lintThread.ts';
 import { projects } from '../corpus/projects.ts';
-import { producerSource, TestFolder } from '../unit/services/lint/testFolder.ts';
+import { producerSource, TestFolder } from '../unit/analysis/workspace/testFolder.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 

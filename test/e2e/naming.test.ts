@@ -10,7 +10,7 @@ import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { errorNames, eventually } from '../conformance/support.ts';
-import { producerSource } from '../unit/services/lint/testFolder.ts';
+import { producerSource } from '../unit/analysis/workspace/testFolder.ts';
 import {
   captureTestEnd,
   dashboardFrame,

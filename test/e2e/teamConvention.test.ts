@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { producerSource } from '../unit/services/lint/testFolder.ts';
+import { producerSource } from '../unit/analysis/workspace/testFolder.ts';
 import { captureTestEnd, openWorkbench, pickItem, runCommand, type Workbench } from './workbench.ts';
 
 const events = ['packed', 'weighed', 'labelled', 'loaded', 'delivered', 'returned'];

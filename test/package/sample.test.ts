@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { Kafka, logLevel } from 'kafkajs';
 import { waitForResult } from '../conformance/eddy/waitForResult.ts';
-import { TestFolder } from '../unit/services/lint/testFolder.ts';
+import { TestFolder } from '../unit/analysis/workspace/testFolder.ts';
 import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
 
 const folder = new TestFolder();

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Cluster, startCluster as StartCluster } from '../../../src/package/index.d.cts';
-import { TestFolder } from '../../unit/services/lint/testFolder.ts';
+import { TestFolder } from '../../unit/analysis/workspace/testFolder.ts';
 import { eventually } from '../support.ts';
 
 const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(

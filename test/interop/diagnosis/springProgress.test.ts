@@ -17,7 +17,7 @@ import type { KafkaServer } from '../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import { WorkspaceFindingsReader } from '../../../src/services/project/workspaceFindingsReader.ts';
 import { eventually } from '../../conformance/support.ts';
-import { installedGrammars } from '../../unit/services/lint/installedGrammars.ts';
+import { installedGrammars } from '../../unit/analysis/workspace/analysis/installedGrammars.ts';
 import { compileJava, javaFlags } from '../javaPrograms.ts';
 
 const folder = join(import.meta.dirname, '../java-spring-progress');

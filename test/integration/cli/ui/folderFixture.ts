@@ -15,8 +15,8 @@ import { createDashboardSession } from '../../../../src/views/dashboard/createDa
 import type { DashboardUpdate } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import type { DashboardHost, PickEntry } from '../../../../src/views/dashboard/host/dashboardHost.ts';
 import { cleanUp } from '../../../conformance/support.ts';
-import { installedGrammars } from '../../../unit/services/lint/installedGrammars.ts';
-import { TestFolder } from '../../../unit/services/lint/testFolder.ts';
+import { installedGrammars } from '../../../unit/analysis/workspace/analysis/installedGrammars.ts';
+import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
 
 /** Starts a cluster that reports another host name, like one behind a tunnel. */
 export async function onOtherMachine<Result>(start: () => Promise<Result>): Promise<Result> {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { FolderScanner } from '../../../../src/analysis/workspace/workspaceIndex.ts';
 import type { DashboardProject } from '../../../../src/views/dashboard/dashboardInputs.ts';
 import { eventually } from '../../../conformance/support.ts';
-import { producerSource } from '../../../unit/services/lint/testFolder.ts';
+import { producerSource } from '../../../unit/analysis/workspace/testFolder.ts';
 import { useFolderFixture } from './folderFixture.ts';
 
 const springService = {

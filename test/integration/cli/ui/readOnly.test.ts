@@ -8,7 +8,7 @@ import type { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { startPracticeConsumer } from '../../../../src/client/consume/practiceConsumer.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { eventually } from '../../../conformance/support.ts';
-import { producerSource } from '../../../unit/services/lint/testFolder.ts';
+import { producerSource } from '../../../unit/analysis/workspace/testFolder.ts';
 import { draft, onOtherMachine, useFolderFixture } from './folderFixture.ts';
 
 const watch = { group: 'billing', topic: 'orders' };

@@ -9,8 +9,8 @@ import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
 import { joinGroupApi } from '../../../../src/formats/protocol/messages/joinGroup.ts';
 import { RawConnection } from '../../../conformance/raw/connection.ts';
+import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
 import { jsonRecord, statusValue } from '../../../unit/cluster/diagnosis/connect/connectRecords.ts';
-import { TestFolder } from '../../../unit/services/lint/testFolder.ts';
 
 const failed = jsonRecord('status-task-cdc-0', statusValue('FAILED', { trace: 'a.SqlException: no slot' }));
 const running = jsonRecord('status-task-cdc-0', statusValue('RUNNING'));

@@ -5,7 +5,7 @@ import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import fastCheck from 'fast-check';
 import { walkFiles } from '../../../../src/analysis/workspace/files/walk.ts';
-import { TestFolder } from '../../../unit/services/lint/testFolder.ts';
+import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
 
 const env = {
   ...process.env,

@@ -13,8 +13,8 @@ import {
   confirmUntypedStalls,
   WorkspaceFindingsReader,
 } from '../../../../src/services/project/workspaceFindingsReader.ts';
-import { installedGrammars } from '../../../unit/services/lint/installedGrammars.ts';
-import { TestFolder } from '../../../unit/services/lint/testFolder.ts';
+import { installedGrammars } from '../../../unit/analysis/workspace/analysis/installedGrammars.ts';
+import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
 import { asOtherKafka } from '../../client/asOtherKafka.ts';
 
 const deserializer =

@@ -6,8 +6,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { ScanProgress } from '../../../../src/analysis/workspace/control.ts';
 import { LintThread } from '../../../../src/services/threads/lintThread.ts';
+import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
 import { useFakeClock } from '../../../unit/fakeClock.ts';
-import { TestFolder } from '../../../unit/services/lint/testFolder.ts';
 
 const hangingWorker = `const { parentPort } = require('node:worker_threads');
 parentPort.on('message', ({ id, folder, paths, excluded }) => {

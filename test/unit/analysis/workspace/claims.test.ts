@@ -1,8 +1,8 @@
 /** Weak evidence must not become an arrow, and imports lead to the file that the compiler would read. */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
-import { installedGrammars } from '../../services/lint/installedGrammars.ts';
-import { TestFolder } from '../../services/lint/testFolder.ts';
+import { installedGrammars } from './analysis/installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
 
 const kafkaJs = `import { Kafka } from 'kafkajs';
 const producer = new Kafka({}).producer();

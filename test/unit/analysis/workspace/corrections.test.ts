@@ -5,8 +5,8 @@ import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import { servicesFilePath } from '../../../../src/analysis/workspace/model/servicesFile.ts';
 import { buildWorkspaceModel } from '../../../../src/analysis/workspace/model/workspaceModel.ts';
 import { runLintCommand, type Scanner } from '../../../../src/services/lint/command.ts';
-import { installedGrammars } from '../../services/lint/installedGrammars.ts';
-import { TestFolder } from '../../services/lint/testFolder.ts';
+import { installedGrammars } from './analysis/installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
 
 const imports = `import org.springframework.kafka.annotation.KafkaListener;
 import org.apache.kafka.clients.admin.NewTopic;\n`;

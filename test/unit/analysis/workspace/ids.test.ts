@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import { getValue } from '../../../../src/analysis/workspace/model/fact.ts';
-import { installedGrammars } from '../../services/lint/installedGrammars.ts';
-import { TestFolder } from '../../services/lint/testFolder.ts';
+import { installedGrammars } from './analysis/installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
 
 type Files = Readonly<Record<string, string>>;
 

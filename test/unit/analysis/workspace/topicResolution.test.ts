@@ -4,8 +4,8 @@ import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import { findMismatchedTopics } from '../../../../src/analysis/workspace/model/mismatchedTopics.ts';
 import { topicLocations } from '../../../../src/analysis/workspace/model/topicMap.ts';
 import { unresolvedLocations } from '../../../../src/analysis/workspace/model/unresolvedLocations.ts';
-import { installedGrammars } from '../../services/lint/installedGrammars.ts';
-import { producerSource, TestFolder } from '../../services/lint/testFolder.ts';
+import { installedGrammars } from './analysis/installedGrammars.ts';
+import { producerSource, TestFolder } from './testFolder.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -8,7 +8,7 @@ import {
 import { buildWorkspaceModel } from '../../../../src/analysis/workspace/model/workspaceModel.ts';
 import { WorkspaceIndex } from '../../../../src/analysis/workspace/workspaceIndex.ts';
 import { useFakeClock } from '../../fakeClock.ts';
-import { installedGrammars } from '../../services/lint/installedGrammars.ts';
+import { installedGrammars } from './analysis/installedGrammars.ts';
 
 const root = '/projects/shop';
 const use = { name: 'orders', role: 'reads', path: 'lib/A.java', line: 1, serviceFolder: '.' } as const;

@@ -4,8 +4,8 @@ import { symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { runLintCommand } from '../../../../src/services/lint/command.ts';
 import type { TerminalInfo } from '../../../../src/services/lint/report/terminalReport.ts';
-import { scannerInThisThread } from './installedGrammars.ts';
-import { producerSource, TestFolder, whileUnreadable } from './testFolder.ts';
+import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
+import { producerSource, TestFolder, whileUnreadable } from '../../analysis/workspace/testFolder.ts';
 
 interface CommandResult {
   readonly code: number;

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runLintCommand } from '../../../../src/services/lint/command.ts';
-import { scannerInThisThread } from './installedGrammars.ts';
-import { producerSource, TestFolder } from './testFolder.ts';
+import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
+import { producerSource, TestFolder } from '../../analysis/workspace/testFolder.ts';
 
 describe('eddy lint --suggest-convention', () => {
   const folder = new TestFolder();

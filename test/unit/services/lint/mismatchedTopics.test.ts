@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { runLintCommand } from '../../../../src/services/lint/command.ts';
 import type { TerminalInfo } from '../../../../src/services/lint/report/terminalReport.ts';
-import { scannerInThisThread } from './installedGrammars.ts';
-import { producerSource, TestFolder } from './testFolder.ts';
+import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
+import { producerSource, TestFolder } from '../../analysis/workspace/testFolder.ts';
 
 async function lint(args: readonly string[], terminal?: TerminalInfo) {
   const output = { stdout: '', stderr: '' };

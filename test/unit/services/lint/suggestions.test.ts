@@ -6,8 +6,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runLintCommand } from '../../../../src/services/lint/command.ts';
-import { scannerInThisThread } from './installedGrammars.ts';
-import { producerSource, TestFolder } from './testFolder.ts';
+import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
+import { producerSource, TestFolder } from '../../analysis/workspace/testFolder.ts';
 
 function consumerSource(topic: string): string {
   return `import { Kafka } from 'kafkajs';\nawait new Kafka({}).consumer({}).subscribe({ topic: '${topic}' });\n`;

@@ -1,8 +1,8 @@
 /** Tests the report of a published type for which a listener has no handler. */
 import assert from 'node:assert/strict';
 import { runLintCommand } from '../../../../src/services/lint/command.ts';
-import { scannerInThisThread } from './installedGrammars.ts';
-import { TestFolder } from './testFolder.ts';
+import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
+import { TestFolder } from '../../analysis/workspace/testFolder.ts';
 
 const topic = 'shop.order.event.changed.v1';
 const json = 'org.springframework.kafka.support.serializer.Json';

@@ -5,8 +5,8 @@ import { buildWorkspaceModel } from '../../../../src/analysis/workspace/model/wo
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { unreadableType } from '../../../../src/cluster/diagnosis/rules/unreadableType.ts';
 import { findUnreadableType } from '../../../../src/services/project/findUnreadableType.ts';
-import { installedGrammars } from '../lint/installedGrammars.ts';
-import { TestFolder } from '../lint/testFolder.ts';
+import { installedGrammars } from '../../analysis/workspace/analysis/installedGrammars.ts';
+import { TestFolder } from '../../analysis/workspace/testFolder.ts';
 
 type Files = Readonly<Record<string, string>>;
 

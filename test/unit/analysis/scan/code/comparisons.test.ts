@@ -1,7 +1,7 @@
 /** Tests code that compares the topic of a record with a string, in each language. */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../../src/analysis/workspace/analysis/findNamesInFile.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
+import { installedGrammars } from '../../workspace/analysis/installedGrammars.ts';
 
 const programs: Readonly<Record<string, readonly [text: string, names: readonly string[]]>> = {
   'a.ts': [

@@ -16,7 +16,7 @@ import {
   readProgram,
 } from '../../../../../src/analysis/scan/code/syntax/readProgram.ts';
 import type { GrammarName } from '../../../../../src/analysis/scan/recogniser.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
+import { installedGrammars } from '../../workspace/analysis/installedGrammars.ts';
 
 const syntaxes = {
   java: javaSyntax,

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../../src/analysis/workspace/analysis/findNamesInFile.ts';
 import { isShortRun } from '../../../../shortRun.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
+import { installedGrammars } from '../../workspace/analysis/installedGrammars.ts';
 
 // A short run checks only the results.
 const lineCount = isShortRun ? 300 : 3_000;

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../../src/analysis/workspace/analysis/findNamesInFile.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
+import { installedGrammars } from '../../workspace/analysis/installedGrammars.ts';
 
 async function findNames(path: string, text: string): Promise<readonly string[]> {
   const { names } = await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() });

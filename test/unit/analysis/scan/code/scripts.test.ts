@@ -1,7 +1,7 @@
 /** Tests edge cases in TypeScript, Python, Ruby and PHP, and that the analysis always terminates. */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../../src/analysis/workspace/analysis/findNamesInFile.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
+import { installedGrammars } from '../../workspace/analysis/installedGrammars.ts';
 
 async function findOccurrences(path: string, text: string) {
   return (await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() })).names;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { mayDependOn } from '../../../../../src/analysis/workspace/modules/mayDependOn.ts';
-import { TestFolder } from '../../../services/lint/testFolder.ts';
+import { TestFolder } from '../testFolder.ts';
 
 const pom = (group: string, parent = ''): string =>
   `<project>${parent}<dependencies><dependency><groupId>${group}</groupId></dependency></dependencies></project>`;

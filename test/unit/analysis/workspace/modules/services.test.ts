@@ -1,8 +1,8 @@
 /** The service that each use belongs to. In the expectations, `?` marks an inferred service. */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../../src/analysis/workspace/folderScan.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
-import { TestFolder } from '../../../services/lint/testFolder.ts';
+import { installedGrammars } from '../analysis/installedGrammars.ts';
+import { TestFolder } from '../testFolder.ts';
 
 type Files = Readonly<Record<string, string>>;
 

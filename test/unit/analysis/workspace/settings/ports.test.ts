@@ -4,8 +4,8 @@ import { FolderScan } from '../../../../../src/analysis/workspace/folderScan.ts'
 import { findConfiguredPorts } from '../../../../../src/analysis/workspace/settingsBundle.ts';
 import { configRules } from '../../../../../src/cluster/server/configRules.ts';
 import { importCompose } from '../../../../../src/services/project/compose/importCompose.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
-import { producerSource, TestFolder } from '../../../services/lint/testFolder.ts';
+import { installedGrammars } from '../analysis/installedGrammars.ts';
+import { producerSource, TestFolder } from '../testFolder.ts';
 
 const compose = `services:
   kafka: { image: apache/kafka, environment: { KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092" } }

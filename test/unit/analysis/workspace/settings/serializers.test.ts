@@ -1,8 +1,8 @@
 /** Tests how the serializers in configuration files become the formats and headers of a topic. */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../../src/analysis/workspace/folderScan.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
-import { TestFolder } from '../../../services/lint/testFolder.ts';
+import { installedGrammars } from '../analysis/installedGrammars.ts';
+import { TestFolder } from '../testFolder.ts';
 
 const kafka = 'org.apache.kafka.common.serialization';
 const spring = 'org.springframework.kafka.support.serializer';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readServiceSettings } from '../../../../../src/analysis/workspace/settings/readServiceSettings.ts';
 import { SettingsFiles } from '../../../../../src/analysis/workspace/settings/settingsFiles.ts';
-import { scanPayloads } from '../../../services/lint/payload/scanPayloads.ts';
+import { scanPayloads } from '../../scan/payload/scanPayloads.ts';
 
 type Files = Readonly<Record<string, string>>;
 

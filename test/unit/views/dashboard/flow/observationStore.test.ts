@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { ObservationStore } from '../../../../../src/views/dashboard/flow/observationStore.ts';
-import { TestFolder } from '../../../services/lint/testFolder.ts';
+import { TestFolder } from '../../../analysis/workspace/testFolder.ts';
 
 function add(store: ObservationStore, topic: string): Promise<void> {
   const group = { folder: '/shop', kind: 'group', id: 'clerks', match: 'process', wasInCode: false } as const;

@@ -14,8 +14,8 @@ import { toProducerText } from '../../../../../src/formats/messages/producerForm
 import { createTypeSample } from '../../../../../src/formats/messages/shape/createTypeSample.ts';
 import { createTopicSample } from '../../../../../src/services/run/topicSample.ts';
 import { keepTestMessage } from '../../../../../src/views/dashboard/publish/keepTestMessage.ts';
-import { installedGrammars } from '../../../services/lint/installedGrammars.ts';
-import { TestFolder } from '../../../services/lint/testFolder.ts';
+import { installedGrammars } from '../../../analysis/workspace/analysis/installedGrammars.ts';
+import { TestFolder } from '../../../analysis/workspace/testFolder.ts';
 
 const order: ProducerText = { ...emptyText, tombstone: false, topic: 'orders', value: '{"id":1}' };
 const ownBlock = 'PRODUCER mine\ntopic: orders\n{"type":"a"}';
