@@ -3,7 +3,7 @@
  * null data.
  */
 
-/** These two format names must match those in `src/formats/kafkaFile/producerText.ts` and `jsonPragmas.ts`. */
+/** These two format names must match those in `kafkaFile/producerText.ts` and `jsonPragmas.ts`. */
 export const emptyFormat = 'empty';
 export const nullFormat = 'null';
 

@@ -1,7 +1,7 @@
 /**
  * The messages between the cluster's worker thread and its host, which is the extension or the command line.
  * Kafka records never pass through this channel, only through the Kafka ports. These types are the only part
- * of `server/` that `ui/` may import.
+ * of `server/` that `editor/` may import.
  */
 
 import type { JsonWebKey } from 'node:crypto';

@@ -30,7 +30,8 @@ import type { LifecycleCommand } from '../../services/clusters/embedded/lifecycl
 import { hasRunningMajority } from '../../services/clusters/embedded/majority.ts';
 import { findRegistry } from '../../services/clusters/embedded/probe.ts';
 import { RunTracker } from '../../services/clusters/embedded/runTracker.ts';
-import { type DataPlace, getPlaceDirectory } from '../../services/clusters/embedded/savedDataStore.ts';
+import { getPlaceDirectory } from '../../services/clusters/embedded/savedDataStore.ts';
+import { readAutoCreateTopics } from '../../services/clusters/embedded/serverOptions.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import { withStartupMarker } from '../../services/project/startupMarker.ts';
 import { createClusterWorker } from '../../services/threads/controlChannel.ts';
@@ -135,10 +136,7 @@ export class LocalCluster implements vscode.Disposable {
   /** Kafka's `auto.create.topics.enable`. Undefined unless the cluster runs in this window. */
   get autoCreatesTopics(): boolean | undefined {
     if (this.status.kind !== 'running') return undefined;
-    const config = this.#lifecycle.options?.configs?.['auto.create.topics.enable'];
-    return config === undefined
-      ? this.#lifecycle.options?.autoCreateTopics
-      : config.trim().toLowerCase() === 'true';
+    return readAutoCreateTopics(this.#lifecycle.options);
   }
 
   /** The workspace's cluster file. Undefined unless a cluster runs here or is attached. */
@@ -296,7 +294,7 @@ export class LocalCluster implements vscode.Disposable {
         this.#attach({ bootstrapServers, owner, schemaRegistry });
       },
       showPortConflict: (port, options) => this.#showPortConflict(port, options),
-      notify: (notice) => void notifyLifecycle(notice, this.#findSavedPlace(), this.#log),
+      notify: (notice) => void notifyLifecycle(notice, this.#lifecycle.savedPlace, this.#log),
       onDidChangeSavedData: () => this.#statusChanged.fire(),
     };
   }
@@ -331,12 +329,6 @@ export class LocalCluster implements vscode.Disposable {
     this.#conflict = await inspectPortConflict(port, options, this.#attachClient);
     if (this.#conflict.isLocalEddy) this.attachToPortOwner();
     else void notifyPortConflict(this.#conflict);
-  }
-
-  /** Returns the place of the last cluster, if it has saved data there. */
-  #findSavedPlace(): DataPlace | undefined {
-    if (this.isPersistent) return 'disk';
-    return this.#lifecycle.savedData.find(({ place }) => place === 'memory')?.place;
   }
 
   /** Waits for the seed files of a pending start. */
@@ -394,7 +386,7 @@ export class LocalCluster implements vscode.Disposable {
       void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
       if (status.kind === 'failed' && this.#lastStatusKind === 'running') {
         void this.#runTracker.markEnded();
-        void offerRestart(status.reason, this.#findSavedPlace(), this.#log);
+        void offerRestart(status.reason, this.#lifecycle.savedPlace, this.#log);
       }
       this.#lastStatusKind = status.kind;
     }

@@ -1,6 +1,6 @@
 /**
  * The types of all messages between the extension host ("the host") and the dashboard's webview. This is the
- * only file of `src/views/dashboard` that the webview imports. The webview imports only types, so its bundle does
+ * only file of this folder that the webview imports. The webview imports only types, so its bundle does
  * not contain the request schemas.
  */
 

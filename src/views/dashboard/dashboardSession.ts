@@ -28,7 +28,8 @@ import { type GroupsDependencies, GroupsSession } from './groups/groupsSession.t
 import { type FiltersDependencies, FiltersSession } from './messages/filtersSession.ts';
 import { type MessagesDependencies, MessagesSession } from './messages/messagesSession.ts';
 import { ProgressSession } from './progress/progressSession.ts';
-import { type PublishDependencies, PublishSession } from './publish/publishSession.ts';
+import type { PublishDependencies } from './publish/publishDependencies.ts';
+import { PublishSession } from './publish/publishSession.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from './viewSession.ts';
 
 export interface SessionDependencies

@@ -71,6 +71,12 @@ export class ClusterLifecycle {
     return this.#savedData;
   }
 
+  /** The place of the last cluster, if it has saved data there. */
+  get savedPlace(): DataPlace | undefined {
+    if (this.options?.storage !== undefined) return 'disk';
+    return this.savedData.find(({ place }) => place === 'memory')?.place;
+  }
+
   /** Reads the saved data, and resumes the previous window's cluster. Call this before any command. */
   open(): Promise<void> {
     return this.#enqueue(async (signal) => {

@@ -84,6 +84,13 @@ export function isContainerPort({ containers }: ServerOptions, port: number): bo
   return addresses.some(({ loopbackPort }) => loopbackPort === port);
 }
 
+/** The broker config `auto.create.topics.enable` overrides the option. */
+export function readAutoCreateTopics(options: ServerOptions | undefined): boolean | undefined {
+  const config = options?.configs?.['auto.create.topics.enable'];
+  if (config === undefined) return options?.autoCreateTopics;
+  return config.trim().toLowerCase() === 'true';
+}
+
 /** Fallback ports are far apart, because Hyper-V reserves adjacent ranges of 100 ports. */
 export const fallbackPortDistance = 10_000;
 const fallbackFirstPorts = [1, 2, 3].map((step) => 9_092 + step * fallbackPortDistance);

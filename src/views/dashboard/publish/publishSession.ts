@@ -3,7 +3,6 @@
  */
 
 import { toKafkaError } from '../../../client/errors.ts';
-import type { ClusterProfile } from '../../../client/model.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { followTopic, type SendSettings } from '../../../client/produce/sendSettings.ts';
 import {
@@ -11,11 +10,8 @@ import {
   readProducerText,
   writeProducerText,
 } from '../../../formats/kafkaFile/producerText.ts';
-import type { KafkaFileProblem } from '../../../formats/kafkaFile/syntax.ts';
-import type { Activities } from '../../../services/clusters/live/activities.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type {
-  ClusterChoices,
   DashboardViewId,
   Draft,
   DraftProblem,
@@ -23,41 +19,15 @@ import type {
   ScheduleStatus,
 } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
-import { type AdvisorDependencies, DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
+import { DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
 import { DraftInspector } from './draftInspector.ts';
 import { DraftSchemas } from './draftSchemas.ts';
-import type { TopicDefaults, TopicNameRules } from './inspectDraft.ts';
 import { withIsrShortage } from './isrShortage.ts';
 import { LargeValue } from './largeValue.ts';
-import type { LargeValueStore } from './largeValueStore.ts';
-import type { PublishedFiles } from './publishedFiles.ts';
+import type { PublishDependencies } from './publishDependencies.ts';
 import { PublishHistory } from './publishHistory.ts';
 import { mergePublishResults, type PublishOutcome, publish } from './publishing.ts';
 import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
-
-export interface PublishDependencies extends AdvisorDependencies {
-  readonly rules: TopicNameRules;
-  /** Returns the configured partition and replica counts for a new topic. */
-  topicDefaults(): TopicDefaults;
-  explainNaming(): void;
-  clusters(): ClusterChoices;
-  startCluster(): Promise<unknown>;
-  /** Returns the localized message for a template or format problem. */
-  problemText(problem: KafkaFileProblem): string;
-  /** The localized message that is shown if the pasted text contains no PRODUCER block. */
-  readonly noProducerText: string;
-  readClipboard(): Promise<string>;
-  /** Opens the text as an untitled .kafka document. */
-  openKafkaText(text: string): Promise<void>;
-  /** Publishes messages from a file. Prompts for a topic if it is undefined. */
-  publishFile(topic: string | undefined): Promise<void>;
-  confirmMany(profile: ClusterProfile, topic: string, count: number): Promise<boolean>;
-  readonly publishedFiles: PublishedFiles;
-  every(intervalMs: number, tick: () => void): () => void;
-  readonly activities: Activities;
-  /** Persists a large form value across restarts. */
-  readonly largeValueStore: LargeValueStore;
-}
 
 interface PreparedSend extends PlannedDraft {
   readonly id: string;

@@ -5,7 +5,6 @@ import {
   type Argument,
   createMethodCall,
   type Expression,
-  type StringLiteral,
   simpleName,
   simpleTypeName,
 } from '../../program.ts';
@@ -49,6 +48,7 @@ import type { DeclarationCollector, ReadExpression } from '../../syntax/readProg
 import { ScopeFinder, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { readInjectedValue } from './injectedValue.ts';
+import { readKotlinString } from './readKotlinString.ts';
 
 const scopeFinder = new ScopeFinder({
   classes: 'class_declaration object_declaration',
@@ -61,7 +61,7 @@ const nonValueTypes = new Set(['user_type', 'nullable_type', 'function_type', 'm
 
 export const kotlinSyntax = createSyntax({
   expressions: {
-    'string_literal multiline_string_literal': readString,
+    'string_literal multiline_string_literal': readKotlinString,
     'identifier this_expression': identifier,
     user_type: (node) => createReference(namedChildren(node).findLast(isName)?.text ?? '', node.startIndex),
     navigation_expression: member(0, -1),
@@ -198,38 +198,6 @@ function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argumen
       };
     });
   });
-}
-
-/** Reads a string literal with its interpolations. `\$` starts a Spring placeholder and is left unchanged. */
-function readString(node: SyntaxNode, read: ReadExpression): Expression | undefined {
-  const quotes = node.type === 'string_literal' ? 1 : 3;
-  const start = node.startIndex + quotes;
-  const content = node.text.slice(quotes, -quotes);
-  const interpolations = namedChildren(node).filter(({ type }) => type === 'interpolation');
-  const parts: Expression[] = [];
-  let literalStart = 0;
-  const addLiteral = (end: number) => {
-    if (end > literalStart) parts.push(createLiteral(content.slice(literalStart, end), start + literalStart));
-  };
-  for (const { 0: matchedText, 1: variableName, index } of content.matchAll(
-    /(?<!\\)\$(?:\{[^}]*\}|([A-Za-z_]\w*))/g,
-  )) {
-    addLiteral(index);
-    const interpolation = interpolations.find(({ startIndex }) => startIndex === start + index);
-    parts.push(
-      variableName === undefined
-        ? read(childAt(interpolation, 0))
-        : createReference(variableName, start + index + 1),
-    );
-    literalStart = index + matchedText.length;
-  }
-  if (parts.length === 0) return createLiteral(content, start);
-  addLiteral(content.length);
-  return { kind: 'concatenation', parts };
-}
-
-function createLiteral(value: string, start: number): StringLiteral {
-  return { kind: 'text', value, start, end: start + value.length };
 }
 
 function collectImport(node: SyntaxNode, collector: DeclarationCollector): void {
