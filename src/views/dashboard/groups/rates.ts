@@ -17,6 +17,8 @@ const idleWindowMs = 5_000;
 /** The window for sparse samples. One commit more or less must not look like a trend. */
 const sparseWindowMs = 60_000;
 const minSpanMs = 900;
+/** The lag that 0.5 messages per second cause between two commits that are a minute apart. */
+const maxSlowLag = 30;
 
 export interface PartitionRates {
   readonly producedPerSecond: number | undefined;
@@ -64,9 +66,12 @@ export function computeLagTrend(rates: PartitionRates, lag: number | undefined):
   const difference = producedPerSecond - consumedPerSecond;
   // A lag that the consumer can process in three seconds is normal between two commits, and is not a backlog.
   const isSmallLag = lag <= Math.max(1, consumedPerSecond * 3) && difference > 0;
+  const isStalled = consumedPerSecond === 0 && lag > maxSlowLag;
+  // Even slow growth of a stalled backlog is a trend. A rate below 0.05 would be shown as 0.0.
+  const minDifference = isStalled ? 0.05 : 0.5;
   if (
     isSmallLag ||
-    Math.abs(difference) < Math.max(0.5, Math.max(producedPerSecond, consumedPerSecond) / 10) ||
+    Math.abs(difference) < Math.max(minDifference, Math.max(producedPerSecond, consumedPerSecond) / 10) ||
     lag === 0
   ) {
     return { kind: 'steady' };

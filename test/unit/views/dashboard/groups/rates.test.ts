@@ -62,6 +62,13 @@ describe('partition rates', () => {
     assert.deepEqual(computeLagTrend(rates, 60), { kind: 'rising', perSecond: 1 });
   });
 
+  it('reports slow growth as rising only for a backlog without commits', () => {
+    assert.equal(computeLagTrend({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 2).kind, 'steady');
+    assert.equal(computeLagTrend({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 126).kind, 'rising');
+    assert.equal(computeLagTrend({ producedPerSecond: 0.6, consumedPerSecond: 0.2 }, 126).kind, 'steady');
+    assert.equal(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 0 }, 126).kind, 'steady');
+  });
+
   it('smooths commits that arrive every five seconds', () => {
     const committed = steady(31, 0, 0).map((_, index) => Math.floor(index / 5) * 160);
     const { consumedPerSecond } = computePartitionRates(samplesPerSecond(steady(31, 100, 32), committed), 0);
