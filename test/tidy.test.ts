@@ -10,6 +10,7 @@ import {
   findForbiddenImports,
   findImpureCode,
   findLintBypasses,
+  findLocalImports,
   findLongFunctions,
   findMissingHeader,
   findWideComments,
@@ -53,6 +54,26 @@ describe('project code rules', () => {
   it('finds no import cycles between sibling folders', () => {
     const paths = sources.filter((path) => /^(src|webview)\//.test(path));
     assert.deepEqual(findFolderCycles(new Map(paths.map((path) => [path, read(path)]))), []);
+  });
+});
+
+describe('the diagram in src/README.md', () => {
+  const rows = read('src/README.md').match(/^│.*│/gm) ?? [];
+  const findRow = (path: string): number => rows.findIndex((row) => row.includes(` ${path.split('/')[1]}/ `));
+  const paths = sources.filter((path) => /^src\/[^/]+\//.test(path));
+
+  it('shows every top folder', () => {
+    const missing = paths.filter((path) => findRow(path) === -1);
+    assert.deepEqual(missing, []);
+  });
+
+  it('has no folder that imports from a higher row', () => {
+    const upwardImports = paths.flatMap((path) =>
+      findLocalImports(path, read(path))
+        .filter(({ target }) => findRow(target) < findRow(path))
+        .map(({ target }) => `${path} imports ${target}`),
+    );
+    assert.deepEqual(upwardImports, []);
   });
 });
 

@@ -362,7 +362,7 @@ interface Import {
   readonly typeOnly: boolean;
 }
 
-function findLocalImports(path: string, text: string): Import[] {
+export function findLocalImports(path: string, text: string): Import[] {
   const pattern =
     /^(?:import|export)\s+(type\s+)?(?:[\w*{}\s,$]+?\s+from\s+)?['"]([^'"\n]+)['"]|\bimport\(\s*['"]([^'"\n]+)['"]\s*\)/gm;
   return [...text.matchAll(pattern)].flatMap(([, type, named, dynamic]) => {

@@ -11,7 +11,7 @@ import { runLint } from '../../../src/services/lint/runLint.ts';
 type Command = (args: readonly string[]) => Promise<unknown>;
 
 const root = dirname(findPackageJSON(import.meta.url) ?? assert.fail('There is no package.json'));
-const commandPaths = globSync('src/**/cli/**/*Command.ts', { cwd: root });
+const commandPaths = globSync('src/cli/**/*Command.ts', { cwd: root });
 
 /** Returns the long and short options, with their dashes. */
 export async function listParsedOptions(name: string): Promise<readonly string[]> {
