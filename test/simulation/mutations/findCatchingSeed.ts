@@ -46,5 +46,5 @@ function* histories(mutation: Mutation, seeds: number, first: number | undefined
 }
 
 function isQuorumMutation({ file }: Mutation): boolean {
-  return file.startsWith('broker/quorum/');
+  return file.startsWith('cluster/broker/quorum/');
 }
