@@ -3,14 +3,14 @@
  * It samples the disks of all nodes, so it needs no running worker, no leader and no earlier observation.
  */
 
-import { codecs } from '../../formats/compression/codecs.ts';
-import { isControl, RecordError, readLastOffset } from '../../formats/protocol/recordBatch.ts';
-import { type DecodedRecord, decodeRecords } from '../../formats/protocol/records.ts';
+import { isControl, readLastOffset } from '../../formats/protocol/recordBatch.ts';
+import type { DecodedRecord } from '../../formats/protocol/records.ts';
 import type { Cluster } from '../broker/cluster.ts';
 import { isInternalTopic } from '../broker/internalTopics.ts';
 import type { Log } from '../broker/log/log.ts';
 import type { ConnectTopicRole } from '../diagnosis/connect/connectState.ts';
 import { findRoleByRecord, provesWorker } from '../diagnosis/connect/topicRole.ts';
+import { decodeFrom } from './monitor/logCursor.ts';
 
 /** Tombstones do not count, because deleted connectors can leave many of them. */
 const maxValuesPerSample = 10;
@@ -50,7 +50,7 @@ function findRole(log: Log): ConnectTopicRole | undefined {
 function findRoleAt(log: Log, offset: number): ConnectTopicRole | undefined {
   let valueCount = 0;
   for (const record of readSample(log, offset)) {
-    if (record.offset < offset || record.value === null) continue;
+    if (record.value === null) continue;
     const role = findRoleByRecord(record);
     if (role !== undefined) return role;
     valueCount++;
@@ -67,11 +67,6 @@ function* readSample(log: Log, offset: number): Generator<DecodedRecord> {
     if (batch === undefined) return;
     sizeBytes += batch.length;
     nextOffset = readLastOffset(batch, 0) + 1;
-    try {
-      if (!isControl(batch, 0)) yield* decodeRecords(batch, codecs);
-    } catch (error) {
-      // Brokers store a batch without opening it, so it can be malformed.
-      if (!(error instanceof RecordError)) throw error;
-    }
+    if (!isControl(batch, 0)) yield* decodeFrom(batch, offset);
   }
 }

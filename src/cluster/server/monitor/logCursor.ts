@@ -43,7 +43,8 @@ export class LogCursor {
   }
 }
 
-function* decodeFrom(batch: Buffer, offset: number): Generator<DecodedRecord> {
+/** Yields the records at or after the offset, and stops at the first malformed one. */
+export function* decodeFrom(batch: Buffer, offset: number): Generator<DecodedRecord> {
   try {
     for (const record of decodeRecords(batch, codecs)) if (record.offset >= offset) yield record;
   } catch (error) {
