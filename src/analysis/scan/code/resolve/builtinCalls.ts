@@ -26,7 +26,6 @@ import {
   simpleName,
   unknownValue,
 } from '../program.ts';
-import { readLiteralMember } from '../readLiteralMember.ts';
 import { collectionViews, createSequence, getJoinedParts, joinCall, listKeys } from './lists.ts';
 import {
   createMapFromArguments,
@@ -34,6 +33,7 @@ import {
   createPairFromArguments,
   getConstants,
 } from './mappings.ts';
+import { readLiteralMember } from './readLiteralMember.ts';
 import type { ResolvedValues } from './resolvedValues.ts';
 import { markVariableDefaults, resolveDefault, resolveSettingLookup } from './settingLookups.ts';
 import { fillTemplate, splitLiteral } from './stringLiterals.ts';

@@ -5,7 +5,6 @@
 
 import { addTo } from '../../../../base/multimap.ts';
 import { addCall, moduleReference, putCall, selfReference } from '../callPatterns.ts';
-import { findOwnMembers } from '../findOwnMembers.ts';
 import {
   type Argument,
   type Call,
@@ -18,6 +17,7 @@ import {
   simpleTypeName,
 } from '../program.ts';
 import { toPropertyKey } from './accessPath.ts';
+import { findOwnMembers } from './findOwnMembers.ts';
 import { type ClassHeader, findClassHeaders, findExportedNames } from './outline.ts';
 import { ScopeTree } from './scopeTree.ts';
 import { findSettingsPrefixes } from './sections.ts';

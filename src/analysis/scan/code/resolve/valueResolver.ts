@@ -19,7 +19,6 @@ import {
   toPropertyName,
   unknownValue,
 } from '../program.ts';
-import { readLiteralMember } from '../readLiteralMember.ts';
 import type { WorkBudget } from '../workBudget.ts';
 import { resolveBuiltinCall } from './builtinCalls.ts';
 import { findPropertyArgument } from './constructions.ts';
@@ -32,6 +31,7 @@ import {
   getMappingValues,
 } from './mappings.ts';
 import { type MemberRead, MemberResolver, toMemberRead } from './memberResolver.ts';
+import { readLiteralMember } from './readLiteralMember.ts';
 import { deduplicateAndLimit, isConcrete, isSupplied, type ResolvedValues } from './resolvedValues.ts';
 import { resolveExtendedName } from './resolveExtendedName.ts';
 import { bindToSettings, sectionFromName, sectionToSetting, toKnownText } from './sections.ts';

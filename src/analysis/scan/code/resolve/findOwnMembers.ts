@@ -1,6 +1,6 @@
 /** Resolves `this.name` for a constructor's or an inherited property, whose declaration is not in scope. */
-import type { Declaration } from './program.ts';
-import type { SymbolDeclarations } from './resolve/symbolDeclarations.ts';
+import type { Declaration } from '../program.ts';
+import type { SymbolDeclarations } from './symbolDeclarations.ts';
 
 interface Classes {
   classAt(offset: number): string | undefined;

@@ -1,7 +1,7 @@
 /** Reads a member or an item of a mapping, list or string. */
 
-import { anyElement, type Expression } from './program.ts';
-import { getMappingValues } from './resolve/mappings.ts';
+import { anyElement, type Expression } from '../program.ts';
+import { getMappingValues } from './mappings.ts';
 
 /** Members of a string or list whose value is neither the string nor the first item. */
 const computedMember = /^(?:-\d+|length|size|count|last|lastIndex|tail|to(?:Upper|Lower)Case)$/i;
@@ -17,6 +17,6 @@ export function readLiteralMember(literal: Expression, name: string): readonly E
   if (literal.kind !== 'text') return [];
   // `Topics.ORDERS.value`, where the enum entry has already resolved to its string.
   if (!isIndex) return [literal];
-  // A string that was not split stands for a list with one item, such as a variadic argument.
+  // A string that was not split is treated as a list with one item. A variadic argument is an example.
   return index === (literal.pieceIndex ?? 0) ? [literal] : [];
 }
