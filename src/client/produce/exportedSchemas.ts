@@ -178,7 +178,7 @@ export class ExportedSchemas {
     return undefined;
   }
 
-  /** A Protobuf message or a version that the user has selected is never replaced. */
+  /** A Protobuf message, a file or a version that the user has selected is never replaced. */
   async #findType(
     name: string,
     { schema, format, isExplicit }: PayloadEncoder,
@@ -186,7 +186,7 @@ export class ExportedSchemas {
     if (format.name !== 'schema' || (isExplicit && format.message !== undefined)) return undefined;
     const typed = schema?.forType(name);
     if (typed !== undefined) return typed;
-    const isPinned = format.origin.type === 'subject' && format.origin.version !== 'latest';
+    const isPinned = format.origin.type !== 'subject' || format.origin.version !== 'latest';
     if (isPinned || schema?.id === undefined || schema.registered === undefined) return undefined;
     for await (const candidate of this.#schemas?.findEncoders(name, [schema.registered.subject]) ?? [])
       if (candidate.kind === schema.kind) return candidate;

@@ -21,6 +21,7 @@ function createRegistry(subjects: Readonly<Record<string, string>>): RegistrySer
     ...listedRegistry,
     versions: async (subject) => (subject in subjects ? [1] : []),
     version: async (subject) => schemas.find((schema) => schema.subject === subject),
+    lookUp: async (subject) => schemas.find((schema) => schema.subject === subject),
     findSchema: async (name) => schemas.find(({ id }) => name.type === 'id' && id === name.id),
   };
 }
@@ -69,6 +70,13 @@ describe('the type of an exported message', () => {
       await encode(payment, { 't-value': `[${record('Refund')},${record('Payment')}]` }),
       '0000000001020e',
     );
+  });
+
+  it('does not replace a schema file that an option names', async () => {
+    const file = 'test/releases/files/loan.avsc';
+    // The fake registry resolves any file to the version in the topic's subject.
+    const subjects = { 't-value': record('Renamed'), 't-Payment': record('Payment') };
+    assert.match(await encode(payment, subjects, { 'value-schema': file }), /^00000000010e .*as Payment/);
   });
 
   it('selects a union branch that refers to a named type', async () => {
