@@ -27,9 +27,10 @@ export function describePublishResult(result: PublishResult, numbers: NumberForm
   const sent = countSent(result);
   if (result.error !== null) {
     const shortage = describeIsrShortage(result);
-    const cause =
+    const reason =
       describeClientError(result.error) ??
       `${result.error.name}: ${shortage === '' ? result.error.message : shortage}`;
+    const cause = withFailedPartitions(reason, result);
     if (result.error.possiblyStored) return `${cause} ${describeOutcomes(result, numbers)}`;
     return result.copies > 1
       ? l10n.t(
@@ -49,6 +50,13 @@ export function describePublishResult(result: PublishResult, numbers: NumberForm
   const line = result.retries.count === 0 ? success : `${success}, ${describeRetries(result, numbers)}`;
   const committed = listGroups(result.id, 'committed');
   return committed.length === 0 ? line : l10n.t('{0}. Committed by {1}', line, committed.join(', '));
+}
+
+/** Names the partitions that did not acknowledge their messages, if a send had several messages. */
+function withFailedPartitions(reason: string, { error, copies }: PublishResult): string {
+  if (error?.failedPartitions === undefined || copies === 1) return reason;
+  const sentence = reason.endsWith('.') ? reason : `${reason}.`;
+  return `${sentence} ${l10n.t('Affected partitions: {0}.', error.failedPartitions.join(', '))}`;
 }
 
 function describeOutcomes(result: PublishResult, numbers: NumberFormatter): string {
@@ -112,7 +120,7 @@ function describeSuccess(result: PublishResult, sent: number, numbers: NumberFor
  */
 export function describeHistoryDetail(result: PublishResult, numbers: NumberFormatter): string {
   if (result.error !== null) {
-    const message = describeClientError(result.error) ?? result.error.message;
+    const message = withFailedPartitions(describeClientError(result.error) ?? result.error.message, result);
     if (result.error.possiblyStored)
       return `${message} (${result.topic}) ${describeOutcomes(result, numbers)}`;
     return result.error.isrShortage === undefined ? `${message} (${result.topic})` : result.topic;

@@ -8,6 +8,7 @@ import { createStages } from './createStages.ts';
 import type { LineMessage } from './messageReader.ts';
 import { prepareSchemasTopic } from './prepareSchemasTopic.ts';
 import type { PipelineOptions, PublishStage, PublishWarning } from './publishStage.ts';
+import { runAfter } from './sendCancellation.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 import { checkLimits, fetchTopicLimits, type TopicLimits } from './topicLimits.ts';
 
@@ -26,6 +27,11 @@ export interface PublishReport {
   readonly lineError: LineError | undefined;
 }
 
+/** The limits can be pending, so that repeated sends share one request. */
+interface SharedLimits {
+  readonly pendingLimits?: Promise<TopicLimits | undefined> | undefined;
+}
+
 /** Publishes one input to one topic. */
 export class PublishPipeline {
   readonly #options: PipelineOptions;
@@ -37,9 +43,9 @@ export class PublishPipeline {
   #isQueued = false;
   #validatedCount: number | undefined;
 
-  constructor(options: PipelineOptions & PublishTarget) {
+  constructor(options: PipelineOptions & PublishTarget & SharedLimits) {
     this.#options = options;
-    this.#limits = options.limits && Promise.resolve(options.limits);
+    this.#limits = options.limits ? Promise.resolve(options.limits) : options.pendingLimits;
     this.#publisher = new StreamPublisher(options.service, options, options.produceOptions.signal);
     this.#stages = createStages({
       ...options,
@@ -53,11 +59,15 @@ export class PublishPipeline {
     return this.#publisher.sent;
   }
 
-  /** Returns undefined if the cluster is unreachable. An invalid input is then still reported. */
+  /**
+   * Returns undefined if the cluster is unreachable, or after a cancellation. An invalid input is then still
+   * reported.
+   */
   loadLimits(): Promise<TopicLimits | undefined> {
-    const { service, topic } = this.#options;
+    const { service, topic, produceOptions } = this.#options;
     this.#limits ??= fetchTopicLimits(service, topic).catch(() => undefined);
-    return this.#limits;
+    const limits = this.#limits;
+    return runAfter(limits, produceOptions.signal, () => limits).catch(() => undefined);
   }
 
   /**
@@ -68,15 +78,13 @@ export class PublishPipeline {
     source: MessageSource,
     onBatch?: (messageCount: number, batch: readonly LineMessage[]) => void,
   ): Promise<number> {
-    const { keepsPartition, produceOptions } = this.#options;
+    const { produceOptions } = this.#options;
     const limits = await this.loadLimits();
     let isQueued = !this.#options.isDryRun;
     let messageCount = 0;
     for await (const encoded of source()) {
       if (produceOptions.signal?.aborted) return messageCount;
-      const batch = await this.#runStages(encoded);
-      if (limits !== undefined)
-        for (const message of batch) checkLimits(message, limits, keepsPartition, produceOptions.compression);
+      const batch = await this.#runStages(encoded, limits);
       messageCount += batch.length;
       onBatch?.(messageCount, batch);
       isQueued &&= this.#publisher.hold(batch);
@@ -87,20 +95,29 @@ export class PublishPipeline {
   }
 
   /** Sends the messages in order, until the first failure or a cancellation. */
-  async send(source: MessageSource): Promise<PublishReport> {
+  send(source: MessageSource): Promise<PublishReport> {
+    return this.#send(source, undefined);
+  }
+
+  /** Sends a source that can be read only once. Each batch is validated before it is sent. */
+  async validateWhileSending(source: MessageSource): Promise<PublishReport> {
+    return await this.#send(source, await this.loadLimits());
+  }
+
+  async #send(source: MessageSource, limits: TopicLimits | undefined): Promise<PublishReport> {
     await prepareSchemasTopic(this.#options);
-    const lineError = this.#isQueued ? undefined : await this.#sendSource(source);
+    const lineError = this.#isQueued ? undefined : await this.#sendSource(source, limits);
     await this.#publisher.end();
     const { sent, sentTombstones, failure } = this.#publisher;
     if (failure === undefined && lineError === undefined) this.#warnIfCountChanged();
     return { sent, sentTombstones, failure, lineError };
   }
 
-  async #sendSource(source: MessageSource): Promise<LineError | undefined> {
+  async #sendSource(source: MessageSource, limits: TopicLimits | undefined): Promise<LineError | undefined> {
     try {
       for await (const batch of source()) {
         if (this.#options.produceOptions.signal?.aborted && batch.length === 0) break;
-        await this.#publisher.add(await this.#runStages(batch));
+        await this.#publisher.add(await this.#runStages(batch, limits));
         if (this.#publisher.failure !== undefined) break;
       }
     } catch (error) {
@@ -111,9 +128,15 @@ export class PublishPipeline {
     return undefined;
   }
 
-  async #runStages(encoded: readonly LineMessage[]): Promise<readonly LineMessage[]> {
+  async #runStages(
+    encoded: readonly LineMessage[],
+    limits: TopicLimits | undefined,
+  ): Promise<readonly LineMessage[]> {
     let batch = encoded;
     for (const stage of this.#stages) if (batch.length > 0) batch = await stage(batch);
+    if (limits === undefined) return batch;
+    const { keepsPartition, produceOptions } = this.#options;
+    for (const message of batch) checkLimits(message, limits, keepsPartition, produceOptions.compression);
     return batch;
   }
 

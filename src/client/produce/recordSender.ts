@@ -120,16 +120,20 @@ export class RecordSender {
     const partitioners = await cancellation.race(choosePartitioners(input, cluster, options));
     const codec = compression === 'auto' ? undefined : codecByChoice[compression];
     const progress = new SendProgress(input.messages.count);
+    let round: readonly PartitionBatch[] = [];
     try {
       for (let start = 0; start < input.messages.count; ) {
         const { batches, next } = this.#planner.nextRound(input, start, cluster, partitioners);
-        const round = batches.map((batch) => ({ ...batch, codec }));
+        round = batches.map((batch) => ({ ...batch, codec }));
         await this.#deliver(round, options, cluster, progress);
         start = next;
       }
     } catch (reason) {
       const record = reason instanceof SendError ? reason.record : undefined;
-      throw new SendError(toKafkaError(reason), record, progress.listSent(), progress.inDoubt);
+      const sent = progress.listSent();
+      const failed = round.filter(({ indexes }) => indexes.some((index) => sent[index] === undefined));
+      const partitions = failed.map(({ partition }) => partition).sort((a, b) => a - b);
+      throw new SendError(toKafkaError(reason), record, sent, progress.inDoubt, partitions);
     }
     return progress;
   }

@@ -9,19 +9,27 @@ export class SendError extends KafkaError {
   readonly acknowledged: readonly (SentRecord | undefined)[];
   /** The indexes of the unacknowledged records that may have been written. */
   readonly inDoubt: ReadonlySet<number>;
+  /** The partitions that did not acknowledge their batch, in ascending order. */
+  readonly failedPartitions: readonly number[];
 
   constructor(
     reason: KafkaError,
     record: number | undefined,
     acknowledged: SendError['acknowledged'] = [],
     inDoubt: ReadonlySet<number> = new Set(),
+    failedPartitions: readonly number[] = [],
   ) {
     const { code, name, retriable, message } = reason;
     super({ code, name, retriable, message }, reason);
     this.record = record;
     this.acknowledged = acknowledged;
     this.inDoubt = inDoubt;
+    this.failedPartitions = failedPartitions;
   }
+}
+
+export function listFailedPartitions(error: KafkaError): readonly number[] {
+  return error instanceof SendError ? error.failedPartitions : [];
 }
 
 /** Counts the records that may have been written. Any other error occurs before the first Produce request. */

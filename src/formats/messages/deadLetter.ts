@@ -78,11 +78,10 @@ export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boole
 
 /**
  * Creates a new message with the same key and value. The timestamp is
- * reset, because retention could otherwise delete the message immediately.
+ * reset, because retention could otherwise delete the message immediately. The publish pipeline removes
+ * the retry headers.
  */
 export function toRedeliveryMessage({ key, value, headers }: DeadLetter, keepsError: boolean): MessageToSend {
-  const retained = headers.filter(
-    (header) => !retryHeaders.test(header.key) && (keepsError || !errorHeaders.test(header.key)),
-  );
+  const retained = headers.filter((header) => keepsError || !errorHeaders.test(header.key));
   return { key: key ?? undefined, value, headers: retained };
 }

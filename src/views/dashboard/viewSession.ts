@@ -12,21 +12,7 @@ import type { Demand } from '../../services/clusters/live/demand.ts';
 import type { DashboardUpdate, DashboardViewId } from './dashboardProtocol.ts';
 
 export interface SessionConnection {
-  readonly service: Pick<
-    ClusterService,
-    | 'profile'
-    | 'eddy'
-    | 'metadata'
-    | 'offsets'
-    | 'read'
-    | 'produce'
-    | 'listOwnRanges'
-    | 'groups'
-    | 'describeGroup'
-    | 'describeGroups'
-    | 'createTopic'
-    | 'admin'
-  >;
+  readonly service: ClusterService;
   readonly startPracticeConsumer: StartPracticeConsumer;
   readonly registry?: RegistryService | undefined;
 }

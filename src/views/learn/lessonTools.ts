@@ -17,7 +17,7 @@ import {
   learnTopic,
   type OrderEvent,
 } from './lesson.ts';
-import { ordersWithKeys, toMessage } from './orders.ts';
+import { ordersWithKeys, publishOrders } from './orders.ts';
 
 export interface LessonToolDependencies {
   /**
@@ -36,10 +36,7 @@ export interface LessonToolDependencies {
 }
 
 export interface LessonConnection extends Pick<SessionConnection, 'startPracticeConsumer'> {
-  readonly service: Pick<
-    ClusterService,
-    'profile' | 'metadata' | 'createTopic' | 'deleteTopics' | 'produce' | 'describeGroup' | 'read' | 'offsets'
-  > & { readonly admin: Pick<ClusterService['admin'], 'removeMembers' | 'deleteGroups'> };
+  readonly service: ClusterService;
 }
 
 const topicSettings = { partitions: 3, replicationFactor: 3 };
@@ -78,7 +75,7 @@ export class LessonTools implements LessonOperations {
   }
 
   async publish(orders: readonly OrderEvent[]): Promise<void> {
-    await this.#connection.service.produce(orders.map((order) => toMessage(order, Date.now())));
+    await publishOrders(this.#connection.service, orders);
     await this.#deps.topicsChanged();
   }
 
@@ -153,8 +150,7 @@ export class LessonTools implements LessonOperations {
       { length: (trafficRate * sendIntervalMs) / 1_000 },
       () => `order-${Math.floor(Math.random() * 10_000)}`,
     );
-    this.#sending = service
-      .produce(ordersWithKeys(keys).map((order) => toMessage(order, Date.now())))
+    this.#sending = publishOrders(service, ordersWithKeys(keys))
       .catch(() => undefined)
       .finally(() => {
         this.#sending = undefined;

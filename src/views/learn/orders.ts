@@ -1,5 +1,8 @@
 /** The sample messages that lessons publish. */
-import type { RecordToSend } from '../../formats/messages/message.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { LineMessage } from '../../client/produce/messageReader.ts';
+import { PublishPipeline } from '../../client/produce/publishPipeline.ts';
 import { learnTopic, type OrderEvent } from './lesson.ts';
 
 const events = ['created', 'paid', 'packed', 'shipped'];
@@ -14,7 +17,23 @@ export function orderEvents(key: string, count: number): readonly OrderEvent[] {
   return Array.from({ length: count }, (_, index) => ({ key, event: events[index % events.length] ?? '' }));
 }
 
-export function toMessage({ key, event }: OrderEvent, timestampMs: number): RecordToSend {
-  const value = JSON.stringify({ orderId: key, event, at: new Date(timestampMs).toISOString() });
-  return { topic: learnTopic, key: Buffer.from(key), value: Buffer.from(value), headers: [] };
+/** @throws {KafkaError} if an order is not acknowledged */
+export async function publishOrders(service: ClusterService, orders: readonly OrderEvent[]): Promise<void> {
+  const pipeline = new PublishPipeline({
+    service,
+    registry: undefined,
+    topic: learnTopic,
+    l10n: englishLocalizer,
+    keepsPartition: false,
+    produceOptions: {},
+    // The orders have no timestamps, headers or schemas that could cause a warning.
+    onWarning: () => {},
+  });
+  const { failure } = await pipeline.send(() => [orders.map(toMessage)]);
+  if (failure !== undefined) throw failure.error;
+}
+
+function toMessage({ key, event }: OrderEvent, index: number): LineMessage {
+  const value = JSON.stringify({ orderId: key, event, at: new Date().toISOString() });
+  return { line: index + 1, key: Buffer.from(key), value: Buffer.from(value) };
 }

@@ -2,6 +2,7 @@
  * Sends dead letters back to real topics. The messages are unchanged and go to the partitions of their keys.
  */
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/formats/messages/message.ts';
 import {
@@ -65,6 +66,7 @@ describe('sending dead letters back', () => {
       { records, isPartial: false, wasSent: () => false, onSent: (batch) => void sent.push(...batch) },
       client,
       {
+        l10n: englishLocalizer,
         checkWritable: () => true,
         chooseTopic: async () => assert.fail('every message names its original topic'),
         confirmSendBack: async (plan) => {
@@ -77,7 +79,9 @@ describe('sending dead letters back', () => {
     );
 
     assert.deepEqual(plans[0]?.missing, [{ topic: missingTopic, count: 1 }]);
-    assert.deepEqual(shownResults, [[{ topic: original, count: messages.length, sent: messages.length }]]);
+    assert.deepEqual(shownResults, [
+      [{ topic: original, count: messages.length, sent: messages.length, failure: undefined, warnings: [] }],
+    ]);
     assert.equal(sent.length, messages.length);
     const after = await readTopic(client, original);
     const ends = new Map(before.map(({ partition, offset }) => [partition, offset]));

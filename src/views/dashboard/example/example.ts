@@ -4,8 +4,10 @@
  * Code.
  */
 import { Emitter } from '../../../base/emitter.ts';
+import { englishLocalizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
+import { fetchTopicLimits } from '../../../client/produce/topicLimits.ts';
 import { planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import type { Activities } from '../../../services/clusters/live/activities.ts';
 import type { TemplateFunctionLoader } from '../../../services/run/templates.ts';
@@ -23,10 +25,7 @@ import {
 } from './orders.ts';
 
 export interface ExampleConnection extends Pick<SessionConnection, 'startPracticeConsumer'> {
-  readonly service: Pick<
-    ClusterService,
-    'profile' | 'metadata' | 'createTopic' | 'deleteTopics' | 'produce' | 'describeGroup'
-  > & { readonly admin: Pick<ClusterService['admin'], 'removeMembers' | 'deleteGroups'> };
+  readonly service: ClusterService;
 }
 
 export interface ExampleDependencies {
@@ -132,6 +131,7 @@ export class Example {
     const draft = createOrderDraft(topic);
     const planResult = planProducerText(draft, functions);
     if ('problems' in planResult) throw new Error(planResult.problems[0]?.problem.template);
+    const limits = fetchTopicLimits(service, topic).catch(() => undefined);
     const schedule = new PublishSchedule({
       intervalMs: sendIntervalMs,
       send: async () => {
@@ -139,6 +139,8 @@ export class Example {
         const sending = publish(service, {
           id: 'example',
           draft,
+          limits,
+          l10n: englishLocalizer,
           plan: planResult.plan,
           functions,
           partitions: topicDefaults.partitions,

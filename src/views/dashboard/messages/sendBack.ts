@@ -3,13 +3,13 @@
  * caller provides the dialogs.
  */
 
-import { type SendMessagesResult, sendMessages } from '../../../client/produce/fileMessages.ts';
-import { followTopic } from '../../../client/produce/sendSettings.ts';
+import type { Localizer } from '../../../base/localizer.ts';
 import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/deadLetter.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
 import { byAge } from '../../../formats/messages/recordList.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import { createTargetFinder, type TargetFinder } from './createTargetFinder.ts';
+import { type DeadLetterReport, publishDeadLetters } from './publishDeadLetters.ts';
 
 type Service = SessionConnection['service'];
 
@@ -38,12 +38,15 @@ export interface SendBackPlan {
   readonly hasErrorHeaders: boolean;
 }
 
-export interface SendBackResult extends SendMessagesResult {
+export interface SendBackResult extends Pick<DeadLetterReport, 'failure' | 'warnings'> {
   readonly topic: string;
   readonly count: number;
+  /** The number of acknowledged messages. */
+  readonly sent: number;
 }
 
 export interface SendBackDialogs {
+  readonly l10n: Localizer;
   /** Returns false and notifies the user if the cluster is read-only. */
   checkWritable(service: Service): boolean;
   /**
@@ -158,19 +161,17 @@ async function sendAll(
     const results: SendBackResult[] = [];
     let done = 0;
     for (const { topic, records } of routes) {
-      const acknowledged = new Set<number>();
-      const result = await sendMessages({
+      const { acknowledged, failure, warnings } = await publishDeadLetters({
         service,
         topic,
-        messages: records.map(toMessage),
-        keepsPartitions: true,
-        settings: followTopic(service),
+        records,
+        toMessage,
+        l10n: dialogs.l10n,
         signal,
         onProgress: (sent) => onProgress(done + sent),
-        onAcknowledged: (index) => acknowledged.add(index),
       });
-      selection.onSent(records.filter((_, index) => acknowledged.has(index)));
-      results.push({ topic, count: records.length, ...result });
+      selection.onSent(acknowledged);
+      results.push({ topic, count: records.length, sent: acknowledged.length, failure, warnings });
       done += records.length;
     }
     return results;

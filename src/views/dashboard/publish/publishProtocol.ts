@@ -194,6 +194,8 @@ export interface PublishError {
   readonly retriable: boolean;
   /** The number of unacknowledged messages that may be in the topic. */
   readonly possiblyStored?: number;
+  /** The partitions that did not acknowledge their messages. */
+  readonly failedPartitions?: readonly number[];
   /**
    * The ISR size and `min.insync.replicas`, if an acks=all send was rejected for too few in-sync replicas.
    */

@@ -5,6 +5,7 @@
 import { toKafkaError } from '../../../client/errors.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { followTopic, type SendSettings } from '../../../client/produce/sendSettings.ts';
+import { fetchTopicLimits, type TopicLimits } from '../../../client/produce/topicLimits.ts';
 import {
   planProducerText,
   readProducerText,
@@ -36,6 +37,7 @@ interface PreparedSend extends PlannedDraft {
    */
   readonly connection: SessionConnection;
   readonly settings: SendSettings;
+  readonly limits: Promise<TopicLimits | undefined>;
 }
 
 const activityId = 'schedule';
@@ -201,7 +203,7 @@ export class PublishSession implements ViewSession {
     const prepared = await this.#prepare(id, draft);
     const result = prepared && (await this.#send(prepared, request));
     if (result !== undefined && 'problem' in result) {
-      return this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);
+      return this.#postProblems(id, [{ field: null, message: result.problem }]);
     }
     if (result !== undefined && prepared !== undefined) {
       this.#history.add(await withIsrShortage(prepared.connection.service, result.send));
@@ -222,8 +224,11 @@ export class PublishSession implements ViewSession {
     const functions = hasTemplates(draft) ? await this.#deps.loadTemplates() : undefined;
     const planResult = planProducerText(draft, functions);
     const settings = followTopic(connection.service);
-    if ('plan' in planResult)
-      return await this.#withSchemas({ id, connection, settings, draft, plan: planResult.plan, functions });
+    if ('plan' in planResult) {
+      const { plan } = planResult;
+      const limits = fetchTopicLimits(connection.service, draft.topic).catch(() => undefined);
+      return await this.#withSchemas({ id, connection, settings, limits, draft, plan, functions });
+    }
     const problems = planResult.problems.map(({ field, problem }) => ({
       field,
       message: this.#deps.problemText(problem),
@@ -266,6 +271,7 @@ export class PublishSession implements ViewSession {
     this.#abortControllers.set(id, controller);
     return await publish(connection.service, {
       ...prepared,
+      l10n: this.#deps.formSchemas.l10n,
       warnings: this.#advisor.findWarnings(prepared).map(({ message }) => message),
       adjust: this.#advisor.createAdjuster(prepared, request),
       partitions: topic.partitions.length,
@@ -299,7 +305,7 @@ export class PublishSession implements ViewSession {
         const result = await this.#send(prepared, request);
         if (result === undefined) return undefined;
         if ('problem' in result) {
-          this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);
+          this.#postProblems(id, [{ field: null, message: result.problem }]);
           return undefined;
         }
         const send = await withIsrShortage(prepared.connection.service, result.send);

@@ -1,29 +1,39 @@
 /**
- * Builds records from the form, publishes them, and summarizes the responses as one history entry. Records
- * are sent in sequential batches, so that 10,000 copies are never all in memory or all in one request.
+ * The Publish form as a source of messages for the publish pipeline. The result is one history entry. Copies
+ * are rendered in batches, so that 10,000 of them are never all in memory.
  */
 
+import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import { Publisher } from '../../../client/produce/publisher.ts';
-import { countInDoubt } from '../../../client/produce/sendError.ts';
+import type { LineMessage } from '../../../client/produce/messageReader.ts';
+import { PublishPipeline } from '../../../client/produce/publishPipeline.ts';
 import type { SendSettings } from '../../../client/produce/sendSettings.ts';
 import { SentOffsets } from '../../../client/produce/sentOffsets.ts';
+import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts';
+import type { TopicLimits } from '../../../client/produce/topicLimits.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { emptyFormat } from '../../../formats/kafkaFile/producerText.ts';
 import { encodeRecord, renderSeededText } from '../../../formats/kafkaFile/render.ts';
 import type { KafkaFileProblem } from '../../../formats/kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
+import { LineError } from '../../../formats/messages/lineError.ts';
 import type { RecordToSend } from '../../../formats/messages/message.ts';
+import { measureRecordFields } from '../../../formats/protocol/records.ts';
 import type { Draft, PublishResult } from '../dashboardProtocol.ts';
+import { describeSendError } from './describeSendError.ts';
 
 const maxRetainedDraftLength = 16 * 1024;
 const maxKeyLength = 100;
+const maxRenderedBytes = 512 * 1024;
 
 export interface PublishOptions {
   readonly id: string;
   readonly draft: Draft;
   readonly settings?: SendSettings;
+  /** The topic's limits, which all sends of a schedule share. Undefined if they are unknown. */
+  readonly limits: Promise<TopicLimits | undefined>;
+  readonly l10n: Localizer;
   /** The parsed draft. */
   readonly plan: ProducerPlan;
   /** The functions that the plan's templates use. */
@@ -44,47 +54,49 @@ export interface PublishOptions {
   readonly onProgress: (sent: number) => void;
 }
 
-export type PublishOutcome = { readonly send: PublishResult } | { readonly problem: KafkaFileProblem };
+export type PublishOutcome = { readonly send: PublishResult } | { readonly problem: string };
 
 /**
  * Publishes all copies. A failure stops publishing and is returned in the result, not thrown. Returns a
- * problem if the first record cannot be rendered.
+ * localized problem if an invalid copy was found before anything was sent.
  */
-export async function publish(
-  service: Pick<ClusterService, 'produce'>,
-  options: PublishOptions,
-): Promise<PublishOutcome> {
-  const { draft, now, signal, warnings = [] } = options;
-  const startMs = now();
+export async function publish(service: ClusterService, options: PublishOptions): Promise<PublishOutcome> {
+  const { draft, now, signal, l10n } = options;
   const sent = new SentOffsets();
-  let error: PublishResult['error'] = null;
+  const warnings = [...(options.warnings ?? [])];
   const retries: string[] = [];
   const acks = options.plan.acks ?? 'all';
-  const publisher = new Publisher(service, {
-    ...options.settings,
-    acks,
-    signal,
-    onRetry: ({ name }) => retries.push(name),
+  const pipeline = new PublishPipeline({
+    service,
+    registry: undefined,
+    topic: draft.topic,
+    l10n,
+    keepsPartition: true,
+    pendingLimits: loadLimits(options),
+    produceOptions: { ...options.settings, acks, signal, onRetry: ({ name }) => retries.push(name) },
+    maxBatchMessages: chooseBatchMessages(draft.copies),
+    onWarning: ({ text }) => warnings.push(text),
     onAcknowledged: (_, result) => sent.add(result),
     onProgress: (count) => {
       if (count < draft.copies) options.onProgress(count);
     },
   });
+  // The duration in the history does not include the request for the limits.
+  await pipeline.loadLimits();
+  const startMs = now();
   let firstKey: string | undefined;
-  try {
-    await publisher.send(renderCopies(options, (key) => (firstKey ??= key)));
-  } catch (thrown) {
-    if (!(thrown instanceof RenderError)) throw thrown;
-    if (sent.count === 0) return { problem: thrown.problem };
+  // Rendering advances the counters of generated IDs, so there is only one pass.
+  const copies = renderCopies(options, (key) => (firstKey ??= key));
+  const { failure, lineError } = await pipeline.validateWhileSending(() => toBatches(copies, draft.copies));
+  let error: PublishResult['error'] = null;
+  if (failure !== undefined) {
+    error = describeSendError(failure.error);
+  } else if (lineError !== undefined) {
+    const message = lineError.localize(l10n);
+    if (sent.count === 0) return { problem: message };
     // Templates generate random data, so a later copy can violate the schema even though many copies were
     // already published.
-    error = { name: 'INVALID_RECORD', message: options.problemText(thrown.problem), retriable: false };
-  }
-  if (publisher.failure !== undefined) {
-    const { name, message, retriable } = publisher.failure.error;
-    error = { name, message, retriable };
-    const possiblyStored = countInDoubt(publisher.failure.error);
-    if (possiblyStored > 0) error = { ...error, possiblyStored };
+    error = { name: 'INVALID_RECORD', message, retriable: false };
   }
   return {
     send: {
@@ -119,29 +131,45 @@ export function* renderCopies(
     seed,
     now,
     adjust,
-  }: Omit<PublishOptions, 'id' | 'signal' | 'onProgress' | 'problemText'>,
+    problemText,
+  }: Omit<PublishOptions, 'id' | 'signal' | 'onProgress'>,
   onKey?: (text: string) => void,
 ): Generator<RecordToSend> {
   const isRoundRobin =
     plan.partition === undefined && plan.key === undefined && draft.copies > 1 && partitions > 0;
   for (let index = 0; index < draft.copies; index++) {
     const text = renderSeededText(plan, seed(), now(), functions);
-    if ('problem' in text) throw new RenderError(text.problem);
+    if ('problem' in text) throw new LineError(index + 1, '{0}', problemText(text.problem));
     const copy = adjust?.(text.value) ?? text.value;
     onKey?.(copy.key ?? '');
     const rendered = encodeRecord(plan, copy);
-    if ('problem' in rendered) throw new RenderError(rendered.problem);
+    if ('problem' in rendered) throw new LineError(index + 1, '{0}', problemText(rendered.problem));
     yield isRoundRobin ? { ...rendered.value, partition: index % partitions } : rendered.value;
   }
 }
 
-class RenderError extends Error {
-  readonly problem: KafkaFileProblem;
+/** The topic can get more partitions while a schedule runs. */
+async function loadLimits(options: PublishOptions): Promise<TopicLimits | undefined> {
+  const limits = await options.limits;
+  return limits && { ...limits, partitionCount: Math.max(limits.partitionCount ?? 0, options.partitions) };
+}
 
-  constructor(problem: KafkaFileProblem) {
-    super(problem.template);
-    this.problem = problem;
+/** The number of a copy serves as its line number. */
+function* toBatches(copies: Iterable<RecordToSend>, copyCount: number): Generator<readonly LineMessage[]> {
+  const maxMessages = chooseBatchMessages(copyCount);
+  let batch: LineMessage[] = [];
+  let sizeBytes = 0;
+  let line = 0;
+  for (const copy of copies) {
+    line += 1;
+    batch.push({ ...copy, line });
+    sizeBytes += measureRecordFields(copy);
+    if (batch.length < maxMessages && sizeBytes < maxRenderedBytes) continue;
+    yield batch;
+    batch = [];
+    sizeBytes = 0;
   }
+  yield batch;
 }
 
 /** Merges the results of two consecutive sends of the same draft. */

@@ -97,7 +97,7 @@ describe('dead letters', () => {
       ['empty', null],
       ['x-original-url', '/'],
     ] as const;
-    for (const added of [springHeaders('orders'), retryHeaders, connectHeaders]) {
+    for (const added of [springHeaders('orders'), connectHeaders]) {
       const message = deadLetter(...originalHeaders, ...added);
       assert.ok(hasErrorHeaders(message));
       const { key, value, headers, partition, timestamp } = toRedeliveryMessage(message, false);
@@ -110,12 +110,9 @@ describe('dead letters', () => {
     assert.ok(!hasErrorHeaders(deadLetter(...originalHeaders)));
   });
 
-  it('keeps the error headers on request but drops the retry headers', () => {
+  it('keeps the error headers on request', () => {
     const message = deadLetter(...springHeaders('orders'), ...retryHeaders);
-    assert.deepEqual(
-      headerNames(toRedeliveryMessage(message, true)),
-      headerNames(message).filter((name) => !name.startsWith('retry_topic-')),
-    );
+    assert.deepEqual(headerNames(toRedeliveryMessage(message, true)), headerNames(message));
   });
 
   it('supports a null key and value', () => {

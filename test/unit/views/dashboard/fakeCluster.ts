@@ -27,6 +27,7 @@ import type { RecordToSend, StoredRecord } from '../../../../src/formats/message
 import type { PublishedRange } from '../../../../src/formats/protocol/publishedRange.ts';
 import type { ReadableCluster } from '../../../../src/services/clusters/live/clusterSnapshot.ts';
 import type { SessionConnection } from '../../../../src/views/dashboard/viewSession.ts';
+import { partialService } from '../../client/partialService.ts';
 
 export class FakeConsumer implements PracticeConsumer {
   readonly options: PracticeConsumerOptions;
@@ -183,7 +184,7 @@ export class FakeCluster {
   requestCount = 0;
 
   readonly connection: SessionConnection & { readonly service: ReadableCluster } = {
-    service: {
+    service: partialService({
       profile: { id: 'embedded', name: 'Embedded', bootstrapServers: [] },
       metadata: () => this.#respond(() => this.#info()),
       listOwnRanges: async () => this.ownRanges,
@@ -222,7 +223,7 @@ export class FakeCluster {
         this.produceHangs
           ? untilCancelled(options?.signal)
           : this.#respond(() => records.map((record) => this.#append(record))),
-    },
+    }),
     startPracticeConsumer: (options) => {
       const consumer = new FakeConsumer(options);
       this.consumers.push(consumer);

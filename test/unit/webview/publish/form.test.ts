@@ -207,6 +207,12 @@ describe('publish result descriptions', () => {
     assert.equal(describeReplicas({ ...single, acks: '0' }), '');
   });
 
+  it('names the partitions that did not acknowledge their messages', () => {
+    const error = { name: 'NETWORK', message: 'Lost', retriable: true, failedPartitions: [0, 2] };
+    for (const format of [describePublishResult, describeHistoryDetail])
+      assert.match(format({ ...many, error }, numbers), /Lost\. Affected partitions: 0, 2\./);
+  });
+
   it("shows the error's name and cause, and how many messages were published", () => {
     assert.equal(describePublishResult(failed, numbers), 'NOT_ENOUGH_REPLICAS: ISR 1, min 2');
     assert.deepEqual(

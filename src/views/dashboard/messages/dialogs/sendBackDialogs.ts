@@ -2,6 +2,7 @@
 import type { FormattingLocalizer } from '../../../../base/formattingLocalizer.ts';
 import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
 import { createCountReporter } from '../../host/progress.ts';
+import { ensurePeriod } from '../../publish/topicEncoding.ts';
 import type { SendBackDialogs, SendBackPlan, SendBackResult, SendBackRoute } from '../sendBack.ts';
 
 export function createSendBackDialogs(
@@ -10,6 +11,7 @@ export function createSendBackDialogs(
 ): SendBackDialogs {
   const { l10n } = host;
   return {
+    l10n,
     checkWritable,
     chooseTopic: (count, total, topics) => chooseTopic(host, count, total, topics),
     confirmSendBack: (plan) => confirmSendBack(host, plan),
@@ -98,26 +100,27 @@ function showResults(host: HostDialogs, results: readonly SendBackResult[]): voi
     .join(', ');
   const summary =
     sent.length === 0 ? l10n.t('Nothing was sent.') : l10n.t('Messages sent back: {0}.', routes);
-  const failures = results.flatMap(({ topic, count, sent: sentCount, failure }) =>
-    failure === undefined
-      ? []
-      : [
-          l10n.t(
-            'Messages not sent to {0}: {1}. Error: {2}',
-            topic,
-            l10n.count(count - sentCount),
-            failure.message,
-          ),
-          ...(failure.unsure > 0
-            ? [l10n.t('Unconfirmed messages that may have arrived: {0}.', l10n.count(failure.unsure))]
-            : []),
-        ],
-  );
-  if (failures.length > 0) {
-    void host.notify('error', [summary, ...failures].join(' '));
-  } else if (results.some((result) => result.sent < result.count)) {
-    void host.notify('info', `${l10n.t('Cancelled.')} ${summary}`);
-  } else {
-    void host.notify('info', summary);
-  }
+  const failures = results.flatMap(({ failure }) => failure ?? []);
+  const warnings = results.flatMap((result) => result.warnings);
+  const text = [summary, ...results.flatMap((result) => describeUnsent(result, l10n)), ...warnings].join(' ');
+  if (failures.some(({ name }) => name !== 'CANCELLED')) void host.notify('error', text);
+  else if (failures.length > 0) void host.notify('info', `${l10n.t('Cancelled.')} ${text}`);
+  else void host.notify(warnings.length > 0 ? 'warning' : 'info', text);
+}
+
+function describeUnsent(
+  { topic, count, sent, failure }: SendBackResult,
+  l10n: FormattingLocalizer,
+): readonly string[] {
+  if (failure === undefined) return [];
+  const { name, message, possiblyStored = 0, failedPartitions } = failure;
+  const unsentCount = count - sent - possiblyStored;
+  const texts: string[] = [];
+  if (name !== 'CANCELLED') texts.push(l10n.t('Sending to {0} failed. {1}', topic, ensurePeriod(message)));
+  if (unsentCount > 0) texts.push(l10n.t('Messages not sent to {0}: {1}.', topic, l10n.count(unsentCount)));
+  if (failedPartitions !== undefined)
+    texts.push(l10n.t('Affected partitions: {0}.', failedPartitions.join(', ')));
+  if (possiblyStored > 0)
+    texts.push(l10n.t('Unconfirmed messages that may have arrived: {0}.', l10n.count(possiblyStored)));
+  return texts;
 }

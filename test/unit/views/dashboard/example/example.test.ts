@@ -6,6 +6,7 @@ import { Activities } from '../../../../../src/services/clusters/live/activities
 import { TemplateFunctionLoader } from '../../../../../src/services/run/templates.ts';
 import { Example, type ExampleConnection } from '../../../../../src/views/dashboard/example/example.ts';
 import { PracticePool } from '../../../../../src/views/dashboard/groups/practicePool.ts';
+import { partialService } from '../../../client/partialService.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeConsumer } from '../fakeCluster.ts';
 
@@ -69,7 +70,7 @@ describe('Example', () => {
         groups.push(options.groupId);
         return consumer;
       },
-      service: {
+      service: partialService({
         profile: { id: 'embedded', name: 'Embedded', bootstrapServers: [] },
         metadata: async () =>
           ({
@@ -101,7 +102,7 @@ describe('Example', () => {
             return new Map();
           },
         },
-      },
+      }),
     };
   }
 

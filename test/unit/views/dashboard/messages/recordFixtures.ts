@@ -1,11 +1,13 @@
 /** Record fixtures for the tests of the Messages view. */
 
+import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import type { StoredRecord, Transaction } from '../../../../../src/formats/messages/message.ts';
 import type { SendBackDialogs } from '../../../../../src/views/dashboard/messages/sendBack.ts';
 import type { TraceDialogs } from '../../../../../src/views/dashboard/messages/trace/messageTrace.ts';
 
 /** Dialog stubs that never allow sending messages back. */
 export const noDialogs: SendBackDialogs = {
+  l10n: englishLocalizer,
   checkWritable: () => false,
   chooseTopic: async () => undefined,
   confirmSendBack: async () => undefined,

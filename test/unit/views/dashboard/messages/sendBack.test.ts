@@ -1,6 +1,7 @@
 /** Tests sending dead letters back, from the request in the Messages view to the marks in its list. */
 
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { localError } from '../../../../../src/client/errors.ts';
 import { SendError } from '../../../../../src/client/produce/sendError.ts';
 import type { RecordToSend } from '../../../../../src/formats/messages/message.ts';
@@ -20,7 +21,7 @@ import { record, traceDialogs } from './recordFixtures.ts';
 const topic = 'orders.DLT';
 const deadLetterFrom = (original: string) => ({
   topic,
-  headers: { 'kafka_dlt-original-topic': original, own: 'a' },
+  headers: { 'kafka_dlt-original-topic': original, 'retry_topic-attempts': '3', own: 'a' },
 });
 
 describe('sending dead letters back', () => {
@@ -60,6 +61,7 @@ describe('sending dead letters back', () => {
     };
     const post = (message: DashboardUpdate): void => void posted.push(structuredClone(message));
     dialogs = {
+      l10n: englishLocalizer,
       checkWritable: () => true,
       chooseTopic: async () => null,
       confirmSendBack: async (plan) => {
@@ -222,7 +224,7 @@ describe('sending dead letters back', () => {
     failingIndex = 0;
     await sendBack();
     assert.deepEqual(
-      outcomes?.map((outcome) => [outcome.topic, outcome.sent, outcome.failure?.unsure]),
+      outcomes?.map((outcome) => [outcome.topic, outcome.sent, outcome.failure?.possiblyStored]),
       [
         ['orders', 1, 1],
         ['payments', 0, 1],

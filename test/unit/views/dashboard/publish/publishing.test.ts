@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import type { ProduceOptions } from '../../../../../src/client/clusterService.ts';
 import { KafkaError, localError } from '../../../../../src/client/errors.ts';
 import type { SentRecord } from '../../../../../src/client/model.ts';
@@ -12,6 +13,7 @@ import {
   publish,
   renderCopies,
 } from '../../../../../src/views/dashboard/publish/publishing.ts';
+import { partialService } from '../../../client/partialService.ts';
 import { countingFunctions } from '../../../formats/kafkaFile/countingFunctions.ts';
 
 const draft: Draft = {
@@ -87,6 +89,8 @@ const createOptions = (change: Partial<Draft>) => {
     plan: planned.plan,
     functions: countingFunctions(),
     partitions: 3,
+    limits: Promise.resolve(undefined),
+    l10n: englishLocalizer,
     signal,
     now,
     seed,
@@ -99,7 +103,7 @@ async function send(
   change: Partial<Draft>,
   onProgress = (_sent: number): void => undefined,
 ) {
-  const outcome = await publish(broker, { id: 'x', ...createOptions(change), onProgress });
+  const outcome = await publish(partialService(broker), { id: 'x', ...createOptions(change), onProgress });
   assert.ok('send' in outcome, JSON.stringify(outcome));
   return outcome.send;
 }
@@ -177,9 +181,9 @@ describe('templates', () => {
       id: 'x',
       onProgress: () => undefined,
     };
-    const outcome = await publish(broker, options);
+    const outcome = await publish(partialService(broker), options);
     assert.ok('problem' in outcome);
-    assert.equal(outcome.problem.code, 'value-encoding');
+    assert.equal(outcome.problem, 'value-encoding');
     assert.deepEqual(broker.batches, []);
   });
 });
@@ -221,8 +225,31 @@ describe('publish', () => {
     await send(broker, { copies: 4, value: 'x'.repeat(300_000) });
     assert.deepEqual(
       broker.batches.map((batch) => batch.length),
-      [1, 1, 1, 1],
+      [2, 2],
     );
+  });
+
+  it('can be cancelled while the limits of the topic are requested', async () => {
+    const controller = new AbortController();
+    const publishing = publish(partialService(new FakeBroker()), {
+      ...createOptions({}),
+      id: 'x',
+      limits: new Promise(() => {}),
+      signal: controller.signal,
+      onProgress: () => {},
+    });
+    controller.abort();
+    const outcome = await publishing;
+    assert.ok('send' in outcome);
+    assert.deepEqual([outcome.send.error?.name, outcome.send.partitions], ['CANCELLED', []]);
+  });
+
+  it('uses partitions that were added after the limits were read', async () => {
+    const broker = new FakeBroker();
+    const limits = { maxMessageBytes: 1_000, requiresKey: false, partitionCount: 1, mustBeCreated: false };
+    const options = { ...createOptions({ copies: 3 }), id: 'x', onProgress: () => {} };
+    await publish(partialService(broker), { ...options, limits: Promise.resolve(limits) });
+    assert.equal(broker.batches.flat().length, 3);
   });
 
   it('stops at the first failure and reports the earlier batches', async () => {

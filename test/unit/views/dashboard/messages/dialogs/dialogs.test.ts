@@ -92,10 +92,9 @@ describe('the dialogs of Send Back', () => {
       name: 'NETWORK_EXCEPTION',
       retriable: true,
       message: 'Timed out.',
-      acknowledged: 0,
-      unsure: 2,
+      possiblyStored: 2,
     };
-    dialogs(host).showResults([{ topic: 'orders', count: 5, sent: 3, failure }]);
+    dialogs(host).showResults([{ topic: 'orders', count: 5, sent: 3, failure, warnings: [] }]);
     assert.match(host.messages.join(), /^error: Messages sent back: 3 to orders\..*may have arrived: 2\.$/);
   });
 });

@@ -1,0 +1,74 @@
+/** Dead letters as a source of messages for the publish pipeline. */
+import type { Localizer } from '../../../base/localizer.ts';
+import type { ClusterService } from '../../../client/clusterService.ts';
+import type { LineMessage } from '../../../client/produce/messageReader.ts';
+import { PublishPipeline } from '../../../client/produce/publishPipeline.ts';
+import { followTopic } from '../../../client/produce/sendSettings.ts';
+import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts';
+import { LineError } from '../../../formats/messages/lineError.ts';
+import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
+import { describeSendError } from '../publish/describeSendError.ts';
+import type { PublishError } from '../publish/publishProtocol.ts';
+
+interface DeadLetterOptions {
+  readonly service: ClusterService;
+  /** The topic that receives the messages. */
+  readonly topic: string;
+  readonly records: readonly StoredRecord[];
+  readonly l10n: Localizer;
+  readonly signal: AbortSignal;
+  toMessage(record: StoredRecord): MessageToSend;
+  onProgress(sent: number): void;
+}
+
+export interface DeadLetterReport {
+  readonly acknowledged: readonly StoredRecord[];
+  /** Undefined only if all records were acknowledged. A cancellation has the name `CANCELLED`. */
+  readonly failure: PublishError | undefined;
+  readonly warnings: readonly string[];
+}
+
+/** Sends nothing if the topic would reject one of the messages. */
+export async function publishDeadLetters(options: DeadLetterOptions): Promise<DeadLetterReport> {
+  const { service, topic, records, l10n, signal, toMessage, onProgress } = options;
+  const acknowledged: StoredRecord[] = [];
+  const warnings: string[] = [];
+  const recordAt = (line: number): StoredRecord => records[line - 1] as StoredRecord;
+  const pipeline = new PublishPipeline({
+    service,
+    registry: undefined,
+    topic,
+    l10n,
+    keepsPartition: true,
+    retryHeaders: 'remove',
+    produceOptions: { ...followTopic(service), signal },
+    maxBatchMessages: chooseBatchMessages(records.length),
+    onProgress,
+    onAcknowledged: ({ line }) => acknowledged.push(recordAt(line)),
+    onWarning: ({ text }) => warnings.push(text),
+  });
+  const messages = records.map((record, index) => ({ ...toMessage(record), line: index + 1 }));
+  try {
+    await pipeline.validate(() => splitIntoBatches(messages));
+    const { failure, lineError } = await pipeline.send(() => splitIntoBatches(messages));
+    if (lineError !== undefined) throw lineError;
+    return { acknowledged, warnings, failure: failure && describeSendError(failure.error) };
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    const { partition, offset } = recordAt(error.line);
+    const message = l10n.t(
+      'Dead letter at partition {0}, offset {1}: {2}',
+      partition,
+      offset,
+      error.localize(l10n),
+    );
+    return { acknowledged, warnings, failure: { name: 'INVALID_RECORD', message, retriable: false } };
+  }
+}
+
+/** The pipeline copies each batch, so one large batch would double the memory of the list. */
+function* splitIntoBatches(messages: readonly LineMessage[]): Generator<readonly LineMessage[]> {
+  const batchLength = chooseBatchMessages(messages.length);
+  for (let start = 0; start < messages.length; start += batchLength)
+    yield messages.slice(start, start + batchLength);
+}
