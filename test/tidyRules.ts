@@ -37,6 +37,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   client: [
     'cluster/diagnosis',
     'formats/compression',
+    'formats/faults',
     'formats/kafkaFile',
     'formats/messages',
     'formats/naming/derivedTopics.ts',

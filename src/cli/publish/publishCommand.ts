@@ -120,7 +120,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       keepsPartition,
       usesCurrentTime: values.timestamp === 'now',
       retryHeaders: values['reset-retries'] ? 'remove' : undefined,
-      comparesShape: true,
+      hintSyntax: 'options',
       l10n: englishLocalizer,
       produceOptions: {
         ...createSendSettings(service, query, printSendWarning),

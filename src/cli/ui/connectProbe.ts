@@ -5,6 +5,7 @@ import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { BrokerAddress } from '../../client/connection/brokerConnection.ts';
 import { parseBrokerAddress } from '../../client/connection/connectionPool.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import { EddyControlClient } from '../../client/eddyControl.ts';
 import type { ClusterInfo, ClusterProfile } from '../../client/model.ts';
 import { isThisMachine, readEddyConfigs } from '../../services/clusters/embedded/probe.ts';
@@ -45,7 +46,7 @@ export class ClusterProbe {
       // This sends no request while the connection is open.
       if (!(await this.#control.isSupported())) return await this.#identifyOther();
       this.#other = undefined;
-      return await this.#identify(await this.#client.metadata());
+      return await this.#identify(await inBackground(() => this.#client.metadata()));
     } catch {
       this.#other = undefined;
       const closedPorts = await Promise.all(this.#servers.map(isPortClosed));

@@ -7,6 +7,7 @@ import { connect as connectPlain, type OnReadOpts, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { monotonicNow } from '../../base/clock.ts';
+import { backgroundCorrelationBase } from '../../formats/faults/backgroundRequest.ts';
 import { Reader } from '../../formats/protocol/bytes.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../formats/protocol/frames.ts';
@@ -18,6 +19,7 @@ import { logIn } from '../auth/login.ts';
 import { toNodeTlsOptions } from '../auth/tlsOptions.ts';
 import { brokerError, type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
+import { isInBackground } from './inBackground.ts';
 import { carriesMessages, countRequest, type NetworkUsage } from './networkUsage.ts';
 import type { ResponseBuffers } from './responseBuffers.ts';
 import { watchSilence } from './watchSilence.ts';
@@ -163,7 +165,9 @@ export class BrokerConnection {
     if (this.#closeReason !== undefined) throw toKafkaError(this.#closeReason);
     this.#correlationId += 1;
     const correlationId = this.#correlationId;
-    const parts = encodeRequestFrame(api, version, { correlationId, clientId: this.#options.clientId }, body);
+    const base = isInBackground() ? backgroundCorrelationBase : 0;
+    const header = { correlationId: base + correlationId, clientId: this.#options.clientId };
+    const parts = encodeRequestFrame(api, version, header, body);
     const pendingFrame = this.#awaitResponse(
       correlationId,
       this.#responseTimeoutMs,
@@ -258,7 +262,7 @@ export class BrokerConnection {
     }
     try {
       this.#frames.feed(chunk, (frame) => {
-        this.#lastResponseId = new Reader(frame).int32();
+        this.#lastResponseId = new Reader(frame).int32() % backgroundCorrelationBase;
         this.#settle(this.#lastResponseId, frame);
       });
       if (isBroker && buffers !== undefined)

@@ -12,6 +12,7 @@ import { summarizeShape, type TopicShape, type TypeShape } from '../../formats/m
 import { groupByTrafficType } from '../../formats/messages/shape/trafficTypes.ts';
 import type { PublishedRange } from '../../formats/protocol/publishedRange.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { inBackground } from '../connection/inBackground.ts';
 import { toEditableText } from './editableText.ts';
 import { failureTimeoutMs, loadFailureCheck } from './loadFailureCheck.ts';
 import type { RecordDecoder } from './recordDecoder.ts';
@@ -59,7 +60,7 @@ export async function loadTopicShape(
   };
   return await new Promise((resolve) => {
     const timer = setTimeout(resolve, timeoutMs, undefined);
-    void load()
+    void inBackground(load)
       .then(resolve, () => resolve(undefined))
       .finally(() => clearTimeout(timer));
   });
@@ -124,10 +125,18 @@ export function randomHex(length: number): string {
  * Returns the newest committed messages of the topic's largest partitions, newest first. Partitions that
  * cannot be read in time are skipped.
  */
-export async function sampleTopic(
+export function sampleTopic(
   service: SampleSource,
   topic: string,
-  { readTimeoutMs = timeoutMs, listSkipped }: SampleOptions = {},
+  options: SampleOptions = {},
+): Promise<readonly StoredRecord[]> {
+  return inBackground(() => readSample(service, topic, options));
+}
+
+async function readSample(
+  service: SampleSource,
+  topic: string,
+  { readTimeoutMs = timeoutMs, listSkipped }: SampleOptions,
 ): Promise<readonly StoredRecord[]> {
   const offsets = await service.offsets([topic], { isolation: 'read_committed' });
   if (!offsets.some(({ low, high }) => high > low)) return [];

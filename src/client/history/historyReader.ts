@@ -6,6 +6,7 @@ import type { MessageHistory, PartitionExceptions } from '../../cluster/diagnosi
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { ExpiringCache } from '../auth/expiringCache.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { inBackground } from '../connection/inBackground.ts';
 import { localError } from '../errors.ts';
 import type { GroupDetail, PartitionOffset } from '../model.ts';
 import { queryEddy } from '../queryEddy.ts';
@@ -27,7 +28,7 @@ export class HistoryReader {
   /** @param listGroups returns the groups, if the caller polls them anyway */
   constructor(service: HistoryService, listGroups?: GroupSource) {
     const groups = new ExpiringCache(async () => ({
-      value: await service.describeGroups(),
+      value: await inBackground(() => service.describeGroups()),
       expiresAtMs: Date.now() + groupsLifetimeMs,
     }));
     this.#service = service;

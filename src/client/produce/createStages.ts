@@ -1,28 +1,30 @@
 /** The checks and transformations between encoding and sending. Every front end uses this list. */
-import { createFrameStage } from './frameStage.ts';
 import type { LineMessage } from './messageReader.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
 import { createRetryHeaderStage } from './retryHeaderStage.ts';
-import { createShapeWarner } from './shapeWarner.ts';
 import { createTimestampWarner, withoutTimestamps } from './timestampWarner.ts';
+import { TopicComparison } from './topicComparison.ts';
 
 type BatchCheck = (batch: readonly LineMessage[]) => void;
+
+/** Later messages are not compared, so that a large file is sent at full speed. */
+const maxComparedMessages = 1_000;
 
 /** Returns the stages in the order in which they run. */
 export function createStages(context: StageContext): readonly PublishStage[] {
   const stages: PublishStage[] = [createRetryHeaderStage(context)];
-  if (context.comparesShape) stages.push(createShapeStage(context));
-  if (context.comparesShape || context.comparesFrames) stages.push(createFrameStage(context));
+  if (context.comparesShape !== false) stages.push(createShapeStage(context));
   stages.push(createTimestampStage(context));
   return stages;
 }
 
-function createShapeStage({ service, registry, topic, root, onWarning }: StageContext): PublishStage {
+function createShapeStage(context: StageContext): PublishStage {
+  const { comparison = new TopicComparison(context), onWarning } = context;
   const warn = (line: number, text: string): void => onWarning({ kind: 'shape', line, text });
-  let check: BatchCheck | undefined;
+  let remaining = maxComparedMessages;
   return async (batch) => {
-    check ??= await createShapeWarner(service, registry, topic, warn, root);
-    check(batch);
+    if (remaining > 0) await comparison.check(batch.slice(0, remaining), warn);
+    remaining -= batch.length;
     return batch;
   };
 }

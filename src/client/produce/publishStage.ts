@@ -1,8 +1,8 @@
 /** The options of the publish pipeline, and the contract of its stages. */
-import type { Localizer } from '../../base/localizer.ts';
-import type { ClusterService, ProduceOptions } from '../clusterService.ts';
-import type { RegistryService } from '../schemas/registryService.ts';
+import type { ProduceOptions } from '../clusterService.ts';
 import type { LineMessage } from './messageReader.ts';
+import type { ComparedTopic } from './shapeWarner.ts';
+import type { TopicComparison } from './topicComparison.ts';
 import type { TopicLimits } from './topicLimits.ts';
 
 export interface PublishWarning {
@@ -13,23 +13,20 @@ export interface PublishWarning {
   readonly text: string;
 }
 
-export interface PipelineOptions {
-  readonly service: ClusterService;
-  readonly registry: RegistryService | undefined;
-  readonly topic: string;
-  readonly l10n: Localizer;
+export interface PipelineOptions extends ComparedTopic {
   /** If false, the key determines the partition. */
   readonly keepsPartition: boolean;
   /** If true, the timestamps of the input are replaced by the time of sending. */
   readonly usesCurrentTime?: boolean | undefined;
   /** By default, a dead letter that returns to its original topic keeps its retry count, with a warning. */
   readonly retryHeaders?: 'remove' | 'removeIfSentBack' | undefined;
-  /** If true, messages that differ from the topic's recent ones get a warning in English. */
+  /**
+   * By default, messages that differ from the topic's recent ones or from its subject get a warning. Pass
+   * false only if the user has seen that comparison, or has turned it off.
+   */
   readonly comparesShape?: boolean;
-  /** If true, the schema frames are compared even without `comparesShape`. */
-  readonly comparesFrames?: boolean;
-  /** The folder that contains `.eddy`. By default, the search starts in the working directory. */
-  readonly root?: string | undefined;
+  /** Lets several inputs share one sample of the topic. */
+  readonly comparison?: TopicComparison;
   /** If undefined, the pipeline requests the limits when it needs them. */
   readonly limits?: TopicLimits | undefined;
   /** If true, the caller only validates, so no message is retained for sending. */

@@ -12,11 +12,7 @@ export interface SendChoices {
   readonly compression?: CompressionChoice | undefined;
 }
 
-export interface SendSettings
-  extends Pick<ProduceOptions, 'choosePartitioner' | 'compression' | 'awaitsRecovery'> {
-  /** If true, `choosePartitioner` always returns murmur2, and reads the topic only for a warning. */
-  readonly onlyWarnsAboutHash?: boolean;
-}
+export type SendSettings = Pick<ProduceOptions, 'choosePartitioner' | 'compression' | 'awaitsRecovery'>;
 
 /** Returns the settings of the editor and the dashboard. */
 export function followTopic(service: KeySampleSource): SendSettings {
@@ -50,7 +46,6 @@ export function createSendSettings(
   const chosen = new Map<string, Promise<PartitionerName>>();
   return {
     compression,
-    onlyWarnsAboutHash: partitioner === undefined,
     choosePartitioner(topic, partitionCount) {
       const choice = chosen.get(topic) ?? choose(topic, partitionCount);
       chosen.set(topic, choice);

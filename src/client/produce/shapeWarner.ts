@@ -1,7 +1,6 @@
 /** Warns if the messages to publish differ from the topic's recent messages, or else from its subject. */
 
-import { englishLocalizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import type { Localizer } from '../../base/localizer.ts';
 import { compareShape, minSampleSize, type ShapeWarning } from '../../formats/messages/shape/compareShape.ts';
 import { selectTypeShape } from '../../formats/messages/shape/selectTypeShape.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
@@ -10,83 +9,85 @@ import type { ClusterService } from '../clusterService.ts';
 import { createTopicDecoder } from '../formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../formats/loadTopicShape.ts';
 import { findNearestChoices } from '../schemas/findNearestChoices.ts';
-import type { RegistryService } from '../schemas/registryService.ts';
+import { getLookupTimeoutMs, type RegistryService, withRegistryTimeout } from '../schemas/registryService.ts';
 import { findTopicChoice, type TopicChoices } from '../schemas/topicChoices.ts';
 import type { LineMessage } from './messageReader.ts';
 
-/** Later messages are not compared, so that a large file is sent at full speed. */
-const maxComparedMessages = 1_000;
-const maxWarnings = 10;
-
-/** Returns a function that checks each batch before it is sent. Each warning is reported once. */
-export async function createShapeWarner(
-  service: ClusterService,
-  registry: RegistryService | undefined,
-  topic: string,
-  onWarning: (line: number, text: string) => void,
-  root?: string,
-): Promise<(batch: readonly LineMessage[]) => void> {
-  const teamChoices = await findNearestChoices(root, root);
-  const decoder = createTopicDecoder(topic, {
-    registry,
-    teamChoices,
-    detects: true,
-    skipsLarge: true,
-    l10n: englishLocalizer,
-  });
-  const shape = await loadTopicShape(service, topic, decoder);
-  const hasSample = shape !== undefined && shape.sampleSize >= minSampleSize;
-  const checkSubject = hasSample
-    ? undefined
-    : await createSubjectWarner(registry, topic, teamChoices, onWarning);
-  const reported = new Set<string>();
-  let remaining = maxComparedMessages;
-  return (batch) => {
-    checkSubject?.(batch);
-    if (shape === undefined || remaining <= 0) return;
-    for (const message of batch.slice(0, remaining)) {
-      for (const warning of compareShape(message, shape)) {
-        const text =
-          englishLocalizer.t(warning.template, ...warning.values) + formatHint(warning, message, shape);
-        if (reported.has(text) || reported.add(text).size > maxWarnings) continue;
-        onWarning(message.line, escapeUnprintable(text));
-      }
-    }
-    remaining -= batch.length;
-  };
+export interface ComparedTopic {
+  readonly service: ClusterService;
+  readonly registry: RegistryService | undefined;
+  readonly topic: string;
+  readonly l10n: Localizer;
+  /** The folder that contains `.eddy`. By default, the search starts in the working directory. */
+  readonly root?: string | undefined;
+  /** The content of `.eddy/schemas.json`. By default, it is read from `root`. */
+  readonly choices?: TopicChoices | undefined;
+  /** If set, a warning ends with its fix: a command-line option, or a line of a PRODUCER block. */
+  readonly hintSyntax?: 'options' | 'block' | undefined;
 }
 
-/** Reports the first key and the first value that have a subject but no schema ID. */
-async function createSubjectWarner(
-  registry: RegistryService | undefined,
-  topic: string,
-  choices: TopicChoices,
-  onWarning: (line: number, text: string) => void,
-): Promise<(batch: readonly LineMessage[]) => void> {
-  const subjects = new Map<RecordSide, string>();
+/** Returns the localized warnings about a message. */
+export type ShapeWarner = (message: LineMessage) => readonly string[];
+
+export async function createShapeWarner(target: ComparedTopic): Promise<ShapeWarner> {
+  const { service, registry, topic, root, l10n } = target;
+  const teamChoices = target.choices ?? (await findNearestChoices(root, root));
+  const decoder = createTopicDecoder(topic, { registry, teamChoices, detects: true, skipsLarge: true, l10n });
+  const shape = await loadTopicShape(service, topic, decoder);
+  const checkShape: ShapeWarner = (message) => {
+    if (shape === undefined) return [];
+    return compareShape(message, shape).map(
+      (warning) => l10n.t(warning.template, ...warning.values) + formatHint(warning, message, shape, target),
+    );
+  };
+  if (shape !== undefined && shape.sampleSize >= minSampleSize) return checkShape;
+  const checkSubjects = await createSubjectWarner(target, teamChoices);
+  return (message) => [...checkSubjects(message), ...checkShape(message)];
+}
+
+/** Reports a key or a value that has a subject but no schema ID. */
+async function createSubjectWarner(target: ComparedTopic, choices: TopicChoices): Promise<ShapeWarner> {
+  const { registry, topic } = target;
+  const warnings: { readonly side: RecordSide; readonly text: string }[] = [];
   for (const side of ['key', 'value'] as const) {
     const { subject = `${topic}-${side}`, frame } = findTopicChoice(choices, topic, side) ?? {};
+    if (registry === undefined || frame === 'none') continue;
+    const lookup = withRegistryTimeout(
+      registry.versions(subject),
+      getLookupTimeoutMs(registry),
+      'Timed out.',
+    );
     // The warning is only advice, so a registry that fails does not prevent publishing.
-    const versions = frame === 'none' ? [] : await registry?.versions(subject).catch(() => []);
-    if (versions?.length) subjects.set(side, subject);
+    const versions = await lookup.catch(() => undefined);
+    if (versions === undefined) break;
+    if (versions.length > 0) warnings.push({ side, text: describeMissingId(side, subject, target) });
   }
-  let remaining = maxComparedMessages;
-  return (batch) => {
-    for (const [side, subject] of remaining > 0 ? subjects : []) {
-      const unframed = batch.slice(0, remaining).find(({ [side]: bytes, headers = [] }) => {
-        return bytes && readFrame(side, bytes, headers, registry?.idBytes) === undefined;
-      });
-      if (unframed === undefined) continue;
-      subjects.delete(side);
-      const text = `The ${side} has no schema ID, but the registry has the subject ${subject}. Add --${side}-schema '${subject}'.`;
-      onWarning(unframed.line, escapeUnprintable(text));
-    }
-    remaining -= batch.length;
-  };
+  const lacksId = (side: RecordSide, { [side]: bytes, headers = [] }: LineMessage): boolean =>
+    !!bytes && readFrame(side, bytes, headers, registry?.idBytes) === undefined;
+  return (message) => warnings.filter(({ side }) => lacksId(side, message)).map(({ text }) => text);
 }
 
-/** Expresses the fix in the terms of the command line. */
-function formatHint({ field, values, fix }: ShapeWarning, message: LineMessage, shape: TopicShape): string {
+function describeMissingId(side: RecordSide, subject: string, { l10n, hintSyntax }: ComparedTopic): string {
+  const problem =
+    side === 'key'
+      ? l10n.t('The key has no schema ID, but the registry has the subject {0}.', subject)
+      : l10n.t('The value has no schema ID, but the registry has the subject {0}.', subject);
+  if (hintSyntax === 'options') return `${problem} Add --${side}-schema '${subject}'.`;
+  if (hintSyntax === 'block')
+    return `${problem} ${l10n.t('Set "{0}-format:" in the block to avro, protobuf or json-schema.', side)}`;
+  return problem;
+}
+
+/** Expresses the fix in the terms of the front end. */
+function formatHint(
+  { field, values, fix }: ShapeWarning,
+  message: LineMessage,
+  shape: TopicShape,
+  { l10n, hintSyntax }: ComparedTopic,
+): string {
+  if (hintSyntax === undefined) return '';
+  if (hintSyntax === 'block')
+    return ` ${l10n.t('If this is intended, add "-- @allow-mismatch" to the block.')}`;
   const { example } = selectTypeShape(message, shape, minSampleSize);
   const lacksKey = field === 'key' && message.key === undefined;
   const blank = { ...example, key: '', keyFormat: '', valueFormat: '', headers: [] };

@@ -168,9 +168,9 @@ export class Cluster {
       maxRequestBytes: this.#options.configs.number('socket.request.max.bytes'),
       authenticator: createAuthenticator(this.#options, node.broker.image, client),
       processingClockMs: this.#options.processingClockMs,
-      requestArrived: (request) => {
+      requestArrived: (request, isBackground) => {
         node.requestCount += 1;
-        return node.faults.take(request);
+        return isBackground ? undefined : node.faults.take(request);
       },
       write: (parts) => link.write(parts),
       isCongested: () => link.isCongested?.() === true,

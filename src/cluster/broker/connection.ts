@@ -5,6 +5,7 @@
  * round then serves all of them, and the client still sees appends and responses in request order.
  */
 
+import { isBackgroundRequest } from '../../formats/faults/backgroundRequest.ts';
 import type { Fault } from '../../formats/faults/fault.ts';
 import { BufferPool } from '../../formats/protocol/bufferPool.ts';
 import { ProtocolError, Reader } from '../../formats/protocol/bytes.ts';
@@ -45,7 +46,7 @@ export interface ConnectionHost {
   /** A clock that measures processing time, in milliseconds. Without it, requests take no time. */
   readonly processingClockMs?: (() => number) | undefined;
   /** Called for every request. Returns the injected fault to apply, if there is one. */
-  requestArrived?(request: FaultTarget): Fault | undefined;
+  requestArrived?(request: FaultTarget, isBackground: boolean): Fault | undefined;
   /** Sends bytes to the client. The buffers must not be modified until they are sent. */
   write(parts: readonly Buffer[]): void;
   /** While the client has too many unread responses, no request starts until the next `receive`. */
@@ -260,7 +261,8 @@ export class Connection {
     };
     const context = this.#createContext(header, slot, stopwatch.elapsedMs);
     const target = new FaultableRequest(broker, handler, request, context);
-    const fault = this.#host.requestArrived?.(target);
+    const isBackground = isBackgroundRequest(api.name, context.clientId, header.correlationId);
+    const fault = this.#host.requestArrived?.(target, isBackground);
     if (fault !== undefined) this.#closeListeners.recordFault(fault, broker.timers.now);
     if (fault === undefined) {
       slot.canPipeline = api === produceApi;

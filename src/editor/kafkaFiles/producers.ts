@@ -339,7 +339,7 @@ export class Producers implements vscode.Disposable {
         `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, lastResult)}`,
         5000,
       );
-      const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n);
+      const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n) ?? result.warnings[0];
       if (warning !== undefined) void showNotice('warning', warning);
       if (!this.#topics.current.includes(topic)) void this.#topics.refresh(true);
     }

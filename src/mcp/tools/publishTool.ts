@@ -57,7 +57,7 @@ export const publishTool = defineTool({
       topic,
       root,
       keepsPartition: true,
-      comparesShape: true,
+      hintSyntax: 'options',
       l10n: englishLocalizer,
       produceOptions: { ...settings, signal },
       onWarning: ({ kind, line, text }) =>

@@ -15,10 +15,11 @@ import { countInDoubt } from '../../client/produce/sendError.ts';
 import type { SendSettings } from '../../client/produce/sendSettings.ts';
 import { SentOffsets } from '../../client/produce/sentOffsets.ts';
 import { chooseBatchMessages, type StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
+import { TopicComparison } from '../../client/produce/topicComparison.ts';
 import { suggestCompression, type TopicLimits } from '../../client/produce/topicLimits.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../../client/schemas/encoder.ts';
 import { type ProducerPlan, planProducer } from '../../formats/kafkaFile/plan.ts';
-import type { KafkaFileProblem, ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
+import { findPragma, type KafkaFileProblem, type ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
 import {
   type MessageRow,
   type RenderedMessage,
@@ -31,6 +32,7 @@ import {
 } from '../../formats/kafkaFile/variables/scope.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
 import { describeKafkaError } from '../savedClusters/failure.ts';
+import { allowMismatchPragma } from './checkBlockShape.ts';
 import { withEncoders } from './planEncoders.ts';
 import { checkClusterGuard, checkPartitionsExist } from './preconditions.ts';
 import { readRowFile } from './rowFile.ts';
@@ -49,8 +51,6 @@ export interface PublishOptions {
   /** How many times to publish the block with all its rows. Defaults to 1. */
   readonly count?: number;
   readonly signal?: AbortSignal | undefined;
-  /** If true, the topic is not read for warnings, because a request could use up an injected fault. */
-  readonly hasFaults?: boolean | undefined;
   readonly onProgress?: (done: number, total: number) => void;
 }
 
@@ -88,6 +88,8 @@ export interface PreparedProducer {
   readonly plan: ProducerPlan;
   /** Undefined if the block has no `-- @messages:`. */
   readonly rows: (Iterable<MessageRow> & { readonly length: number }) | undefined;
+  /** True if the block differs from the topic's messages on purpose. */
+  readonly allowsMismatch: boolean;
   readonly scope: VariableScope;
   readonly context: PublishContext;
 }
@@ -97,7 +99,7 @@ const batchSize = 500;
 const maxBatchBytes = 1024 * 1024;
 const maxListedMessages = 200;
 /** A file run or a schedule has one context. */
-const frameCheckedTopics = new WeakMap<PublishContext, Set<string>>();
+const comparisons = new WeakMap<PublishContext, Map<string, TopicComparison>>();
 
 /** `line` is the line in the data file, or else the number of the message. */
 interface BlockMessage extends LineMessage {
@@ -130,7 +132,8 @@ export async function prepareProducer(
       failure: { message: maskSecrets(loaded.failure.message, scope.variables), schema: loaded.failure },
     };
   }
-  return { name: block.label.text, plan: loaded.plan, rows: rowResult.rows, scope, context };
+  const allowsMismatch = findPragma(block, allowMismatchPragma) !== undefined;
+  return { name: block.label.text, plan: loaded.plan, rows: rowResult.rows, allowsMismatch, scope, context };
 }
 
 /**
@@ -149,7 +152,8 @@ export async function publishPrepared(
   const recentMessages: PublishedMessage[] = [];
   const pipeline = new PublishPipeline({
     ...toPipelineOptions(prepared, options),
-    comparesFrames: !options.hasFaults && claimFrameCheck(prepared),
+    comparesShape: !prepared.allowsMismatch,
+    comparison: getComparison(prepared),
     maxBatchMessages: chooseBatchMessages(total),
     onWarning: ({ line, text }) => warnings.push(withLocation(text, line, prepared)),
     onProgress: (done) => onProgress?.(done, total),
@@ -190,13 +194,13 @@ export async function publishPrepared(
   }
 }
 
-/** Returns true only for the first block of a context that publishes with a schema to its topic. */
-function claimFrameCheck({ plan, context }: PreparedProducer): boolean {
-  if (plan.encoders?.key === undefined && plan.encoders?.value === undefined) return false;
-  const topics = frameCheckedTopics.get(context) ?? new Set<string>();
-  if (topics.has(plan.topic.text)) return false;
-  frameCheckedTopics.set(context, topics.add(plan.topic.text));
-  return true;
+/** The blocks of a context sample each topic once. */
+function getComparison({ plan, context }: PreparedProducer): TopicComparison {
+  const topic = plan.topic.text;
+  const byTopic = comparisons.get(context) ?? new Map<string, TopicComparison>();
+  const comparison = byTopic.get(topic) ?? new TopicComparison({ ...context, topic, hintSyntax: 'block' });
+  comparisons.set(context, byTopic.set(topic, comparison));
+  return comparison;
 }
 
 async function toFailure(thrown: unknown, prepared: PreparedProducer): Promise<PublishFailure> {
@@ -241,7 +245,8 @@ export async function dryRunPrepared(
   };
   const source = () => renderBatches(prepared, 1, context.nextRandomSeed?.() ?? randomSeed());
   try {
-    await new PublishPipeline({ ...options, keepsPartition: false }).validate(source, setResult);
+    const pipeline = new PublishPipeline({ ...options, keepsPartition: false, comparesShape: false });
+    await pipeline.validate(source, setResult);
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
     return withLocation(error.localize(context.l10n), error.line, prepared);
@@ -249,10 +254,9 @@ export async function dryRunPrepared(
   return signal.aborted ? cancellationFailure(context.l10n).message : undefined;
 }
 
-function toPipelineOptions({ plan, context }: PreparedProducer, { signal, hasFaults }: PublishOptions) {
+function toPipelineOptions({ plan, context }: PreparedProducer, { signal }: PublishOptions) {
   const { service, registry, l10n } = context;
   const produceOptions = { ...context.sendSettings, acks: plan.acks, signal };
-  if (hasFaults && produceOptions.onlyWarnsAboutHash) produceOptions.choosePartitioner = undefined;
   return { service, registry, l10n, topic: plan.topic.text, keepsPartition: true, produceOptions };
 }
 

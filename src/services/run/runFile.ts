@@ -43,8 +43,6 @@ interface RunState {
   startOffsets?: readonly PartitionOffset[];
   /** The topics in the last metadata response. */
   topicNames?: readonly string[];
-  /** True after the first step that affects the brokers. */
-  hasFaults?: boolean;
 }
 
 const maxTextLength = 4_000;
@@ -118,7 +116,6 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
     const step = readStep(action.pragma.value.text);
     if ('problem' in step)
       return createOutcome('errored', l10n.t(step.problem.template, ...step.problem.values));
-    run.hasFaults ||= step.value.verb !== 'wait';
     await (step.value.verb === 'wait'
       ? sleep(step.value.ms, undefined, { signal })
       : run.faults?.apply(step.value, signal));
@@ -148,10 +145,7 @@ async function produce(block: ProducerBlock, scope: VariableScope, run: RunState
     const cluster = await service.metadata().catch(() => undefined);
     run.topicNames = cluster?.topics.map(({ name }) => name) ?? [];
   }
-  const { sent, messages, failure, warnings } = await publishPrepared(prepared, {
-    signal,
-    hasFaults: run.hasFaults,
-  });
+  const { sent, messages, failure, warnings } = await publishPrepared(prepared, { signal });
   const warning = sent.count > 0 ? describeMisspeltTopic(topic, run.topicNames, l10n) : undefined;
   const countSummary =
     sent.count > 0 ? l10n.t('Messages published to {0}: {1}.', topic, sent.count) : undefined;

@@ -5,6 +5,7 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo } from '../../client/model.ts';
 import { type Demand, mergeDemands } from '../../services/clusters/live/demand.ts';
@@ -242,7 +243,7 @@ export class DashboardSession implements DashboardFrame {
     }
     try {
       await withSlowWarning(
-        this.#refreshViews(),
+        inBackground(() => this.#refreshViews()),
         (timeoutError) => this.#setError('poll', timeoutError),
         connection.service.profile,
       );

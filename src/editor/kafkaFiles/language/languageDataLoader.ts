@@ -10,6 +10,7 @@ import { DisposableStore } from '../../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { generatedFolders, toFolderGlob } from '../../../base/skippedFolders.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';
 import { createTopicDecoder } from '../../../client/formats/createTopicDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
@@ -135,7 +136,7 @@ export class LanguageDataLoader implements vscode.Disposable {
   #loadTopics(request: LookupRequest): Promise<ServiceData['topics']> {
     const { live } = this.#dependencies;
     return this.#queryCluster(request, 'topics', async (service) => {
-      if (!this.#isSelectedRemote(request)) return listTopics(await service.metadata());
+      if (!this.#isSelectedRemote(request)) return listTopics(await inBackground(() => service.metadata()));
       await live.refreshTopics(cacheTtlMs);
       return live.cluster && listTopics(live.cluster);
     });
@@ -152,7 +153,7 @@ export class LanguageDataLoader implements vscode.Disposable {
       (await this.#queryCluster(request, `topic ${name}`, (service) =>
         this.#isSelectedRemote(request)
           ? describePolledUsage(this.#dependencies.live, name, l10n)
-          : describeTopicUsage(service, name, l10n),
+          : inBackground(() => describeTopicUsage(service, name, l10n)),
       ));
     const explain = (service: ClusterService) => explainDeniedTopics(service, [name], l10n);
     const denial = layout ? undefined : await this.#queryCluster(request, `denial ${name}`, explain);

@@ -4,6 +4,7 @@
  */
 import { hostname, platform } from 'node:os';
 import { ClusterClient } from '../../../client/clusterClient.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../../client/model.ts';
 
 const timeoutMs = 3_000;
@@ -37,7 +38,7 @@ export async function probeCluster(
     timer = setTimeout(() => resolve(undefined), timeoutMs);
   });
   try {
-    const info = await Promise.race([client.metadata().catch(() => undefined), timeout]);
+    const info = await Promise.race([inBackground(() => client.metadata()).catch(() => undefined), timeout]);
     if (info === undefined) return undefined;
     const broker = info.brokers.find(({ host, port }) => `${host}:${port}` === bootstrapServer);
     // Only the probed broker is queried, because the others may be unreachable.

@@ -7,6 +7,7 @@ import { monotonicNow, toWallTime } from '../../../base/clock.ts';
 import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { defaultPollIntervalMs, Poller } from '../../../base/poller.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import { isEddyCluster } from '../../../client/connection/metadata.ts';
 import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
 import { type KafkaErrorFields, localError, toKafkaError } from '../../../client/errors.ts';
@@ -165,7 +166,7 @@ export class LiveCluster {
     if (maxAgeMs > 0 && this.#scheduler?.isTopicListDue === false) return;
     // A maximum age of 0 requires a new request, because one that is already in flight could return stale
     // data.
-    const request = (maxAgeMs > 0 && this.#topicRefresh) || this.#refreshTopics();
+    const request = (maxAgeMs > 0 && this.#topicRefresh) || inBackground(() => this.#refreshTopics());
     this.#topicRefresh = request;
     try {
       await request;
@@ -213,7 +214,11 @@ export class LiveCluster {
       this.#fireChange();
     };
     try {
-      await withSlowWarning(this.#read(service), reportResult, service.profile);
+      await withSlowWarning(
+        inBackground(() => this.#read(service)),
+        reportResult,
+        service.profile,
+      );
       reportResult();
       return true;
     } catch (error) {

@@ -7,6 +7,7 @@ import type { Disposable } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { errorMessage } from '../../../base/errors.ts';
 import { Poller } from '../../../base/poller.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { ConnectReport } from '../../../client/diagnosis/connect/connectReader.ts';
 import type { DiagnosisReport } from '../../../cluster/diagnosis/report.ts';
 import type { Explanation, Finding } from '../../../cluster/diagnosis/rule.ts';
@@ -126,7 +127,7 @@ export class LiveFindings {
       unavailableRules,
       isPaused,
       omittedTopicCount = 0,
-    } = await source.read();
+    } = await inBackground(() => source.read());
     const hadFindings = this.#state.findings.length > 0 || this.#state.hasSuspendedFindings;
     return {
       findings: findings.map((finding) => this.#toExplained(finding, source)),

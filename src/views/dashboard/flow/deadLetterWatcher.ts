@@ -1,4 +1,6 @@
 /** Holds the newest message of each dead-letter topic. It reads a topic only if its offsets change. */
+
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import {
   listDeadLetterTopics,
   maxDeadLetterTopics,
@@ -68,7 +70,11 @@ export class DeadLetterWatcher {
       if (entry?.letter !== undefined) entry.letter = { ...entry.letter, staleAt: entry.at };
     this.#isReading = true;
     for (const { name, ranges, version } of due)
-      this.#entries.set(name, { version, at, letter: await readLatestDeadLetter(service, ranges) });
+      this.#entries.set(name, {
+        version,
+        at,
+        letter: await inBackground(() => readLatestDeadLetter(service, ranges)),
+      });
     this.#isReading = false;
     return removed.length + changed.length > 0;
   }

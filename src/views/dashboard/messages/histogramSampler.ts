@@ -4,6 +4,7 @@
  * the topic is unchanged. `histogramRange.ts` finds the time range.
  */
 import { hasElapsed } from '../../../base/clock.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
 import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../../formats/messages/buckets.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
@@ -63,7 +64,11 @@ export class HistogramSampler {
   }
 
   /** Returns the histogram, or null if the partitions contain no records. */
-  async sample(query: HistogramQuery): Promise<Histogram | null> {
+  sample(query: HistogramQuery): Promise<Histogram | null> {
+    return inBackground(() => this.#sample(query));
+  }
+
+  async #sample(query: HistogramQuery): Promise<Histogram | null> {
     const { topic, partitions, now, records } = query;
     const requested = new Set(partitions);
     const offsets = (await this.#service.offsets([topic])).filter(({ partition }) =>

@@ -5,6 +5,7 @@
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { pause } from '../../../base/retry.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import type { PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
@@ -120,7 +121,7 @@ export class SendTracker {
       );
       if (signal.aborted || pending.length === 0) return;
       const results = await Promise.allSettled(
-        pending.map(({ groupId }) => this.#host.describeGroup(groupId)),
+        pending.map(({ groupId }) => inBackground(() => this.#host.describeGroup(groupId))),
       );
       await this.#readHistory();
       this.#apply(results.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])));

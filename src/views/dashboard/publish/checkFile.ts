@@ -52,7 +52,19 @@ export function toPipelineOptions({ host, service, registry, topic }: FileTarget
   const { options, limits, keepsPartition } = input;
   const { usesCurrentTime } = options;
   const retryHeaders = 'removeIfSentBack' as const;
-  return { service, registry, topic, retryHeaders, l10n: host.l10n, limits, keepsPartition, usesCurrentTime };
+  // `confirmShape` compares the messages with the topic, and offers fixes.
+  const comparesShape = false;
+  return {
+    service,
+    registry,
+    topic,
+    retryHeaders,
+    comparesShape,
+    l10n: host.l10n,
+    limits,
+    keepsPartition,
+    usesCurrentTime,
+  };
 }
 
 /**

@@ -1,7 +1,8 @@
 /** Tests the warnings about messages that differ from a topic's recent messages or from its subject. */
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
-import { createShapeWarner } from '../../../../src/client/produce/shapeWarner.ts';
+import { createStages } from '../../../../src/client/produce/createStages.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { listedRegistry } from '../schemas/listedRegistry.ts';
@@ -22,15 +23,20 @@ async function listWarnings(
     listOwnRanges: async () => [],
   };
   const warnings: string[] = [];
-  const onWarning = (line: number, text: string) => warnings.push(`${line} ${text}`);
-  const warn = await createShapeWarner(
-    cluster as ClusterService,
+  const stages = createStages({
+    service: cluster as ClusterService,
     registry,
     topic,
-    onWarning,
-    import.meta.dirname,
-  );
-  for (const [index, value] of values.entries()) warn([{ line: index + 1, value }]);
+    l10n: englishLocalizer,
+    root: import.meta.dirname,
+    hintSyntax: 'options',
+    keepsPartition: false,
+    produceOptions: {},
+    loadLimits: async () => undefined,
+    onWarning: ({ line, text }) => warnings.push(`${line} ${text}`),
+  });
+  for (const [index, value] of values.entries())
+    for (const stage of stages) await stage([{ line: index + 1, value }]);
   return warnings;
 }
 

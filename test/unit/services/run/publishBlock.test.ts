@@ -8,7 +8,6 @@ import fastCheck from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { localError } from '../../../../src/client/errors.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
-import { createSendSettings } from '../../../../src/client/produce/sendSettings.ts';
 import { SentOffsets } from '../../../../src/client/produce/sentOffsets.ts';
 import {
   formatPublishedMessages,
@@ -100,25 +99,6 @@ describe('publishing a block', () => {
     const text = `-- @var a = file/{{a}}\n${blockHeader}-- @var a = inside\n{{a}}\n###\n-- @var a = above\n${blockHeader}{{a}}\n###\n${blockHeader}{{a}}`;
     assert.deepEqual((await run(text)).values, ['inside', 'above', 'file/environment']);
     assert.deepEqual((await run(text, { overrides: new Map([['a', 'x']]) })).values, ['x', 'x', 'x']);
-  });
-
-  it('does not use up an injected fault only to warn about the hash', async () => {
-    const sampled: string[] = [];
-    const produce: RunOptions['produce'] = async (_records, options) => {
-      await options?.choosePartitioner?.('t', 6);
-      return [];
-    };
-    for (const partitioner of [undefined, 'auto'] as const)
-      for (const hasFaults of [false, true]) {
-        const fail = async (): Promise<never> => {
-          sampled.push(`${partitioner} ${hasFaults}`);
-          throw new Error('An injected fault.');
-        };
-        const source = { offsets: fail, read: fail, listOwnRanges: fail };
-        const sendSettings = createSendSettings(source, { partitioner }, () => {});
-        await run(`${blockHeader}key: a\nb`, { sendSettings, hasFaults, produce });
-      }
-    assert.deepEqual(sampled, ['undefined false', 'auto false', 'auto true']);
   });
 
   it('evaluates a variable once per run and a function once per message', async () => {

@@ -1,4 +1,4 @@
-/** Tests the warning about a topic whose serializers write a frame that Eddy cannot write. */
+/** Tests that the pipeline and `.kafka` files compare their messages with the topic. */
 import assert from 'node:assert/strict';
 import { englishLocalizer as l10n } from '../../../src/base/localizer.ts';
 import { PublishPipeline } from '../../../src/client/produce/publishPipeline.ts';
@@ -14,7 +14,7 @@ const topic = 'orders';
 const framed = Buffer.from('00000000010e', 'hex');
 const headers = [{ key: 'apicurio.value.globalId', value: Buffer.from('0000000000000004', 'hex') }];
 
-describe('publishing to a topic with the frame of Apicurio', function () {
+describe('publishing to a topic with a subject and the frame of Apicurio', function () {
   this.timeout(30_000);
   const { startEddy, folder } = useFolderFixture();
 
@@ -34,7 +34,6 @@ describe('publishing to a topic with the frame of Apicurio', function () {
       ...(await start()),
       topic,
       keepsPartition: false,
-      comparesShape: true,
       produceOptions: {},
       onWarning: ({ line, text }) => warnings.push(`${line} ${text}`),
     });
@@ -43,7 +42,8 @@ describe('publishing to a topic with the frame of Apicurio', function () {
     assert.match(warnings.join('\n'), /^2 The topic uses the Apicurio frame.*$/);
   });
 
-  it('warns once in a .kafka file', async () => {
+  /** Runs the block twice in one file, and returns the warnings. */
+  async function runTwice(block: string): Promise<string> {
     const target = await start();
     await fetch(`${target.registry.url}/subjects/orders-value/versions`, {
       method: 'POST',
@@ -51,7 +51,6 @@ describe('publishing to a topic with the frame of Apicurio', function () {
       body: JSON.stringify({ schema: '"int"' }),
     });
     await target.service.produce([{ topic, value: Buffer.from([14]), headers }]);
-    const block = 'PRODUCER\ntopic: orders\nvalue-format: avro\n7\n';
     const warnings: string[] = [];
     const results = await runFile(parseKafkaFile(`${block}\n###\n${block}`), {
       ...target,
@@ -66,6 +65,24 @@ describe('publishing to a topic with the frame of Apicurio', function () {
       results.map(({ state }) => state),
       ['passed', 'passed'],
     );
-    assert.match(warnings.join('\n'), /^The topic uses the Apicurio frame.*$/);
+    return warnings.join('\n');
+  }
+
+  it('warns once in a .kafka file', async () => {
+    assert.match(
+      await runTwice('PRODUCER\ntopic: orders\nvalue-format: avro\n7\n'),
+      /^The topic uses the Apicurio frame.*$/,
+    );
+  });
+
+  it('warns once about a block without a schema', async () => {
+    assert.match(
+      await runTwice('PRODUCER\ntopic: orders\n7\n'),
+      /^The value has no schema ID.*"value-format:".*$/,
+    );
+  });
+
+  it('does not warn about a block that allows a mismatch', async () => {
+    assert.equal(await runTwice('PRODUCER\ntopic: orders\n-- @allow-mismatch\n7\n'), '');
   });
 });

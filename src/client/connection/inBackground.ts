@@ -1,0 +1,26 @@
+/** Separates Eddy's own polls and samples from the reads that the user has requested. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+
+const scopes = new AsyncLocalStorage<{ isActive: boolean }>();
+let activeCount = 0;
+
+/**
+ * Runs a poll or a sample. Injected faults do not affect its requests, so it cannot use up a fault that is
+ * meant for an application. The scope ends when `read` settles, also for work that it has left running.
+ */
+export async function inBackground<Result>(read: () => Promise<Result>): Promise<Result> {
+  const scope = { isActive: true };
+  activeCount += 1;
+  try {
+    return await scopes.run(scope, read);
+  } finally {
+    scope.isActive = false;
+    activeCount -= 1;
+    // Before Node 24, an enabled storage slows down every promise of the process.
+    if (activeCount === 0) scopes.disable();
+  }
+}
+
+export function isInBackground(): boolean {
+  return scopes.getStore()?.isActive === true;
+}
