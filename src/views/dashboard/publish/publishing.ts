@@ -19,7 +19,6 @@ import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { RecordToSend } from '../../../formats/messages/message.ts';
-import { measureRecordFields } from '../../../formats/protocol/records.ts';
 import type { Draft, PublishResult } from '../dashboardProtocol.ts';
 import { describeSendError } from './describeSendError.ts';
 
@@ -163,7 +162,8 @@ function* toBatches(copies: Iterable<RecordToSend>, copyCount: number): Generato
   for (const copy of copies) {
     line += 1;
     batch.push({ ...copy, line });
-    sizeBytes += measureRecordFields(copy);
+    sizeBytes += (copy.key?.length ?? 0) + (copy.value?.length ?? 0);
+    for (const { key, value } of copy.headers ?? []) sizeBytes += key.length + (value?.length ?? 0);
     if (batch.length < maxMessages && sizeBytes < maxRenderedBytes) continue;
     yield batch;
     batch = [];

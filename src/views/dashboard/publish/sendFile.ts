@@ -14,6 +14,7 @@ import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts'
 import { LineError } from '../../../formats/messages/lineError.ts';
 import { createCountReporter } from '../host/progress.ts';
 import { type FileInput, type FileTarget, toPipelineOptions } from './checkFile.ts';
+import { describeSendError } from './describeSendError.ts';
 import type { PublishError } from './publishProtocol.ts';
 import { ensurePeriod } from './topicEncoding.ts';
 
@@ -74,9 +75,7 @@ async function* readValidated({ source }: FileInput): AsyncGenerator<readonly Li
 function toPublishError({ failure, lineError }: PublishReport): PublishError {
   if (failure === undefined && lineError !== undefined)
     return { name: 'UNKNOWN', message: lineError.message, retriable: false };
-  const error = failure?.error ?? cancelledError();
-  const { name, message, retriable } = error;
-  return { name, message, retriable, possiblyStored: countInDoubt(error) };
+  return describeSendError(failure?.error ?? cancelledError());
 }
 
 function notifyResult(
