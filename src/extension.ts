@@ -196,6 +196,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       payloads,
       templates,
       activities,
+      publishedFiles,
       autoCreatesTopics: () => clusters.autoCreatesTopics,
     }),
     ...registerFindings(context, services, sources),

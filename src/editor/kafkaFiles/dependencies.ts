@@ -3,6 +3,7 @@
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { TemplateFunctionLoader } from '../../services/run/templates.ts';
+import type { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -17,6 +18,7 @@ export interface KafkaFileDependencies {
   readonly conventions: Conventions;
   readonly names: WorkspaceNames;
   readonly payloads: Pick<WorkspacePayloads, 'find'>;
+  readonly publishedFiles: PublishedFiles;
   readonly templates: TemplateFunctionLoader;
   /** Scheduled producers and consumers are listed as running activities. */
   readonly activities: Activities;

@@ -1,15 +1,8 @@
-/** Stores the topic and the key with which each file was last published. */
+/** Stores the topic and the other choices with which each file was last published. */
 import * as vscode from 'vscode';
+import type { TextChoices } from '../../views/dashboard/publish/publishText.ts';
 
-/** A fixed key, or the path of the field that contains the key. An empty text means no key. */
-export type KeySource = { readonly text: string } | { readonly field: string };
-
-export interface FileTarget {
-  readonly topic: string;
-  readonly key: KeySource;
-}
-
-interface StoredTarget extends FileTarget {
+interface StoredTarget extends TextChoices {
   readonly path: string;
   readonly fsPath: string;
 }
@@ -25,11 +18,11 @@ export class FileTargets {
     this.#updateContext();
   }
 
-  get(uri: vscode.Uri): FileTarget | undefined {
+  get(uri: vscode.Uri): TextChoices | undefined {
     return this.#list().find(({ path }) => path === uri.path);
   }
 
-  async set({ scheme, path, fsPath }: vscode.Uri, target: FileTarget): Promise<void> {
+  async set({ scheme, path, fsPath }: vscode.Uri, target: TextChoices): Promise<void> {
     // The next untitled file gets the same name.
     if (scheme === 'untitled') return;
     const others = this.#list().filter((stored) => stored.path !== path);

@@ -87,12 +87,3 @@ export function checkFirstValue(text: string): 'complete' | 'open' | 'invalid' {
 export function isJson(text: string): boolean {
   return findJsonError(text) === undefined;
 }
-
-/** Returns the lines if there are at least two and each is a JSON object. Otherwise returns undefined. */
-export function splitJsonLines(text: string): readonly string[] | undefined {
-  const lines = text
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '');
-  return lines.length > 1 && lines.every((line) => line.startsWith('{') && isJson(line)) ? lines : undefined;
-}

@@ -3,6 +3,7 @@
  * messages. Nothing is sent unless the whole file is valid.
  */
 
+import type { Localizer } from '../../../base/localizer.ts';
 import { maxBufferedMb } from '../../../client/produce/lineBlocks.ts';
 import { MessageFile } from '../../../client/produce/messageFile.ts';
 import type { LineMessage } from '../../../client/produce/messageReader.ts';
@@ -13,47 +14,66 @@ import type { InputFormat } from '../../../formats/messages/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageFixer } from '../../../services/run/fixMessages.ts';
 import type { DashboardProject } from '../dashboardInputs.ts';
-import type { OpenedFile } from '../host/dashboardHost.ts';
-import { checkFile, type FileSettings, type FileSummary, type FileTarget } from './checkFile.ts';
+import type { HostDialogs, OpenedFile } from '../host/dashboardHost.ts';
+import { checkFile, type FileSettings, type FileTarget } from './checkFile.ts';
 import { confirmFile, type FileChoice } from './confirmFile.ts';
 import { confirmShape } from './confirmShape.ts';
+import { type FileApproval, fromStoredOptions, listRisks, toStoredOptions } from './fileApproval.ts';
 import { editFileOptions } from './fileOptions.ts';
 import { createEncoderContext } from './publishScope.ts';
 import { sendFile } from './sendFile.ts';
 import { ensurePeriod, getUnencodedLabel, loadEncodersOrPrompt, noEncoders } from './topicEncoding.ts';
 
-interface PublishTarget extends FileTarget, Pick<DashboardProject, 'findPayloads'> {
+export interface FileDialogTarget extends FileTarget, Pick<DashboardProject, 'findPayloads'> {
   /** Opens a file at a zero-based line. Only an editor can. */
   openLine?(file: string, line: number): Promise<unknown>;
+  /** Called before the first message is sent. */
+  onApproved?(approval: FileApproval): Promise<void>;
 }
 
-export async function publishFile(target: PublishTarget): Promise<void> {
-  const { host, topic, registry } = target;
+export async function publishFile(target: FileDialogTarget): Promise<void> {
+  const { host, topic } = target;
   const { l10n } = host;
   const opened = await host.openFile({
     title: l10n.t('Publish Messages from a File to {0}', topic),
     filters: { 'JSON Lines, JSON, CSV': ['jsonl', 'ndjson', 'json', 'csv', 'tsv', 'txt'], '*': ['*'] },
   });
-  if (opened === undefined) return;
-  const { name, sizeBytes } = opened;
-  if (sizeBytes > maxBufferedMb * 1024 * 1024) {
-    return void host.notify(
-      'info',
-      l10n.t('{0} is larger than {1} MB. Split it first.', name, maxBufferedMb),
-    );
-  }
-  const encoders = await loadEncodersOrPrompt(target, topic, registry);
+  if (opened !== undefined && checkFileSize(host, opened)) await publishOpenedFile(target, opened);
+}
+
+/** @param last an earlier confirmation for this file and topic, which replaces the preview on its cluster */
+export async function publishOpenedFile(
+  target: FileDialogTarget,
+  file: OpenedFile,
+  last?: FileApproval,
+): Promise<void> {
+  const { service, topic, registry } = target;
+  const approval = last?.clusterId === service.profile.id ? last : undefined;
+  const encoders = approval?.isUnencoded ? noEncoders : await loadEncodersOrPrompt(target, topic, registry);
   if (encoders === undefined) return;
-  const limits = await fetchTopicLimits(target.service, topic);
-  let settings: FileSettings | undefined = { options: {}, encoders, limits };
-  while (settings !== undefined) settings = await previewAndPublish(target, opened, settings);
+  const limits = await fetchTopicLimits(service, topic);
+  const options = fromStoredOptions(approval?.options ?? {});
+  let settings = await previewAndPublish(target, file, { options, encoders, limits }, approval);
+  while (settings !== undefined) settings = await previewAndPublish(target, file, settings);
+}
+
+/** Notifies the user and returns false if the file is too large. */
+export function checkFileSize(host: HostDialogs, { name, sizeBytes }: OpenedFile): boolean {
+  if (sizeBytes <= maxBufferedMb * 1024 * 1024) return true;
+  void host.notify('info', host.l10n.t('{0} is larger than {1} MB. Split it first.', name, maxBufferedMb));
+  return false;
+}
+
+export function describeUnsentLine(name: string, error: LineError, l10n: Localizer): string {
+  return l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, ensurePeriod(error.localize(l10n)));
 }
 
 /** Returns the settings for the next preview, or undefined if the dialog has ended. */
 async function previewAndPublish(
-  target: PublishTarget,
+  target: FileDialogTarget,
   file: OpenedFile,
   settings: FileSettings,
+  approval?: FileApproval,
 ): Promise<FileSettings | undefined> {
   const { host, topic } = target;
   const { l10n } = host;
@@ -71,7 +91,7 @@ async function previewAndPublish(
   const content = new MessageFile(file, { ...reading, hasPreview: true });
   let choice: FileChoice | undefined;
   try {
-    choice = await confirmAndSend(target, file.name, content, settings);
+    choice = await confirmAndSend(target, file.name, content, settings, approval);
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
     return await changeSettings(target, settings, await showLineError(target, file, error));
@@ -84,10 +104,11 @@ async function previewAndPublish(
  * @throws {LineError} before any message is sent
  */
 async function confirmAndSend(
-  target: PublishTarget,
+  target: FileDialogTarget,
   name: string,
   file: MessageFile,
   settings: FileSettings,
+  approval?: FileApproval,
 ): Promise<FileChoice | undefined> {
   const { host, topic } = target;
   const { l10n } = host;
@@ -98,34 +119,39 @@ async function confirmAndSend(
     const label = await host.notify('info', l10n.t('{0} has no messages.', name), l10n.t('Options…'));
     return label === undefined ? undefined : 'options';
   }
-  let choice = await confirmFile(target, file, summary, settings);
+  let risks = listRisks(file, summary, settings);
+  let choice: FileChoice | undefined = approval?.choice;
+  const approvedRisks = approval?.risks ?? [];
+  if (choice === undefined || risks.some((risk) => !approvedRisks.includes(risk)))
+    choice = await confirmFile(target, file, summary, settings);
   if (!isConfirmation(choice)) return choice;
   const shapeChoice = await confirmShape(target, target, topic, summary.sample);
   if (shapeChoice === undefined) return undefined;
   const { fix } = shapeChoice;
   const source = () => (fix === undefined ? file.read() : readFixed(file, fix));
   if (!file.isComplete || fix !== undefined) {
-    const confirmedRisks = countRisks(file, summary, settings);
+    const confirmedRisks = [...approvedRisks, ...risks];
     summary = await checkFile(target, { ...input, source });
     if (summary === undefined) return undefined;
-    if (countRisks(file, summary, settings) > confirmedRisks)
+    risks = listRisks(file, summary, settings);
+    if (risks.some((risk) => !confirmedRisks.includes(risk)))
       choice = await confirmFile(target, file, summary, settings);
     if (!isConfirmation(choice)) return choice;
   }
+  await target.onApproved?.({
+    clusterId: target.service.profile.id,
+    choice,
+    options: toStoredOptions(settings.options),
+    isUnencoded: settings.encoders === noEncoders,
+    risks,
+  });
   const keepsPartition = input.keepsPartition || choice === 'keepPartitions';
   await sendFile(target, { ...input, source, keepsPartition }, summary.messageCount);
   return choice;
 }
 
-function isConfirmation(choice: FileChoice | undefined): boolean {
+function isConfirmation(choice: FileChoice | undefined): choice is FileApproval['choice'] {
   return choice === 'publish' || choice === 'keepPartitions';
-}
-
-/** If the rest of a file adds to this number, the user must confirm again. */
-function countRisks(file: MessageFile, summary: FileSummary, { limits }: FileSettings): number {
-  const hasTombstones = summary.tombstoneCount > 0;
-  const lacksPartition = summary.maxPartition >= (limits.partitionCount ?? 0);
-  return file.warnings.size + summary.warnings.length + Number(hasTombstones) + Number(lacksPartition);
 }
 
 async function* readFixed(file: MessageFile, fix: MessageFixer): AsyncGenerator<readonly LineMessage[]> {
@@ -141,7 +167,7 @@ async function* readFixed(file: MessageFile, fix: MessageFixer): AsyncGenerator<
 }
 
 async function changeSettings(
-  { host }: PublishTarget,
+  { host }: FileDialogTarget,
   settings: FileSettings,
   choice: FileChoice | undefined,
   format?: InputFormat,
@@ -155,14 +181,13 @@ async function changeSettings(
 }
 
 async function showLineError(
-  { host, openLine }: PublishTarget,
+  { host, openLine }: FileDialogTarget,
   { path, name }: OpenedFile,
   error: LineError,
 ): Promise<FileChoice | undefined> {
   const { l10n } = host;
   const [open, options, unencoded] = [l10n.t('Open File'), l10n.t('Options…'), getUnencodedLabel(l10n)];
-  const reason = ensurePeriod(error.localize(l10n));
-  let text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, reason);
+  let text = describeUnsentLine(name, error, l10n);
   if (error instanceof FileSyntaxError)
     text += ` ${l10n.t('To use another format or a key separator, select Options.')}`;
   const canOpen = openLine !== undefined && path !== undefined;

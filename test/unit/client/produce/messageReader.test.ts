@@ -9,7 +9,7 @@ import {
   readMessageBatches,
 } from '../../../../src/client/produce/messageReader.ts';
 import { csvHeader } from '../../../../src/formats/messages/csvRow.ts';
-import { splitJsonLines } from '../../../../src/formats/messages/jsonDocument.ts';
+
 import { FileSyntaxError } from '../../../../src/formats/messages/lineError.ts';
 import { type Input, readInput } from './readInput.ts';
 
@@ -69,12 +69,6 @@ describe('message files in JSON', () => {
         assert.deepEqual(others, []);
       }
     }
-  });
-
-  it('splits a selection only if it has several complete JSON lines', () => {
-    assert.deepEqual(splitJsonLines('{"a":1}\r\n\r\n{"a":2}\r\n'), ['{"a":1}', '{"a":2}']);
-    for (const text of ['{"a":1}\n', '{\n"a":1\n}', '{"a":1}\n{"a"', '1\n2', ''])
-      assert.equal(splitJsonLines(text), undefined);
   });
 });
 

@@ -1,4 +1,4 @@
-/** Tests that Publish Messages from a File and Publish Selection encode with the topic's schema. */
+/** Tests that Publish Messages from a File encodes with the topic's schema. */
 
 import assert from 'node:assert/strict';
 import type { RecordToSend } from '../../../../src/formats/messages/message.ts';
@@ -9,8 +9,6 @@ import { resetUser, stub, user, window, withStubs, workspace } from '../fakeVsco
 
 const { createWorkspaceScope } = await import('../../../../src/editor/schemas/encoders.ts');
 const { publishFile } = await import('../../../../src/views/dashboard/publish/publishFile.ts');
-const { encodeSelection } = await import('../../../../src/editor/kafkaFiles/produceSelection.ts');
-const { chooseKey } = await import('../../../../src/editor/kafkaFiles/chooseKey.ts');
 
 const encodedOrder = Uint8Array.of(0, 0, 0, 0, 7, 2);
 const loan: DeclaredPayload = {
@@ -93,32 +91,5 @@ describe('publishing from the editor to a topic with a schema', () => {
     assert.deepEqual(await publish('{"id":1}\n{"id":"x"}', 'Publish Without Encoding'), []);
     assert.match(user.messages[0] ?? '', /^error: orders.jsonl, line 2: The value cannot be encoded/);
     assert.equal(user.messages[1], 'information: Publish 2 messages to orders on local?');
-  });
-
-  it('gives each message the key from its own field', async () => {
-    const messages = await encodeSelection(undefined, 'loans', { field: 'id' }, ['{"id":"a"}', '{"id":2}']);
-    assert.deepEqual(
-      messages?.map(({ key }) => String(key)),
-      ['a', '2'],
-    );
-  });
-
-  it('prompts for the key if its field is missing, and links it to an equal field', async () => {
-    const choose = (field: string) => chooseKey('', ['{"id":"a"}'], [{ field }]);
-    assert.deepEqual(await choose('id'), { field: 'id' });
-    assert.equal(await choose('isbn'), undefined);
-    user.types = 'a';
-    assert.deepEqual(await choose('isbn'), { field: 'id' });
-    user.types = 'b';
-    assert.deepEqual(await choose('isbn'), { text: 'b' });
-  });
-
-  it('encodes a selection, or sends text that does not match only on request', async () => {
-    const encode = async (text: string) =>
-      (await encodeSelection(listedRegistry, 'orders', { text: '' }, [text]))?.[0]?.value;
-    assert.deepEqual(await encode('{"id":1}'), encodedOrder);
-    assert.equal(await encode('text'), undefined);
-    user.selects = 'Publish Without Encoding';
-    assert.deepEqual(await encode('text'), Buffer.from('text'));
   });
 });

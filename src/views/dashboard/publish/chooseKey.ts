@@ -1,13 +1,15 @@
 /** Decides the key of text that is published from an editor, and prompts only if it is not evident. */
-import * as vscode from 'vscode';
-import { hasIdName, listEqualFields, readKey } from '../../formats/messages/shape/keyField.ts';
-import { listJsonFields } from '../../formats/messages/shape/topicShape.ts';
-import { parseJson } from '../../formats/schema/exactJson.ts';
-import { showInputBox } from '../common/inputBox.ts';
-import type { KeySource } from './fileTargets.ts';
+import { hasIdName, listEqualFields, readKey } from '../../../formats/messages/shape/keyField.ts';
+import { listJsonFields } from '../../../formats/messages/shape/topicShape.ts';
+import { parseJson } from '../../../formats/schema/exactJson.ts';
+import type { HostDialogs } from '../host/dashboardHost.ts';
+
+/** A fixed key, or the path of the field that contains the key. An empty text means no key. */
+export type KeySource = { readonly text: string } | { readonly field: string };
 
 /** Returns the first candidate that gives every value a key, or prompts. Undefined if the user cancels. */
 export async function chooseKey(
+  host: HostDialogs,
   title: string,
   values: readonly string[],
   candidates: readonly (KeySource | undefined)[],
@@ -16,9 +18,9 @@ export async function chooseKey(
     (key) => key && values.every((value) => resolveKey(key, value) !== undefined),
   );
   if (known !== undefined) return known;
-  const text = await showInputBox({
+  const text = await host.input({
     title,
-    prompt: vscode.l10n.t(
+    prompt: host.l10n.t(
       'Message key. Messages with the same key go to the same partition until partitions are added. Leave it empty for no key.',
     ),
   });

@@ -1,0 +1,136 @@
+/** Publishes the text of an editor, saved or not, through the reader and the pipeline of a file. */
+
+import { EncodingError, encodeTexts, type PayloadEncoders } from '../../../client/produce/payloadEncoders.ts';
+import { fetchTopicLimits } from '../../../client/produce/topicLimits.ts';
+import { LineError } from '../../../formats/messages/lineError.ts';
+import type { MessageToSend } from '../../../formats/messages/message.ts';
+import type { HostDialogs, OpenedFile } from '../host/dashboardHost.ts';
+import { checkFile } from './checkFile.ts';
+import { chooseKey, type KeySource, resolveKey } from './chooseKey.ts';
+import { chooseTextLayout, type TextLayout, type TextValue } from './chooseTextLayout.ts';
+import { confirmShape } from './confirmShape.ts';
+import type { FileApproval } from './fileApproval.ts';
+import {
+  checkFileSize,
+  describeUnsentLine,
+  type FileDialogTarget,
+  publishOpenedFile,
+} from './publishFile.ts';
+import { readTopicShape } from './readTopicShape.ts';
+import { sendFile } from './sendFile.ts';
+import { loadEncodersOrPrompt, noEncoders, offerUnencoded } from './topicEncoding.ts';
+
+export interface TextSource {
+  /** The name in errors and in the publish history. */
+  readonly name: string;
+  /** The whole file, or each selection. */
+  readonly texts: readonly string[];
+  /** The choices to repeat without a prompt. */
+  readonly last: TextChoices | undefined;
+  /** Returns undefined if the user cancels. */
+  chooseTarget(): Promise<FileDialogTarget | undefined>;
+  /** Called before the first message is sent. */
+  saveChoices(choices: TextChoices): Promise<void>;
+}
+
+/** Stored as JSON. Version 0.5.0 stored only the topic and the key. */
+export interface TextChoices {
+  readonly topic: string;
+  readonly layout?: TextLayout['kind'];
+  /** Set for values. */
+  readonly key?: KeySource;
+  /** Set for an export. */
+  readonly approval?: FileApproval;
+}
+
+export async function publishText(host: HostDialogs, source: TextSource): Promise<void> {
+  const file = toOpenedFile(source);
+  if (!checkFileSize(host, file)) return;
+  try {
+    const layout = await chooseTextLayout(host, file, source.texts, source.last?.layout);
+    if (layout === undefined) return;
+    const target = await source.chooseTarget();
+    if (target === undefined) return;
+    const { topic } = target;
+    const last = source.last?.topic === topic ? source.last : undefined;
+    if (layout.kind !== 'messages') return await publishValues(target, { ...source, last }, layout);
+    const onApproved = (approval: FileApproval) =>
+      source.saveChoices({ topic, layout: 'messages', approval });
+    await publishOpenedFile({ ...target, onApproved }, file, last?.approval);
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    void host.notify('error', describeUnsentLine(source.name, error, host.l10n));
+  }
+}
+
+function toOpenedFile({ name, texts }: TextSource): OpenedFile {
+  const bytes = Buffer.from(texts.join('\n'));
+  return {
+    name,
+    path: undefined,
+    sizeBytes: bytes.length,
+    async *read() {
+      yield bytes;
+    },
+  };
+}
+
+/** @throws {LineError} before any message is sent */
+async function publishValues(
+  target: FileDialogTarget,
+  { name, last, saveChoices }: TextSource,
+  { kind, values }: Exclude<TextLayout, { kind: 'messages' }>,
+): Promise<void> {
+  const { host, service, topic } = target;
+  const field = (await readTopicShape(target, target, topic))?.keyField?.path;
+  const topicKey = field === undefined ? undefined : { field };
+  const title = host.l10n.t('Publish to {0} on {1}', topic, service.profile.name);
+  const texts = values.map(({ text }) => text);
+  const key = await chooseKey(host, title, texts, [topicKey, last?.key]);
+  if (key === undefined) return;
+  const encoded = await encodeValues(target, key, values);
+  const confirmed = encoded && (await confirmShape(target, target, topic, encoded));
+  if (confirmed === undefined) return;
+  const messages = confirmed.messages.map((message, index) => ({
+    ...message,
+    line: values[index]?.line ?? 1,
+  }));
+  const limits = await fetchTopicLimits(service, topic);
+  const input = {
+    name,
+    source: () => [messages],
+    options: {},
+    encoders: noEncoders,
+    limits,
+    keepsPartition: false,
+  };
+  const summary = await checkFile(target, input);
+  if (summary === undefined) return;
+  for (const { text } of summary.warnings) void host.notify('warning', text);
+  await saveChoices({ topic, layout: kind, key });
+  await sendFile(target, input, summary.messageCount);
+}
+
+/** Returns undefined if encoding fails and the user does not select to publish the text unchanged. */
+async function encodeValues(
+  target: FileDialogTarget,
+  key: KeySource,
+  values: readonly TextValue[],
+): Promise<readonly MessageToSend[] | undefined> {
+  const { host, topic, registry } = target;
+  const encoders = await loadEncodersOrPrompt(target, topic, registry);
+  let messageNumber = 0;
+  const encode = (selected: PayloadEncoders): readonly MessageToSend[] =>
+    values.flatMap(({ text }, index) => {
+      messageNumber = index + 1;
+      return encodeTexts(resolveKey(key, text) ?? '', [text], selected);
+    });
+  try {
+    return encoders && encode(encoders);
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    const reason = error.localize(host.l10n);
+    const text = values.length === 1 ? reason : host.l10n.t('Message {0}: {1}', messageNumber, reason);
+    return (await offerUnencoded(host, text)) ? encode(noEncoders) : undefined;
+  }
+}
