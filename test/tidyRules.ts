@@ -77,6 +77,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/naming',
     'formats/schema',
   ],
+  'services/admin': ['services/project', 'client', 'cluster/diagnosis', 'formats/protocol'],
   'services/clusters': [
     'services/project',
     'services/savedClusters',
@@ -91,6 +92,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'views/commands': [],
   'views/sidebar': [
     'views/commands',
+    'services/admin',
     'services/clusters',
     'services/savedClusters',
     'client',
@@ -101,6 +103,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
   'views/dashboard': [
     'views/sidebar',
+    'services/admin',
     'services/clusters',
     'services/flow',
     'services/project',
@@ -149,6 +152,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   cli: [
     'mcp',
     'views/dashboard',
+    'services/admin',
     'services/clusters',
     'services/lint',
     'services/project',
@@ -169,6 +173,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'views/dashboard',
     'views/learn',
     'views/sidebar',
+    'services/admin',
     'services/clusters',
     'services/flow',
     'services/project',

@@ -161,10 +161,16 @@ export interface AdminService {
   describeOpenTransactions(minAgeMs: number): Promise<readonly OpenTransaction[]>;
 
   /**
-   * Aborts the transaction and fences its producer, which can no longer write with that transactional ID.
-   * Resolves when consumers are unblocked.
+   * Queries the coordinator of one transactional ID. Returns undefined if it has no open transaction.
+   * @throws {KafkaError} if the coordinator is unavailable, which `describeOpenTransactions` ignores
    */
-  abortTransaction(transactionalId: string): Promise<void>;
+  findOpenTransaction(transactionalId: string): Promise<OpenTransaction | undefined>;
+
+  /**
+   * Aborts the transaction and fences its producer, which can no longer write with that transactional ID.
+   * Resolves when consumers are unblocked. If `awaitsMarkers` is false, it resolves when the abort starts.
+   */
+  abortTransaction(transactionalId: string, options?: { readonly awaitsMarkers: boolean }): Promise<void>;
 }
 
 /** Results and errors by key. Every requested key is in exactly one of the maps. */

@@ -2,12 +2,19 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
+import { localError } from '../../client/errors.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
-import type { TopicInfo } from '../../client/model.ts';
+import { type ActionResult, describeActionResult } from '../../services/admin/actionResult.ts';
+import { planConfigChange } from '../../services/admin/configChange.ts';
+import { readResourceConfigs } from '../../services/admin/configResource.ts';
+import { identifyTopic, type PlannedTopic } from '../../services/admin/plannedTopics.ts';
+import { executeTopicChange, validateTopicChange } from '../../services/admin/topicChange.ts';
+import { executeTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import { withCluster } from '../common/clusterCommand.ts';
 import { confirm } from '../common/confirm.ts';
 import { getTerminal, printError } from '../common/output.ts';
@@ -18,8 +25,8 @@ import { sumMessageCounts } from './topicsCommand.ts';
 
 /** In CreateTopics, selects the cluster's default partition count or replication factor. */
 const clusterDefault = -1;
-/** The configs that determine when brokers delete messages. */
-const deletionConfigs = /retention\.|^cleanup\.policy$|\.compaction\.lag\.ms$/;
+/** The configs whose change needs a confirmation. Scripts change all others without `--yes`. */
+const confirmedConfigs = /retention\.|^cleanup\.policy$|\.compaction\.lag\.ms$/;
 
 const actions = { create: createTopic, describe: describeTopic, alter: alterTopic, delete: deleteTopic };
 
@@ -33,10 +40,9 @@ export async function topicCommand(args: readonly string[]): Promise<number> {
 }
 
 /** @throws {UsageError} if the topic does not exist, or the user may not describe it */
-export async function requireTopic(service: ClusterService, name: string): Promise<TopicInfo> {
+export async function requireTopic(service: ClusterService, name: string): Promise<PlannedTopic> {
   const cluster = await service.metadata();
-  const topic = findTopicInfo(cluster, name);
-  if (topic !== undefined) return topic;
+  if (findTopicInfo(cluster, name) !== undefined) return identifyTopic(cluster, name);
   const denial = await explainDeniedTopics(service, [name]);
   throw new UsageError(denial ?? `topic not found: ${name}${suggest(name, cluster.topics)}`);
 }
@@ -108,20 +114,21 @@ async function describeTopic(
 
 async function alterTopic(service: ClusterService, request: TopicArguments): Promise<number> {
   const { topic, set, unset } = request;
-  const currentCount = (await requireTopic(service, topic)).partitions.length;
+  const info = await requireTopic(service, topic);
+  const currentCount = info.partitions.length;
   const { partitions = currentCount } = request;
   const hasConfigs = Object.keys(set).length + unset.length > 0;
-  const changes = hasConfigs ? planConfigChanges(await readConfigs(service, topic), set, unset) : [];
-  const apply = async (validateOnly: boolean): Promise<void> => {
-    if (hasConfigs) await service.admin.alterTopicConfigs(topic, { set, delete: unset }, { validateOnly });
-    if (partitions !== currentCount)
-      await service.admin.createPartitions(topic, partitions, { validateOnly });
-  };
+  const resource = { source: 'dynamic-topic', topic } as const;
+  const entries = hasConfigs ? await readResourceConfigs(service.admin, resource) : [];
+  const changes = listDifferences(entries, set, unset);
+  const configs = hasConfigs ? planConfigChange(resource, entries, { set, delete: unset }) : undefined;
+  const plan = { topic: info, partitionCount: partitions, configs };
   // Validating both requests first prevents a partial change, and a prompt for an invalid one.
-  await apply(true);
+  await validateTopicChange(service, plan);
   const warnings: string[] = [];
-  if (changes.some(({ name }) => deletionConfigs.test(name)))
+  if (changes.some(({ name }) => confirmedConfigs.test(name)))
     warnings.push('The new configs can make the brokers delete messages.\n');
+  else if (configs?.canDeleteMessages) printError('warning: this change can delete messages');
   if (partitions !== currentCount) {
     changes.push({ name: 'partitions', from: String(currentCount), to: String(partitions) });
     warnings.push('Partitions cannot be removed later, and existing keys may map to other partitions.\n');
@@ -129,7 +136,7 @@ async function alterTopic(service: ClusterService, request: TopicArguments): Pro
   const lines = changes.map(({ name, from, to }) => `${name}: ${from ?? 'none'} -> ${to ?? 'default'}\n`);
   printPreview([...lines, ...warnings].join(''));
   if (warnings.length > 0 && !(await confirm(`Alter the topic ${topic}?`, request.yes))) return 1;
-  await apply(false);
+  requireDone(await executeTopicChange(service, plan));
   const text = changes.length > 0 ? `Altered the topic ${topic}.` : `${topic} already has these settings.`;
   await printResult(request.format, [{ topic, changes }], `${text}\n`);
   return 0;
@@ -146,7 +153,7 @@ interface Change {
  * Returns the changes, without the configs that the topic already has.
  * @throws {UsageError} if `unset` has an unknown name, which Kafka would ignore
  */
-function planConfigChanges(
+function listDifferences(
   entries: readonly ConfigEntry[],
   set: TopicArguments['set'],
   unset: readonly string[],
@@ -173,16 +180,20 @@ async function deleteTopic(service: ClusterService, { topic, yes, format }: Topi
     `${topic} has ${countOf(info.partitions.length, 'partition')} and ${content}. It cannot be restored.\n`,
   );
   if (!(await confirm(`Delete the topic ${topic}?`, yes))) return 1;
-  await service.deleteTopics([topic]);
+  requireDone(await executeTopicDeletion(service, [info]));
   await printResult(format, [{ topic, deleted: true }], `Deleted the topic ${topic}.\n`);
   return 0;
 }
 
-async function readConfigs(service: ClusterService, topic: string): Promise<readonly ConfigEntry[]> {
-  const { values, errors } = await service.admin.describeTopicConfigs([topic]);
-  const error = errors.get(topic);
-  if (error !== undefined) throw error;
-  return values.get(topic) ?? [];
+/** @throws {KafkaError} the broker's error, if any, because it determines the exit code */
+function requireDone(result: ActionResult): void {
+  if (result.status === 'done') return;
+  if (result.status === 'outdated') {
+    const [, text] = describeActionResult(result, englishLocalizer);
+    throw localError('UNKNOWN', text);
+  }
+  if (result.completed.length > 0) printError(`changed only ${result.completed.join(', ')}`);
+  throw result.failures[0].error;
 }
 
 function suggest(input: string, candidates: readonly { readonly name: string }[]): string {

@@ -81,6 +81,17 @@ export async function deleteAcls({ pool }: OpenCluster, target: AclTarget): Prom
     permissionType: target.isDenied ? denyPermission : allowPermission,
   };
   const { filterResults } = await pool.request(deleteAclsApi, 'any', { filters: [filter] });
-  for (const { errorCode, errorMessage } of filterResults)
+  const matches = filterResults.flatMap(({ matchingAcls }) => matchingAcls);
+  for (const { errorCode, errorMessage } of [...filterResults, ...matches])
     pool.check(errorCode, errorMessage, { operation: 'Alter' });
+}
+
+export function listAclOperations(resources: readonly AclResource[], acl: AclTarget): readonly string[] {
+  return resources
+    .filter(({ type, name, isPrefix }) => type === acl.type && name === acl.name && isPrefix === acl.isPrefix)
+    .flatMap(({ rules }) => rules)
+    .filter(
+      (rule) => rule.principal === acl.principal && rule.host === acl.host && rule.isDenied === acl.isDenied,
+    )
+    .map(({ operation }) => operation);
 }

@@ -44,6 +44,7 @@ export function createAdminService(open: () => OpenCluster): AdminService {
     describeLogDirs: async (...args) => await inspect.describeLogDirs(open(), ...args),
     describeProducers: async (...args) => await inspect.describeProducers(open(), ...args),
     describeOpenTransactions: async (...args) => await transactions.describeOpenTransactions(open(), ...args),
+    findOpenTransaction: async (...args) => await transactions.findOpenTransaction(open(), ...args),
     abortTransaction: async (...args) => await transactions.abortTransaction(open(), ...args),
   };
 }

@@ -7,11 +7,22 @@ import { deleteTopicsApi } from '../../formats/protocol/messages/deleteTopics.ts
 import type { LowWatermark, PartitionResults, ValidateOption } from '../adminService.ts';
 import { queryLeaders, toPartitionResults } from '../connection/leaders.ts';
 import { findTopicInfo, groupByTopic } from '../connection/metadata.ts';
+import { KafkaError } from '../errors.ts';
 import type { NewTopic, PartitionOffset, TopicInfo } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
 /** The request timeout for the controller or leader. */
 const timeoutMs = 10_000;
+
+/** Has the fields of the first error. The requested topics that are not in the map were deleted. */
+export class TopicDeletionError extends KafkaError {
+  readonly errorsByTopic: ReadonlyMap<string, KafkaError>;
+
+  constructor(first: KafkaError, errorsByTopic: ReadonlyMap<string, KafkaError>) {
+    super(first);
+    this.errorsByTopic = errorsByTopic;
+  }
+}
 
 /** Resolves when the topic appears in the metadata and has leaders. */
 export async function createTopic(
@@ -47,18 +58,20 @@ export async function createTopic(
 /**
  * Resolves when the topics have disappeared from the metadata. A topic that a client recreated has a new ID
  * and is ignored.
+ * @throws {TopicDeletionError} if the controller rejects some of the topics
  */
 export async function deleteTopics(open: OpenCluster, names: readonly string[]): Promise<void> {
   const ids = new Map((await open.cachedMetadata()).topics.map(({ name, id }) => [name, id]));
   await open.withController(async (controller, mayHaveSucceeded) => {
     const response = await open.pool.request(deleteTopicsApi, controller, { topicNames: names, timeoutMs });
-    const isAlreadyDeleted = (code: number): boolean =>
-      mayHaveSucceeded && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
-    const failed = response.responses.find(
-      ({ errorCode }) => errorCode !== 0 && !isAlreadyDeleted(errorCode),
-    );
-    const permission = { operation: 'Delete', topic: failed?.name } as const;
-    open.pool.check(failed?.errorCode ?? 0, failed?.errorMessage ?? failed?.name, permission);
+    const errors = new Map<string, KafkaError>();
+    for (const { name, errorCode, errorMessage } of response.responses) {
+      if (mayHaveSucceeded && errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) continue;
+      const error = open.pool.error(errorCode, errorMessage ?? name, { operation: 'Delete', topic: name });
+      if (error !== undefined) errors.set(name ?? '', error);
+    }
+    const [first] = errors.values();
+    if (first !== undefined) throw new TopicDeletionError(first, errors);
   });
   const stillExists = ({ name, id }: TopicInfo): boolean =>
     names.includes(name) && (ids.get(name) ?? id) === id;
@@ -73,6 +86,7 @@ export async function createPartitions(
   { validateOnly = false }: ValidateOption = {},
 ): Promise<void> {
   const request = { name: topic, count: total, assignments: null };
+  const previousCount = findTopicInfo(await open.cachedMetadata([topic]), topic)?.partitions.length;
   await open.withController(async (controller, mayHaveSucceeded) => {
     const response = await open.pool.request(createPartitionsApi, controller, {
       topics: [request],
@@ -87,7 +101,7 @@ export async function createPartitions(
     open.pool.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'Alter', topic });
   });
   if (!validateOnly) {
-    await waitForPartitions(open, topic, total);
+    await waitForPartitions(open, topic, total, previousCount);
   }
 }
 
@@ -106,9 +120,15 @@ export async function deleteRecords(
 }
 
 /** A `count` of -1 selects the cluster's default partition count. */
-async function waitForPartitions(open: OpenCluster, topic: string, count: number): Promise<void> {
+async function waitForPartitions(
+  open: OpenCluster,
+  topic: string,
+  count: number,
+  firstNew = 0,
+): Promise<void> {
   await open.waitForMetadata((cluster) => {
     const partitions = findTopicInfo(cluster, topic)?.partitions ?? [];
-    return partitions.length >= Math.max(count, 1) && partitions.every((partition) => partition.leader >= 0);
+    const added = partitions.filter(({ partition }) => partition >= firstNew);
+    return partitions.length >= Math.max(count, 1) && added.every(({ leader }) => leader >= 0);
   });
 }

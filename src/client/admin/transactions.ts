@@ -5,9 +5,11 @@ import { describeTransactionsApi } from '../../formats/protocol/messages/describ
 import { findCoordinatorApi } from '../../formats/protocol/messages/findCoordinator.ts';
 import { initProducerIdApi } from '../../formats/protocol/messages/initProducerId.ts';
 import { listTransactionsApi } from '../../formats/protocol/messages/listTransactions.ts';
+import type { Decoded } from '../../formats/protocol/schema.ts';
 import type { OpenTransaction } from '../adminService.ts';
+import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { toKafkaError } from '../errors.ts';
+import { type Permission, toKafkaError } from '../errors.ts';
 import type { BrokerInfo } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
@@ -58,12 +60,33 @@ async function listOpenTransactions(
   const transactionalIds = listed.transactionStates.map(({ transactionalId }) => transactionalId);
   if (transactionalIds.length === 0) return [];
   const described = await pool.request(describeTransactionsApi, broker, { transactionalIds });
+  return toOpenTransactions(described).filter(
+    ({ startedAt }) => canFilter || Date.now() - startedAt >= minAgeMs,
+  );
+}
+
+export async function findOpenTransaction(
+  { pool }: Pick<OpenCluster, 'pool'>,
+  transactionalId: string,
+): Promise<OpenTransaction | undefined> {
+  const permission = { operation: 'Describe', transactionalId } as const;
+  const coordinator = await findCoordinator(pool, permission);
+  const request = { transactionalIds: [transactionalId] };
+  const described = await pool.request(describeTransactionsApi, coordinator, request);
+  const errorCode = described.transactionStates[0]?.errorCode ?? -1;
+  if (errorCode === errorCodes.TRANSACTIONAL_ID_NOT_FOUND) return undefined;
+  pool.check(errorCode, undefined, permission);
+  return toOpenTransactions(described)[0];
+}
+
+function toOpenTransactions(
+  described: Decoded<typeof describeTransactionsApi.response>,
+): readonly OpenTransaction[] {
   return described.transactionStates.flatMap((transaction) => {
     const state = states.get(transaction.transactionState);
     // The transaction may have ended since it was listed.
     if (transaction.errorCode !== errorCodes.NONE || state === undefined) return [];
     const { transactionalId, transactionStartTimeMs: startedAt, topics } = transaction;
-    if (!canFilter && Date.now() - startedAt < minAgeMs) return [];
     return [{ transactionalId, state, startedAt, topics }];
   });
 }
@@ -72,26 +95,46 @@ async function listOpenTransactions(
  * Works like Kafka's `forceTerminateTransaction`: initializing a new producer with the transactional ID ends
  * the old producer's transaction.
  */
-export async function abortTransaction({ pool }: OpenCluster, transactionalId: string): Promise<void> {
+export async function abortTransaction(
+  { pool }: OpenCluster,
+  transactionalId: string,
+  { awaitsMarkers = true } = {},
+): Promise<void> {
   // The coordinator returns CONCURRENT_TRANSACTIONS until every partition has the transaction marker.
   const isRetriable = (error: unknown) => toKafkaError(error).retriable;
-  await retry(() => fenceProducer(pool, transactionalId), {
+  await retry(() => fenceProducer(pool, transactionalId, awaitsMarkers), {
     ...retryLimits,
     signal: pool.signal,
     isRetriable,
   });
 }
 
-async function fenceProducer(pool: ConnectionPool, transactionalId: string): Promise<void> {
+async function fenceProducer(
+  pool: ConnectionPool,
+  transactionalId: string,
+  awaitsMarkers: boolean,
+): Promise<void> {
   const permission = { operation: 'Write', transactionalId } as const;
-  const coordinator = await pool.request(findCoordinatorApi, 'any', {
-    key: transactionalId,
-    keyType: transactionKeyType,
-  });
-  pool.check(coordinator.errorCode, coordinator.errorMessage, permission);
+  const coordinator = await findCoordinator(pool, permission);
   const { errorCode } = await pool.request(initProducerIdApi, coordinator, {
     transactionalId,
     transactionTimeoutMs,
   });
+  if (errorCode === errorCodes.CONCURRENT_TRANSACTIONS && !awaitsMarkers) {
+    // The coordinator also returns this code while it is busy with a request of the producer.
+    if ((await findOpenTransaction({ pool }, transactionalId))?.state === 'aborting') return;
+  }
   pool.check(errorCode, undefined, permission);
+}
+
+async function findCoordinator(
+  pool: ConnectionPool,
+  permission: Permission & { readonly transactionalId: string },
+): Promise<BrokerAddress> {
+  const coordinator = await pool.request(findCoordinatorApi, 'any', {
+    key: permission.transactionalId,
+    keyType: transactionKeyType,
+  });
+  pool.check(coordinator.errorCode, coordinator.errorMessage, permission);
+  return coordinator;
 }

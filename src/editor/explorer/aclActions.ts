@@ -1,7 +1,12 @@
 /** The Create ACL and Delete ACL commands, for any cluster that has an authorizer. */
 
 import * as vscode from 'vscode';
-import type { AclTarget } from '../../client/adminService.ts';
+import {
+  type AclDeletionPlan,
+  executeAclDeletion,
+  planAclDeletion,
+} from '../../services/admin/aclDeletion.ts';
+import { describeActionResult } from '../../services/admin/actionResult.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -14,10 +19,15 @@ export function aclActions(clusters: WindowClusters) {
       if ((await admin.describeAcls()) === undefined) return void notifyAclsDisabled(isEmbedded);
       const [user = ''] = isEmbedded ? clusters.local.security.settings.users : [];
       const acl = await promptForAcl(user);
-      if (acl !== undefined) await admin.createAcls(acl, acl.operations);
+      if (acl === undefined) return;
+      await admin.createAcls(acl, acl.operations);
+      void showNotice('info', vscode.l10n.t('Created the ACL of {0}.', acl.principal));
     },
-    async 'eddy.acl.delete'({ service, acl }) {
-      if (acl !== undefined && (await confirmDelete(acl))) await service.admin.deleteAcls(acl);
+    async 'eddy.acl.delete'({ service: { admin }, acl, l10n }) {
+      if (acl === undefined) return;
+      const plan = await planAclDeletion(admin, acl);
+      if (!(await confirmDelete(plan))) return;
+      void showNotice(...describeActionResult(await executeAclDeletion(admin, plan), l10n));
     },
   } satisfies Handlers;
 }
@@ -30,8 +40,10 @@ async function notifyAclsDisabled(isEmbedded: boolean): Promise<void> {
     await vscode.commands.executeCommand('workbench.action.openSettings', 'eddy.cluster.authorizer');
 }
 
-async function confirmDelete({ principal, name, isPrefix }: AclTarget): Promise<boolean> {
+async function confirmDelete({ acl, operations }: AclDeletionPlan): Promise<boolean> {
+  const { principal, name, isPrefix } = acl;
+  const detail = operations.join(', ');
   const action = vscode.l10n.t('Delete');
   const question = vscode.l10n.t('Delete the ACL of {0} on {1}?', principal, `${name}${isPrefix ? '*' : ''}`);
-  return (await vscode.window.showWarningMessage(question, { modal: true }, action)) === action;
+  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
 }

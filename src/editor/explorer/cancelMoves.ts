@@ -3,6 +3,8 @@
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
+import { describeActionResult } from '../../services/admin/actionResult.ts';
+import { executeMoveCancellation } from '../../services/admin/moveCancellation.ts';
 import { commaList } from '../../views/sidebar/labels.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
 import type { TargetOf } from '../commands/targets.ts';
@@ -12,8 +14,8 @@ export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
   const { admin } = target.service;
   const selected = await pickMoves(await admin.listReassignments(), target);
   if (selected.length === 0) return;
-  const { failures } = await admin.cancelReassignments(selected);
-  if (failures[0] !== undefined) throw failures[0].error;
+  const result = await executeMoveCancellation(admin, selected);
+  void showNotice(...describeActionResult(result, target.l10n));
 }
 
 /**

@@ -4,13 +4,14 @@
  */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { AdminService, ConfigEntry, ConfigSynonym } from '../../client/adminService.ts';
+import type { AdminService, ConfigChange, ConfigEntry } from '../../client/adminService.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import { describeActionResult } from '../../services/admin/actionResult.ts';
 import {
-  canTopicConfigsDelete,
-  findDeletingBrokerConfigs,
-  getInheritedValue,
-} from '../../services/project/deletingConfigs.ts';
+  executeConfigChange,
+  planConfigChange,
+  validateConfigChange,
+} from '../../services/admin/configChange.ts';
 import type { ConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
@@ -31,12 +32,11 @@ export async function editConfigs(
     lastName = selected.name;
     const change = await promptForChange(admin, owner, selected, l10n);
     if (change === undefined) continue;
-    const { name } = selected;
-    const { value } = change;
-    if (canDelete(entries, owner, selected, value) && !(await confirmDeletion(name, l10n))) continue;
-    await runAndShowError(() =>
-      owner.alter(admin, value === undefined ? { delete: [name] } : { set: { [name]: value } }),
-    );
+    const plan = planConfigChange(owner.resource, entries, change);
+    if (plan.canDeleteMessages && !(await confirmDeletion(selected.name, l10n))) continue;
+    await runAndShowError(async () => {
+      void showNotice(...describeActionResult(await executeConfigChange(admin, plan), l10n));
+    });
   }
 }
 
@@ -98,50 +98,32 @@ function defaultValue(entry: ConfigEntry, owner: ConfigOwner): string | undefine
  * defaults.
  */
 function valueAfterReset(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
-  return entry.synonyms.find(({ source }) => source !== owner.writableSource)?.value;
+  return entry.synonyms.find(({ source }) => source !== owner.resource.source)?.value;
 }
 
-/** Returns undefined if the user cancels. A change without a value resets the config. */
+/** Returns undefined if the user cancels. */
 async function promptForChange(
   admin: AdminService,
   owner: ConfigOwner,
   entry: ConfigEntry,
   l10n: FormattingLocalizer,
-): Promise<{ readonly value?: string } | undefined> {
+): Promise<ConfigChange | undefined> {
   if (entry.readOnly) {
     const message = l10n.t('{0} cannot be changed while the broker runs.', entry.name);
     return void (await vscode.window.showInformationMessage(message, { modal: true }));
   }
   const position = { title: entry.name, step: 1, total: 1 };
-  if (entry.source === owner.writableSource) {
+  if (entry.source === owner.resource.source) {
     const choices = [
       { label: l10n.t('Change value…'), value: false },
       { label: l10n.t('Reset to default: {0}', valueAfterReset(entry, owner) ?? ''), value: true },
     ];
     const reset = await promptChoice(entry.value ?? '', choices, false, position);
     if (reset.kind !== 'next') return undefined;
-    if (reset.value) return {};
+    if (reset.value) return { delete: [entry.name] };
   }
   const value = await promptForValue(admin, owner, entry, l10n);
-  return value === undefined ? undefined : { value };
-}
-
-/** @param value undefined resets the config */
-function canDelete(
-  entries: readonly ConfigEntry[],
-  owner: ConfigOwner,
-  entry: ConfigEntry,
-  value: string | undefined,
-): boolean {
-  if (owner.writableSource === 'dynamic-topic') {
-    const before = Object.fromEntries(entries.map((config) => [config.name, config.value]));
-    return canTopicConfigsDelete(before, { [entry.name]: value ?? getInheritedValue(entry) });
-  }
-  const toConfigs = (synonym: ConfigSynonym | undefined) =>
-    synonym?.value === undefined ? {} : { [synonym.name]: synonym.value };
-  const inherited = entry.synonyms.find(({ source }) => source !== owner.writableSource);
-  const after = value === undefined ? toConfigs(inherited) : { [entry.name]: value };
-  return findDeletingBrokerConfigs(toConfigs(entry.synonyms[0]), after).length > 0;
+  return value === undefined ? undefined : { set: { [entry.name]: value } };
 }
 
 async function confirmDeletion(name: string, l10n: FormattingLocalizer): Promise<boolean> {
@@ -171,7 +153,7 @@ async function promptForValue(
    * shows the error.
    */
   function validateAsync(value: string): Promise<string | undefined> {
-    const validation = owner.alter(admin, { set: { [entry.name]: value } }, { validateOnly: true });
+    const validation = validateConfigChange(admin, owner.resource, { set: { [entry.name]: value } });
     return validation.then(
       () => undefined,
       (error: unknown) => toKafkaError(error).message,

@@ -5,7 +5,6 @@
 
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,
@@ -14,24 +13,26 @@ import {
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { describeActionResult } from '../../services/admin/actionResult.ts';
+import { identifyTopic } from '../../services/admin/plannedTopics.ts';
+import { executeTopicChange } from '../../services/admin/topicChange.ts';
 import type { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';
 import { publishFile } from '../../views/dashboard/publish/publishFile.ts';
 import { topicConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { electionSummary } from '../../views/sidebar/electionSummary.ts';
-import { offsetRangeText } from '../../views/sidebar/labels.ts';
-import { messagesText, upperBound } from '../../views/sidebar/messageCounts.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { promptChoice, promptText } from '../common/wizard.ts';
+import { promptText } from '../common/wizard.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
 import { editBrokerConfigs } from './brokerConfigs.ts';
 import { cancelMoves } from './cancelMoves.ts';
 import { runCloneWizard } from './cloneWizard.ts';
+import { deleteMessages } from './deleteMessages.ts';
 import { editConfigs } from './editConfigs.ts';
 
 type TopicTarget = TargetOf<'topic'>;
@@ -45,7 +46,7 @@ export function topicActions(
     'eddy.topic.editConfigs': ({ service, topic, l10n }) =>
       editConfigs(service.admin, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
     'eddy.topic.addPartitions': addPartitions,
-    'eddy.topic.deleteRecords': deleteRecords,
+    'eddy.topic.deleteRecords': deleteMessages,
     'eddy.topic.publishFile': (target) =>
       publishFile({
         ...target,
@@ -82,8 +83,9 @@ async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Prom
 }
 
 async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<void> {
-  const count = (await readPartitions(service, topic)).length;
-  const result = await promptText(
+  const planned = identifyTopic(await service.metadata([topic]), topic);
+  const count = planned.partitions.length;
+  const input = await promptText(
     {
       prompt: l10n.t(
         'New number of partitions (now {0}). Existing keys may go to other partitions, and you cannot reduce the number later.',
@@ -97,87 +99,10 @@ async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<voi
     },
     { title: l10n.t('Add Partitions to {0}', topic), step: 1, total: 1 },
   );
-  if (result.kind === 'next') await service.admin.createPartitions(topic, Number(result.value));
-}
-
-async function deleteRecords({
-  service,
-  topic,
-  partition: clickedPartition,
-  l10n,
-}: TopicTarget): Promise<void> {
-  const ranges = (await service.offsets([topic])).toSorted((a, b) => a.partition - b.partition);
-  const title = l10n.t('Delete Messages from {0}', topic);
-  // The exact count would understate the loss, because it omits the messages of open and aborted
-  // transactions.
-  const messageCount = upperBound(ranges.reduce((sum, { low, high }) => sum + high - low, 0));
-  const detail = l10n.t('No consumer can read them afterwards. This cannot be undone.');
-  if (clickedPartition === undefined) {
-    const [all, some] = [l10n.t('Delete All'), l10n.t('Select Partition and Offset…')];
-    const message = l10n.t('Delete {0} of {1}?', messagesText(messageCount, l10n), topic);
-    const choice = await vscode.window.showWarningMessage(message, { modal: true, detail }, all, some);
-    if (choice === all) await deleteBefore(service, ranges, -1);
-    if (choice !== some) return;
-  }
-  const selection = await promptChoice<number | 'all'>(
-    l10n.t('Select a partition. The oldest messages are deleted first.'),
-    [
-      { label: l10n.t('All partitions: {0}', messagesText(messageCount, l10n)), value: 'all' as const },
-      ...ranges.map(({ partition, low, high }) => ({
-        label: l10n.t('Partition {0}', partition),
-        description: offsetRangeText(low, high, l10n),
-        value: partition,
-      })),
-    ],
-    clickedPartition ?? 'all',
-    { title, step: 1, total: 2 },
-  );
-  if (selection.kind !== 'next') return;
-  const range = ranges.find(({ partition }) => partition === selection.value);
-  const beforeOffset = range === undefined ? -1 : await promptForOffset(range.low, range.high, title, l10n);
-  if (beforeOffset === undefined) return;
-  const selectedRanges = ranges.filter(
-    ({ partition }) => selection.value === 'all' || partition === selection.value,
-  );
-  const deletedCount = selectedRanges.reduce(
-    (sum, { low, high }) => sum + (beforeOffset < 0 ? high : beforeOffset) - low,
-    0,
-  );
-  const action = l10n.t('Delete');
-  const question = l10n.t('Delete {0} of {1}?', messagesText(upperBound(deletedCount), l10n), topic);
-  if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
-  await deleteBefore(service, selectedRanges, beforeOffset);
-}
-
-/** The offset -1 deletes all messages. */
-async function deleteBefore(
-  service: ClusterService,
-  partitions: readonly TopicPartition[],
-  offset: number,
-): Promise<void> {
-  const offsets = partitions.map(({ topic, partition }) => ({ topic, partition, offset }));
-  const { failures } = await service.admin.deleteRecords(offsets);
-  if (failures[0] !== undefined) throw failures[0].error;
-}
-
-async function promptForOffset(
-  low: number,
-  high: number,
-  title: string,
-  l10n: FormattingLocalizer,
-): Promise<number | undefined> {
-  const result = await promptText(
-    {
-      prompt: l10n.t('Delete all messages before this offset ({0} to {1})', String(low), String(high)),
-      value: String(high),
-      validate: (text) =>
-        /^\d+$/.test(text) && Number(text) >= low && Number(text) <= high
-          ? undefined
-          : l10n.t('Enter a whole number from {0} to {1}.', String(low), String(high)),
-    },
-    { title, step: 2, total: 2 },
-  );
-  return result.kind === 'next' ? Number(result.value) : undefined;
+  if (input.kind !== 'next') return;
+  const plan = { topic: planned, partitionCount: Number(input.value) };
+  const result = await withViewProgress(() => executeTopicChange(service, plan));
+  void showNotice(...describeActionResult(result, l10n));
 }
 
 async function readDefinition({ service, topic }: TopicTarget): Promise<TopicDefinition> {

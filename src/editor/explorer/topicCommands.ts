@@ -5,6 +5,8 @@
 
 import * as vscode from 'vscode';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describeActionResult } from '../../services/admin/actionResult.ts';
+import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
 import type { NameRules } from '../../views/sidebar/nameChoices.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -13,6 +15,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import { pickTopic, type TargetOf } from '../commands/targets.ts';
 import { createInputBox } from '../common/inputBox.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { promptText } from '../common/wizard.ts';
 import type { Explorer } from './explorer.ts';
@@ -114,6 +117,7 @@ async function deleteTopics(
   const connection = clusters.current;
   const [first, ...others] = names;
   if (connection === undefined || first === undefined) return;
+  const plan = await withViewProgress(() => planTopicDeletion(connection.service, names));
   const action = l10n.t('Delete');
   const question =
     others.length === 0 ? l10n.t('Delete topic {0}?', first) : l10n.t('Delete {0} topics?', names.length);
@@ -125,10 +129,10 @@ async function deleteTopics(
     clusters.choices.selected === 'embedded'
       ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
       : await confirmByTyping(question, others.length === 0 ? first : String(names.length), l10n);
-  if (isConfirmed) {
-    recreationNotice.trackDeletion(names);
-    await withViewProgress(() => connection.service.deleteTopics(names));
-  }
+  if (!isConfirmed) return;
+  recreationNotice.trackDeletion(names);
+  const result = await withViewProgress(() => executeTopicDeletion(connection.service, plan));
+  void showNotice(...describeActionResult(result, l10n));
 }
 
 /**

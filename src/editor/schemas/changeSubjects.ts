@@ -3,6 +3,13 @@
  */
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { describeActionResult } from '../../services/admin/actionResult.ts';
+import {
+  executeSchemaDeletion,
+  planSchemaDeletion,
+  type SchemaDeletion,
+} from '../../services/admin/schemaDeletion.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { formatSubjectVersion, type SchemaSelector, type SubjectSelector } from './findSchema.ts';
 
 /** Sets the level of a subject, or the registry's default if no subject is given. */
@@ -27,7 +34,9 @@ export async function setLevel(registry: RegistryAdmin, { subject }: SchemaSelec
       ? vscode.l10n.t('Default compatibility level of {0}', registry.url)
       : vscode.l10n.t('Compatibility level of {0}', subject);
   const picked = await vscode.window.showQuickPick(items, { title });
-  if (picked !== undefined && picked.level !== currentLevel) await registry.setLevel(subject, picked.level);
+  if (picked === undefined || picked.level === currentLevel) return;
+  await registry.setLevel(subject, picked.level);
+  void showNotice('info', `${title}: ${picked.label}`);
 }
 
 export async function softDelete(registry: RegistryAdmin, schemaRef: SubjectSelector): Promise<void> {
@@ -39,8 +48,8 @@ export async function softDelete(registry: RegistryAdmin, schemaRef: SubjectSele
     'This is a soft delete in {0}. Existing messages can still be read. Producers that look up the schema fail until it is registered again.',
     registry.url,
   );
-  if (await confirm(question, detail, vscode.l10n.t('Delete')))
-    await registry.delete(schemaRef.subject, schemaRef.version, 'soft');
+  const action = vscode.l10n.t('Delete');
+  await confirmAndDelete(registry, { ...schemaRef, mode: 'soft' }, { question, detail, action });
 }
 
 export async function deletePermanently(registry: RegistryAdmin, schemaRef: SubjectSelector): Promise<void> {
@@ -49,12 +58,18 @@ export async function deletePermanently(registry: RegistryAdmin, schemaRef: Subj
     'Messages that use the schema can no longer be decoded, unless another subject in {0} has the same schema. This cannot be undone.',
     registry.url,
   );
-  if (await confirm(question, detail, vscode.l10n.t('Delete Permanently')))
-    await registry.delete(schemaRef.subject, schemaRef.version, 'permanent');
+  const action = vscode.l10n.t('Delete Permanently');
+  await confirmAndDelete(registry, { ...schemaRef, mode: 'permanent' }, { question, detail, action });
 }
 
-async function confirm(question: string, detail: string, action: string): Promise<boolean> {
-  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
+async function confirmAndDelete(
+  registry: RegistryAdmin,
+  deletion: SchemaDeletion,
+  { question, detail, action }: Readonly<Record<'question' | 'detail' | 'action', string>>,
+): Promise<void> {
+  const plan = await planSchemaDeletion(registry, deletion);
+  if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
+  void showNotice(...describeActionResult(await executeSchemaDeletion(registry, plan), vscode.l10n));
 }
 
 function levelDetails(): Readonly<Record<string, string>> {

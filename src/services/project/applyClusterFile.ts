@@ -20,6 +20,7 @@ import { planSchemas } from './planSchemas.ts';
 import { planTopics } from './planTopics.ts';
 
 const maxConcurrentChanges = 20;
+const maxListedChanges = 10;
 /** The partition count or replication factor that selects the cluster's default (KIP-464). */
 const clusterDefault = -1;
 
@@ -66,17 +67,26 @@ export async function validatePlan({ changes }: ClusterPlan, target: TargetClust
 
 /**
  * Applies the changes. After a failure, the earlier changes stay, and a new plan contains the remaining ones.
- * @throws {ApplyError}
+ * @throws {ApplyError} with the remaining changes, if some were applied
  */
 export async function applyPlan({ changes }: ClusterPlan, target: TargetCluster): Promise<void> {
-  const apply = (change: ClusterChange): Promise<void> => applyChange(change, target, false);
-  await runChanges(changes.filter(isTopicChange), maxConcurrentChanges, apply);
-  // The order of the other changes determines the schema IDs and versions.
-  await runChanges(
-    changes.filter((change) => !isTopicChange(change)),
-    1,
-    apply,
-  );
+  const remaining = new Set(changes);
+  const apply = async (change: ClusterChange): Promise<void> => {
+    await applyChange(change, target, false);
+    remaining.delete(change);
+  };
+  try {
+    await runChanges(changes.filter(isTopicChange), maxConcurrentChanges, apply);
+    // The order of the other changes determines the schema IDs and versions.
+    await runChanges([...remaining], 1, apply);
+  } catch (error) {
+    const appliedCount = changes.length - remaining.size;
+    if (!(error instanceof ApplyError) || appliedCount === 0) throw error;
+    const listed = [...remaining].slice(0, maxListedChanges).map((change) => formatChange(change));
+    if (remaining.size > listed.length) listed.push(`${remaining.size - listed.length} more`);
+    const progress = `Applied ${appliedCount} of ${changes.length} changes. Remaining: ${listed.join('; ')}.`;
+    throw new ApplyError(`${error.message}\n${progress}`, { cause: error.cause });
+  }
 }
 
 function isTopicChange(change: ClusterChange): boolean {

@@ -1,6 +1,7 @@
 /** Compares the ACLs of a cluster file with those of a cluster. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { AclResource, AclTarget } from '../../client/adminService.ts';
+import { listAclOperations } from '../../client/admin/acls.ts';
+import type { AclTarget } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ClusterFile, ClusterFileAcl } from './clusterFile.ts';
 import type { ClusterChange, ClusterPlan } from './clusterPlan.ts';
@@ -21,7 +22,7 @@ export async function planAcls(
   const ordered = acls.toSorted((a, b) => Number(a.cluster ?? false) - Number(b.cluster ?? false));
   const changes = ordered.flatMap((declared): ClusterChange[] => {
     const acl = toAclTarget(declared);
-    const existing = listOperations(resources, acl);
+    const existing = listAclOperations(resources, acl);
     const operations = declared.operations.filter((operation) => !existing.includes(operation));
     return operations.length === 0 ? [] : [{ kind: 'createAcls', acl, operations }];
   });
@@ -45,14 +46,4 @@ function toAclTarget({ user, topic, group, transactionalId, deny = false }: Clus
     host: '*',
     isDenied: deny,
   };
-}
-
-function listOperations(resources: readonly AclResource[], acl: AclTarget): readonly string[] {
-  return resources
-    .filter(({ type, name, isPrefix }) => type === acl.type && name === acl.name && isPrefix === acl.isPrefix)
-    .flatMap(({ rules }) => rules)
-    .filter(
-      (rule) => rule.principal === acl.principal && rule.host === acl.host && rule.isDenied === acl.isDenied,
-    )
-    .map(({ operation }) => operation);
 }

@@ -1,14 +1,11 @@
-/** Reads and alters the configs of a topic, of one broker or of all brokers through one interface. */
+/** Describes a topic, one broker or all brokers for the lists of their configs. */
 import type {
   AdminService,
-  ConfigChange,
   ConfigEntry,
   ConfigSource,
   DescribeConfigsOptions,
-  PartialResult,
-  ValidateOption,
 } from '../../client/adminService.ts';
-import { localError } from '../../client/errors.ts';
+import { type ConfigResource, readResourceConfigs } from '../../services/admin/configResource.ts';
 import type { Target } from './tree.ts';
 
 export interface ConfigOwner {
@@ -23,12 +20,9 @@ export interface ConfigOwner {
    * defaults.
    */
   readonly overrideSources: readonly ConfigSource[];
-  /** The config source whose values `alter` sets and deletes. */
-  readonly writableSource: ConfigSource;
+  readonly resource: ConfigResource;
   /** @throws {KafkaError} */
   read(admin: AdminService, options?: DescribeConfigsOptions): Promise<readonly ConfigEntry[]>;
-  /** @throws {KafkaError} */
-  alter(admin: AdminService, change: ConfigChange, options?: ValidateOption): Promise<void>;
 }
 
 export function topicConfigOwner(topic: string): ConfigOwner {
@@ -36,10 +30,7 @@ export function topicConfigOwner(topic: string): ConfigOwner {
     id: topic,
     target: { topic },
     overrideSources: ['dynamic-topic'],
-    writableSource: 'dynamic-topic',
-    read: async (admin, options) =>
-      getConfigEntries(await admin.describeTopicConfigs([topic], options), topic),
-    alter: (admin, ...change) => admin.alterTopicConfigs(topic, ...change),
+    ...withReader({ source: 'dynamic-topic', topic }),
   };
 }
 
@@ -48,10 +39,7 @@ export function brokerConfigOwner(broker: number): ConfigOwner {
     id: `broker ${broker}`,
     target: { broker },
     overrideSources: ['dynamic-broker', 'dynamic-default-broker', 'static-broker'],
-    writableSource: 'dynamic-broker',
-    read: async (admin, options) =>
-      getConfigEntries(await admin.describeBrokerConfigs([broker], options), broker),
-    alter: (admin, ...change) => admin.alterBrokerConfigs(broker, ...change),
+    ...withReader({ source: 'dynamic-broker', broker }),
   };
 }
 
@@ -60,31 +48,14 @@ export function brokerConfigOwner(broker: number): ConfigOwner {
  * @param broker Any running broker. The current values are read from it.
  */
 export function clusterConfigOwner(broker: number): ConfigOwner {
-  const { read } = brokerConfigOwner(broker);
   return {
     id: 'all brokers',
     target: {},
     overrideSources: ['dynamic-default-broker', 'static-broker'],
-    writableSource: 'dynamic-default-broker',
-    read: async (admin, options) => (await read(admin, options)).map(withoutBrokerOverride),
-    alter: (admin, ...change) => admin.alterBrokerConfigs('all', ...change),
+    ...withReader({ source: 'dynamic-default-broker', broker }),
   };
 }
 
-/** Returns the entry as it would be without a dynamic override for this one broker. */
-function withoutBrokerOverride(entry: ConfigEntry): ConfigEntry {
-  const synonyms = entry.synonyms.filter(({ source }) => source !== 'dynamic-broker');
-  if (entry.source !== 'dynamic-broker') return { ...entry, synonyms };
-  const { value, source = 'default' } = synonyms[0] ?? {};
-  return { ...entry, value, source, isDefault: source === 'default', synonyms };
-}
-
-function getConfigEntries<Key>(
-  { values, errors }: PartialResult<Key, readonly ConfigEntry[]>,
-  key: Key,
-): readonly ConfigEntry[] {
-  const entries = values.get(key);
-  if (entries === undefined)
-    throw errors.get(key) ?? localError('UNKNOWN', 'The response contains no configs for this resource.');
-  return entries;
+function withReader(resource: ConfigResource): Pick<ConfigOwner, 'resource' | 'read'> {
+  return { resource, read: (admin, options) => readResourceConfigs(admin, resource, options) };
 }

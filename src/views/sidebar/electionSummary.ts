@@ -22,7 +22,8 @@ export function electionSummary(
     return { text: l10n.t('Every partition already has its preferred leader.'), isWarning: false };
   }
   const unavailable = failures.filter(isPreferredLeaderUnavailable);
-  const otherFailure = failures.find((failure) => !isPreferredLeaderUnavailable(failure));
+  const others = failures.filter((failure) => !isPreferredLeaderUnavailable(failure));
+  const otherErrors = new Map(others.map(({ error }) => [error.name, error.message]));
   const sentences = [
     ...(items.length === 0
       ? []
@@ -35,9 +36,10 @@ export function electionSummary(
             formatPartitions(unavailable, l10n),
           ),
         ]),
-    ...(otherFailure === undefined
-      ? []
-      : [`${formatPartition(otherFailure)}: ${otherFailure.error.name}: ${otherFailure.error.message}`]),
+    ...[...otherErrors].map(([name, message]) => {
+      const partitions = others.filter(({ error }) => error.name === name);
+      return `${formatPartitions(partitions, l10n)}: ${name}: ${message}`;
+    }),
   ];
   return { text: sentences.join(' '), isWarning: failures.length > 0 };
 }

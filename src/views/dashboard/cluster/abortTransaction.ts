@@ -5,6 +5,8 @@
 
 import type { OpenTransaction } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { describeActionResult } from '../../../services/admin/actionResult.ts';
+import { executeTransactionAbort } from '../../../services/admin/transactionAbort.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 
 export async function abortTransaction(
@@ -12,16 +14,15 @@ export async function abortTransaction(
   service: ClusterService,
   requestedId: string | undefined,
 ): Promise<void> {
-  const openTransactions = await service.admin.describeOpenTransactions(0);
   const selected =
     requestedId === undefined
-      ? await pickTransaction(host, openTransactions)
-      : openTransactions.find((transaction) => transaction.transactionalId === requestedId);
+      ? await pickTransaction(host, await service.admin.describeOpenTransactions(0))
+      : await service.admin.findOpenTransaction(requestedId);
   if (selected === undefined) {
     if (requestedId !== undefined) notifyAlreadyEnded(host, requestedId);
     return;
   }
-  const { transactionalId, startedAt } = selected;
+  const { transactionalId } = selected;
   const action = host.l10n.t('Abort');
   const question = host.l10n.t('Abort the transaction of {0}?', transactionalId);
   const detail = host.l10n.t(
@@ -29,15 +30,7 @@ export async function abortTransaction(
   );
   if ((await host.confirm({ severity: 'warning', message: question, detail, actions: [action] })) !== action)
     return;
-  // The producer may have started a new transaction while the dialog was open. That one must not be aborted.
-  const stillOpen = await service.admin.describeOpenTransactions(0);
-  if (
-    stillOpen.some(
-      (transaction) => transaction.transactionalId === transactionalId && transaction.startedAt === startedAt,
-    )
-  ) {
-    await service.admin.abortTransaction(transactionalId);
-  } else notifyAlreadyEnded(host, transactionalId);
+  void host.notify(...describeActionResult(await executeTransactionAbort(service, selected), host.l10n));
 }
 
 function notifyAlreadyEnded(host: HostDialogs, transactionalId: string): void {

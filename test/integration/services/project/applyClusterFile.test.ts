@@ -185,6 +185,8 @@ describe('a cluster file', () => {
     const incompatible = await plan({ schemas: { s: 'incompatible.avsc' } });
     await assert.rejects(validatePlan(incompatible, target), /incompatible with version 1.*price/);
     await assert.rejects(applyPlan(incompatible, target), /Cannot register incompatible.avsc in subject s/);
+    const partial = await plan({ topics: { a: {} }, schemas: { s: 'incompatible.avsc' } });
+    await assert.rejects(applyPlan(partial, target), /Applied 1 of 2 changes. Remaining: register/);
   });
 
   it('rejects an invalid schema file with its line, before the first change', async () => {

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { EventEmitter, resetUser, stub, user, window, withStubs } from '../fakeVscode.ts';
+import { brokerConfigOwner, topicConfigOwner } from '../../../../src/views/sidebar/configOwner.ts';
+import { EventEmitter, resetUser, user, window, withStubs } from '../fakeVscode.ts';
 
 const { editConfigs } = await import('../../../../src/editor/explorer/editConfigs.ts');
 
@@ -14,7 +15,7 @@ const brokerConfig = {
 };
 
 /** Selects the config once, enters the value, and returns the number of applied changes. */
-async function edit(entry: object, writableSource: string, value: string): Promise<number> {
+async function edit(entry: object, source: string, value: string): Promise<number> {
   const selections = [{ entry }];
   const createQuickPick = () =>
     withStubs({
@@ -24,10 +25,17 @@ async function edit(entry: object, writableSource: string, value: string): Promi
     });
   Object.assign(window, { createQuickPick });
   user.types = value;
-  const alter = mock.fn(async (_admin: unknown, _change: unknown, _options?: unknown) => {});
-  const owner = { writableSource, overrideSources: [writableSource], read: async () => [entry], alter };
-  await editConfigs(stub, owner as never, 'Configs', englishLocalizer as never);
-  return alter.mock.calls.filter(({ arguments: [, , options] }) => options === undefined).length;
+  const alter = mock.fn(async (_name: unknown, _change: unknown, _options: { validateOnly: boolean }) => {});
+  const read = async ([name]: readonly unknown[]) => ({ values: new Map([[name, [entry]]]) });
+  const admin = {
+    describeTopicConfigs: read,
+    describeBrokerConfigs: read,
+    alterTopicConfigs: alter,
+    alterBrokerConfigs: alter,
+  };
+  const owner = source === 'dynamic-topic' ? topicConfigOwner('orders') : brokerConfigOwner(1);
+  await editConfigs(admin as never, owner, 'Configs', englishLocalizer as never);
+  return alter.mock.calls.filter(({ arguments: [, , options] }) => !options.validateOnly).length;
 }
 
 describe('editConfigs', () => {
@@ -40,7 +48,7 @@ describe('editConfigs', () => {
   ] as const) {
     it(`raises ${entry.name} without a prompt, and lowers it only after confirmation`, async () => {
       assert.equal(await edit(entry, source, '7200000'), 1);
-      assert.deepEqual(user.messages, []);
+      assert.deepEqual(user.messages, [`information: Changed ${entry.name}.`]);
       assert.equal(await edit(entry, source, '6'), 0);
       user.selects = 'Apply Anyway';
       assert.equal(await edit(entry, source, '6'), 1);

@@ -8,20 +8,31 @@ const { topicActions } = await import('../../../../src/editor/explorer/topicActi
 
 const partitions = [0, 1].map((partition) => ({ topic: 'orders', partition }));
 
-async function deleteMessages(button: string | undefined): Promise<readonly unknown[]> {
+async function deleteMessages(
+  button: string | undefined,
+  clicked?: number,
+  available = partitions,
+): Promise<readonly unknown[]> {
   resetUser();
   user.selects = button;
   const deleted: unknown[] = [];
   const service = {
-    offsets: async () => partitions.map((partition) => ({ ...partition, low: 2, high: 5 })),
+    profile: { name: 'staging' },
+    metadata: async () => ({ topics: [{ name: 'orders', id: 'a', partitions }] }),
+    offsets: async () => available.map((partition) => ({ ...partition, low: 2, high: 5 })),
     admin: {
       async deleteRecords(offsets: readonly unknown[]) {
         deleted.push(...offsets);
-        return { failures: [] };
+        return { items: offsets, failures: [] };
       },
     },
   };
-  const target = { service, topic: 'orders', l10n: createFormattingLocalizer(englishLocalizer, 'en') };
+  const target = {
+    service,
+    topic: 'orders',
+    partition: clicked,
+    l10n: createFormattingLocalizer(englishLocalizer, 'en'),
+  };
   await topicActions(stub, stub, stub)['eddy.topic.deleteRecords'](target as never);
   return deleted;
 }
@@ -30,10 +41,20 @@ describe('Delete Messages', () => {
   afterEach(resetUser);
 
   it('empties every partition after one confirmation', async () => {
-    const expected = partitions.map((partition) => ({ ...partition, offset: -1 }));
+    const expected = partitions.map((partition) => ({ ...partition, offset: 5 }));
     assert.deepEqual(await deleteMessages('Delete All'), expected);
-    assert.equal(user.messages.length, 1);
+    assert.deepEqual(user.messages.slice(1), ['information: Deleted the messages from orders.']);
     assert.match(user.messages.join(), /6 messages of orders\?/);
+  });
+
+  it('names a partition without a leader', async () => {
+    await deleteMessages('Delete All', undefined, partitions.slice(1));
+    assert.match(user.messages.join(), /warning: Completed only for orders-1. Not completed for orders-0/);
+  });
+
+  it('does not offer other partitions if the clicked one has no leader', async () => {
+    assert.deepEqual(await deleteMessages('Delete', 0, partitions.slice(1)), []);
+    assert.match(user.messages.join(), /^warning: Not completed for orders-0/);
   });
 
   it('deletes nothing if the user cancels', async () => {

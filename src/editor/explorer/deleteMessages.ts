@@ -1,0 +1,103 @@
+/** The prompts of the Delete Messages command. */
+import * as vscode from 'vscode';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
+import { describeActionResult, formatNameList } from '../../services/admin/actionResult.ts';
+import { executePurge, limitPurge, type PurgePlan, planPurge } from '../../services/admin/purge.ts';
+import { offsetRangeText } from '../../views/sidebar/labels.ts';
+import { messagesText, upperBound } from '../../views/sidebar/messageCounts.ts';
+import type { TargetOf } from '../commands/targets.ts';
+import { withViewProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { promptChoice, promptText } from '../common/wizard.ts';
+
+type TopicTarget = TargetOf<'topic'>;
+
+export async function deleteMessages(target: TopicTarget): Promise<void> {
+  const { service, topic, l10n } = target;
+  const plan = await promptForPlan(await planPurge(service, topic), target);
+  if (plan === undefined) return;
+  const result = await withViewProgress(() => executePurge(service, plan));
+  void showNotice(...describeActionResult(result, l10n));
+}
+
+/** Returns undefined if the user cancels. A plan without ranges deletes nothing, and needs no prompt. */
+async function promptForPlan(wholeTopic: PurgePlan, target: TopicTarget): Promise<PurgePlan | undefined> {
+  const { partition, l10n } = target;
+  const clicked = partition === undefined ? wholeTopic : limitPurge(wholeTopic, partition);
+  if (clicked.ranges.length === 0) return clicked;
+  if (partition === undefined) {
+    const [all, some] = [l10n.t('Delete All'), l10n.t('Select Partition and Offset…')];
+    const choice = await confirm(wholeTopic, target, all, some);
+    if (choice === all) return wholeTopic;
+    if (choice !== some) return undefined;
+  }
+  const plan = await promptForRange(wholeTopic, target);
+  if (plan === undefined) return undefined;
+  const action = l10n.t('Delete');
+  return (await confirm(plan, target, action)) === action ? plan : undefined;
+}
+
+async function confirm(
+  plan: PurgePlan,
+  { service, topic, l10n }: TopicTarget,
+  ...actions: readonly string[]
+): Promise<string | undefined> {
+  const paragraphs = [l10n.t('No consumer can read them afterwards. This cannot be undone.')];
+  if (plan.omitted.length > 0) {
+    const names = formatNameList(plan.omitted.map(formatPartition), l10n);
+    paragraphs.push(l10n.t('These partitions are unavailable and keep their messages: {0}', names));
+  }
+  paragraphs.push(l10n.t('Cluster: {0}', service.profile.name));
+  const question = l10n.t('Delete {0} of {1}?', describeLoss(plan, l10n), topic);
+  const options = { modal: true, detail: paragraphs.join('\n\n') };
+  return await vscode.window.showWarningMessage(question, options, ...actions);
+}
+
+/** The exact count would understate the loss, because it omits open and aborted transactions. */
+function describeLoss({ ranges }: PurgePlan, l10n: FormattingLocalizer): string {
+  return messagesText(upperBound(ranges.reduce((sum, { low, high }) => sum + high - low, 0)), l10n);
+}
+
+async function promptForRange(plan: PurgePlan, target: TopicTarget): Promise<PurgePlan | undefined> {
+  const { topic, l10n } = target;
+  const title = l10n.t('Delete Messages from {0}', topic);
+  const selection = await promptChoice<number | 'all'>(
+    l10n.t('Select a partition. The oldest messages are deleted first.'),
+    [
+      { label: l10n.t('All partitions: {0}', describeLoss(plan, l10n)), value: 'all' as const },
+      ...plan.ranges.map(({ partition, low, high }) => ({
+        label: l10n.t('Partition {0}', partition),
+        description: offsetRangeText(low, high, l10n),
+        value: partition,
+      })),
+    ],
+    target.partition ?? 'all',
+    { title, step: 1, total: 2 },
+  );
+  if (selection.kind !== 'next') return undefined;
+  const range = plan.ranges.find(({ partition }) => partition === selection.value);
+  if (range === undefined) return plan;
+  const beforeOffset = await promptForOffset(range.low, range.high, title, l10n);
+  return beforeOffset === undefined ? undefined : limitPurge(plan, range.partition, beforeOffset);
+}
+
+async function promptForOffset(
+  low: number,
+  high: number,
+  title: string,
+  l10n: FormattingLocalizer,
+): Promise<number | undefined> {
+  const result = await promptText(
+    {
+      prompt: l10n.t('Delete all messages before this offset ({0} to {1})', String(low), String(high)),
+      value: String(high),
+      validate: (text) =>
+        /^\d+$/.test(text) && Number(text) >= low && Number(text) <= high
+          ? undefined
+          : l10n.t('Enter a whole number from {0} to {1}.', String(low), String(high)),
+    },
+    { title, step: 2, total: 2 },
+  );
+  return result.kind === 'next' ? Number(result.value) : undefined;
+}

@@ -1,0 +1,73 @@
+/** The result of executing a plan, and its text for the user. */
+import type { LocalizableText, Localizer } from '../../base/localizer.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { PartitionResults } from '../../client/adminService.ts';
+import type { KafkaError } from '../../client/errors.ts';
+import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
+
+/** Only `done` has a summary, so a caller must check the status before it can report a success. */
+export type ActionResult =
+  | { readonly status: 'done'; readonly summary: LocalizableText }
+  /** The cluster no longer matches the plan. No writing request was sent. */
+  | { readonly status: 'outdated'; readonly reason: LocalizableText }
+  | {
+      readonly status: 'incomplete';
+      readonly completed: readonly string[];
+      readonly failures: readonly [ActionFailure, ...ActionFailure[]];
+    };
+
+interface ActionFailure {
+  /** The name of the topic or partition. */
+  readonly name: string;
+  readonly error: KafkaError;
+}
+
+/** Further names are only counted. */
+const maxListedNames = 10;
+
+export function toActionResult(
+  completed: readonly string[],
+  [failure, ...others]: readonly ActionFailure[],
+  summary: LocalizableText,
+): ActionResult {
+  if (failure === undefined) return { status: 'done', summary };
+  return { status: 'incomplete', completed, failures: [failure, ...others] };
+}
+
+export function fromPartitionResults(
+  { items, failures }: PartitionResults<TopicPartition>,
+  summary: LocalizableText,
+): ActionResult {
+  const named = failures.map((failure) => ({ name: formatPartition(failure), error: failure.error }));
+  return toActionResult(items.map(formatPartition), named, summary);
+}
+
+/** Returns the arguments of a notification. */
+export function describeActionResult(
+  result: ActionResult,
+  l10n: Localizer,
+): readonly [severity: 'info' | 'warning', text: string] {
+  if (result.status === 'done') return ['info', result.summary(l10n)];
+  if (result.status === 'outdated')
+    return ['warning', l10n.t('Nothing was changed. {0}', result.reason(l10n))];
+  const namesByReason = new Map<string, string[]>();
+  for (const { name, error } of result.failures) {
+    const reason = `${error.message} (${error.name})`;
+    const names = namesByReason.get(reason) ?? [];
+    names.push(name);
+    namesByReason.set(reason, names);
+  }
+  const sentences = [...namesByReason].map(([reason, names]) =>
+    l10n.t('Not completed for {0}: {1}', formatNameList(names, l10n), reason),
+  );
+  if (result.completed.length > 0)
+    sentences.unshift(l10n.t('Completed only for {0}.', formatNameList(result.completed, l10n)));
+  return ['warning', sentences.join(' ')];
+}
+
+export function formatNameList(names: readonly string[], l10n: Localizer): string {
+  const sorted = names.toSorted(new Intl.Collator('en', { numeric: true }).compare);
+  const listed = sorted.slice(0, maxListedNames).join(', ');
+  if (names.length <= maxListedNames) return listed;
+  return l10n.t('{0} and {1} more', listed, names.length - maxListedNames);
+}

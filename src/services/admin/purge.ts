@@ -1,0 +1,48 @@
+/** The action that deletes the oldest messages of a topic, or all of them. It cannot be undone. */
+import type { PartitionFailure } from '../../client/adminService.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { localError } from '../../client/errors.ts';
+import type { PartitionOffsets } from '../../client/model.ts';
+import { type ActionResult, fromPartitionResults } from './actionResult.ts';
+import { checkPlannedTopics, identifyTopic, type PlannedTopic } from './plannedTopics.ts';
+
+export interface PurgePlan {
+  readonly topic: PlannedTopic;
+  /** The offsets to delete, without `high`. Messages that arrive after the planning stay. */
+  readonly ranges: readonly PartitionOffsets[];
+  /** The partitions that keep their messages, because their offsets are unknown. */
+  readonly omitted: readonly PartitionFailure[];
+}
+
+/** Plans to delete all messages. */
+export async function planPurge(service: ClusterService, name: string): Promise<PurgePlan> {
+  const topic = identifyTopic(await service.metadata([name]), name);
+  const ranges = (await service.offsets([name])).toSorted((a, b) => a.partition - b.partition);
+  const known = new Set(ranges.map(({ partition }) => partition));
+  const error = localError(
+    'NETWORK',
+    'No leader reported the offsets. Try again when the leader is available.',
+  );
+  const omitted = topic.partitions
+    .filter(({ partition }) => !known.has(partition))
+    .map(({ partition }) => ({ topic: name, partition, error }));
+  return { topic, ranges, omitted };
+}
+
+/** Limits a plan to one partition, and to its messages before an offset. */
+export function limitPurge(plan: PurgePlan, partition: number, beforeOffset = Infinity): PurgePlan {
+  const ranges = plan.ranges
+    .filter((range) => range.partition === partition)
+    .map((range) => ({ ...range, high: Math.min(range.high, beforeOffset) }));
+  return { ...plan, ranges, omitted: plan.omitted.filter((failure) => failure.partition === partition) };
+}
+
+export async function executePurge(service: ClusterService, plan: PurgePlan): Promise<ActionResult> {
+  const outdated = await checkPlannedTopics(service, [plan.topic]);
+  if (outdated !== undefined) return outdated;
+  const offsets = plan.ranges.map(({ topic, partition, high }) => ({ topic, partition, offset: high }));
+  const { items, failures } = await service.admin.deleteRecords(offsets);
+  return fromPartitionResults({ items, failures: [...plan.omitted, ...failures] }, (l10n) =>
+    l10n.t('Deleted the messages from {0}.', plan.topic.name),
+  );
+}

@@ -1,0 +1,35 @@
+/** The action that deletes topics with all their messages. It cannot be undone. */
+import { TopicDeletionError } from '../../client/admin/topicAdmin.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { KafkaError } from '../../client/errors.ts';
+import { type ActionResult, formatNameList, toActionResult } from './actionResult.ts';
+import { checkPlannedTopics, identifyTopic, type PlannedTopic } from './plannedTopics.ts';
+
+export async function planTopicDeletion(
+  service: ClusterService,
+  names: readonly string[],
+): Promise<readonly PlannedTopic[]> {
+  const cluster = await service.metadata(names);
+  return names.map((name) => identifyTopic(cluster, name));
+}
+
+export async function executeTopicDeletion(
+  service: ClusterService,
+  plan: readonly PlannedTopic[],
+): Promise<ActionResult> {
+  const outdated = await checkPlannedTopics(service, plan);
+  if (outdated !== undefined) return outdated;
+  const names = plan.map(({ name }) => name);
+  let errors: ReadonlyMap<string, KafkaError> = new Map();
+  try {
+    await service.deleteTopics(names);
+  } catch (error) {
+    if (!(error instanceof TopicDeletionError)) throw error;
+    errors = error.errorsByTopic;
+  }
+  return toActionResult(
+    names.filter((name) => !errors.has(name)),
+    [...errors].map(([name, error]) => ({ name, error })),
+    (l10n) => l10n.t('Deleted {0}.', formatNameList(names, l10n)),
+  );
+}
