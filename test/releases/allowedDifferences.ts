@@ -170,6 +170,20 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     advice: /--format values/,
   },
 
+  // 0.5.0 broke these scripts. Today's result is that of 0.4.0.
+  {
+    use: 'migrate an export with a named schema file',
+    command: 'bytes fees',
+    releases: ['0.5.0'],
+    reason: 'Corrected: the exported type replaced the schema that the option named.',
+  },
+  {
+    use: 'publish from a file while a Fetch fault waits',
+    command: ".faults'",
+    releases: ['0.5.0'],
+    reason: "Corrected: Eddy's own sample of the topic used up the fault.",
+  },
+
   // Today's result is new.
   {
     use: "MCP resets while the user's stored cluster runs",

@@ -34,3 +34,11 @@ echo PRODUCER > invalid.kafka; eddy run invalid.kafka > /dev/null
 ## run twice inside exec
 cluster_file '{"brokers":1,"topics":{"loans":{"partitions":1}}}'
 eddy exec -- sh -c 'eddy run fresh.kafka && eddy run fresh.kafka' > /dev/null
+
+## publish from a file while a Fetch fault waits (since 0.4.0)
+start_empty --topic fees:3
+seq 12 | sed 's/.*/k&:v/' | kcat -P -b 127.0.0.1:9092 -t fees -K :
+printf 'PRODUCER\ntopic: fees\nkey: k1\nv\n' > send.kafka
+eddy fault Fetch disconnect 1
+eddy run send.kafka --bootstrap-servers 127.0.0.1:9092 > /dev/null && eddy status --format json | jq -c '.brokers[0].faults'
+eddy read fees > /dev/null; eddy status --format json | jq '.brokers[0].faults | length'
