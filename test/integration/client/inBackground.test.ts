@@ -13,7 +13,7 @@ describe('a background read', function () {
   const { startEddy } = useFolderFixture();
 
   it('uses up no fault, unlike a read that the user has requested', async () => {
-    const { client, server } = await startEddy({ brokers: 1 });
+    const { client, server } = await startEddy();
     const topic = 'orders';
     await client.produce([{ topic, partition: 0, value: Buffer.from('a') }]);
     const apis = ['Metadata', 'ListOffsets', 'Fetch'] as const;
