@@ -35,8 +35,10 @@ export interface InspectedPayload {
   readonly origin: SchemaOrigin | undefined;
 }
 
-interface DecodeAttempt {
+export interface DecodeAttempt {
   readonly decoded: DecodedPayload;
+  /** Set if the schema was loaded, even if the bytes do not match it. */
+  readonly source?: SchemaSource;
   readonly body?: FrameBody;
   readonly frame?: SchemaFrame | undefined;
 }
@@ -54,12 +56,12 @@ export class SchemaDecoder {
 
   /** Returns undefined if no schema applies. */
   async decode(record: RecordData, side: RecordSide): Promise<DecodedPayload | undefined> {
-    return (await this.#decodeSide(record, side))?.decoded;
+    return (await this.decodeWithDetails(record, side))?.decoded;
   }
 
   /** Like `decode`, but with details. */
   async inspect(record: ReceivedRecord, side: RecordSide): Promise<InspectedPayload | undefined> {
-    const result = await this.#decodeSide(record, side);
+    const result = await this.decodeWithDetails(record, side);
     if (result === undefined) return undefined;
     const { decoded, body, frame } = result;
     const protobuf = body && isProtobuf(body.schema) ? body.schema : undefined;
@@ -132,7 +134,7 @@ export class SchemaDecoder {
    * Decodes with the chosen schema. If that fails, it uses the schema whose ID is in the message, which may
    * be an older version.
    */
-  async #decodeSide(record: RecordData, side: RecordSide): Promise<DecodeAttempt | undefined> {
+  async decodeWithDetails(record: RecordData, side: RecordSide): Promise<DecodeAttempt | undefined> {
     const bytes = record[side];
     if (bytes === null) return undefined;
     const choice = this.#options.choices[side];
@@ -245,9 +247,9 @@ function tryDecode(
     body = extractFrameBody(lookup.schema, bytes, frame, message);
     if (body.schema.name !== schema.name) schema = { ...schema, name: body.schema.name };
     const json = frame?.json ? toSingleLineJson(body.bytes) : body.schema.decode(body.bytes);
-    return { decoded: { json, schema }, body, frame };
+    return { decoded: { json, schema }, body, frame, source: lookup.source };
   } catch (error) {
-    return { decoded: { reason: errorMessage(error), schema }, body };
+    return { decoded: { reason: errorMessage(error), schema }, body, frame, source: lookup.source };
   }
 }
 

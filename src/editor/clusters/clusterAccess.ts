@@ -25,8 +25,7 @@ export interface ClusterConnection {
 }
 
 /** A temporary connection. The caller must close it. */
-export interface BorrowedService {
-  readonly service: ClusterService;
+export interface BorrowedService extends Pick<ClusterConnection, 'service' | 'registry'> {
   close(): Promise<void>;
 }
 

@@ -118,11 +118,11 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     const saved = this.#remotes.get(id);
     if (saved !== undefined) {
       const { connection, close } = await this.#open(saved);
-      return { service: connection.service, close };
+      return { ...connection, close };
     }
-    const service = this.local.connection?.service;
+    const { connection } = this.local;
     // All views share the local connection, so it stays open.
-    return service && { service, close: () => Promise.resolve() };
+    return connection && { ...connection, close: () => Promise.resolve() };
   }
 
   async select(id: string): Promise<void> {

@@ -5,6 +5,8 @@
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
+import { describeClonePlan, describeCloneResult } from '../../client/admin/describeClone.ts';
+import { type CloneOptions, type ClonePlan, planClone } from '../../client/admin/planClone.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import {
@@ -23,12 +25,10 @@ interface CloneSource {
   readonly l10n: FormattingLocalizer;
 }
 
-/**
- * @throws {KafkaError} If the topic cannot be created, read or written. Messages that were already copied
- * remain.
- */
+/** @throws if the source cannot be read, or the target rejects the topic. Nothing has changed then. */
 export async function runCloneWizard(clusters: ClusterAccess, source: CloneSource): Promise<void> {
-  const { l10n, topic } = source;
+  const { service, l10n, topic } = source;
+  const registry = clusters.current?.registry;
   const id = await pickTargetCluster(clusters, source);
   if (id === undefined) return;
   const target = await connectToTarget(clusters, source, id);
@@ -39,11 +39,15 @@ export async function runCloneWizard(clusters: ClusterAccess, source: CloneSourc
   try {
     const name = await promptForName(target.service, source, id === clusters.choices.selected);
     if (name === undefined) return;
-    const { records, cancelled } = await copyWithProgress(source, { service: target.service, topic: name });
-    const message = cancelled
-      ? l10n.t('Stopped. Messages copied from {1} to {2}: {0}.', l10n.count(records), topic, name)
-      : l10n.t('Messages copied to {1}: {0}.', l10n.count(records), name);
-    void showNotice('info', message);
+    const options: CloneOptions = {
+      source: { service, registry, topic },
+      target: { service: target.service, registry: target.registry, topic: name },
+      l10n,
+    };
+    const plan = await planWithProgress(options);
+    if (plan === undefined || !(await confirmPlan(plan, l10n))) return;
+    const { severity, text } = describeCloneResult(await copyWithProgress(plan, options, l10n), name, l10n);
+    void showNotice(severity, text);
   } finally {
     await target.close();
   }
@@ -71,8 +75,9 @@ async function connectToTarget(
   { service }: CloneSource,
   id: string,
 ): Promise<BorrowedService | undefined> {
+  if (id !== clusters.choices.selected) return await clusters.borrow(id);
   // The connection to the selected cluster is shared, so it stays open.
-  return id === clusters.choices.selected ? { service, close: async () => {} } : await clusters.borrow(id);
+  return { service, registry: clusters.current?.registry, close: async () => {} };
 }
 
 async function promptForName(
@@ -101,31 +106,53 @@ async function promptForName(
   return result.kind === 'next' ? result.value : undefined;
 }
 
-async function copyWithProgress(
-  { service, topic, l10n }: CloneSource,
-  target: { readonly service: ClusterService; readonly topic: string },
+/** Returns undefined if the user cancels. */
+function planWithProgress(options: CloneOptions): Promise<ClonePlan | undefined> {
+  const { source, l10n } = options;
+  return runCancellable(l10n.t('Checking the messages of {0}', source.topic), async (signal) => {
+    const plan = await planClone({ ...options, signal });
+    return signal.aborted ? undefined : plan;
+  });
+}
+
+async function confirmPlan(plan: ClonePlan, l10n: FormattingLocalizer): Promise<boolean> {
+  const detail = describeClonePlan(plan, l10n).join('\n\n');
+  if (detail === '') return true;
+  const question = l10n.t('Create the copy {0} on {1}?', plan.newTopic.name, plan.clusterName);
+  const action = l10n.t('Clone');
+  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
+}
+
+function copyWithProgress(
+  plan: ClonePlan,
+  options: CloneOptions,
+  l10n: FormattingLocalizer,
 ): Promise<CloneResult> {
-  const options = {
-    location: vscode.ProgressLocation.Notification,
-    title: l10n.t('Copying {0}', topic),
-    cancellable: true,
-  };
+  const total = plan.ranges.reduce((sum, { offset, until }) => sum + until - offset, 0);
+  return runCancellable(l10n.t('Copying {0}', options.source.topic), (signal, progress) => {
+    let reported = 0;
+    const onProgress = (copied: number): void => {
+      progress.report({
+        message: l10n.t('{0} of {1}', l10n.count(copied), messagesText(upperBound(total), l10n)),
+        increment: ((copied - reported) / total) * 100,
+      });
+      reported = copied;
+    };
+    return cloneTopic(plan, { ...options, signal, onProgress });
+  });
+}
+
+async function runCancellable<Result>(
+  title: string,
+  task: (
+    signal: AbortSignal,
+    progress: vscode.Progress<{ message: string; increment: number }>,
+  ) => Promise<Result>,
+): Promise<Result> {
+  const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   return await vscode.window.withProgress(options, (progress, token) => {
     const controller = new AbortController();
     token.onCancellationRequested(() => controller.abort());
-    let reportedPercent = 0;
-    return cloneTopic({
-      source: { service, topic },
-      target,
-      signal: controller.signal,
-      onProgress: ({ records, total }) => {
-        const percent = total === 0 ? 100 : (records / total) * 100;
-        progress.report({
-          message: l10n.t('{0} of {1}', l10n.count(records), messagesText(upperBound(total), l10n)),
-          increment: percent - reportedPercent,
-        });
-        reportedPercent = percent;
-      },
-    });
+    return task(controller.signal, progress);
   });
 }

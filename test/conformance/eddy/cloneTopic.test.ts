@@ -1,6 +1,8 @@
-/** Cloning a topic: the copied data, cancellation and errors. */
+/** Cloning a topic: the copied data and errors. */
 import assert from 'node:assert/strict';
-import { type CloneProgress, cloneTopic } from '../../../src/client/admin/cloneTopic.ts';
+import { englishLocalizer as l10n } from '../../../src/base/localizer.ts';
+import { cloneTopic } from '../../../src/client/admin/cloneTopic.ts';
+import { type ClusterTopic, planClone } from '../../../src/client/admin/planClone.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, expectFailure, unique } from '../support.ts';
@@ -9,13 +11,10 @@ import { bytes, createTestTopic, openClient, read, text } from './clients.ts';
 describe('cloning a topic', () => {
   const clean = cleanUp();
 
-  function createTarget(client: ClusterService): {
-    readonly service: ClusterService;
-    readonly topic: string;
-  } {
+  function createTarget(client: ClusterService): ClusterTopic {
     const topic = unique('cloned');
     clean.defer(() => client.deleteTopics([topic]));
-    return { service: client, topic };
+    return { service: client, registry: undefined, topic };
   }
 
   it('preserves partitions, keys, values, headers, timestamps and config overrides', async () => {
@@ -37,18 +36,9 @@ describe('cloning a topic', () => {
     }));
     for (let start = 0; start < sent.length; start += 30) await client.produce(sent.slice(start, start + 30));
     const target = createTarget(other);
-    const progressEvents: CloneProgress[] = [];
-    const result = await cloneTopic({
-      source: { service: client, topic },
-      target,
-      onProgress: (progress) => progressEvents.push(progress),
-    });
-    assert.deepEqual(
-      [result.records, result.total, result.cancelled, result.failures],
-      [300, 300, false, []],
-    );
-    assert.ok(progressEvents.length > 1, 'chunks of at most max.message.bytes');
-    assert.equal(progressEvents.at(-1)?.records, 300);
+    const options = { source: { service: client, registry: undefined, topic }, target, l10n };
+    const result = await cloneTopic(await planClone(options), options);
+    assert.deepEqual(result, { kind: 'complete', copied: 300, registeredSubjects: [], warnings: [] });
 
     const { records, waitForCount } = await read(clean, other, { topics: [target.topic], from: 'earliest' });
     await waitForCount(300);
@@ -82,30 +72,14 @@ describe('cloning a topic', () => {
     );
   });
 
-  it('stops when it is cancelled', async () => {
-    const client = openClient(clean);
-    const topic = await createTestTopic(clean, client, 1);
-    await client.admin.alterTopicConfigs(topic, { set: { 'max.message.bytes': '2000' } });
-    for (let index = 0; index < 50; index++) {
-      await client.produce([{ topic, partition: 0, value: bytes('x'.repeat(1_500)) }]);
-    }
-    const stop = new AbortController();
-    const result = await cloneTopic({
-      source: { service: client, topic },
-      target: createTarget(client),
-      signal: stop.signal,
-      onProgress: ({ records }) => records === 3 && stop.abort(),
-    });
-    assert.deepEqual([result.cancelled, result.records, result.total], [true, 3, 50]);
-  });
-
   it('rejects an existing target and a missing source', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const name = async (from: string, to: string): Promise<string> => {
-      const cloning = cloneTopic({
-        source: { service: client, topic: from },
-        target: { service: client, topic: to },
+      const cloning = planClone({
+        l10n,
+        source: { service: client, registry: undefined, topic: from },
+        target: { service: client, registry: undefined, topic: to },
       });
       return ((await expectFailure(cloning)) as KafkaError).name;
     };

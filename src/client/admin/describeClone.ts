@@ -1,0 +1,79 @@
+/** The texts for the plan and the result of cloning a topic. */
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { CloneResult } from './cloneTopic.ts';
+import type { ClonePlan } from './planClone.ts';
+
+const maxListedItems = 20;
+
+/** Returns the paragraphs that the user must confirm. There are none for an exact copy. */
+export function describeClonePlan(plan: ClonePlan, l10n: FormattingLocalizer): readonly string[] {
+  const paragraphs: string[] = [];
+  const [failure] = plan.unavailable;
+  if (failure !== undefined) {
+    const partitions = plan.unavailable.map(({ partition }) => partition).sort((left, right) => left - right);
+    paragraphs.push(
+      l10n.t('Partitions that cannot be copied: {0}. {1}', formatList(partitions), failure.error.message),
+    );
+  }
+  if (plan.keptIds !== undefined) {
+    const effect = l10n.t('Such messages keep their schema IDs, so consumers may fail or read wrong values.');
+    paragraphs.push(`${describeKeptIds(plan.keptIds, l10n)} ${effect}`);
+  }
+  if (plan.missingSchemas.length > 0) {
+    const subjects = formatList(plan.missingSchemas.map(({ subject }) => subject));
+    paragraphs.push(
+      l10n.t('Eddy registers the missing schemas in {0}. They remain if you delete the copy.', subjects),
+    );
+  }
+  if (plan.mayNeedMoreSchemas)
+    paragraphs.push(
+      l10n.t('Eddy checked only the first messages. If later ones need other schemas, it registers them.'),
+    );
+  const configs = Object.entries(plan.changedConfigs).map(([name, value]) => `${name}=${value}`);
+  if (configs.length > 0)
+    paragraphs.push(
+      l10n.t('The copy gets {0}. Otherwise, it could delete or reject copied messages.', formatList(configs)),
+    );
+  return paragraphs;
+}
+
+export function describeCloneResult(
+  result: CloneResult,
+  topic: string,
+  l10n: FormattingLocalizer,
+): { readonly severity: 'info' | 'warning'; readonly text: string } {
+  const sentences = [describeOutcome(result, topic, l10n)];
+  if (result.registeredSubjects.length > 0)
+    sentences.push(l10n.t('Schemas were registered in {0}.', formatList(result.registeredSubjects)));
+  if (result.kind === 'notCreated') return { severity: 'warning', text: sentences.join(' ') };
+  const hasProblem = result.kind === 'partial' || result.warnings.length > 0;
+  return { severity: hasProblem ? 'warning' : 'info', text: [...sentences, ...result.warnings].join(' ') };
+}
+
+function describeOutcome(result: CloneResult, topic: string, l10n: FormattingLocalizer): string {
+  if (result.kind === 'notCreated') return l10n.t('The copy {0} was not created. {1}', topic, result.reason);
+  const count = l10n.t('Messages copied to {1}: {0}.', l10n.count(result.copied), topic);
+  if (result.kind === 'complete') return count;
+  const sentences = [l10n.t('The copy is incomplete.'), count];
+  if (result.kind !== 'partial') return sentences.join(' ');
+  if (result.incompletePartitions.length > 0)
+    sentences.push(l10n.t('Incomplete partitions: {0}.', formatList(result.incompletePartitions)));
+  return [...sentences, ...result.reasons].join(' ');
+}
+
+function describeKeptIds(reason: NonNullable<ClonePlan['keptIds']>, l10n: FormattingLocalizer): string {
+  switch (reason) {
+    case 'noSourceRegistry':
+      return l10n.t('Some messages seem to use a schema, but the source has no registry in its settings.');
+    case 'noTargetRegistry':
+      return l10n.t('Some messages seem to use a schema, but the target has no registry in its settings.');
+    case 'unknownSchema':
+      return l10n.t("Some messages seem to use a schema that Eddy cannot load from the source's registry.");
+  }
+}
+
+function formatList(items: readonly (string | number)[]): string {
+  const distinct = [...new Set(items)];
+  const listed = distinct.slice(0, maxListedItems).join(', ');
+  return distinct.length > maxListedItems ? `${listed} (+${distinct.length - maxListedItems})` : listed;
+}

@@ -1,0 +1,127 @@
+/** Determines what cloning a topic will create and leave out. It changes nothing. */
+import type { Localizer } from '../../base/localizer.ts';
+import type { ConfigEntry, PartitionFailure } from '../adminService.ts';
+import type { ClusterService } from '../clusterService.ts';
+import type { BoundedRange } from '../consume/readRanges.ts';
+import type { NewTopic } from '../model.ts';
+import type { CompressionChoice } from '../produce/batchCompression.ts';
+import { fetchTopicLimits } from '../produce/topicLimits.ts';
+import type { RegistryService } from '../schemas/registryService.ts';
+import { type CloneConfigs, chooseCloneConfigs } from './cloneConfigs.ts';
+import { CloneReader, fetchCommittedRanges } from './cloneReader.ts';
+import { type ClonedSchema, CloneSchemas } from './cloneSchemas.ts';
+
+export interface ClusterTopic {
+  readonly service: ClusterService;
+  readonly registry: RegistryService | undefined;
+  readonly topic: string;
+}
+
+export interface CloneOptions {
+  readonly source: ClusterTopic;
+  /** Must not exist yet. */
+  readonly target: ClusterTopic;
+  readonly l10n: Localizer;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface ClonePlan extends Pick<CloneConfigs, 'changedConfigs'> {
+  /** The name of the target cluster. */
+  readonly clusterName: string;
+  readonly newTopic: NewTopic;
+  readonly sourceTopicId: string | undefined;
+  /** Later messages are not copied, so the copy finishes even if producers keep writing. */
+  readonly ranges: readonly BoundedRange[];
+  /** The partitions that cannot be read, usually because they have no leader. */
+  readonly unavailable: readonly PartitionFailure[];
+  /** The schemas to register in the target. Deleting the copy does not remove them. */
+  readonly missingSchemas: readonly ClonedSchema[];
+  /** True if messages after the sample can need more schemas, which are then registered too. */
+  readonly mayNeedMoreSchemas: boolean;
+  /** The reason why some schema IDs cannot be replaced. */
+  readonly keptIds: 'noSourceRegistry' | 'noTargetRegistry' | 'unknownSchema' | undefined;
+  readonly compression: CompressionChoice;
+}
+
+interface Sample {
+  oldestAgeMs: number;
+  largestZstdBytes: number;
+  isComplete: boolean;
+}
+
+/** The plan reads only the start of a large topic, so that the copy begins soon. */
+const maxSampleBytes = 32 * 1024 * 1024;
+const maxSampleMessages = 100_000;
+
+/**
+ * @throws {KafkaError} if the source cannot be read, or the target rejects the topic
+ * @throws {RegistryError}
+ */
+export async function planClone(options: CloneOptions): Promise<ClonePlan> {
+  const { source, target, l10n } = options;
+  const sourceConfigs = await fetchConfigs(source);
+  const info = (await source.service.metadata()).topics.find(({ name }) => name === source.topic);
+  const partitions = info?.partitions ?? [];
+  const { items, failures } = await fetchCommittedRanges(source.service, source.topic, partitions.length);
+  const schemas = new CloneSchemas(source, target, l10n);
+  const { oldestAgeMs, largestZstdBytes, isComplete } = await readSample(options, items, schemas);
+  const { brokers } = await target.service.metadata();
+  const replicationFactor = Math.min(partitions[0]?.replicas.length ?? 1, brokers.length);
+  const targetDefaults = await fetchTopicLimits(target.service, target.topic);
+  const facts = { sourceConfigs, targetDefaults, replicationFactor, oldestAgeMs };
+  const { configs, changedConfigs } = chooseCloneConfigs(facts);
+  const newTopic = { name: target.topic, partitions: partitions.length, replicationFactor, configs };
+  await target.service.createTopic(newTopic, { validateOnly: true });
+  const maxMessageBytes = Number(configs['max.message.bytes'] ?? targetDefaults.maxMessageBytes);
+  const hasRegistries = source.registry !== undefined && target.registry !== undefined;
+  return {
+    clusterName: target.service.profile.name,
+    newTopic,
+    changedConfigs,
+    sourceTopicId: info?.id,
+    ranges: items,
+    unavailable: failures,
+    missingSchemas: await schemas.listMissing(),
+    mayNeedMoreSchemas: schemas.isNeeded && hasRegistries && !isComplete,
+    keptIds: schemas.unmappedCount > 0 ? explainKeptIds(options) : undefined,
+    // `auto` uses gzip, whose result can exceed a limit that zstd meets.
+    compression: largestZstdBytes > maxMessageBytes ? 'zstd' : 'auto',
+  };
+}
+
+async function fetchConfigs({ service, topic }: ClusterTopic): Promise<readonly ConfigEntry[]> {
+  const { values, errors } = await service.admin.describeTopicConfigs([topic]);
+  const error = errors.get(topic);
+  if (error !== undefined) throw error;
+  return values.get(topic) ?? [];
+}
+
+async function readSample(
+  { source, l10n, signal }: CloneOptions,
+  ranges: readonly BoundedRange[],
+  schemas: CloneSchemas,
+): Promise<Sample> {
+  const sample: Sample = { oldestAgeMs: 0, largestZstdBytes: 0, isComplete: false };
+  const nowMs = Date.now();
+  let sizeBytes = 0;
+  let messageCount = 0;
+  const reader = new CloneReader(source.service, ranges, l10n);
+  for await (const records of reader.read(signal)) {
+    for (const record of records) {
+      const { timestamp, size, batch } = record;
+      if (timestamp >= 0) sample.oldestAgeMs = Math.max(sample.oldestAgeMs, nowMs - timestamp);
+      if (batch.compression === 'zstd') sample.largestZstdBytes = Math.max(sample.largestZstdBytes, size);
+      if (schemas.isNeeded) await schemas.inspect(record);
+      sizeBytes += size;
+    }
+    messageCount += records.length;
+    if (sizeBytes > maxSampleBytes || messageCount > maxSampleMessages) break;
+  }
+  sample.isComplete = reader.unfinished.size === 0;
+  return sample;
+}
+
+function explainKeptIds({ source, target }: CloneOptions): ClonePlan['keptIds'] {
+  if (source.registry === undefined) return 'noSourceRegistry';
+  return target.registry === undefined ? 'noTargetRegistry' : 'unknownSchema';
+}

@@ -1,0 +1,198 @@
+/** Tests cloning a topic between two clusters that have different registries and defaults. */
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { englishFormatter as l10n } from '../../../src/base/formattingLocalizer.ts';
+import { CloneReader, fetchCommittedRanges } from '../../../src/client/admin/cloneReader.ts';
+import { cloneTopic } from '../../../src/client/admin/cloneTopic.ts';
+import { describeClonePlan, describeCloneResult } from '../../../src/client/admin/describeClone.ts';
+import { type CloneOptions, planClone } from '../../../src/client/admin/planClone.ts';
+import { ClusterClient } from '../../../src/client/clusterClient.ts';
+import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
+import type { NewSchema } from '../../../src/client/schemas/registryService.ts';
+import { SchemaDecoder } from '../../../src/client/schemas/schemaDecoder.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
+import type { MessageToSend, StoredRecord } from '../../../src/formats/messages/message.ts';
+import { confluentFrame } from '../../../src/formats/schema/wire.ts';
+import { eventually, unique } from '../../conformance/support.ts';
+
+const dayMs = 86_400_000;
+const value = Buffer.from('value');
+
+async function start(ports: readonly number[], configs: Readonly<Record<string, string>>) {
+  const defaults = { autoCreateTopics: false, defaultPartitions: 1, defaultReplicationFactor: 1 };
+  const server = await startCluster(
+    { ...defaults, ports, configs, topics: [], memoryLimitMebibytes: 128, schemaRegistryPort: 0 },
+    { onFailure: (error) => assert.ifError(error), log: () => {}, memoryChanged: () => {} },
+  );
+  const bootstrapServers = server.nodes.map(({ port }) => `127.0.0.1:${port}`);
+  const service = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers } });
+  return { server, service, registry: new RegistryClient({ url: server.schemaRegistry?.url ?? '' }) };
+}
+
+function avro(name: string, ...fieldNames: readonly string[]): NewSchema {
+  const fields = fieldNames.map((field) => ({ name: field, type: 'int', default: 0 }));
+  return { kind: 'AVRO', text: JSON.stringify({ type: 'record', name, fields }), references: [] };
+}
+
+describe('cloneTopic', () => {
+  let source: Awaited<ReturnType<typeof start>>;
+  let target: typeof source;
+  let topic: string;
+  let options: CloneOptions;
+
+  before(async () => {
+    source = await start([0, 0, 0], { 'log.retention.ms': String(90 * dayMs) });
+    target = await start([0], {});
+    await target.registry.register('refunds-value', avro('Refund', 'customer', 'amount'));
+  });
+
+  after(async () => {
+    for (const { service, server } of [source, target]) {
+      await service.close();
+      await server.close();
+    }
+  });
+
+  beforeEach(async () => {
+    topic = unique('payments');
+    options = { source: { ...source, topic }, target: { ...target, topic }, l10n };
+    await source.service.createTopic({ name: topic, partitions: 3, replicationFactor: 1 });
+  });
+
+  async function publish(...messages: readonly MessageToSend[]): Promise<void> {
+    await source.service.produce(messages.map((message) => ({ topic, partition: 0, ...message })));
+  }
+
+  async function frame(schema: NewSchema, body: readonly number[], subject = `${topic}-value`) {
+    return confluentFrame((await source.registry.register(subject, schema)).id, Uint8Array.from(body));
+  }
+
+  async function clone() {
+    const plan = await planClone(options);
+    const result = await cloneTopic(plan, options);
+    const confirmation = describeClonePlan(plan, l10n).join(' ');
+    return { plan, result, confirmation, ...describeCloneResult(result, 'copy', l10n) };
+  }
+
+  async function readCopy(): Promise<readonly StoredRecord[]> {
+    const { items } = await fetchCommittedRanges(target.service, topic, 3);
+    const records: StoredRecord[] = [];
+    for await (const batch of new CloneReader(target.service, items, l10n).read(undefined))
+      records.push(...batch);
+    return records;
+  }
+
+  async function decodeCopy(): Promise<readonly (string | undefined)[]> {
+    const decoder = new SchemaDecoder({ registry: target.registry, choices: {}, l10n });
+    return Promise.all(
+      (await readCopy()).map(async (record) => (await decoder.decode(record, 'value'))?.json),
+    );
+  }
+
+  it('uses the ID that the target has for the same schema, without a confirmation', async () => {
+    const schema = avro('Payment', 'amount', 'customer');
+    await target.registry.register(`${topic}-value`, schema);
+    await publish({ value: await frame(schema, [100, 14]) }, { value: null });
+    const { confirmation, text } = await clone();
+    assert.deepEqual([confirmation, text], ['', 'Messages copied to copy: 2.']);
+    assert.deepEqual(await decodeCopy(), ['{"amount":50,"customer":7}', undefined]);
+  });
+
+  it('registers missing schemas in the order of their versions, but not while planning', async () => {
+    const first = await frame(avro('Order', 'a'), [2]);
+    await publish({ value: await frame(avro('Order', 'a', 'b'), [4, 6]) }, { value: first });
+    await planClone(options);
+    assert.deepEqual(await target.registry.versions(`${topic}-value`), []);
+    assert.match((await clone()).confirmation, /registers the missing schemas in payments\S+-value\./);
+    assert.deepEqual(await decodeCopy(), ['{"a":2,"b":3}', '{"a":1}']);
+    assert.match((await target.registry.version(`${topic}-value`, 2))?.text ?? '', /"b"/);
+  });
+
+  it('keeps the type, the references and the unknown fields of a Protobuf message', async () => {
+    const kind = 'PROTOBUF';
+    await source.registry.register('id', { kind, text: 'syntax="proto3"; message Id {}', references: [] });
+    const text = 'syntax="proto3"; import "id.proto"; message A { Id id=1; } message B { int32 b=1; }';
+    const references = [{ name: 'id.proto', subject: 'id', version: 1 }];
+    const body = [2, 2, 8, 7, 0x78, 1];
+    await publish({ value: await frame({ kind, text, references }, body) });
+    await clone();
+    assert.deepEqual(await decodeCopy(), ['{"b":7}']);
+    assert.deepEqual([...((await readCopy())[0]?.value ?? [])].slice(5), body);
+  });
+
+  it('maps a key with a warning, and keeps a long that resembles a schema ID', async () => {
+    const key = await frame(avro('Key', 'id'), [2], 'Key');
+    const long = Buffer.concat([key, Buffer.from([1, 1])]);
+    await publish({ key, value: long });
+    assert.match((await clone()).text, /registered in Key\. Keys have new schema IDs/);
+    assert.deepEqual((await readCopy())[0]?.value, long);
+  });
+
+  it('creates no topic if the target rejects a schema', async () => {
+    await target.registry.register(`${topic}-value`, avro('Other', 'a'));
+    await publish({ value: await frame(avro('Order', 'a'), [2]) });
+    assert.match((await clone()).text, /was not created\. .* rejects a schema as incompatible/);
+    assert.ok(!target.service.ownTopics.has(topic));
+  });
+
+  it('reports IDs that it cannot replace', async () => {
+    await publish({ value: confluentFrame(999, value) });
+    for (const side of ['source', 'target'] as const) {
+      const plan = await planClone({ ...options, [side]: { ...options[side], registry: undefined } });
+      assert.match(describeClonePlan(plan, l10n).join(), new RegExp(`the ${side} has no registry`));
+    }
+    const { confirmation, text } = await clone();
+    assert.match(confirmation, /cannot load/);
+    assert.match(text, /keep the schema ID of the source: 1\./);
+  });
+
+  const largeValues = {
+    gzip: Buffer.alloc(1_600_000, 'row;'),
+    zstd: Buffer.alloc(1_600_000, randomBytes(99_000)),
+  };
+  for (const compression of ['gzip', 'zstd'] as const) {
+    it(`copies a message that fits only with ${compression}`, async () => {
+      await source.service.produce([{ topic, value: largeValues[compression] }], { compression });
+      assert.equal((await clone()).text, 'Messages copied to copy: 1.');
+    });
+  }
+
+  it("keeps the source's default retention, and removes the limit for expired messages", async () => {
+    await publish({ value, timestamp: Date.now() - 30 * dayMs });
+    assert.deepEqual((await planClone(options)).newTopic.configs, { 'retention.ms': String(90 * dayMs) });
+    await publish({ value, timestamp: Date.now() - 100 * dayMs });
+    const { confirmation, text } = await clone();
+    assert.match(confirmation, /retention\.ms=-1/);
+    assert.equal(text, 'Messages copied to copy: 2.');
+  });
+
+  it('names the partition whose message the target rejects', async () => {
+    await publish({ partition: 1, value: randomBytes(5_000) });
+    await source.service.admin.alterTopicConfigs(topic, { set: { 'max.message.bytes': '1000' } });
+    assert.match((await clone()).text, /^The copy is incomplete\..* Incomplete partitions: 1\. \w/);
+  });
+
+  it('stops when it is cancelled', async () => {
+    await publish(...Array.from({ length: 20 }, () => ({ value: Buffer.alloc(400_000) })));
+    const stop = new AbortController();
+    const cancelling = { ...options, signal: stop.signal, onProgress: () => stop.abort() };
+    const result = await cloneTopic(await planClone(options), cancelling);
+    assert.ok(result.kind === 'cancelled' && result.copied < 20);
+    assert.equal((await readCopy()).length, result.copied);
+  });
+
+  it('names a partition whose leader is down, and rejects an earlier plan', async () => {
+    await publish(...Array.from({ length: 30 }, (_, index) => ({ value, partition: index % 3 })));
+    const earlierPlan = await planClone(options);
+    const findLeader = async () =>
+      (await source.service.metadata()).topics.find(({ name }) => name === topic)?.partitions[1]?.leader;
+    const leader = await findLeader();
+    await source.server.stopNode(leader ?? -1);
+    await eventually('no leader', async () => (await findLeader()) !== leader || undefined);
+    assert.equal((await cloneTopic(earlierPlan, options)).kind, 'notCreated');
+    const { confirmation, severity, text } = await clone();
+    assert.match(confirmation, /^Partitions that cannot be copied: 1\. .*leader/);
+    assert.equal(severity, 'warning');
+    assert.match(text, /^The copy is incomplete\. Messages copied to copy: 20\. Incomplete partitions: 1\./);
+  });
+});
