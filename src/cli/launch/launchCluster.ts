@@ -30,6 +30,8 @@ export interface LaunchPlan {
   readonly schemas: readonly InitialSchema[];
   /** Whether to apply the changes of the file that can delete the messages of a stored cluster. */
   readonly allowsDeletion?: boolean;
+  /** Receives the warnings about the cluster file and its seed files. Defaults to the host's log. */
+  readonly onWarning?: (text: string) => void;
 }
 
 export interface LaunchedCluster {
@@ -109,7 +111,11 @@ async function startAndPrepare(plan: LaunchPlan, host: Host): Promise<LaunchedCl
     // The client is loaded only if it is needed, to keep the startup fast.
     if (file !== undefined) {
       const { prepareCluster } = await import('../../services/project/prepareCluster.ts');
-      await prepareCluster(file, { ...access, bootstrapServers, registryUrl, log }, policy);
+      await prepareCluster(
+        file,
+        { ...access, bootstrapServers, registryUrl, log: plan.onWarning ?? log },
+        policy,
+      );
     }
     if (registryUrl !== undefined && schemas.length > 0)
       await (await import('./initialSchemas.ts')).registerSchemas(registryUrl, schemas);

@@ -7,7 +7,7 @@ import type { ClusterSecurity } from '../../client/model.ts';
 import type { FindingHistory } from '../../cluster/server/monitor/findingHistory.ts';
 import { applyNodeRequest } from '../../cluster/server/nodeRequests.ts';
 import type { BrokerControl } from '../../services/run/faults.ts';
-import { printErrorLines } from '../common/output.ts';
+import { printError, printErrorLines } from '../common/output.ts';
 import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
 import {
   parsePort,
@@ -48,7 +48,7 @@ export async function startRunCluster(values: StartOptionValues): Promise<RunClu
     schemaRegistryPort: registryPort ?? 0,
   });
   const { server, bootstrapServers, registryUrl, security } = await launchCluster(
-    { file, options, schemas },
+    { file, options, schemas, onWarning: printError },
     {
       onFailure: (error) => {
         printErrorLines(`the cluster failed: ${errorStack(error)}`);

@@ -25,6 +25,7 @@ export async function publishOrders(service: ClusterService, orders: readonly Or
     topic: learnTopic,
     l10n: englishLocalizer,
     keepsPartition: false,
+    comparesShape: false,
     produceOptions: {},
     // The orders have no timestamps, headers or schemas that could cause a warning.
     onWarning: () => {},

@@ -71,6 +71,8 @@ export async function publish(service: ClusterService, options: PublishOptions):
     topic: draft.topic,
     l10n,
     keepsPartition: true,
+    // The form has already shown this comparison, with fixes.
+    comparesShape: false,
     pendingLimits: loadLimits(options),
     produceOptions: { ...options.settings, acks, signal, onRetry: ({ name }) => retries.push(name) },
     maxBatchMessages: chooseBatchMessages(draft.copies),
