@@ -152,7 +152,9 @@ describe('closing the dashboard', function () {
     await progress('payment').getByText('committed it within').waitFor();
     await progress('audit').getByText('has no running consumers').waitFor();
     await dashboard.locator('.result').getByText('stock may be stuck').waitFor();
-    await progress('stock').getByRole('button', { name: 'Skip This Message' }).click();
+    assert.equal(await progress('audit').getByRole('button').count(), 0);
+    await progress('stock').getByRole('button', { name: 'Skip message…' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Skip This Message' }).click();
     await progress('stock').getByText('Stop the consumers of stock (running: 1)').waitFor();
     await runCommand(page, 'View: Close All Editors');
     await stock.disconnect();

@@ -79,6 +79,10 @@ export function describeSkip({ state, group, members, error = '' }: SkipStatus):
           );
     case 'moved':
       return l10n.t('Nothing was skipped, because the group is no longer at this message.');
+    case 'behind':
+      return l10n.t(
+        'Nothing was skipped, because the group has not committed the messages before this one. To skip them too, reset its offsets.',
+      );
     case 'timedOut':
       return l10n.t('Nothing was skipped, because the consumers are still running. Stop them and try again.');
     case 'failed':

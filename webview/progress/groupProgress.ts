@@ -1,4 +1,4 @@
-/** Renders each consumer group's progress below an entry of the publish history, with Skip This Message. */
+/** Renders each consumer group's progress below an entry of the publish history, with its Skip button. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type {
@@ -72,16 +72,16 @@ function renderGroup(
 /** Skip and Cancel are the same element, so that it keeps the focus. */
 function renderSkipButton(
   id: string,
-  { groupId: group, state, next }: MessageProgress,
+  { groupId: group, blocking }: MessageProgress,
   skip: SkipStatus | undefined,
 ): TemplateResult | typeof nothing {
   const isWaiting = skip?.state === 'waiting';
-  const message = state === 'stuckEarlier' || isReadOnly.value || isWaiting ? undefined : next;
+  const message = isReadOnly.value || isWaiting ? undefined : blocking;
   if (message === undefined && !isWaiting) return nothing;
   return html`<button
     type="button"
     class="link"
     title=${message === undefined ? nothing : l10n.t('Commits offset {0} of partition {1} for {2}, after its consumers have stopped. The message stays in the topic.', message.offset + 1, message.partition, group)}
     @click=${() => post({ type: isWaiting ? 'cancelSkip' : 'skipMessage', id, group })}
-  >${isWaiting ? l10n.t('Cancel') : l10n.t('Skip This Message')}</button>`;
+  >${isWaiting ? l10n.t('Cancel') : l10n.t('Skip message…')}</button>`;
 }

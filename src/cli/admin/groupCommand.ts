@@ -3,16 +3,18 @@
 import { UsageError } from '../../base/errors.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import {
-  deleteTopicOffsets,
-  listTopicOffsets,
+  createOutdatedError,
   parseResetTarget,
   planGroupReset,
+  requireCompleteResult,
   requireNoMembers,
 } from '../../client/admin/groupOffsets.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
+import { executeGroupDeletion, planGroupDeletion } from '../../client/groups/deleteGroup.ts';
+import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
-import { applyReset } from '../../client/groups/previewReset.ts';
+import { executeOffsetReset } from '../../client/groups/resetOffsets.ts';
 import type { GroupDetail, GroupMember } from '../../client/model.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
@@ -132,9 +134,10 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   const partitions = partition && parsePartitions(partition.join(','));
   const info = await requireTopic(service, topic);
   const detail = await service.describeGroup(group);
-  const rows = await planGroupReset(service, detail, { topic: info, partitions, target });
-  if (partitions === undefined && rows.length < info.partitions.length)
-    printPreview('Partitions without a committed offset are not shifted.\n');
+  const plan = await planGroupReset(service, detail, { topic: info, partitions, target });
+  const { rows } = plan;
+  if (plan.uncommitted.length > 0)
+    printPreview(`Partitions without a committed offset are not shifted: ${plan.uncommitted.join(', ')}.\n`);
   if (detail.state === 'Dead')
     printPreview(`The group ${escapeUnprintable(group)} does not exist. The reset creates it.\n`);
   for (const row of rows) {
@@ -142,7 +145,7 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
     printPreview(`${topic}-${row.partition}: ${row.from ?? 'none'} -> ${row.to}${note}, lag ${row.lag}\n`);
   }
   if (!(await confirm(`Reset the offsets of ${group}?`, request.yes))) return 1;
-  await applyReset(service, detail, rows);
+  requireCompleteResult(plan, await executeOffsetReset(service, plan));
   await printResult(
     request.format,
     rows.map((row) => ({ group, ...row, from: row.from ?? null })),
@@ -166,13 +169,14 @@ async function deleteOffsets(
   topic: string,
 ): Promise<number> {
   const detail = await requireGroup(service, group);
-  const partitions = listTopicOffsets(detail, topic);
+  const plan = planOffsetDeletion(service, detail, topic);
+  const { partitions } = plan;
   if (partitions.length === 0) throw new UsageError(`${group} has no offsets for the topic ${topic}`);
   // Consumers of other topics can keep running.
   if (partitions.some(({ memberId }) => memberId !== undefined)) requireNoMembers(detail, 'delete offsets');
   previewDeletion({ ...detail, partitions });
   if (!(await confirm(`Delete the offsets of ${group} for ${topic}?`, yes))) return 1;
-  await deleteTopicOffsets(service, detail, topic);
+  requireCompleteResult(plan, await executeOffsetDeletion(service, plan));
   await printResult(
     format,
     [{ group, topic, deleted: true }],
@@ -197,10 +201,10 @@ async function deleteGroup(service: ClusterService, request: GroupRequest): Prom
   if (topic !== undefined) return await deleteOffsets(service, request, topic);
   const detail = await requireGroup(service, group);
   requireNoMembers(detail, 'delete the group');
+  const plan = planGroupDeletion(service, detail);
   previewDeletion(detail);
   if (!(await confirm(`Delete the group ${group}?`, yes))) return 1;
-  const error = (await service.admin.deleteGroups([group])).get(group);
-  if (error !== undefined) throw error;
+  if ((await executeGroupDeletion(service, plan)) === 'outdated') throw createOutdatedError(plan);
   await printResult(format, [{ group, deleted: true }], `Deleted the group ${escapeUnprintable(group)}.\n`);
   return 0;
 }

@@ -1,19 +1,13 @@
-/** Checks and plans a change of a group's offsets in one topic, and deletes the offsets of a topic. */
+/** The checks of group actions for the command line and the MCP server, which do not wait for a group. */
 import { UsageError } from '../../base/errors.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { parseReadPosition, rejectEpochSeconds } from '../consume/readPosition.ts';
 import { brokerError } from '../errors.ts';
-import type { ResetRow, ResetTarget } from '../groups/offsetReset.ts';
-import { previewReset } from '../groups/previewReset.ts';
-import type { GroupDetail, GroupPartition, TopicInfo } from '../model.ts';
-
-export interface ResetRequest {
-  readonly topic: TopicInfo;
-  /** If undefined, all partitions are reset. */
-  readonly partitions: ReadonlySet<number> | undefined;
-  readonly target: ResetTarget;
-}
+import { describeUnchanged, type GroupPlan, type OffsetsResult } from '../groups/groupPlan.ts';
+import type { ResetTarget } from '../groups/offsetReset.ts';
+import { planOffsetReset, type ResetPlan, type ResetRequest } from '../groups/resetOffsets.ts';
+import type { GroupDetail } from '../model.ts';
 
 /** @throws {UsageError} */
 export function parseResetTarget(text: string, option: string, now: number): ResetTarget {
@@ -31,25 +25,25 @@ export function parseResetTarget(text: string, option: string, now: number): Res
 }
 
 /**
- * Returns the rows for `applyReset`, and changes nothing. A shift omits the partitions without a committed
- * offset, because it has no position to start from.
+ * Returns a plan that can be executed immediately and completely.
  * @throws {UsageError} if the request does not fit the topic or the group
  * @throws {KafkaError} if the group has members, or a partition has no leader
  */
 export async function planGroupReset(
   service: ClusterService,
   group: GroupDetail,
-  { topic: { name, partitions: existing }, partitions, target }: ResetRequest,
-): Promise<readonly ResetRow[]> {
+  request: ResetRequest,
+): Promise<ResetPlan> {
+  const { partitions, target } = request;
+  const { name, partitions: existing } = request.topic;
   const missing = [...(partitions ?? [])].find((partition) => partition >= existing.length);
   if (missing !== undefined)
     throw new UsageError(`${name} has no partition ${missing} (partition count: ${existing.length})`);
   requireNoMembers(group, 'reset offsets');
-  const rows = (await previewReset(service, group, name, target)).filter(
-    ({ partition }) => partitions?.has(partition) !== false,
-  );
-  if (rows.length < (partitions?.size ?? existing.length)) {
-    const message = `Some partitions of ${name} have no leader. Try again when their brokers are running.`;
+  const plan = await planOffsetReset(service, group, request);
+  const { rows, leaderless } = plan;
+  if (leaderless.length > 0) {
+    const message = `Some partitions of ${name} have no leader: ${leaderless.join(', ')}. Nothing was changed. Try again when their brokers are running.`;
     throw brokerError(errorCodes.LEADER_NOT_AVAILABLE, message);
   }
   if (target.kind === 'offset')
@@ -58,14 +52,12 @@ export async function planGroupReset(
       rows.map(({ to, lag }) => to + lag),
       Date.now(),
     );
-  if (target.kind !== 'shift') return rows;
-  const committed = rows.filter(({ from }) => from !== undefined);
-  const uncommitted = rows.find(({ from }) => from === undefined);
-  if (uncommitted !== undefined && (partitions !== undefined || committed.length === 0))
+  const [uncommitted] = plan.uncommitted;
+  if (uncommitted !== undefined && (partitions !== undefined || rows.length === 0))
     throw new UsageError(
-      `${group.groupId} has no committed offset in ${name}-${uncommitted.partition} to shift. Reset it to an offset instead`,
+      `${group.groupId} has no committed offset in ${name}-${uncommitted} to shift. Reset it to an offset instead`,
     );
-  return committed;
+  return plan;
 }
 
 /** @throws {KafkaError} the error that the coordinator would return, before the user confirms the change */
@@ -78,23 +70,20 @@ export function requireNoMembers({ groupId, members: { length } }: GroupDetail, 
   );
 }
 
-/** Returns the partitions of a topic in which the group has a committed offset or a start offset. */
-export function listTopicOffsets({ partitions }: GroupDetail, topic: string): readonly GroupPartition[] {
-  return partitions.filter(
-    (item) => item.topic === topic && (item.committed ?? item.startOffset) !== undefined,
+/**
+ * Returns the changed partitions.
+ * @throws {Error} if the plan was outdated, or if a partition was left out
+ */
+export function requireCompleteResult(plan: GroupPlan, result: OffsetsResult): readonly number[] {
+  if (result.outcome === 'complete') return result.partitions;
+  if (result.outcome === 'outdated') throw createOutdatedError(plan);
+  throw new Error(
+    `The offsets of ${plan.groupId} were changed only in these partitions: ${result.changed.join(', ')}. Not changed: ${describeUnchanged(result)}`,
   );
 }
 
-/**
- * Deletes the group's offsets in one topic. Its offsets in other topics remain.
- * @throws {KafkaError} `GROUP_SUBSCRIBED_TO_TOPIC` or `NON_EMPTY_GROUP` if consumers still use the offsets
- */
-export async function deleteTopicOffsets(
-  { admin }: ClusterService,
-  group: GroupDetail,
-  topic: string,
-): Promise<void> {
-  if (group.type === 'share') return await admin.deleteShareOffsets(group.groupId, [topic]);
-  const [failure] = (await admin.deleteGroupOffsets(group.groupId, listTopicOffsets(group, topic))).failures;
-  if (failure !== undefined) throw failure.error;
+export function createOutdatedError({ groupId }: GroupPlan): Error {
+  return new Error(
+    `Eddy did nothing, because ${groupId} or its topics have changed in the meantime. Try again.`,
+  );
 }

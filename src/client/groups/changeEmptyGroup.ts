@@ -6,6 +6,7 @@ import { toKafkaError } from '../errors.ts';
 import type { GroupDetail } from '../model.ts';
 import { queryEddy } from '../queryEddy.ts';
 import { isRemovable } from './members.ts';
+import { evictMembers } from './removeMembers.ts';
 
 export type EmptyGroupService = Pick<ClusterService, 'describeGroup' | 'eddy'> & {
   readonly admin: Pick<AdminService, 'removeMembers'>;
@@ -89,11 +90,5 @@ async function removeStoppedMembers(
     onWaiting?.(members.length, stopped.length);
     return;
   }
-  const identities = stopped.map((member) => ({
-    memberId: member.memberId,
-    groupInstanceId: member.groupInstanceId,
-    leavesByHeartbeat: !isRemovable(group, member),
-  }));
-  const [failure] = await service.admin.removeMembers(groupId, identities);
-  if (failure !== undefined) throw failure.error;
+  await evictMembers(service, group, stopped);
 }

@@ -12,6 +12,7 @@ import {
   type GroupChange,
   type GroupWaitOptions,
 } from './changeEmptyGroup.ts';
+import type { GroupPlan } from './groupPlan.ts';
 import { findNextMessage, type MessageLookup } from './nextMessage.ts';
 
 type SkipService = MessageLookup &
@@ -20,8 +21,16 @@ type SkipService = MessageLookup &
     readonly admin: Pick<AdminService, 'alterGroupOffsets'>;
   };
 
-/** Only `skipped` changes the group. `moved` means that the message is not the group's next message. */
-export type SkipOutcome = 'skipped' | 'moved' | 'cancelled' | 'timedOut';
+export interface SkipPlan extends GroupPlan {
+  /** The message that the group will never process. It stays in the topic. */
+  readonly message: PartitionOffset;
+}
+
+/**
+ * Only `skipped` changes the group. `behind` means that the commit would also skip an earlier message.
+ * `moved` means that the message is not the group's next one for another reason.
+ */
+export type SkipOutcome = 'skipped' | 'moved' | 'behind' | 'cancelled' | 'timedOut';
 
 /**
  * Waits until the group is empty, then commits the offset after the message. It skips no other message.
@@ -30,8 +39,7 @@ export type SkipOutcome = 'skipped' | 'moved' | 'cancelled' | 'timedOut';
  */
 export async function skipMessage(
   service: SkipService,
-  groupId: string,
-  message: PartitionOffset,
+  { groupId, message }: SkipPlan,
   options: GroupWaitOptions,
 ): Promise<SkipOutcome> {
   if (service.profile.readOnly === true) {
@@ -66,6 +74,7 @@ async function trySkip(
   const after = message.offset + 1;
   if (position < message.offset) {
     const next = await findNextMessage(service, { ...message, offset: position, until: after });
+    if (typeof next === 'number' && next < message.offset) return 'behind';
     if (next !== message.offset) return 'moved';
     // A consumer may have joined, committed and left during the read. Kafka has no conditional commit.
     if (getPosition(await service.describeGroup(groupId), message) !== position) return undefined;

@@ -5,7 +5,7 @@ import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
-import { skipFindingMessage } from '../../views/dashboard/groups/skipFindingMessage.ts';
+import { skipFindingMessage } from '../../views/dashboard/groups/skipDialogs.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { goToCode } from '../code/findInCode.ts';
 import type { Handlers } from '../commands/register.ts';

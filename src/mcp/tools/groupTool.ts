@@ -1,15 +1,11 @@
 /** The `group` tool: resets or deletes a group's offsets in one topic of the embedded cluster. */
 import { z } from 'zod';
-import {
-  deleteTopicOffsets,
-  listTopicOffsets,
-  parseResetTarget,
-  planGroupReset,
-} from '../../client/admin/groupOffsets.ts';
+import { parseResetTarget, planGroupReset, requireCompleteResult } from '../../client/admin/groupOffsets.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
+import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
-import { applyReset } from '../../client/groups/previewReset.ts';
+import { executeOffsetReset } from '../../client/groups/resetOffsets.ts';
 import { defineTool } from '../tool.ts';
 import { nameArgument } from './messageSupport.ts';
 
@@ -33,9 +29,10 @@ export const groupTool = defineTool({
     const { bootstrapServers } = service.profile;
     const detail = await service.describeGroup(group);
     if (action === 'delete') {
-      const partitions = listTopicOffsets(detail, topic).map((item) => item.partition);
-      if (partitions.length === 0) throw new Error(`${group} has no offsets for the topic ${topic}.`);
-      await deleteTopicOffsets(service, detail, topic);
+      const deletion = planOffsetDeletion(service, detail, topic);
+      if (deletion.partitions.length === 0)
+        throw new Error(`${group} has no offsets for the topic ${topic}.`);
+      const partitions = requireCompleteResult(deletion, await executeOffsetDeletion(service, deletion));
       return { bootstrapServers, group, topic, deletedPartitions: partitions };
     }
     const info = findTopicInfo(await service.metadata(), topic);
@@ -44,13 +41,20 @@ export const groupTool = defineTool({
       throw new Error(denial ?? `The topic ${topic} does not exist. Call describe for the topics.`);
     }
     const partitions = partition === undefined ? undefined : new Set([partition]);
-    const offsets = await planGroupReset(service, detail, {
+    const plan = await planGroupReset(service, detail, {
       topic: info,
       partitions,
       target: toTarget(to, shift),
     });
-    await applyReset(service, detail, offsets);
-    return { bootstrapServers, group, isNewGroup: detail.state === 'Dead' || undefined, offsets };
+    requireCompleteResult(plan, await executeOffsetReset(service, plan));
+    const unshiftedPartitions = plan.uncommitted.length > 0 ? plan.uncommitted : undefined;
+    return {
+      bootstrapServers,
+      group,
+      isNewGroup: detail.state === 'Dead' || undefined,
+      offsets: plan.rows,
+      unshiftedPartitions,
+    };
   },
 });
 

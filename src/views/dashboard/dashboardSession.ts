@@ -28,7 +28,7 @@ import { type FrameRequest, frameRequest } from './frameRequests.ts';
 import { type GroupsDependencies, GroupsSession } from './groups/groupsSession.ts';
 import { type FiltersDependencies, FiltersSession } from './messages/filtersSession.ts';
 import { type MessagesDependencies, MessagesSession } from './messages/messagesSession.ts';
-import { ProgressSession } from './progress/progressSession.ts';
+import { type ProgressDependencies, ProgressSession } from './progress/progressSession.ts';
 import type { PublishDependencies } from './publish/publishDependencies.ts';
 import { PublishSession } from './publish/publishSession.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from './viewSession.ts';
@@ -39,6 +39,7 @@ export interface SessionDependencies
     Omit<MessagesDependencies, 'live'>,
     FiltersDependencies,
     GroupsDependencies,
+    Pick<ProgressDependencies, 'confirmSkip'>,
     ClusterDependencies,
     ComparisonDependencies,
     ExampleSessionDependencies {

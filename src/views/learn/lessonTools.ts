@@ -4,10 +4,10 @@
  */
 
 import type { ClusterService } from '../../client/clusterService.ts';
+import { deletePracticeGroup } from '../../client/groups/deleteGroup.ts';
 import type { EmbeddedClusterControl } from '../../services/clusters/embedded/embeddedClusterControl.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { CommandId } from '../commands/table.ts';
-import { removeGroup } from '../dashboard/example/example.ts';
 import type { PracticePool } from '../dashboard/groups/practicePool.ts';
 import type { SessionConnection } from '../dashboard/viewSession.ts';
 import {
@@ -125,7 +125,7 @@ export class LessonTools implements LessonOperations {
     await this.stopTraffic();
     if (this.#deps.practice.view.group === learnGroup) await this.#deps.practice.closeAll();
     const { service } = this.#connection;
-    await removeGroup(service, learnGroup);
+    await deletePracticeGroup(service, learnGroup);
     const existing = (await service.metadata()).topics.map(({ name }) => name);
     const toDelete = topics.filter((name) => existing.includes(name));
     if (toDelete.length > 0) await service.deleteTopics(toDelete);

@@ -32,8 +32,8 @@ describe('skipping a message', () => {
     const groupId = unique('skip');
     await client.admin.alterGroupOffsets(groupId, [at(1)]);
     const options = { signal: new AbortController().signal, pollIntervalMs: 100, timeoutMs: 10_000 };
-    assert.equal(await skipMessage(client, groupId, at(6), options), 'moved');
-    assert.equal(await skipMessage(client, groupId, at(4), options), 'skipped');
+    assert.equal(await skipMessage(client, { cluster: 'test', groupId, message: at(6) }, options), 'behind');
+    assert.equal(await skipMessage(client, { cluster: 'test', groupId, message: at(4) }, options), 'skipped');
     assert.equal((await client.describeGroup(groupId)).partitions[0]?.committed, 5);
   });
 });

@@ -6,6 +6,7 @@
 import { Emitter } from '../../../base/emitter.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { deletePracticeGroup } from '../../../client/groups/deleteGroup.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { fetchTopicLimits } from '../../../client/produce/topicLimits.ts';
 import { planProducerText } from '../../../formats/kafkaFile/producerText.ts';
@@ -112,7 +113,7 @@ export class Example {
     // Wait for the last send. If it arrived after the deletion, it would auto-create the topic again.
     await this.#pendingSend;
     if (this.#deps.practice.view.group === exampleGroup) await this.#deps.practice.closeAll();
-    const hadGroup = await removeGroup(connection.service, exampleGroup);
+    const hadGroup = await deletePracticeGroup(connection.service, exampleGroup);
     const topic = await this.#findTopic(connection.service);
     if (topic !== undefined) await connection.service.deleteTopics([topic]);
     await this.#deps.workspaceState.update(topicKey, undefined);
@@ -206,16 +207,4 @@ export class Example {
   #fireChange(): void {
     this.#changeEmitter.fire();
   }
-}
-
-/**
- * Deletes a group, even if a killed consumer's session has not expired yet. Returns false if the group does
- * not exist.
- */
-export async function removeGroup(service: ExampleConnection['service'], group: string): Promise<boolean> {
-  const { members } = await service.describeGroup(group);
-  if (members.length > 0) await service.admin.removeMembers(group, members);
-  const error = (await service.admin.deleteGroups([group])).get(group);
-  if (error !== undefined && error.name !== 'GROUP_ID_NOT_FOUND') throw error;
-  return error === undefined;
 }

@@ -1,4 +1,6 @@
 /** The actions of the Groups view: the dialogs of a group, and the actions of its findings. */
+
+import type { SkipPlan } from '../../../client/groups/skipMessage.ts';
 import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
 import { type ActionInputs, runWrite } from '../actionInputs.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
@@ -6,7 +8,7 @@ import { createTopic } from '../topics/createTopic.ts';
 import { deleteGroup, removeMember } from './groupDialogs.ts';
 import type { GroupAction } from './groupsRequests.ts';
 import { resetOffsets } from './resetOffsets.ts';
-import { skipFindingMessage } from './skipFindingMessage.ts';
+import { confirmSkip, skipFindingMessage } from './skipDialogs.ts';
 
 const groupDialogs = { resetOffsets, removeMember, delete: deleteGroup };
 
@@ -18,6 +20,7 @@ export function createGroupActions(inputs: ActionInputs) {
         groupDialogs[action](host, { service, group }),
       ),
     findingAction: (action: FindingAction, id: string) => runFindingAction(inputs, action, id),
+    confirmSkip: (plan: SkipPlan) => confirmSkip(host, plan),
     confirmJoinGroup: (group: string, totalLag: number) => confirmJoinGroup(host, group, totalLag),
   };
 }

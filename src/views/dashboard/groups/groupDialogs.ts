@@ -1,12 +1,16 @@
 /** The Delete Offsets, Remove Member and Delete Group dialogs. */
-import { deleteTopicOffsets } from '../../../client/admin/groupOffsets.ts';
+
 import { toKafkaError } from '../../../client/errors.ts';
-import { changeEmptyGroup, type GroupChange } from '../../../client/groups/changeEmptyGroup.ts';
+import { executeGroupDeletion, planGroupDeletion } from '../../../client/groups/deleteGroup.ts';
+import { executeOffsetDeletion, planOffsetDeletion } from '../../../client/groups/deleteOffsets.ts';
+import { createGroupPlan, type GroupPlan } from '../../../client/groups/groupPlan.ts';
 import { isRemovable } from '../../../client/groups/members.ts';
-import type { GroupDetail, GroupPartition } from '../../../client/model.ts';
+import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
+import type { GroupPartition } from '../../../client/model.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
-import { withGroupWait } from './withGroupWait.ts';
+import { confirmGroupPlan, warnOfPartialResult } from './planDialogs.ts';
+import { executeWhenEmpty } from './withGroupWait.ts';
 
 /** Deletes the group's offsets for one topic. Its offsets for other topics remain. */
 export async function deleteOffsets(
@@ -21,6 +25,12 @@ export async function deleteOffsets(
   const topic =
     requestedTopic ?? (await pickGroupTopic(host, { ...detail, partitions: committedPartitions }, title));
   if (topic === undefined) return;
+  const plan = planOffsetDeletion(service, detail, topic);
+  // A share group's offset is unknown while the partition has no leader.
+  if (plan.partitions.length === 0 && !isShareGroup) {
+    void host.notify('info', l10n.t('{0} has no offsets for topic {1}.', group, topic));
+    return;
+  }
   const action = l10n.t('Delete');
   const question = isShareGroup
     ? l10n.t('Delete the start offsets of {0} for topic {1}?', group, topic)
@@ -28,22 +38,17 @@ export async function deleteOffsets(
   const consequence = isShareGroup
     ? l10n.t('When its consumers start again, share.auto.offset.reset determines where they start.')
     : l10n.t('When its consumers start again, auto.offset.reset determines where they start.');
-  if (
-    (await host.confirm({
-      severity: 'warning',
-      message: question,
-      detail: consequence,
-      actions: [action],
-    })) !== action
-  )
-    return;
-  try {
-    await deleteTopicOffsets(service, detail, topic);
-  } catch (error) {
+  if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
+  // Consumers of other topics can keep running, so the first attempt does not wait.
+  const result = await executeOffsetDeletion(service, plan).catch((error: unknown) => {
     const { name } = toKafkaError(error);
     if (name !== 'NON_EMPTY_GROUP' && name !== 'GROUP_SUBSCRIBED_TO_TOPIC') throw error;
-    await deleteWhenEmpty(host, { service, group }, (current) => deleteTopicOffsets(service, current, topic));
-  }
+    return executeWhenEmpty(host, { service, group }, () => executeOffsetDeletion(service, plan));
+  });
+  if (result === undefined) return;
+  if (result.outcome === 'outdated') return warnOfOutdatedPlan(host, plan);
+  if (result.outcome === 'partial') return warnOfPartialResult(host, plan, result);
+  void host.notify('info', l10n.t('Deleted the offsets of {0} for topic {1}.', group, topic));
 }
 
 export async function removeMember(
@@ -69,53 +74,40 @@ export async function removeMember(
   const consequence = l10n.t(
     'Its partitions are assigned to the other members. If the consumer is still running, it rejoins the group automatically.',
   );
-  if (
-    (await host.confirm({
-      severity: 'warning',
-      message: question,
-      detail: consequence,
-      actions: [action],
-    })) !== action
-  )
-    return;
-  const { memberId, groupInstanceId } = selected;
-  const [failed] = await service.admin.removeMembers(group, [{ memberId, groupInstanceId }]);
-  if (failed !== undefined) throw failed.error;
+  const plan = { ...createGroupPlan(service, group), member: selected };
+  if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
+  if ((await executeMemberRemoval(service, plan)) === 'outdated') return warnOfOutdatedPlan(host, plan);
+  void host.notify('info', l10n.t('Removed member {0} from {1}.', selected.clientId, group));
 }
 
 export async function deleteGroup(host: HostDialogs, { service, group }: GroupTarget): Promise<void> {
   const { l10n } = host;
-  const { type } = await service.describeGroup(group);
+  const detail = await service.describeGroup(group);
+  const plan = planGroupDeletion(service, detail);
   const action = l10n.t('Delete');
   const question = l10n.t('Delete consumer group {0}?', group);
-  const detail =
-    type === 'share'
+  const consequence =
+    detail.type === 'share'
       ? l10n.t(
           'Its start offsets are deleted. When its consumers start again, share.auto.offset.reset determines where they start.',
         )
       : l10n.t(
           'Its committed offsets are deleted. When its consumers start again, auto.offset.reset determines where they start.',
         );
-  if ((await host.confirm({ severity: 'warning', message: question, detail, actions: [action] })) !== action)
-    return;
-  await deleteWhenEmpty(host, { service, group }, async () => {
-    const error = (await service.admin.deleteGroups([group])).get(group);
-    if (error !== undefined) throw error;
-  });
+  if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
+  const outcome = await executeWhenEmpty(host, { service, group }, () => executeGroupDeletion(service, plan));
+  if (outcome === 'outdated') warnOfOutdatedPlan(host, plan);
+  if (outcome === 'deleted') void host.notify('info', l10n.t('Deleted consumer group {0}.', group));
 }
 
-async function deleteWhenEmpty(
-  host: HostDialogs,
-  { service, group }: GroupTarget,
-  runDeletion: (current: GroupDetail) => Promise<void>,
-): Promise<void> {
-  const change: GroupChange<'deleted'> = {
-    async apply(current) {
-      await runDeletion(current);
-      return 'deleted';
-    },
-  };
-  await withGroupWait(host, group, (options) => changeEmptyGroup(service, group, change, options));
+function warnOfOutdatedPlan(host: HostDialogs, { groupId }: GroupPlan): void {
+  void host.notify(
+    'warning',
+    host.l10n.t(
+      'Eddy did nothing, because group {0} has changed in the meantime. Check it and try again.',
+      groupId,
+    ),
+  );
 }
 
 /** Returns the committed offset, or the start offset for a share group. */

@@ -1,12 +1,13 @@
 /** The Reset Offsets dialog. It prompts for the new position, shows a preview and applies it. */
-import { changeEmptyGroup, type GroupChange } from '../../../client/groups/changeEmptyGroup.ts';
+import { findTopicInfo } from '../../../client/connection/metadata.ts';
+import type { OffsetsResult } from '../../../client/groups/groupPlan.ts';
 import type { ResetRow, ResetTarget } from '../../../client/groups/offsetReset.ts';
-import { applyReset, previewReset } from '../../../client/groups/previewReset.ts';
-import type { GroupDetail } from '../../../client/model.ts';
+import { executeOffsetReset, planOffsetReset, type ResetPlan } from '../../../client/groups/resetOffsets.ts';
 import type { HostDialogs, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
+import { warnOfPartialResult } from './planDialogs.ts';
 import { promptForResetTarget } from './promptForResetTarget.ts';
-import { withGroupWait } from './withGroupWait.ts';
+import { executeWhenEmpty } from './withGroupWait.ts';
 
 export async function resetOffsets(
   host: HostDialogs,
@@ -21,49 +22,55 @@ export async function resetOffsets(
   if (target === undefined) return;
   let placeholder = l10n.t('Review the changes. Select OK to reset the selected partitions.');
   while (
-    (await previewAndReset(host, { service, group, topic }, target, { title, placeholder })) === 'moved'
+    (await previewAndReset(host, { service, group, topic }, target, { title, placeholder })) === 'outdated'
   ) {
-    placeholder = l10n.t('The group has committed new offsets. Review the changes again, then select OK.');
+    placeholder = l10n.t('The offsets have changed. Review the changes again, then select OK.');
   }
 }
 
-/** Returns `moved` and changes nothing if a commit has made the preview outdated. */
+/** Returns undefined if the plan was not executed. */
 async function previewAndReset(
   host: HostDialogs,
   { service, group, topic }: GroupTarget & { readonly topic: string },
   target: ResetTarget,
   prompt: PromptOptions,
-): Promise<'reset' | 'moved' | 'cancelled' | 'timedOut'> {
+): Promise<OffsetsResult['outcome'] | undefined> {
   const { l10n } = host;
-  const rows = await previewReset(service, await service.describeGroup(group), topic, target);
-  const selected = await confirmReset(host, rows, prompt);
-  if (selected === undefined) return 'cancelled';
-  if (selected.length === 0) {
-    void host.notify('info', l10n.t('No offsets were reset, because no partition was selected.'));
-    return 'cancelled';
+  const info = findTopicInfo(await service.metadata([topic]), topic);
+  if (info === undefined) throw new Error(l10n.t('Topic "{0}" does not exist.', topic));
+  const plan = await planOffsetReset(service, await service.describeGroup(group), { topic: info, target });
+  const omissions = describeOmissions(host, plan);
+  if (plan.rows.length === 0) {
+    void host.notify('warning', [l10n.t('No offsets were reset.'), ...omissions].join(' '));
+    return undefined;
   }
-  const change: GroupChange<'reset' | 'moved'> = {
-    async apply(current) {
-      if (!hasSameOffsets(current, topic, rows)) return 'moved';
-      await applyReset(service, current, selected);
-      return 'reset';
-    },
-  };
-  const outcome = await withGroupWait(host, group, (options) =>
-    changeEmptyGroup(service, group, change, options),
+  const rows = await confirmReset(host, plan.rows, {
+    title: `${prompt.title} · ${plan.cluster}`,
+    placeholder: [...omissions, prompt.placeholder].join(' '),
+  });
+  if (rows === undefined) return undefined;
+  if (rows.length === 0) {
+    void host.notify('info', l10n.t('No offsets were reset, because no partition was selected.'));
+    return undefined;
+  }
+  const result = await executeWhenEmpty(host, { service, group }, () =>
+    executeOffsetReset(service, { ...plan, rows }),
   );
-  if (outcome === 'reset')
-    void host.notify('info', l10n.t('Offsets were reset. Partitions affected: {0}.', selected.length));
-  return outcome;
+  if (result?.outcome === 'partial') warnOfPartialResult(host, plan, result);
+  if (result?.outcome === 'complete') {
+    const summary = l10n.t('Offsets were reset. Partitions affected: {0}.', result.partitions.length);
+    void host.notify('info', [summary, ...omissions].join(' '));
+  }
+  return result?.outcome;
 }
 
-function hasSameOffsets({ partitions }: GroupDetail, topic: string, rows: readonly ResetRow[]): boolean {
-  const offsets = new Map(
-    partitions
-      .filter((item) => item.topic === topic)
-      .map(({ partition, committed, startOffset }) => [partition, committed ?? startOffset]),
-  );
-  return rows.every(({ partition, from }) => offsets.get(partition) === from);
+function describeOmissions({ l10n }: HostDialogs, { leaderless, uncommitted }: ResetPlan): readonly string[] {
+  const sentences: string[] = [];
+  if (leaderless.length > 0)
+    sentences.push(l10n.t('Partitions without a leader are left out: {0}.', leaderless.join(', ')));
+  if (uncommitted.length > 0)
+    sentences.push(l10n.t('Partitions without an offset to move are left out: {0}.', uncommitted.join(', ')));
+  return sentences;
 }
 
 /**

@@ -1,12 +1,26 @@
 /** The cancellable notification that all group dialogs show while they wait for the consumers to stop. */
-import type { GroupWaitOptions } from '../../../client/groups/changeEmptyGroup.ts';
+import { changeEmptyGroup, type GroupWaitOptions } from '../../../client/groups/changeEmptyGroup.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
+import type { GroupTarget } from './groupTarget.ts';
 
 const timeoutMs = 5 * 60_000;
 const pollIntervalMs = 1_000;
 
+/** Executes a plan when the group is empty. Returns undefined if the wait is cancelled or times out. */
+export async function executeWhenEmpty<Result>(
+  host: HostDialogs,
+  { service, group }: GroupTarget,
+  execute: () => Promise<Result>,
+): Promise<Result | undefined> {
+  const result = await withGroupWait(host, group, (options) =>
+    changeEmptyGroup<Result>(service, group, { apply: execute }, options),
+  );
+  if (result === 'cancelled' || result === 'timedOut') return undefined;
+  return result;
+}
+
 /** Runs the work, and notifies the user if it times out. */
-export async function withGroupWait<Outcome extends string>(
+export async function withGroupWait<Outcome>(
   host: HostDialogs,
   groupId: string,
   work: (options: GroupWaitOptions) => Promise<Outcome>,

@@ -1,5 +1,6 @@
 /** Summarizes a group's progress and the cluster's history for one send. It sends no requests. */
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { findBlockingMessages } from '../../../client/groups/findBlockingMessages.ts';
 import { findCommittedOffset } from '../../../client/history/inferHistories.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import { isSamePartition } from '../../../cluster/diagnosis/clusterState.ts';
@@ -60,10 +61,11 @@ export function followMessages(
   if (final !== undefined && (pending.length > 0 || deliveries.length === 0)) return final;
   const common = { groupId: group.groupId, kind: getKind(group), elapsedMs: now - messages.at };
   if (pending.length > 0) {
-    const { state, next, fact } = describeWait(group, pending);
+    const blocking = findBlockingSent(group, pending, previous);
+    const { state, next, fact } = describeWait(group, pending, blocking);
     const note = describeNote({ fact }, l10n) ?? '';
     const isInterrupted = state === 'stopped' && hasReachedMessages(previous, deliveries);
-    return { ...common, state: isInterrupted ? 'interrupted' : state, next, note };
+    return { ...common, state: isInterrupted ? 'interrupted' : state, next, blocking, note };
   }
   const recordedMs =
     Math.max(...ranges.map(({ lastDelivery }) => lastDelivery?.committedAt ?? now)) - messages.at;
@@ -163,19 +165,25 @@ function classify({ delivery, history }: SampledDelivery): MessageProgress['stat
   return repeat.reason === 'seek' ? 'retried' : 'repeated';
 }
 
-function describeWait(group: GroupDetail, pending: readonly SentRange[]): Outcome {
-  for (const { topic, partition, first, last, progress } of pending) {
+function describeWait(
+  group: GroupDetail,
+  pending: readonly SentRange[],
+  blocking: PartitionOffset | undefined,
+): Outcome {
+  const suspects = pending.filter((range) => blocking === undefined || isSamePartition(range, blocking));
+  for (const { topic, partition, first, last, progress } of suspects) {
     if (progress?.status !== 'retrying' && progress?.status !== 'not-committing') continue;
     const { next: offset, fact } = progress;
     if (offset === undefined || offset > last) continue;
+    // The group cannot be stuck on a message that it has not received.
+    if (fact?.type === 'notReceived') return { state: 'stuckEarlier', fact };
     return { state: offset < first ? 'stuckEarlier' : 'stuck', next: { topic, partition, offset }, fact };
   }
   const progress = pending.find((range) => range.progress?.fact !== undefined)?.progress;
   const { status = 'stopped', fact } = progress ?? group.progress ?? {};
   if (group.members.length === 0 && status === 'stopped') {
     const hasReason = findIdleReason(fact) !== undefined;
-    const next = group.type === 'share' ? undefined : findNextSent(pending);
-    return { state: 'stopped', next, fact: hasReason ? fact : undefined };
+    return { state: 'stopped', fact: hasReason ? fact : undefined };
   }
   if (pending.every(isBeforeStart)) return { state: 'missed', fact: progress?.fact };
   // The other facts of the group are about other partitions, or about messages that it has passed.
@@ -189,13 +197,23 @@ function isBeforeStart({ progress, last, lastDelivery }: SentRange): boolean {
   return lastDelivery === undefined && progress?.fact?.type === 'startedLate' && progress.fact.offset > last;
 }
 
-/** Returns the group's next message, if the send contains it. */
-function findNextSent(pending: readonly SentRange[]): Outcome['next'] {
-  for (const { topic, partition, first, last, offsets, progress } of pending) {
-    const offset = progress?.next ?? progress?.from ?? offsets?.committed ?? offsets?.start ?? 0;
-    if (offset >= first && offset <= last) return { topic, partition, offset };
-  }
-  return undefined;
+/** Returns the message of the send that blocks the group. */
+function findBlockingSent(
+  group: GroupDetail,
+  pending: readonly SentRange[],
+  previous: MessageProgress | undefined,
+): PartitionOffset | undefined {
+  const candidates = [...findBlockingMessages(group)];
+  // Stopping the consumers removes the evidence, but not the message.
+  const hasStopped = group.progress?.status === 'stopped';
+  if (hasStopped && previous?.blocking !== undefined) candidates.unshift(previous.blocking);
+  return candidates.find((message) => pending.some((range) => isNextSent(range, message)));
+}
+
+function isNextSent(range: SentRange, message: PartitionOffset): boolean {
+  const { first, last, progress, offsets } = range;
+  const next = progress?.next ?? progress?.from ?? offsets?.committed ?? offsets?.start;
+  return isSamePartition(range, message) && next === message.offset && next >= first && next <= last;
 }
 
 function getKind({ type, members }: GroupDetail): MessageProgress['kind'] {

@@ -43,8 +43,10 @@ export interface MessageProgress {
    * commit, so for `committed` it is an upper bound.
    */
   readonly elapsedMs: number;
-  /** The message that a stuck group is on, or the published message that a stopped group reads next. */
+  /** The message that a stuck group may be on. */
   readonly next?: PartitionOffset | undefined;
+  /** The message of this send that blocks the group. No other message can be skipped. */
+  readonly blocking?: PartitionOffset | undefined;
   /** The localized note of the progress model or the history. Empty if there is none. */
   readonly note: string;
 }

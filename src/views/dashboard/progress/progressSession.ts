@@ -6,7 +6,8 @@
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { toKafkaError } from '../../../client/errors.ts';
-import { skipMessage } from '../../../client/groups/skipMessage.ts';
+import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
+import { type SkipPlan, skipMessage } from '../../../client/groups/skipMessage.ts';
 import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail } from '../../../client/model.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
@@ -16,11 +17,12 @@ import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { type ProgressRequest, progressRequest, type SkipStatus } from './progressProtocol.ts';
 import { SendTracker } from './sendTracker.ts';
 
-interface ProgressDependencies {
+export interface ProgressDependencies {
   readonly l10n: FormattingLocalizer;
   readonly live: Pick<LiveCluster, 'snapshot' | 'failure' | 'describeGroup'>;
   /** Returns undefined unless the embedded cluster is selected. */
   embedded(): object | undefined;
+  confirmSkip(plan: SkipPlan): Promise<boolean>;
 }
 
 const embeddedPolling = { sampleDelaysMs: [5, 15, 30, 50, 100, 200, 400], skipIntervalMs: 250 };
@@ -29,6 +31,8 @@ const skipTimeoutMs = 5 * 60_000;
 
 interface Skip {
   readonly controller: AbortController;
+  /** The view shows no status while the confirmation is open. */
+  isConfirming?: boolean;
   status: SkipStatus;
 }
 
@@ -165,17 +169,23 @@ export class ProgressSession implements ViewSession {
       this.#post();
     };
     this.#skips.add(skip);
-    const message = progress.state === 'stuckEarlier' ? undefined : progress.next;
+    const message = progress.blocking;
     if (message === undefined) return report({ state: 'moved' });
-    this.#post();
+    const plan = { ...createGroupPlan(service, group), message };
     try {
-      const outcome = await skipMessage(service, group, message, {
+      skip.isConfirming = true;
+      const isConfirmed = await this.#deps.confirmSkip(plan).finally(() => {
+        skip.isConfirming = false;
+      });
+      if (!isConfirmed || skip.controller.signal.aborted) return this.#endSkip(skip);
+      this.#post();
+      const outcome = await skipMessage(service, plan, {
         signal: skip.controller.signal,
         pollIntervalMs: this.#polling.skipIntervalMs,
         timeoutMs: skipTimeoutMs,
         onWaiting: (memberCount, stoppedCount) => report({ members: memberCount - stoppedCount }),
       });
-      if (outcome === 'moved' || outcome === 'timedOut') return report({ state: outcome });
+      if (outcome !== 'skipped' && outcome !== 'cancelled') return report({ state: outcome });
       this.#endSkip(skip);
       if (outcome === 'skipped') tracker.markSkipped(group, message);
       this.#frame.notifyActivity();
@@ -210,7 +220,7 @@ export class ProgressSession implements ViewSession {
     this.#frame.postIfChanged({
       type: 'groupProgress',
       sends,
-      skips: [...this.#skips].map(({ status }) => status),
+      skips: [...this.#skips].filter(({ isConfirming }) => !isConfirming).map(({ status }) => status),
     });
   }
 }

@@ -84,7 +84,13 @@ export class SendTracker {
           (range) => range.partition === partition && range.first === offset && range.last === offset,
         );
       if (progress && isOnlyMessage)
-        groups.set(groupId, { ...progress, state: 'skipped', next: undefined, note: '' });
+        groups.set(groupId, {
+          ...progress,
+          state: 'skipped',
+          next: undefined,
+          blocking: undefined,
+          note: '',
+        });
     }
   }
 

@@ -15,8 +15,7 @@ describe('skipMessage', () => {
     const defaults = { signal: new AbortController().signal, pollIntervalMs: 0, timeoutMs: 60_000 };
     const outcome = await skipMessage(
       service,
-      'stock',
-      { topic, partition: 0, offset: 2 },
+      { cluster: 'local', groupId: 'stock', message: { topic, partition: 0, offset: 2 } },
       { ...defaults, ...options },
     );
     return [outcome, service.committed];
@@ -38,9 +37,9 @@ describe('skipMessage', () => {
   it('skips a transaction marker before the message, but never another message', async () => {
     stopConsumer();
     service.committed = undefined;
-    assert.deepEqual(await skip(), ['moved', undefined]);
+    assert.deepEqual(await skip(), ['behind', undefined]);
     service.committed = 1;
-    assert.deepEqual(await skip(), ['moved', 1]);
+    assert.deepEqual(await skip(), ['behind', 1]);
     service.messages = [0, 2];
     assert.deepEqual(await skip(), ['skipped', 3]);
   });

@@ -162,6 +162,7 @@ describe('DashboardSession', () => {
       },
       example: { view: null, onDidChange: () => ({ dispose: () => undefined }) },
       exampleAction: async () => undefined,
+      confirmSkip: async () => true,
       confirmJoinGroup: async (group, waiting) => {
         prompts.push([group, waiting]);
         return isAllowed;

@@ -14,12 +14,14 @@ describe('ProgressSession', () => {
   let session: ProgressSession;
   let update: ProgressUpdate | undefined;
   let status: 'reading' | 'retrying';
+  let confirmSkip: () => Promise<boolean>;
   let topics: { name: string; id: string }[];
 
   beforeEach(() => {
     service = new FakeGroupService();
     update = undefined;
     status = 'reading';
+    confirmSkip = async () => true;
     topics = [{ name: topic, id: 'first' }];
     const frame = {
       connection: { service },
@@ -40,6 +42,7 @@ describe('ProgressSession', () => {
     session = new ProgressSession(frame as unknown as DashboardFrame, {
       live,
       l10n: englishFormatter,
+      confirmSkip: () => confirmSkip(),
       embedded: () => undefined,
     });
   });
@@ -84,6 +87,25 @@ describe('ProgressSession', () => {
     await clock.advance(2_000);
     assert.equal(service.describes, 2);
   });
+
+  const confirmations: Readonly<Record<string, () => Promise<boolean>>> = {
+    'the user declines': async () => false,
+    'another cluster is selected during the confirmation': async () => {
+      session.reconnect();
+      return true;
+    },
+  };
+  for (const [reason, confirm] of Object.entries(confirmations)) {
+    it(`skips nothing if ${reason}`, async () => {
+      confirmSkip = confirm;
+      status = 'retrying';
+      publish();
+      await clock.advance(1);
+      service.clientId = undefined;
+      await session.receive({ type: 'skipMessage', id: 'a', group: 'stock' });
+      assert.deepEqual([service.committed, update?.skips], [2, []]);
+    });
+  }
 
   it('does not follow a send with acks=0', async () => {
     publish('0');

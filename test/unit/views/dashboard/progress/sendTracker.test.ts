@@ -92,7 +92,7 @@ describe('SendTracker', () => {
 
   it('reports a group without members as stopped, and a skip as skipped', async () => {
     service.clientId = undefined;
-    assert.deepEqual(await progressAt(60_000, { status: 'stopped' }), ['stopped', 60_000, 2, '']);
+    assert.deepEqual(await progressAt(60_000, { status: 'stopped' }), ['stopped', 60_000, undefined, '']);
     service.committed = 3;
     tracker.markSkipped('stock', { topic, partition: 0, offset: 2 });
     recordDelivery(retried);
@@ -256,9 +256,21 @@ describe('SendTracker with a group that stops', () => {
     await progressAt(1, { status: 'not-committing', next: 2 });
     service.clientId = undefined;
     await progressAt(2, { status: 'stopped' });
-    assert.deepEqual(await progressAt(3, { status: 'stopped' }), ['interrupted', 3, 2, '']);
+    assert.deepEqual(await progressAt(3, { status: 'stopped' }), ['interrupted', 3, undefined, '']);
     service.clientId = clientId;
     assert.equal((await progressAt(4))[0], 'waiting');
+  });
+
+  it('offers a skip only for a message that blocked the group before it stopped', async () => {
+    const blockingAt = async (progress: Partial<PartitionProgress>) => {
+      await progressAt(1, progress);
+      return tracker.progress[0]?.groups[0]?.blocking?.offset;
+    };
+    assert.equal(await blockingAt({ status: 'stopped' }), undefined);
+    assert.equal(await blockingAt({ status: 'retrying', next: 1 }), undefined);
+    assert.equal(await blockingAt({ status: 'retrying' }), 2);
+    assert.equal(await blockingAt({ status: 'stopped' }), 2);
+    assert.equal(await blockingAt({ status: 'stopped', next: 0 }), undefined);
   });
 
   it('reports a group that has received the message as interrupted', async () => {

@@ -1,0 +1,47 @@
+/** Plans and executes the deletion of a group of any type. It needs no partition leader. */
+import type { AdminService } from '../adminService.ts';
+import type { ClusterService } from '../clusterService.ts';
+import type { GroupDetail } from '../model.ts';
+import { createGroupPlan, type GroupPlan } from './groupPlan.ts';
+import { evictMembers } from './removeMembers.ts';
+
+type DeletionService = Pick<ClusterService, 'describeGroup'> & {
+  readonly admin: Pick<AdminService, 'removeMembers' | 'deleteGroups'>;
+};
+
+export interface GroupDeletionPlan extends GroupPlan {
+  /** The topics that the group reads. Their offsets cannot be restored. */
+  readonly topics: readonly string[];
+}
+
+export function planGroupDeletion(service: ClusterService, group: GroupDetail): GroupDeletionPlan {
+  const topics = new Set(group.partitions.map(({ topic }) => topic));
+  return { ...createGroupPlan(service, group.groupId), topics: [...topics] };
+}
+
+/**
+ * The plan is outdated if the group has begun to read another topic.
+ * @throws {KafkaError} `NON_EMPTY_GROUP` if the group has members, or `GROUP_ID_NOT_FOUND`
+ */
+export async function executeGroupDeletion(
+  service: DeletionService,
+  { groupId, topics }: GroupDeletionPlan,
+): Promise<'deleted' | 'outdated'> {
+  const { partitions } = await service.describeGroup(groupId);
+  if (partitions.some(({ topic }) => !topics.includes(topic))) return 'outdated';
+  const error = (await service.admin.deleteGroups([groupId])).get(groupId);
+  if (error !== undefined) throw error;
+  return 'deleted';
+}
+
+/**
+ * Deletes the group of the example or a lesson, even if a killed consumer's session has not expired yet.
+ * Returns false if the group does not exist.
+ */
+export async function deletePracticeGroup(service: DeletionService, groupId: string): Promise<boolean> {
+  const group = await service.describeGroup(groupId);
+  await evictMembers(service, group, group.members);
+  const error = (await service.admin.deleteGroups([groupId])).get(groupId);
+  if (error !== undefined && error.name !== 'GROUP_ID_NOT_FOUND') throw error;
+  return error === undefined;
+}

@@ -1,0 +1,47 @@
+/** Plans and executes the deletion of a group's offsets in one topic. It needs no partition leader. */
+
+import type { ClusterService } from '../clusterService.ts';
+import type { GroupDetail, GroupPartition } from '../model.ts';
+import {
+  createGroupPlan,
+  type GroupPlan,
+  getTopicOffsets,
+  type OffsetsResult,
+  toOffsetsResult,
+} from './groupPlan.ts';
+
+export interface OffsetDeletionPlan extends GroupPlan {
+  readonly topic: string;
+  /** The partitions that have an offset. A deleted offset cannot be restored. */
+  readonly partitions: readonly GroupPartition[];
+}
+
+export function planOffsetDeletion(
+  service: ClusterService,
+  group: GroupDetail,
+  topic: string,
+): OffsetDeletionPlan {
+  const offsets = getTopicOffsets(group, topic);
+  const partitions = group.partitions.filter((item) => item.topic === topic && offsets.has(item.partition));
+  return { ...createGroupPlan(service, group.groupId), topic, partitions };
+}
+
+/**
+ * The plan is outdated if the set of partitions with an offset has changed. A newer offset in a planned
+ * partition is expected, because consumers commit when they stop.
+ * @throws {KafkaError} `GROUP_SUBSCRIBED_TO_TOPIC` or `NON_EMPTY_GROUP` if consumers still use the offsets
+ */
+export async function executeOffsetDeletion(
+  service: ClusterService,
+  { groupId, topic, partitions }: OffsetDeletionPlan,
+): Promise<OffsetsResult> {
+  const group = await service.describeGroup(groupId);
+  const current = getTopicOffsets(group, topic);
+  const isCurrent =
+    current.size === partitions.length && partitions.every(({ partition }) => current.has(partition));
+  if (!isCurrent) return { outcome: 'outdated' };
+  if (group.type !== 'share')
+    return toOffsetsResult(await service.admin.deleteGroupOffsets(groupId, partitions));
+  await service.admin.deleteShareOffsets(groupId, [topic]);
+  return { outcome: 'complete', partitions: [...current.keys()] };
+}

@@ -1,0 +1,38 @@
+/** Finds the messages that block a group, which are the only ones that a skip can help with. */
+import { isAbruptDeparture, type PartitionProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import type { GroupDetail, PartitionOffset } from '../model.ts';
+
+/** A consumer can process messages that are closer in time than this in any order. */
+const minAgeDifferenceMs = 1_000;
+
+/**
+ * A blocked consumer commits in none of its partitions, and clients fetch ahead. Without a retry of its own,
+ * a message therefore counts only if it is clearly the oldest suspect. Returns none if that is unknown.
+ */
+export function findBlockingMessages({ type, progress }: GroupDetail): readonly PartitionOffset[] {
+  if (type === 'share' || progress === undefined) return [];
+  const suspects = progress.partitions.filter(isSuspect);
+  const retried = suspects.filter(({ fact }) => fact?.type === 'redelivered' && !fact.isShared);
+  const blocked = retried.length > 0 ? retried : selectOldest(suspects);
+  return blocked.flatMap(({ topic, partition, next, fact }) => {
+    if (next === undefined) return [];
+    const retriesLaterMessage = fact?.type === 'redelivered' && fact.offset > next;
+    return retriesLaterMessage ? [] : { topic, partition, offset: next };
+  });
+}
+
+function isSuspect({ status, fact }: PartitionProgress): boolean {
+  if (fact?.type === 'departed') return isAbruptDeparture(fact) && fact.offset !== undefined;
+  if (status === 'retrying') return true;
+  if (status !== 'not-committing') return false;
+  // Only an Eddy cluster reports deliveries. Elsewhere, `notCommitted` is the strongest evidence.
+  return fact?.type === 'received' || fact?.type === 'redelivered' || fact?.type === 'notCommitted';
+}
+
+function selectOldest(suspects: readonly PartitionProgress[]): readonly PartitionProgress[] {
+  if (suspects.length <= 1) return suspects;
+  const ages = suspects.flatMap(({ oldestAgeMs }) => oldestAgeMs ?? []).sort((a, b) => b - a);
+  const [oldest = 0, second = 0] = ages;
+  if (ages.length < suspects.length || oldest - second < minAgeDifferenceMs) return [];
+  return suspects.filter(({ oldestAgeMs }) => oldestAgeMs === oldest);
+}

@@ -1,0 +1,44 @@
+/** Removes members from a group. A member that is still running rejoins automatically. */
+import type { AdminService } from '../adminService.ts';
+import type { ClusterService } from '../clusterService.ts';
+import type { GroupDetail, GroupMember } from '../model.ts';
+import type { GroupPlan } from './groupPlan.ts';
+import { isRemovable } from './members.ts';
+
+export interface MemberRemovalPlan extends GroupPlan {
+  readonly member: GroupMember;
+}
+
+/**
+ * The plan is outdated if the member has left. Kafka removes a static member by its instance ID, so the
+ * request could otherwise remove its successor.
+ */
+export async function executeMemberRemoval(
+  service: ClusterService,
+  { groupId, member }: MemberRemovalPlan,
+): Promise<'removed' | 'outdated'> {
+  const group = await service.describeGroup(groupId);
+  if (!group.members.some(({ memberId }) => memberId === member.memberId)) return 'outdated';
+  await evictMembers(service, group, [member]);
+  return 'removed';
+}
+
+/**
+ * Removes members of a group that was just described, as a step of another action.
+ * @throws {KafkaError} if one of them remains in the group
+ */
+export async function evictMembers(
+  { admin }: { readonly admin: Pick<AdminService, 'removeMembers'> },
+  group: GroupDetail,
+  members: readonly GroupMember[],
+): Promise<void> {
+  if (members.length === 0) return;
+  const identities = members.map((member) => ({
+    memberId: member.memberId,
+    groupInstanceId: member.groupInstanceId,
+    leavesByHeartbeat: group.type === 'consumer' && !isRemovable(group, member),
+  }));
+  const failures = await admin.removeMembers(group.groupId, identities);
+  const failure = failures.find(({ error }) => error.name !== 'UNKNOWN_MEMBER_ID');
+  if (failure !== undefined) throw failure.error;
+}

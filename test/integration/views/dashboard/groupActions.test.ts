@@ -1,0 +1,141 @@
+/** Tests the group actions with real brokers, when a leader is down or a plan is outdated. */
+import assert from 'node:assert/strict';
+import { planGroupReset, requireCompleteResult } from '../../../../src/client/admin/groupOffsets.ts';
+import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
+import { findTopicInfo } from '../../../../src/client/connection/metadata.ts';
+import { executeOffsetReset, planOffsetReset } from '../../../../src/client/groups/resetOffsets.ts';
+import { joinGroupApi } from '../../../../src/formats/protocol/messages/joinGroup.ts';
+import {
+  deleteGroup,
+  deleteOffsets,
+  removeMember,
+} from '../../../../src/views/dashboard/groups/groupDialogs.ts';
+import { resetOffsets } from '../../../../src/views/dashboard/groups/resetOffsets.ts';
+import { eventually } from '../../../conformance/support.ts';
+import { ScriptedHost } from '../../../unit/views/dashboard/host/scriptedHost.ts';
+import { useFolderFixture } from '../../cli/ui/folderFixture.ts';
+
+const group = 'billing';
+const topic = 'orders';
+const latest = { kind: 'latest' } as const;
+const at = (partition: number, offset = 0) => ({ topic, partition, offset });
+
+/** Confirms a dialog after the change. */
+function confirmAfter(change: () => Promise<unknown>): ScriptedHost {
+  const host = new ScriptedHost();
+  host.confirm = async ({ actions }) => {
+    await change();
+    return actions[0];
+  };
+  return host;
+}
+
+describe('group actions', () => {
+  const fixture = useFolderFixture();
+
+  /** Each of three partitions has one replica and one message. */
+  async function start(ports = [0]) {
+    const topics = [
+      { name: topic, partitions: 3 },
+      { name: 'refunds', partitions: 1 },
+    ];
+    const { server, client: service } = await fixture.startEddy({ ports, topics });
+    await service.produce([0, 1, 2].map((partition) => ({ topic, partition, value: Buffer.from('a') })));
+    const readTopic = async () => findTopicInfo(await service.metadata(), topic) ?? assert.fail('no topic');
+    const readOffsets = async () =>
+      (await service.describeGroup(group)).partitions.map((item) => item.committed ?? item.startOffset);
+    return { server, service, readTopic, readOffsets, target: { service, group, topic } };
+  }
+
+  for (const [type, method] of [
+    ['consumer', 'alterGroupOffsets'],
+    ['share', 'alterShareOffsets'],
+  ] as const) {
+    it(`names the partition that a ${type} group's reset leaves out, and deletes without its leader`, async () => {
+      const { server, service, target, readTopic, readOffsets } = await start([0, 0, 0]);
+      await service.admin[method](group, [at(0), at(1), at(2)]);
+      const detail = await service.describeGroup(group);
+      const broker = detail.coordinator === 3 ? 2 : 3;
+      const offline = (await readTopic()).partitions.findIndex(({ leader }) => leader === broker);
+      await server.stopNode(broker);
+      await eventually('the outage', async () =>
+        (await readTopic()).partitions.find(({ leader }) => leader < 0),
+      );
+      const request = { topic: await readTopic(), target: latest };
+      await assert.rejects(planGroupReset(service, detail, request), new RegExp(`no leader: ${offline}`));
+
+      const host = new ScriptedHost('Latest', 'OK', 'Delete', 'Delete');
+      await resetOffsets(host, target);
+      assert.match(host.messages[0] ?? '', new RegExp(`^warning: .* 2 of 3 .* orders-${offline}: No leader`));
+      // The coordinator does not describe a share partition without a leader.
+      assert.deepEqual(await readOffsets(), type === 'share' ? [1, 1] : [1, 1, 1].with(offline, 0));
+      const plan = await planOffsetReset(service, await service.describeGroup(group), request);
+      const result = await executeOffsetReset(service, plan);
+      assert.throws(() => requireCompleteResult(plan, result), new RegExp(`Not changed: orders-${offline}`));
+
+      await deleteOffsets(host, target);
+      assert.deepEqual(await readOffsets(), []);
+      await service.admin[method](group, [at(offline)]);
+      await deleteGroup(host, target);
+      assert.equal((await service.describeGroup(group)).state, 'Dead');
+      assert.deepEqual(host.messages.slice(1), [
+        'info: Deleted the offsets of billing for topic orders.',
+        'info: Deleted consumer group billing.',
+      ]);
+    });
+  }
+
+  it('does not shift a partition without an offset to its end', async () => {
+    const { service, target, readOffsets } = await start();
+    await service.admin.alterGroupOffsets(group, [at(0)]);
+    const host = new ScriptedHost('Move by…', '1', 'OK');
+    await resetOffsets(host, target);
+    assert.deepEqual(await readOffsets(), [1]);
+    assert.match(host.messages.join(), /left out: 1, 2/);
+  });
+
+  it('does not apply a reset to a new topic with the same name', async () => {
+    const { service, readTopic } = await start();
+    const request = { topic: await readTopic(), target: latest };
+    const plan = await planGroupReset(service, await service.describeGroup(group), request);
+    await service.deleteTopics([topic]);
+    await service.createTopic({ name: topic, partitions: 3, replicationFactor: 1 });
+    const result = await executeOffsetReset(service, plan);
+    assert.throws(() => requireCompleteResult(plan, result), /did nothing/);
+  });
+
+  for (const [dialog, added] of [
+    [deleteOffsets, at(1)],
+    [deleteGroup, { ...at(0), topic: 'refunds' }],
+  ] as const) {
+    it(`${dialog.name} deletes nothing if the group has gained an offset since the prompt`, async () => {
+      const { service, target, readOffsets } = await start();
+      await service.admin.alterGroupOffsets(group, [at(0)]);
+      const host = confirmAfter(() => service.admin.alterGroupOffsets(group, [added]));
+      await dialog(host, target);
+      assert.deepEqual(await readOffsets(), [0, 0]);
+      assert.match(host.messages.join(), /^warning: Eddy did nothing/);
+    });
+  }
+
+  it('removes a static member, but not its successor', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at(0)]);
+    const consumer = new ConnectionPool(service.profile, { clientId: 'billing-1' });
+    fixture.defer(() => consumer.close());
+    const join = () =>
+      consumer.request(joinGroupApi, 'any', {
+        groupId: group,
+        memberId: '',
+        groupInstanceId: 'one',
+        sessionTimeoutMs: 600_000,
+        rebalanceTimeoutMs: 600_000,
+        protocolType: 'consumer',
+        protocols: [{ name: 'range', metadata: Buffer.alloc(10) }],
+      });
+    await removeMember(confirmAfter(join), { ...target, member: (await join()).memberId });
+    assert.equal((await service.describeGroup(group)).members.length, 1);
+    await removeMember(new ScriptedHost('billing-1', 'Remove'), target);
+    assert.deepEqual((await service.describeGroup(group)).members, []);
+  });
+});
