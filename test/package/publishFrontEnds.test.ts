@@ -1,31 +1,36 @@
-/** Runs one table of inputs through the command line, the dashboard, a `.kafka` file and MCP. */
+/** Runs one table of inputs through every way to publish. */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { createReadStream, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { partitionForKey } from '../../src/client/produce/partitioner.ts';
-import { PublishedFiles } from '../../src/views/dashboard/publish/publishedFiles.ts';
-import { publishFile } from '../../src/views/dashboard/publish/publishFile.ts';
-import { ScriptedHost } from '../unit/views/dashboard/host/scriptedHost.ts';
-import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
+import { connectMcp, type McpSession } from './mcpClient.ts';
+import { type InputMessage, publishWays, readStored, type WayName } from './publishWays.ts';
+
+interface Expectation {
+  readonly output?: string;
+  /** The number of times that the output contains the text of the case. Default: 1. */
+  readonly outputCount?: number;
+  /** By default, all messages are stored, or none if one is invalid. */
+  readonly storedCount?: number;
+}
 
 interface PublishCase {
   readonly title: string;
   readonly configs?: Readonly<Record<string, string>>;
-  /** All messages have the same fields and timestamp, because one `.kafka` block publishes them. */
-  readonly messages: readonly {
-    readonly key?: string;
-    readonly value: string;
-    readonly timestamp?: number;
-  }[];
-  /** The output of every front end contains this text exactly once. */
+  /** The values that an application has sent to the topic before. */
+  readonly traffic?: readonly string[];
+  /** The messages differ only in the text of the key and the value, because one `.kafka` block sends them. */
+  readonly messages: readonly InputMessage[];
   readonly output?: string;
-  /** If set, the output names this line, and nothing is stored. Otherwise, all messages are stored. */
+  /** If set, the output names this line. */
   readonly invalidLine?: number;
+  /** The intended differences. Each has a comment with its reason. */
+  readonly differences?: Partial<Record<WayName, Expectation>>;
 }
 
 const cases: readonly PublishCase[] = [
@@ -37,6 +42,27 @@ const cases: readonly PublishCase[] = [
     ],
   },
   {
+    title: 'keeps tombstones and headers',
+    configs: { 'cleanup.policy': 'compact' },
+    messages: ['a', 'b'].map((key) => ({ key, value: null, headers: { trace: '7', source: '웹, app' } })),
+  },
+  {
+    title: 'keeps an empty value distinct from a tombstone',
+    messages: [{ key: 'a', value: '' }],
+  },
+  {
+    title: 'warns about a value that differs from the recent messages',
+    traffic: Array.from({ length: 10 }, (_, id) => JSON.stringify({ id })),
+    messages: [{ value: 'text' }],
+    output: 'The value is not valid JSON',
+    differences: {
+      // `DraftAdvisor` warns while the user types, so the pipeline must not repeat the warning.
+      form: { outputCount: 0 },
+      // A copy is a new topic, without recent messages.
+      clone: { outputCount: 0 },
+    },
+  },
+  {
     title: 'sends nothing if a message after the first batch is too large',
     messages: [
       { value: 'a'.repeat(600_000) },
@@ -45,6 +71,8 @@ const cases: readonly PublishCase[] = [
     ],
     output: 'max.message.bytes',
     invalidLine: 3,
+    // The form sends each message separately, and Clone reads its source only once.
+    differences: { form: { storedCount: 2 }, clone: { storedCount: 2 } },
   },
   {
     title: 'rejects a message without a key for a compacted topic',
@@ -52,12 +80,16 @@ const cases: readonly PublishCase[] = [
     messages: [{ value: 'a' }],
     output: 'a compacted topic requires one',
     invalidLine: 1,
+    // Clone has no validation pass, so it reports the broker's error.
+    differences: { clone: { output: 'Compacted topics require a key' } },
   },
   {
     title: 'warns about timestamps in seconds',
     configs: { 'retention.ms': '-1' },
     messages: ['a', 'b'].map((value) => ({ value, timestamp: 1_790_000_000 })),
     output: 'seems to be in seconds',
+    // A message that is sent back gets the current time.
+    differences: { sendBack: { outputCount: 0 } },
   },
 ];
 
@@ -65,81 +97,39 @@ let folder: string;
 let mcp: McpSession;
 let client: ClusterClient;
 
-interface FrontEnd {
-  /** Publishes the messages, which are also in `rows.jsonl`. Returns all output. */
-  publish(topic: string, input: PublishCase): Promise<string>;
-  formatLine(line: number): string;
-}
-
-function runEddy(...args: readonly string[]): Promise<string> {
-  const command = [cliPath, ...args, '--bootstrap-servers', client.profile.bootstrapServers.join()];
-  return new Promise((resolve) => {
-    execFile(process.execPath, command, { cwd: folder }, (_error, stdout, stderr) =>
-      resolve(stdout + stderr),
-    );
-  });
-}
-
-const frontEnds: Readonly<Record<string, FrontEnd>> = {
-  commandLine: {
-    publish: (topic) => runEddy('publish', topic, 'rows.jsonl'),
-    formatLine: (line) => `rows.jsonl:${line}:`,
-  },
-  kafkaFile: {
-    publish(topic, { messages: [first] }) {
-      const lines = ['PRODUCER', `topic: ${topic}`, '-- @messages: rows.jsonl'];
-      if (first?.key !== undefined) lines.push('key: {{row.key}}');
-      if (first?.timestamp !== undefined) lines.push(`-- @timestamp: ${first.timestamp}`);
-      writeFileSync(join(folder, 'rows.kafka'), [...lines, '{{row.value}}'].join('\n'));
-      return runEddy('run', 'rows.kafka');
-    },
-    formatLine: (line) => `rows.jsonl:${line}:`,
-  },
-  dashboard: {
-    async publish(topic) {
-      const [host, path] = [new ScriptedHost('Publish'), join(folder, 'rows.jsonl')];
-      host.openFile = async () => ({
-        name: 'rows.jsonl',
-        path,
-        sizeBytes: statSync(path).size,
-        read: () => createReadStream(path),
-      });
-      await publishFile({
-        host,
-        topic,
-        service: client,
-        registry: undefined,
-        project: { folders: () => [folder] },
-        publishedFiles: new PublishedFiles(),
-        findPayloads: async () => undefined,
-        showMessages: () => {},
-      });
-      return JSON.stringify([host.confirmations, host.messages]);
-    },
-    formatLine: (line) => `rows.jsonl, line ${line}:`,
-  },
-  mcp: {
-    async publish(topic, { messages, invalidLine }) {
-      const call = invalidLine === undefined ? mcp.call : mcp.fail;
-      return JSON.stringify(await call('publish', { topic, messages }));
-    },
-    formatLine: (line) => `messages[${line - 1}]:`,
-  },
-};
-
-async function check(frontEnd: FrontEnd, topic: string, input: PublishCase): Promise<void> {
-  const { messages, configs = {}, invalidLine } = input;
+async function createTarget(topic: string, { configs = {}, traffic }: PublishCase): Promise<void> {
   await client.createTopic({ name: topic, partitions: 1, replicationFactor: 1, configs });
-  writeFileSync(join(folder, 'rows.jsonl'), messages.map((message) => JSON.stringify(message)).join('\n'));
-  const output = await frontEnd.publish(topic, input);
-  if (input.output !== undefined) assert.equal(output.split(input.output).length, 2, output);
-  if (invalidLine !== undefined) assert.ok(output.includes(frontEnd.formatLine(invalidLine)), output);
-  const stored = await sampleTopic(client, topic, { readTimeoutMs: 30_000 });
+  if (traffic === undefined) return;
+  // Eddy does not compare with its own messages.
+  const kafka = new Kafka({ brokers: [...client.profile.bootstrapServers], logLevel: logLevel.NOTHING });
+  const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+  await producer.connect();
+  await producer
+    .send({ topic, messages: traffic.map((value) => ({ value })) })
+    .finally(() => producer.disconnect());
+}
+
+async function check(name: WayName, topic: string, input: PublishCase): Promise<void> {
+  const { messages, configs = {}, traffic = [], invalidLine } = input;
+  const { publish, formatLine } = publishWays[name];
+  const isRejected = invalidLine !== undefined;
+  const { outputCount = 1, storedCount = isRejected ? 0 : messages.length } = input.differences?.[name] ?? {};
+  if (name !== 'clone') await createTarget(topic, input);
+  const output = await publish({ folder, mcp, client, topic, configs, messages, isRejected });
+  const expectedText = input.differences?.[name]?.output ?? input.output;
+  if (expectedText !== undefined) assert.equal(output.split(expectedText).length - 1, outputCount, output);
+  if (isRejected && formatLine !== undefined) assert.ok(output.includes(formatLine(invalidLine)), output);
+  const stored = (await readStored(client, topic)).filter(({ value }) => !traffic.includes(String(value)));
+  assert.equal(stored.length, storedCount, output);
   assert.deepEqual(
-    stored
-      .toSorted((a, b) => a.offset - b.offset)
-      .map(({ key, value }) => [key?.toString(), value?.toString()]),
-    invalidLine === undefined ? messages.map(({ key, value }) => [key, value]) : [],
+    stored.map(({ key, value, headers }) => [
+      key?.toString(),
+      value?.toString() ?? null,
+      headers.map((header) => [header.key, String(header.value)]),
+    ]),
+    messages
+      .slice(0, storedCount)
+      .map(({ key, value, headers = {} }) => [key, value, Object.entries(headers)]),
   );
 }
 
@@ -180,6 +170,6 @@ describe('publishing in every front end', function () {
   });
 
   for (const [index, input] of cases.entries())
-    for (const [name, frontEnd] of Object.entries(frontEnds))
-      it(`${name} ${input.title}`, () => check(frontEnd, `${name}-${index}`, input));
+    for (const name of Object.keys(publishWays) as WayName[])
+      it(`${name} ${input.title}`, () => check(name, `${name}-${index}`, input));
 });
