@@ -45,18 +45,21 @@ export function decodeTextOrEmpty(bytes: Uint8Array): string {
   return decodeText(bytes)?.text ?? '';
 }
 
-const sliceBytes = 64 * 1024;
+/** A piece of this size is a small object for V8, which the garbage collector frees early. */
+const sliceBytes = 32 * 1024;
 /** The first piece must contain the header of a table. */
-const minPieceLength = 1024 * 1024;
+const minFirstPieceLength = 1024 * 1024;
 
 /** Decodes a large file piece by piece, with the same result as `decodeText`. */
-export function* decodePieces(blocks: readonly Buffer[], encoding: TextEncoding): Generator<string> {
+export function* decodePieces(blocks: Iterable<Buffer>, encoding: TextEncoding): Generator<string> {
   const decoder = iconv.getDecoder(encoding);
   let text = '';
+  let minLength = minFirstPieceLength;
   for (const block of blocks) {
     for (let start = 0; start < block.length; start += sliceBytes) {
       text += decoder.write(block.subarray(start, start + sliceBytes));
-      if (text.length < minPieceLength) continue;
+      if (text.length < minLength) continue;
+      minLength = sliceBytes / 4;
       // A piece must not end inside a CRLF or a surrogate pair.
       const end = /[\r\uD800-\uDBFF]/.test(text.slice(-1)) ? text.length - 1 : text.length;
       yield convertLoneCr(text.slice(0, end));

@@ -39,6 +39,7 @@ import { isRegistryImplicit } from '../common/resolveCluster.ts';
 import { schemaOptions } from '../common/schemaOptions.ts';
 import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
+import { limitYoungGeneration } from '../read/limitYoungGeneration.ts';
 import { overrideOptions, parseOverrides } from './publishOverrides.ts';
 import { readTerminal } from './terminalInput.ts';
 import { toSchemaTarget } from './toSchemaTarget.ts';
@@ -95,6 +96,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   const onImplicitRegistry = isRegistryImplicit(values) ? printError : undefined;
+  limitYoungGeneration();
   return await withCluster(values, async (service, registry) => {
     const reading: MessageReaderOptions = {
       fileName,

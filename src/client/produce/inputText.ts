@@ -1,20 +1,25 @@
 /**
  * Reads the start of an input for format detection, and converts the input to UTF-8. UTF-8 and legacy
- * encodings are converted block by block. The bytes of UTF-16, CSV and JSON documents are read into buffers
- * outside the heap, and decoded in pieces.
+ * encodings are converted block by block. The bytes of UTF-16, CSV and JSON documents are stored in a spool,
+ * and decoded in pieces.
  */
 import { isAscii, isUtf8 } from 'node:buffer';
 import { decodePieces, decodeText, encodingNames, type TextEncoding } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
+import { maxSampleLines } from '../../formats/messages/fileLayout.ts';
 import { checkFirstValue } from '../../formats/messages/jsonDocument.ts';
-import { shortenSample } from '../../formats/messages/largeJsonDocument.ts';
+import { closeJsonArray, shortenSample } from '../../formats/messages/largeJsonDocument.ts';
 import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
 import { type LargeText, largeTextLength } from '../../formats/messages/textWindow.ts';
-import { LineCursor, maxBufferedMb, readLineBlocks } from './lineBlocks.ts';
+import { ByteSpool } from './byteSpool.ts';
+import { EncodingDetector, findInvalidLineStart } from './encodingDetector.ts';
+import { maxBufferedMb, readLineBlocks } from './lineBlocks.ts';
 
 const sampleBytes = 32 * 1024;
 /** Only the start of a longer first line is used for detection. */
 const maxSampleBytes = 32 * 2 ** 20;
+/** A document can be one line, which is stored in parts of this size. */
+const documentCutBytes = 256 * 1024;
 const utf8Bom = Buffer.from('\uFEFF');
 /** The first bytes of gzip, ZIP (also .xlsx), .xls, Avro container files and Parquet. */
 const archiveSignature = /^(?:1f8b08|504b0304|d0cf11e0|4f626a01|5041523115)/;
@@ -25,6 +30,9 @@ export class InputText {
   readonly #blocks: AsyncGenerator<Buffer>;
   readonly #isStream: boolean;
   readonly #onGuess: (encodingName: string) => void;
+  readonly #spool = new ByteSpool();
+  /** A longer line arrives in several blocks. The first one exceeds the sample. */
+  #cutBytes = maxSampleBytes + sampleBytes;
   #head: Buffer = Buffer.alloc(0);
   #encoding: TextEncoding | undefined;
 
@@ -33,7 +41,11 @@ export class InputText {
    * @param onGuess called if the input is not Unicode
    */
   constructor(chunks: AsyncIterable<Buffer>, isStream: boolean, onGuess: (encodingName: string) => void) {
-    this.#blocks = readLineBlocks(chunks, () => this.line);
+    this.#blocks = readLineBlocks(
+      chunks,
+      () => this.line,
+      () => this.#cutBytes,
+    );
     this.#isStream = isStream;
     this.#onGuess = onGuess;
   }
@@ -53,15 +65,29 @@ export class InputText {
       if (!this.#isStream || !/\S/.test(value.toString())) continue;
       if (!awaitsJson || checkFirstValue(this.#head.toString().trimStart()) !== 'open') break;
     }
+    return this.#sampleLongLine() ?? this.#decodeSample(maxSampleBytes);
+  }
+
+  /** Decodes only the start of an array in one line, or of lines that end with CR. */
+  #sampleLongLine(): string | undefined {
+    if (this.#head.length <= maxSampleBytes) return undefined;
+    if (this.#head.subarray(sampleBytes, maxSampleBytes).includes(0x0a)) return undefined;
+    const start = this.#decodeSample(largeTextLength / 2) ?? '';
+    const lineCount = start.match(/\S[^\n]*/g)?.length ?? 0;
+    if (lineCount > maxSampleLines) return start;
+    return lineCount > 1 || this.#head.includes(0x0d) ? undefined : closeJsonArray(start);
+  }
+
+  #decodeSample(maxBytes: number): string | undefined {
     // In UTF-16 LE, a block ends in the middle of the line feed.
     const isSplit = this.#head.length % 2 === 1 && this.#head.at(-1) === 0x0a && this.#head.includes(0);
     const decoded = decodeText(
-      this.#head.subarray(0, Math.min(this.#head.length - Number(isSplit), maxSampleBytes)),
+      this.#head.subarray(0, Math.min(this.#head.length - Number(isSplit), maxBytes)),
     );
     if (decoded?.encoding.startsWith('utf16')) this.#encoding = decoded.encoding;
     const isUtf32 = this.#encoding !== undefined && decoded?.text.includes('\0');
     if (isUtf32 || archiveSignature.test(this.#head.toString('hex', 0, 5))) return undefined;
-    return shortenSample(decoded?.text ?? this.#head.toString('utf8', 0, maxSampleBytes));
+    return shortenSample(decoded?.text ?? this.#head.toString('utf8', 0, maxBytes));
   }
 
   get hasUtf16Bom(): boolean {
@@ -70,6 +96,11 @@ export class InputText {
 
   /** Yields blocks of lines unchanged, except for a UTF-8 byte order mark. */
   async *readBytes(): AsyncGenerator<Buffer> {
+    this.#cutBytes = Number.POSITIVE_INFINITY;
+    if (this.#head.length > maxSampleBytes && this.#head.at(-1) !== 0x0a) {
+      const restOfLine = await this.#blocks.next();
+      if (!restOfLine.done) this.#head = Buffer.concat([this.#head, restOfLine.value]);
+    }
     const hasBom = this.#head.subarray(0, utf8Bom.length).equals(utf8Bom);
     if (hasBom) this.#encoding = 'utf8';
     yield this.#head.subarray(hasBom ? utf8Bom.length : 0);
@@ -114,24 +145,32 @@ export class InputText {
     for (const piece of typeof step.value === 'string' ? [step.value] : step.value) yield Buffer.from(piece);
   }
 
-  /** Returns the whole text. It yields an empty batch after each block, so that the caller can stop. */
+  /**
+   * Returns the whole text, which is readable until `close`. It yields an empty batch after each block, so
+   * that the caller can stop.
+   */
   async *readAll(): AsyncGenerator<readonly never[], LargeText> {
-    const blocks = [this.#head];
-    let sizeBytes = this.#head.length;
+    const spool = this.#spool;
+    const detector = new EncodingDetector();
+    spool.append(this.#head);
+    detector.add(this.#head);
+    // The copy releases a long first line.
+    this.#head = Buffer.from(this.#head.subarray(0, sampleBytes));
+    this.#cutBytes = documentCutBytes;
     for await (const block of this.#blocks) {
-      blocks.push(block);
-      sizeBytes += block.length;
-      if (sizeBytes > maxBufferedMb * 2 ** 20) {
+      spool.append(block);
+      detector.add(block);
+      if (spool.sizeBytes > maxBufferedMb * 2 ** 20) {
         const template = 'The input is larger than {0} MB. Split it, or convert it to JSON Lines in UTF-8.';
         throw new LineError(1, template, maxBufferedMb);
       }
       yield [];
     }
-    if (sizeBytes > largeTextLength) {
-      const encoding = this.#detectEncoding(blocks);
-      return { [Symbol.iterator]: () => decodePieces(blocks, encoding) };
+    if (spool.sizeBytes > largeTextLength) {
+      const encoding = this.#detectEncoding(detector);
+      return { [Symbol.iterator]: () => decodePieces(spool, encoding) };
     }
-    const decoded = decodeText(Buffer.concat(blocks));
+    const decoded = decodeText(Buffer.concat([...spool]));
     if (decoded === undefined) throw notTextError();
     const { text, encoding, isGuessed } = decoded;
     if (isGuessed && encoding === 'utf8') throw invalidUtf8Error(lineNumberAt(text, text.indexOf('\uFFFD')));
@@ -139,18 +178,19 @@ export class InputText {
     return text;
   }
 
-  #detectEncoding(blocks: readonly Buffer[]): TextEncoding {
+  #detectEncoding(detector: EncodingDetector): TextEncoding {
     if (this.#encoding?.startsWith('utf16')) return this.#encoding;
-    if (decodeText(this.#head.subarray(0, sampleBytes)) === undefined) throw notTextError();
-    if (blocks.every((block) => isUtf8(block))) return 'utf8';
-    const encoding = decodeText(sampleNonAscii(blocks))?.encoding ?? 'utf8';
-    if (encoding === 'utf8') throw invalidUtf8Error(findInvalidLine(blocks));
+    if (decodeText(this.#head) === undefined) throw notTextError();
+    if (detector.isUtf8) return 'utf8';
+    const encoding = detector.guessEncoding();
+    if (encoding === 'utf8') throw invalidUtf8Error(detector.findInvalidLine(this.#spool));
     this.#onGuess(encodingNames[encoding]);
     return encoding;
   }
 
-  /** Releases the input if it was not read to the end. */
+  /** Releases the spool, and the input if it was not read to the end. */
   async close(): Promise<void> {
+    this.#spool.close();
     await this.#blocks.return(undefined);
   }
 }
@@ -164,33 +204,6 @@ export function notTextError(): LineError {
 
 function invalidUtf8Error(line: number): LineError {
   return new FileSyntaxError(line, 'This is not valid UTF-8.');
-}
-
-function findInvalidLineStart(block: Buffer): number {
-  for (const cursor = new LineCursor(block); cursor.next(); )
-    if (!isUtf8(block.subarray(cursor.start, cursor.end))) return cursor.start;
-  return 0;
-}
-
-function findInvalidLine(blocks: readonly Buffer[]): number {
-  let line = 1;
-  for (const block of blocks) {
-    const isValid = isUtf8(block);
-    for (const cursor = new LineCursor(block); cursor.next(); line++)
-      if (!isValid && !isUtf8(block.subarray(cursor.start, cursor.end))) return line;
-  }
-  return line;
-}
-
-/** Joins the first parts that can identify an encoding. */
-function sampleNonAscii(blocks: readonly Buffer[]): Buffer {
-  const parts: Buffer[] = [];
-  for (const block of blocks)
-    for (let start = 0; start < block.length; start += sampleBytes) {
-      const part = block.subarray(start, start + sampleBytes);
-      if (!isAscii(part)) parts.push(part);
-    }
-  return Buffer.concat(parts.slice(0, largeTextLength / sampleBytes));
 }
 
 function replaceLoneCr(block: Buffer): Buffer {

@@ -2,7 +2,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 import { truncateText } from '../../formats/kafkaFile/syntax.ts';
 import type { CellDoubt } from '../../formats/messages/columnDoubts.ts';
-import { readCsvObjects } from '../../formats/messages/csvObjects.ts';
+import { printCsvObjects } from '../../formats/messages/csvObjects.ts';
 import {
   chooseRowType,
   createTypedCellReader,
@@ -11,7 +11,6 @@ import {
   type TypedTable,
 } from '../../formats/messages/csvTypes.ts';
 import type { JsonItem } from '../../formats/messages/jsonDocument.ts';
-import { printJson } from '../../formats/schema/exactJson.ts';
 import { formatFields } from './chooseLayout.ts';
 
 const maxDescribedDoubts = 5;
@@ -67,7 +66,7 @@ export function* readRowValues(
   if (table.names.includes('')) onWarning(l10n.t('Columns without a name are ignored.'));
   for (const text of describeCommaColumns(table, rowType, l10n)) onWarning(text);
   for (const text of describeDoubts(doubts, l10n)) onWarning(text);
-  for (const row of readCsvObjects(table, readCell)) yield { line: row.line, json: printJson(row.data) };
+  yield* printCsvObjects(table, readCell);
 }
 
 function* describeCommaColumns(

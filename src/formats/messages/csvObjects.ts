@@ -1,6 +1,7 @@
 /** Converts CSV rows to JSON objects, for `-- @messages:` and for files without a `value` column. */
-import { type JsonMember, type JsonNode, objectNode, stringNode } from '../schema/exactJson.ts';
+import { type JsonNode, objectNode, printJson, stringNode } from '../schema/exactJson.ts';
 import { type CsvCell, type CsvTable, countCells, findCsvTable } from './csvText.ts';
+import type { JsonItem } from './jsonDocument.ts';
 import { LineError } from './lineError.ts';
 import type { LargeText } from './textWindow.ts';
 
@@ -10,17 +11,34 @@ export type CellReader = (cell: CsvCell, column: number, line: number) => JsonNo
 /** @throws {FileSyntaxError} at an invalid row */
 export function* readCsvObjects(
   table: CsvTable,
-  readCell: CellReader = ({ text }) => stringNode(text),
 ): Generator<{ readonly line: number; readonly data: JsonNode }> {
   const names = table.names.map(stringNode);
   for (const row of table.rows()) {
     if (countCells(row) === 0) continue;
-    const members: JsonMember[] = [];
-    for (const [column, name] of names.entries()) {
-      const value = readCell(row.cells[column] as CsvCell, column, row.line);
-      if (value !== undefined) members.push({ name, value });
-    }
+    const members = names.map((name, column) => ({
+      name,
+      value: stringNode((row.cells[column] as CsvCell).text),
+    }));
     yield { line: row.line, data: objectNode(members) };
+  }
+}
+
+/**
+ * Yields the JSON text of each row. The names are escaped only once for all rows.
+ * @throws {FileSyntaxError} at an invalid row
+ */
+export function* printCsvObjects(table: CsvTable, readCell: CellReader): Generator<JsonItem> {
+  const prefixes = table.names.map((name) => `${JSON.stringify(name)}:`);
+  for (const row of table.rows()) {
+    if (countCells(row) === 0) continue;
+    let members = '';
+    for (let column = 0; column < prefixes.length; column++) {
+      const value = readCell(row.cells[column] as CsvCell, column, row.line);
+      if (value === undefined) continue;
+      if (members !== '') members += ',';
+      members += prefixes[column] + printJson(value);
+    }
+    yield { line: row.line, json: `{${members}}` };
   }
 }
 

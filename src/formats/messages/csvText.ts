@@ -151,7 +151,8 @@ function* parseCsvRows(
     }
     if (start >= text.length) return;
     yield { line, cells: row.cells, isBroken: row.isBroken };
-    line += countLineFeeds(text, start, row.end);
+    // Only a quoted cell can contain a line break.
+    line += row.cells.some(({ isQuoted }) => isQuoted) ? countLineFeeds(text, start, row.end) : 1;
     start = row.end;
   }
 }
@@ -234,12 +235,10 @@ function unquoteLongCell(content: string): string {
 
 function countLineFeeds(text: string, start: number, end: number): number {
   let count = 0;
-  for (
-    let index = text.indexOf('\n', start);
-    index !== -1 && index < end;
-    index = text.indexOf('\n', index + 1)
-  )
-    count++;
+  for (let position = start; position < end; count++) {
+    position = text.indexOf('\n', position) + 1;
+    if (position === 0 || position > end) break;
+  }
   return count;
 }
 

@@ -36,6 +36,8 @@ const declaredTypes: readonly (readonly [CellType, RegExp])[] = [
 ];
 /** Excludes codes such as 007 and 12E3, and integers that a consumer could round. */
 const plainNumber = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/;
+/** A double represents each integer of this length exactly. */
+const maxExactDigits = 15;
 const booleanPattern = /^(?:true|false)$/i;
 
 /** Returns the first type with the most columns. At least half of the columns or of its fields must match. */
@@ -191,6 +193,8 @@ function convertCell(text: string, type: CellType): JsonNode | undefined {
     case 'time':
       return convertCell(text, 'number') ?? stringNode(text);
     case 'number': {
+      if (text.length <= maxExactDigits && plainNumber.test(text))
+        return { type: 'number', value: Number(text), text, start: 0, end: 0 };
       const { node } = parseJson(text.replace(/^(?:\+|(-))?0*(?=\d)/, '$1'));
       return node?.type === 'number' ? node : undefined;
     }

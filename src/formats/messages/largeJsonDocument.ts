@@ -125,8 +125,12 @@ class JsonCursor {
     }
     const json = window.text.slice(this.position, end);
     this.position = end;
-    for (let index = json.indexOf('\n'); index >= 0; index = json.indexOf('\n', index + 1)) this.#line++;
-    return { line, json: json.replaceAll('\r\n', '\n') };
+    let hasCrlf = false;
+    for (let index = json.indexOf('\n'); index >= 0; index = json.indexOf('\n', index + 1)) {
+      this.#line++;
+      hasCrlf ||= json[index - 1] === '\r';
+    }
+    return { line, json: hasCrlf ? json.replaceAll('\r\n', '\n') : json };
   }
 
   #extend(): boolean {
@@ -136,6 +140,8 @@ class JsonCursor {
   }
 }
 
+const quoteCode = 0x22;
+const backslashCode = 0x5c;
 const scalarEnd = /[\s,"[\]{}]/g;
 
 /** Follows only quotes and brackets. Returns -1 if the text ends first. */
@@ -145,15 +151,24 @@ function findValueEnd(text: string, start: number): number {
     return scalarEnd.exec(text)?.index ?? -1;
   }
   let depth = 0;
-  let isInString = false;
   for (let index = start; index < text.length; index++) {
     const character = text[index];
     if (character === '\\') index++;
-    else if (character === '"') isInString = !isInString;
-    else if (isInString) continue;
+    else if (character === '"') index = findClosingQuote(text, index);
     else if (character === '{' || character === '[') depth++;
     else if (character === '}' || character === ']') depth--;
-    if (depth === 0 && !isInString) return index + 1;
+    if (index < 0) break;
+    if (depth === 0) return index + 1;
+  }
+  return -1;
+}
+
+/** Returns -1 if the text ends first. */
+function findClosingQuote(text: string, openingQuoteIndex: number): number {
+  for (let index = openingQuoteIndex + 1; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code === quoteCode) return index;
+    if (code === backslashCode) index++;
   }
   return -1;
 }
