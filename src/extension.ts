@@ -151,6 +151,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     every,
     topicsChanged,
   });
+  const publishing = { payloads, templates, publishedFiles };
   const sources = { topics, conventions, names };
   const shared = { clusters, live, liveFlow, practice, activities, dashboardState: new DashboardViewState() };
   const onClusterChanged = () => void topicsChanged();
@@ -180,10 +181,8 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       ...shared,
       findings,
       names,
-      payloads,
-      templates,
+      ...publishing,
       example,
-      publishedFiles,
       nameRules: naming,
       openNamingSettings,
       onDidSelectRow: explorer.onDidSelect,
@@ -193,10 +192,8 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       ...sources,
       clusters,
       live,
-      payloads,
-      templates,
+      ...publishing,
       activities,
-      publishedFiles,
       autoCreatesTopics: () => clusters.autoCreatesTopics,
     }),
     ...registerFindings(context, services, sources),
