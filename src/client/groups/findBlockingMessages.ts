@@ -6,14 +6,14 @@ import type { GroupDetail, PartitionOffset } from '../model.ts';
 const minAgeDifferenceMs = 1_000;
 
 /**
- * A blocked consumer commits in none of its partitions, and clients fetch ahead. Without a retry of its own,
- * a message therefore counts only if it is clearly the oldest suspect. Returns none if that is unknown.
+ * A blocked consumer commits in none of its partitions. Clients fetch ahead, and KafkaJS also fetches healthy
+ * messages again with each retry. A message therefore counts only if it is clearly the oldest suspect.
  */
 export function findBlockingMessages({ type, progress }: GroupDetail): readonly PartitionOffset[] {
   if (type === 'share' || progress === undefined) return [];
   const suspects = progress.partitions.filter(isSuspect);
-  const retried = suspects.filter(({ fact }) => fact?.type === 'redelivered' && !fact.isShared);
-  const blocked = retried.length > 0 ? retried : selectOldest(suspects);
+  const retried = suspects.filter(({ fact }) => fact?.type === 'redelivered');
+  const blocked = selectOldest(retried.length > 0 ? retried : suspects);
   return blocked.flatMap(({ topic, partition, next, fact }) => {
     if (next === undefined) return [];
     const retriesLaterMessage = fact?.type === 'redelivered' && fact.offset > next;

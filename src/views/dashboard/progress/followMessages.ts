@@ -177,6 +177,9 @@ function describeWait(
     if (offset === undefined || offset > last) continue;
     // The group cannot be stuck on a message that it has not received.
     if (fact?.type === 'notReceived') return { state: 'stuckEarlier', fact };
+    const [cause] = findBlockingMessages(group);
+    const isBlockedElsewhere = cause?.topic === topic && cause.partition !== partition;
+    if (blocking === undefined && isBlockedElsewhere) return { state: 'stuckEarlier', next: cause };
     return { state: offset < first ? 'stuckEarlier' : 'stuck', next: { topic, partition, offset }, fact };
   }
   const progress = pending.find((range) => range.progress?.fact !== undefined)?.progress;

@@ -34,6 +34,14 @@ describe('findBlockingMessages', () => {
     ['does not guess without an age', [received(20_000), received()], []],
     ['does not guess between messages that are retried together', [retried(2, true), retried(2, true)], []],
     ['ignores the message before a retried one', [retried(3)], []],
+    [
+      'ignores a newer message that each retry fetches too',
+      [
+        { ...retried(2), oldestAgeMs: 21_000 },
+        { ...retried(2), oldestAgeMs: 24_000 },
+      ],
+      [1],
+    ],
     ['ignores an orderly stop', [departed('left')], []],
     ['finds the message before a crash', [departed('disconnected'), { status: 'stopped' }], [0]],
   ];
