@@ -15,6 +15,7 @@ import {
   findMissingHeader,
   findWideComments,
 } from './tidyRules.ts';
+import { findWritesOutsideActions } from './writeRules.ts';
 
 const root = join(import.meta.dirname, '..');
 const sources = globSync('{src,webview,test}/**/*.ts', { cwd: root }).map((path) =>
@@ -35,6 +36,7 @@ describe('project code rules', () => {
       paths: /^src\//,
     },
     { name: 'every file starts with a header comment', rule: findMissingHeader, paths: /^(src|webview)\// },
+    { name: 'only an action sends its writing request', rule: findWritesOutsideActions, paths: /^src\// },
     { name: 'input boxes keep their text', rule: findDirectInputBoxes, paths: /^src\// },
     { name: 'comments fit the line width', rule: findWideComments, paths: /^(src|webview)\// },
     {
@@ -125,6 +127,21 @@ describe('violations of the code rules', () => {
     itReports(
       `reports ${text} in pure code`,
       findImpureCode('src/cluster/broker/a.ts', `const x = ${text};`),
+    );
+  }
+  for (const text of [
+    'await service.admin.deleteRecords(offsets);',
+    'await admin\n  .alterGroupOffsets(groupId, offsets);',
+    'await admin.abortTransaction(id);',
+    'await target.service.produce(records);',
+    'await this.#registry?.delete(subject, 1, mode);',
+    'await registry.register(subject, schema);',
+    'await pool.request(alterClientQuotasApi, broker, request);',
+    'new StreamPublisher(service, target);',
+  ]) {
+    itReports(
+      `reports a write outside its action: ${JSON.stringify(text)}`,
+      findWritesOutsideActions('src/views/a.ts', text),
     );
   }
   itReports('reports a file without a header', findMissingHeader('src/a.ts', 'export const a = 1;'));

@@ -66,6 +66,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/schema',
   ],
   'services/project': [
+    'services/admin',
     'services/flow',
     'services/run',
     'services/savedClusters',
@@ -77,8 +78,9 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/naming',
     'formats/schema',
   ],
-  'services/admin': ['services/project', 'client', 'cluster/diagnosis', 'formats/protocol'],
+  'services/admin': ['client', 'cluster/diagnosis', 'formats/protocol'],
   'services/clusters': [
+    'services/admin',
     'services/project',
     'services/savedClusters',
     'services/threads',
@@ -119,6 +121,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/schema',
   ],
   'views/learn': [
+    'services/admin',
     'views/commands',
     'views/dashboard',
     'services/clusters',
@@ -407,6 +410,6 @@ function isIn(path: string, folder: string): boolean {
   return path === folder || path.startsWith(`${folder}/`);
 }
 
-function withoutComments(text: string): string {
+export function withoutComments(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|[^:'"`])\/\/.*$/gm, '$1');
 }

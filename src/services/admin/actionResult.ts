@@ -1,5 +1,5 @@
 /** The result of executing a plan, and its text for the user. */
-import type { LocalizableText, Localizer } from '../../base/localizer.ts';
+import { englishLocalizer, type LocalizableText, type Localizer } from '../../base/localizer.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { PartitionResults } from '../../client/adminService.ts';
 import type { KafkaError } from '../../client/errors.ts';
@@ -40,6 +40,15 @@ export function fromPartitionResults(
 ): ActionResult {
   const named = failures.map((failure) => ({ name: formatPartition(failure), error: failure.error }));
   return toActionResult(items.map(formatPartition), named, summary);
+}
+
+/**
+ * Ends a larger task if one of its actions did not complete.
+ * @throws {Error} the first failure, or the reason why the plan is out of date
+ */
+export function requireDone(result: ActionResult): void {
+  if (result.status === 'outdated') throw new Error(result.reason(englishLocalizer));
+  if (result.status === 'incomplete') throw result.failures[0].error;
 }
 
 /** Returns the arguments of a notification. */

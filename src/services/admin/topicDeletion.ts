@@ -2,7 +2,7 @@
 import { TopicDeletionError } from '../../client/admin/topicAdmin.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { KafkaError } from '../../client/errors.ts';
-import { type ActionResult, formatNameList, toActionResult } from './actionResult.ts';
+import { type ActionResult, formatNameList, requireDone, toActionResult } from './actionResult.ts';
 import { checkPlannedTopics, identifyTopic, type PlannedTopic } from './plannedTopics.ts';
 
 export async function planTopicDeletion(
@@ -32,4 +32,9 @@ export async function executeTopicDeletion(
     [...errors].map(([name, error]) => ({ name, error })),
     (l10n) => l10n.t('Deleted {0}.', formatNameList(names, l10n)),
   );
+}
+
+/** Deletes topics that the example or a lesson has created, which needs no confirmation. */
+export async function deletePracticeTopics(service: ClusterService, names: readonly string[]): Promise<void> {
+  requireDone(await executeTopicDeletion(service, await planTopicDeletion(service, names)));
 }

@@ -6,6 +6,8 @@ import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { registerSource } from '../../client/schemas/registerSource.ts';
 import { getRegistrationStatus } from '../../client/schemas/registrationStatus.ts';
+import { requireDone } from '../admin/actionResult.ts';
+import { type ConfigPlan, executeConfigChange, validateConfigChange } from '../admin/configChange.ts';
 import type { ClusterFile } from './clusterFile.ts';
 import {
   ApplyError,
@@ -129,12 +131,15 @@ async function applyChange(
     }
     case 'addPartitions':
       return await service.admin.createPartitions(change.topic, change.to, { validateOnly });
-    case 'setTopicConfigs':
-      return await service.admin.alterTopicConfigs(
-        change.topic,
-        { set: change.configs, delete: change.removed },
-        { validateOnly },
-      );
+    case 'setTopicConfigs': {
+      const plan: ConfigPlan = {
+        resource: { source: 'dynamic-topic', topic: change.topic },
+        change: { set: change.configs, delete: change.removed },
+        canDeleteMessages: change.canDeleteMessages,
+      };
+      if (validateOnly) return await validateConfigChange(service.admin, plan.resource, plan.change);
+      return requireDone(await executeConfigChange(service.admin, plan));
+    }
     case 'createAcls':
       return await service.admin.createAcls(change.acl, change.operations);
   }

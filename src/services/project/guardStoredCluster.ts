@@ -6,10 +6,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { lockFileName } from '../../base/lockHolder.ts';
 import type { ServerOptions } from '../../cluster/server/control.ts';
+import { findDeletingBrokerConfigs } from '../admin/deletingConfigs.ts';
 import { readAppliedFile, writeAppliedFile } from './appliedFile.ts';
 import type { ClusterFile, ConfigValues } from './clusterFile.ts';
 import { formatConfigChange } from './clusterPlan.ts';
-import { findDeletingBrokerConfigs } from './deletingConfigs.ts';
 import { findNonEmptyTopics } from './findNonEmptyTopics.ts';
 
 export interface DeletionPolicy {

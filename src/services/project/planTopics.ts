@@ -3,9 +3,9 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { TopicInfo } from '../../client/model.ts';
+import { planConfigChange } from '../admin/configChange.ts';
 import type { ClusterFile, ClusterFileTopic, ConfigValues } from './clusterFile.ts';
 import type { ClusterChange, ClusterPlan } from './clusterPlan.ts';
-import { canTopicConfigsDelete, getInheritedValue } from './deletingConfigs.ts';
 
 /** @param applied see `planClusterFile` */
 export async function planTopics(
@@ -82,18 +82,14 @@ function planConfigs(
   );
   const undeclared = entries.filter(({ name, source }) => source === 'dynamic-topic' && !(name in declared));
   const notes = applied === undefined ? undeclared.map((entry) => describeUndeclared(topic, entry)) : [];
-  const removedEntries = undeclared.filter(({ name }) => applied?.[name] !== undefined);
-  const removed = removedEntries.map(({ name }) => name);
+  const removed = undeclared.filter(({ name }) => applied?.[name] !== undefined).map(({ name }) => name);
   const names = [...Object.keys(configs), ...removed];
   if (names.length === 0) return { changes: [], notes };
   const previous = Object.fromEntries(names.map((name) => [name, current.get(name)?.value]));
-  const canDeleteMessages = canTopicConfigsDelete(
-    Object.fromEntries(entries.map(({ name, value }) => [name, value])),
-    {
-      ...configs,
-      ...Object.fromEntries(removedEntries.map((entry) => [entry.name, getInheritedValue(entry)])),
-    },
-  );
+  const { canDeleteMessages } = planConfigChange({ source: 'dynamic-topic', topic }, entries, {
+    set: configs,
+    delete: removed,
+  });
   return {
     changes: [{ kind: 'setTopicConfigs', topic, configs, removed, previous, canDeleteMessages }],
     notes,

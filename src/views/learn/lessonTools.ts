@@ -5,6 +5,7 @@
 
 import type { ClusterService } from '../../client/clusterService.ts';
 import { deletePracticeGroup } from '../../client/groups/deleteGroup.ts';
+import { deletePracticeTopics } from '../../services/admin/topicDeletion.ts';
 import type { EmbeddedClusterControl } from '../../services/clusters/embedded/embeddedClusterControl.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { CommandId } from '../commands/table.ts';
@@ -68,7 +69,7 @@ export class LessonTools implements LessonOperations {
   async createTopic(): Promise<void> {
     const { service } = this.#connection;
     const { topics, brokers } = await service.metadata();
-    if (topics.some(({ name }) => name === learnTopic)) await service.deleteTopics([learnTopic]);
+    if (topics.some(({ name }) => name === learnTopic)) await deletePracticeTopics(service, [learnTopic]);
     const replicationFactor = Math.min(topicSettings.replicationFactor, brokers.length);
     await service.createTopic({ ...topicSettings, name: learnTopic, replicationFactor });
     await this.#deps.topicsChanged();
@@ -128,7 +129,7 @@ export class LessonTools implements LessonOperations {
     await deletePracticeGroup(service, learnGroup);
     const existing = (await service.metadata()).topics.map(({ name }) => name);
     const toDelete = topics.filter((name) => existing.includes(name));
-    if (toDelete.length > 0) await service.deleteTopics(toDelete);
+    if (toDelete.length > 0) await deletePracticeTopics(service, toDelete);
     await this.#deps.topicsChanged();
   }
 

@@ -1,9 +1,9 @@
 /** The differences between the cluster file and the embedded cluster, as the user reviews them. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Localizer } from '../../../base/localizer.ts';
+import { findDeletingBrokerConfigs } from '../../admin/deletingConfigs.ts';
 import type { ClusterFile } from '../../project/clusterFile.ts';
 import { formatConfigChange } from '../../project/clusterPlan.ts';
-import { findDeletingBrokerConfigs } from '../../project/deletingConfigs.ts';
 import type { RestartReason } from './startPlan.ts';
 
 export interface PendingChange {

@@ -3,6 +3,7 @@
  * slowly. It runs only on the embedded cluster and deletes only what it created. It does not depend on VS
  * Code.
  */
+
 import { Emitter } from '../../../base/emitter.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
@@ -10,6 +11,7 @@ import { deletePracticeGroup } from '../../../client/groups/deleteGroup.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { fetchTopicLimits } from '../../../client/produce/topicLimits.ts';
 import { planProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import { deletePracticeTopics } from '../../../services/admin/topicDeletion.ts';
 import type { Activities } from '../../../services/clusters/live/activities.ts';
 import type { TemplateFunctionLoader } from '../../../services/run/templates.ts';
 import { exampleGroup, type PracticePool } from '../groups/practicePool.ts';
@@ -115,7 +117,7 @@ export class Example {
     if (this.#deps.practice.view.group === exampleGroup) await this.#deps.practice.closeAll();
     const hadGroup = await deletePracticeGroup(connection.service, exampleGroup);
     const topic = await this.#findTopic(connection.service);
-    if (topic !== undefined) await connection.service.deleteTopics([topic]);
+    if (topic !== undefined) await deletePracticeTopics(connection.service, [topic]);
     await this.#deps.workspaceState.update(topicKey, undefined);
     this.#traffic = undefined;
     this.#fireChange();

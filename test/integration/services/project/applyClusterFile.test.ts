@@ -82,6 +82,17 @@ describe('a cluster file', () => {
     await rm(root, { recursive: true });
   });
 
+  it('rejects a config change that can delete messages only since the plan was made', async () => {
+    const withRetention = (retentionMs: number) => ({
+      topics: { orders: { configs: { 'retention.ms': retentionMs } } },
+    });
+    await provision(withRetention(1_000));
+    const harmless = await plan(withRetention(2_000));
+    await provision(withRetention(3_000));
+    await assert.rejects(applyPlan(harmless, target), /this change can now delete messages/);
+    assert.deepEqual(await plan(withRetention(3_000)), emptyPlan);
+  });
+
   it('creates everything in order, and has an empty second plan', async () => {
     const configs = {
       'cleanup.policy': 'compact, delete',

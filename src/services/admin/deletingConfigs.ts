@@ -3,8 +3,8 @@
  * The check compares only configs, because messages can arrive between the check and the change.
  */
 import type { ConfigEntry } from '../../client/adminService.ts';
-import type { ConfigValues } from './clusterFile.ts';
 
+type ConfigValues = Readonly<Record<string, string | number | boolean>>;
 type Configs = Readonly<Record<string, string | undefined>>;
 
 interface DeletionRule {

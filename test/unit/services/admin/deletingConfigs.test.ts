@@ -6,7 +6,7 @@ import {
   canTopicConfigsDelete,
   deletionRules,
   findDeletingBrokerConfigs,
-} from '../../../../src/services/project/deletingConfigs.ts';
+} from '../../../../src/services/admin/deletingConfigs.ts';
 
 describe('the configs that can delete messages', () => {
   it("have the brokers' names and defaults", () => {
