@@ -181,7 +181,7 @@ function printListeners({ listeners = [], containers }: ServerOptions): void {
 
 async function resetAndSeed(file: LoadedClusterFile, cluster: LaunchedCluster): Promise<void> {
   const { resetCluster } = await import('../../services/project/resetCluster.ts');
-  await resetCluster(file, cluster, () => cluster.server.resetMessages());
+  await resetCluster(file, { ...cluster, log: printError }, () => cluster.server.resetMessages());
 }
 
 /** Returns only the message for a storage error. Other errors are bugs, so their stack is included. */

@@ -219,9 +219,10 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Removes the messages, and runs the seed files again. Returns the retained topics of Kafka Connect. */
   async reset(): Promise<readonly string[]> {
-    const connection = await this.#requireEmbedded();
+    const { service, registry } = await this.#requireEmbedded();
+    const target = { service, registry, log: (warning: string) => this.#log.warn(warning) };
     const { resetCluster } = await import('../../services/clusters/embedded/resetCluster.ts');
-    return await resetCluster(this.project.file, connection, () => this.#embedded.resetMessages());
+    return await resetCluster(this.project.file, target, () => this.#embedded.resetMessages());
   }
 
   async saveSnapshot(path: string): Promise<void> {

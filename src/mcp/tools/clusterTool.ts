@@ -27,12 +27,14 @@ reset: deletes the messages of all topics and publishes the seeds again. A joine
   async run({ action, useEditor, allowDeletion = false }, { clusters, root }) {
     if (useEditor && action !== 'start') throw new Error('useEditor requires the action "start".');
     if (allowDeletion && action !== 'reset') throw new Error('allowDeletion requires the action "reset".');
-    const keptConnectTopics = action === 'reset' ? await reset(clusters, allowDeletion) : [];
+    const warnings: string[] = [];
+    const log = (warning: string) => warnings.push(warning);
+    const keptConnectTopics = action === 'reset' ? await reset(clusters, allowDeletion, log) : [];
     const cluster = await (action === 'start'
       ? clusters.select(useEditor ? 'editor' : 'start')
       : clusters.select('current'));
     const hasUnusedEditor = cluster?.owner === 'server' && (await findEditorCluster(root)) !== undefined;
-    const warnings = describeIgnoredFiles(root);
+    warnings.push(...describeIgnoredFiles(root));
     return {
       ...(cluster === undefined ? { state: 'stopped' } : await describeCluster(cluster)),
       ...(hasUnusedEditor && {
@@ -80,7 +82,11 @@ async function describeCluster(cluster: EmbeddedCluster): Promise<object> {
 }
 
 /** Returns the retained topics of Kafka Connect. */
-async function reset(clusters: McpClusters, allowsDeletion: boolean): Promise<readonly string[]> {
+async function reset(
+  clusters: McpClusters,
+  allowsDeletion: boolean,
+  log: (warning: string) => void,
+): Promise<readonly string[]> {
   const cluster = await clusters.select('default');
   const control = await getControl(cluster);
   if (!allowsDeletion && !(await isInMemory(cluster, control)))
@@ -91,7 +97,7 @@ async function reset(clusters: McpClusters, allowsDeletion: boolean): Promise<re
   const file = await clusters.loadFile(cluster.address.clusterFile);
   const { keptTopics = [] } = await (file === undefined
     ? removeMessages()
-    : resetCluster(file, cluster.address, removeMessages));
+    : resetCluster(file, { ...cluster.address, log }, removeMessages));
   return keptTopics;
 }
 

@@ -16,7 +16,8 @@ export async function resetCluster<Result>(
     bootstrapServers,
     security,
     registryUrl,
-  }: Pick<StartedCluster, 'bootstrapServers' | 'security' | 'registryUrl'>,
+    log,
+  }: Pick<StartedCluster, 'bootstrapServers' | 'security' | 'registryUrl' | 'log'>,
   removeMessages: () => Promise<Result>,
 ): Promise<Result> {
   const service = new ClusterClient({
@@ -24,7 +25,7 @@ export async function resetCluster<Result>(
   });
   const registry = registryUrl === undefined ? undefined : new RegistryClient({ url: registryUrl });
   try {
-    return await reseedCluster(file, { service, registry }, removeMessages);
+    return await reseedCluster(file, { service, registry, log }, removeMessages);
   } finally {
     await service.close();
   }

@@ -16,6 +16,11 @@ export interface SeedTarget extends TargetCluster {
   readonly signal?: AbortSignal | undefined;
 }
 
+export interface ReseedTarget extends SeedTarget {
+  /** Receives each warning, with its file and line. */
+  log(warning: string): void;
+}
+
 /** A seed file is invalid, or one of its blocks failed. The message names the file and the line. */
 export class SeedError extends Error {
   override readonly name = 'SeedError';
@@ -38,12 +43,14 @@ export async function seedCluster(file: LoadedClusterFile, target: SeedTarget): 
  */
 export async function reseedCluster<Result>(
   file: LoadedClusterFile,
-  target: SeedTarget,
+  target: ReseedTarget,
   removeMessages: () => Promise<Result>,
 ): Promise<Result> {
   const inputs = await dryRunSeeds(file, target);
   const result = await removeMessages();
-  for (const input of inputs) await runSeed(input, target);
+  for (const input of inputs) {
+    for (const warning of await runSeed(input, target)) target.log(warning);
+  }
   return result;
 }
 

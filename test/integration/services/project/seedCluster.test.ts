@@ -18,11 +18,12 @@ describe('seed files', () => {
   let server: KafkaServer;
   let service: ClusterClient;
 
+  const log = mock.fn((_warning: string) => {});
   const countMessages = async () => (await service.offsets(['orders'])).map(({ low, high }) => high - low)[0];
   const seed = async (...texts: string[]) =>
     await seedCluster(await writeProject(texts), { service, registry: undefined });
   const reset = async (...texts: string[]) =>
-    await reseedCluster(await writeProject(texts), { service, registry: undefined }, () =>
+    await reseedCluster(await writeProject(texts), { service, registry: undefined, log }, () =>
       server.resetMessages(),
     );
 
@@ -51,6 +52,11 @@ describe('seed files', () => {
   afterEach(async () => {
     await service.close();
     await server.close();
+  });
+
+  it('report their warnings after a reset too', async () => {
+    await reset('PRODUCER\ntopic: orders\n-- @timestamp: 1790000000\nhello\n');
+    assert.match(String(log.mock.calls.at(-1)?.arguments), /0\.kafka:1: .*seems to be in seconds/);
   });
 
   for (const [problem, block, message] of [
@@ -102,7 +108,9 @@ describe('seed files', () => {
     const file = await writeProject([text]);
     for (let round = 0; round < 20; round++) {
       const removeMessages = mock.fn(async () => {});
-      const error = await reseedCluster(file, { service, registry: undefined }, removeMessages).catch(String);
+      const error = await reseedCluster(file, { service, registry: undefined, log }, removeMessages).catch(
+        String,
+      );
       assert.equal(removeMessages.mock.callCount(), error === undefined ? 1 : 0);
       if (error !== undefined) assert.match(error, /whole number/);
     }
