@@ -66,6 +66,8 @@ export class Producers implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #states = new Map<string, ProducerState>();
   readonly #schedules = new Map<string, RunningSchedule>();
+  /** A schedule sends one prepared block repeatedly, and shows only its first warning. */
+  readonly #warnedBlocks = new WeakSet<PreparedBlock>();
   readonly #subscription: vscode.Disposable;
   /**
    * The log of published messages. It is held in memory, because a VS Code output channel would write the
@@ -340,7 +342,10 @@ export class Producers implements vscode.Disposable {
         5000,
       );
       const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n) ?? result.warnings[0];
-      if (warning !== undefined) void showNotice('warning', warning);
+      if (warning !== undefined && !this.#warnedBlocks.has(prepared)) {
+        this.#warnedBlocks.add(prepared);
+        void showNotice('warning', warning);
+      }
       if (!this.#topics.current.includes(topic)) void this.#topics.refresh(true);
     }
     if (failure !== undefined) this.#appendLog(vscode.l10n.t('{0} failed: {1}', topic, failure.message));
