@@ -54,6 +54,7 @@ export type WayName =
   | 'kafkaFile'
   | 'packageSeed'
   | 'mcp'
+  | 'mcpRun'
   | 'form'
   | 'fileDialog'
   | 'openFile'
@@ -76,6 +77,10 @@ export const publishWays: Readonly<Record<WayName, PublishWay>> = {
       return JSON.stringify(await call('publish', { topic, messages }));
     },
     formatLine: (line) => `messages[${line - 1}]:`,
+  },
+  mcpRun: {
+    publish: async (input) => JSON.stringify(await input.mcp.call('run', { path: writeKafkaFile(input) })),
+    formatLine: (line) => `rows.jsonl:${line}:`,
   },
   form: { publish: publishWithForm },
   fileDialog: { publish: publishWithDialog, formatLine: (line) => `rows.jsonl, line ${line}:` },

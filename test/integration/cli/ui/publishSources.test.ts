@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
+import { sampleTopic } from '../../../../src/client/formats/loadTopicShape.ts';
 import { fetchTopicLimits } from '../../../../src/client/produce/topicLimits.ts';
+import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { planProducerText } from '../../../../src/formats/kafkaFile/producerText.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import type { Draft } from '../../../../src/views/dashboard/dashboardProtocol.ts';
@@ -57,7 +59,7 @@ async function sendRecordsBack({ service, signal }: Target, records: readonly St
 
 describe('the Publish form and Send Back', function () {
   this.timeout(30_000);
-  const { startEddy } = useFolderFixture();
+  const { startEddy, open } = useFolderFixture();
 
   async function startWithConfigs(configs: Record<string, string>): Promise<Target> {
     const { client } = await startEddy();
@@ -113,6 +115,21 @@ describe('the Publish form and Send Back', function () {
     ]);
     assert.ok(text.includes(`Dead letter at partition 0, offset 7: ${problem}`), text);
     assert.equal((await target.service.offsets(['orders']))[0]?.high, 0);
+  });
+
+  it("reports the topic's subject for plain text in the form, and encodes a file with it", async () => {
+    const { client, server, profile } = await startEddy({ schemaRegistryPort: 0 });
+    const registry = new RegistryClient({ url: server.schemaRegistry?.url ?? '' });
+    await registry.register('orders-value', { kind: 'AVRO', text: '"string"', references: [] });
+    const { session, last, getOutput } = (await open(profile, { allowsWrites: true })).openTab();
+    await session.receive({ type: 'ready', view: 'publish' });
+    const field = { side: 'value', topic: 'orders', format: 'string', schema: '', text: null };
+    await session.receive({ type: 'checkSchema', field });
+    assert.equal(last('schemaStatus')?.status.resolved?.format, 'avro');
+    await session.receive({ type: 'publishFile', topic: 'orders' });
+    assert.match(getOutput(), /Values are encoded with orders-value/);
+    const [stored] = await sampleTopic(client, 'orders', { readTimeoutMs: 20_000 });
+    assert.equal(stored?.value?.[0], 0);
   });
 
   it('warns about a timestamp in the form that is older than the retention', async () => {
