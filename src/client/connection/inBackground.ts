@@ -21,6 +21,11 @@ export async function inBackground<Result>(read: () => Promise<Result>): Promise
   }
 }
 
+/** Starts a read that the user has requested, but that a poll can trigger. Injected faults affect it. */
+export function inForeground<Result>(start: () => Result): Result {
+  return isInBackground() ? scopes.run({ isActive: false }, start) : start();
+}
+
 export function isInBackground(): boolean {
   return scopes.getStore()?.isActive === true;
 }

@@ -1,5 +1,6 @@
 /** Collects the key, partition and offset of new messages in the lesson topic, from any producer. */
 import type { ClusterService, Reading } from '../../client/clusterService.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import { learnTopic, type WrittenMessage } from './lesson.ts';
 
 /** More than any lesson needs. */
@@ -16,9 +17,21 @@ export class WrittenMessages {
   /** @throws {KafkaError} */
   async start(service: Pick<ClusterService, 'offsets' | 'read'>): Promise<void> {
     await this.stop();
+    this.#reading = new Promise((resolve) => {
+      void inBackground(async () => {
+        const reading = this.#read(service);
+        resolve(reading);
+        // The scope must last as long as the reader. The caller of `start` receives a failure.
+        await reading.then(({ done }) => done).catch(() => undefined);
+      });
+    });
+    await this.#reading;
+  }
+
+  async #read(service: Pick<ClusterService, 'offsets' | 'read'>): Promise<Reading> {
     const ends = await service.offsets([learnTopic]);
     const ranges = ends.map(({ partition, high }) => ({ topic: learnTopic, partition, offset: high }));
-    this.#reading = service.read(
+    return await service.read(
       { ranges },
       {
         onRecords: (records) => {
@@ -33,7 +46,6 @@ export class WrittenMessages {
         onError: () => undefined,
       },
     );
-    await this.#reading;
   }
 
   async stop(): Promise<void> {

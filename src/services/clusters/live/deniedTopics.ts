@@ -2,8 +2,10 @@
  * Caches which of the names that a remote cluster does not list are denied to the user. Brokers log each
  * denial, so a name is checked rarely, and only while a view shows it.
  */
+
 import { monotonicNow } from '../../../base/clock.ts';
 import { Emitter } from '../../../base/emitter.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { TopicAccessService } from '../../../client/explainDeniedTopics.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
 
@@ -55,7 +57,7 @@ export class DeniedTopics {
     entry.shownAtMs = monotonicNow();
     if (monotonicNow() >= entry.expiresAtMs) {
       entry.expiresAtMs = monotonicNow() + retryDelayMs;
-      if (this.#queued.size === 0) queueMicrotask(() => void this.#check());
+      if (this.#queued.size === 0) queueMicrotask(() => void inBackground(() => this.#check()));
       this.#queued.set(name, entry);
     }
     return entry.isDenied;

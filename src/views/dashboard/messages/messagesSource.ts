@@ -3,6 +3,7 @@
  * missing topics, adds new ones that match, and starts again if a topic was recreated.
  */
 
+import { inForeground } from '../../../client/connection/inBackground.ts';
 import type { HistoryService } from '../../../client/history/historyReader.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
 import type { RecordTest } from '../../../formats/messages/filter.ts';
@@ -130,6 +131,10 @@ export class MessagesSource {
 
   /** Applies new metadata. Returns true if the query had to start again. */
   followMetadata(): boolean {
+    return inForeground(() => this.#followTopics());
+  }
+
+  #followTopics(): boolean {
     if (!this.#isActive) return false;
     const previous = this.#topics;
     const { identities, partitions, missing, denied, omitted } = this.#updateTopics();

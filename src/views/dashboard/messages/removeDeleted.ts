@@ -1,6 +1,7 @@
 /** Removes the messages that the brokers have deleted from the Messages view. */
 
 import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { MessagesSource } from './messagesSource.ts';
@@ -15,7 +16,7 @@ export async function removeDeleted(source: MessagesSource, search: SearchContro
   const isFrozen = (): boolean => store.isPaused || search.current !== undefined;
   if (![...store.retained, ...matches].some(createDeletedTest(polledOffsets, isFrozen()))) return false;
   // The polled offsets can belong to an earlier topic with the same name.
-  const isDeleted = createDeletedTest(await source.fetchOffsets(), isFrozen());
+  const isDeleted = createDeletedTest(await inBackground(() => source.fetchOffsets()), isFrozen());
   if (store !== source.store) return false;
   store.forget(isDeleted);
   if (matches.some(isDeleted)) search.restart();
