@@ -31,7 +31,8 @@ export function chooseCloneConfigs(facts: CloneFacts): CloneConfigs {
     if (source === 'dynamic-topic' || needsOverride(name, value, facts.targetDefaults)) configs[name] = value;
   }
   const changedConfigs: Record<string, string> = {};
-  if (Number(configs['min.insync.replicas']) > facts.replicationFactor)
+  const minInsyncReplicas = configs['min.insync.replicas'] ?? facts.targetDefaults.minInsyncReplicas;
+  if (Number(minInsyncReplicas) > facts.replicationFactor)
     changedConfigs['min.insync.replicas'] = String(facts.replicationFactor);
   if (configs['message.timestamp.type'] !== 'LogAppendTime') {
     // The source can still have expired messages, because Kafka deletes only whole segments.

@@ -7,20 +7,25 @@ import type { Localizer } from '../../base/localizer.ts';
 import { asBuffer } from '../../formats/messages/bytes.ts';
 import type { MessageToSend, StoredRecord } from '../../formats/messages/message.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
-import type { RecordSide } from '../../formats/schema/wire.ts';
+import { type RecordSide, readFrame } from '../../formats/schema/wire.ts';
 import { withPayload } from '../produce/payloadEncoders.ts';
 import { loadEncoder, type TopicEncoder } from '../schemas/encoder.ts';
-import { lookUpSource, registerSource } from '../schemas/registerSource.ts';
+import { linkSource, lookUpSource, registerSource, trackRegistrations } from '../schemas/registerSource.ts';
 import { RegistryError, type RegistryService } from '../schemas/registryService.ts';
 import { type DecodeAttempt, SchemaDecoder } from '../schemas/schemaDecoder.ts';
 import { noChoices } from '../schemas/topicChoices.ts';
 
-export interface ClonedSchema {
+interface ClonedSchema {
   /** The subject in the target's registry. */
   readonly subject: string;
   /** The version in the source's registry, or 0 if it is unknown. */
   readonly sourceVersion: number;
   readonly source: SchemaSource;
+}
+
+export interface MissingSchema extends ClonedSchema {
+  /** The subjects of the references that the target also lacks. */
+  readonly referenceSubjects: readonly string[];
 }
 
 interface RegistryTopic {
@@ -30,6 +35,8 @@ interface RegistryTopic {
 
 const sides = ['key', 'value'] as const;
 const longBytes = 8;
+/** Registries assign IDs in sequence. A larger unknown ID is the start of other data, such as a UUID. */
+const maxPlausibleId = 2 ** 24;
 const maxSchemas = 1_000;
 
 export class CloneSchemas {
@@ -71,12 +78,15 @@ export class CloneSchemas {
   }
 
   /** Returns the collected schemas that the target lacks, oldest version first. */
-  async listMissing(): Promise<readonly ClonedSchema[]> {
+  async listMissing(): Promise<readonly MissingSchema[]> {
     const { registry } = this.#target;
     if (registry === undefined) return [];
-    const missing: ClonedSchema[] = [];
-    for (const schema of this.#schemas.values())
-      if ((await lookUpSource(registry, schema.subject, schema.source)) === undefined) missing.push(schema);
+    const missing: MissingSchema[] = [];
+    for (const schema of this.#schemas.values()) {
+      if ((await lookUpSource(registry, schema.subject, schema.source)) !== undefined) continue;
+      const linked = await linkSource(registry, schema.subject, schema.source);
+      missing.push({ ...schema, referenceSubjects: linked.missing });
+    }
     return missing.sort((left, right) => left.sourceVersion - right.sourceVersion);
   }
 
@@ -89,10 +99,9 @@ export class CloneSchemas {
     if (registry === undefined) throw new Error('The target of the clone has no registry.');
     const existing = await lookUpSource(registry, subject, source);
     if (existing !== undefined) return existing.version;
+    const tracked = trackRegistrations(registry, this.registeredSubjects);
     try {
-      const { version } = await registerSource(registry, subject, source);
-      this.registeredSubjects.add(subject);
-      return version;
+      return (await registerSource(tracked, subject, source)).version;
     } catch (error) {
       if (!(error instanceof RegistryError) || error.failure !== 'incompatible') throw error;
       const text = l10n.t(
@@ -133,7 +142,8 @@ export class CloneSchemas {
     const { decoded, source, frame } = attempt;
     // A long can resemble a schema ID.
     if (decoded.json === undefined && record[side]?.length === longBytes) return undefined;
-    if (source === undefined) {
+    if (source === undefined && hasImplausibleId(record, side)) return undefined;
+    if (source === undefined || this.#mayBeOtherData(record, side, attempt)) {
       this.unmappedCount++;
       return undefined;
     }
@@ -147,6 +157,16 @@ export class CloneSchemas {
       this.#schemas.set(key, schema);
     }
     return { schema, attempt };
+  }
+
+  /** Binary data can start like the prefix of an unrelated schema. Replacing that ID would corrupt it. */
+  #mayBeOtherData(record: StoredRecord, side: RecordSide, { decoded, frame }: DecodeAttempt): boolean {
+    const { subject = '' } = decoded.schema ?? {};
+    const isIdInHeader = frame?.body === record[side];
+    if (isIdInHeader || subject === `${this.#sourceTopic}-${side}`) return false;
+    if (decoded.json === undefined) return true;
+    // The last three bytes of a long can match a small schema by chance.
+    return side === 'key' && record.key?.length === longBytes && subject.endsWith('-value');
   }
 
   /** Follows the subject name strategy of the source. */
@@ -169,6 +189,12 @@ export class CloneSchemas {
     this.#encoders.set(schema, loaded.encoder);
     return loaded.encoder;
   }
+}
+
+function hasImplausibleId(record: StoredRecord, side: RecordSide): boolean {
+  const bytes = record[side];
+  const identifier = bytes && readFrame(side, bytes, record.headers)?.schema;
+  return identifier?.type === 'id' && identifier.id > maxPlausibleId;
 }
 
 /** Keeps the bytes of the body, which can be corrupt or contain unknown Protobuf fields. */

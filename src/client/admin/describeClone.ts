@@ -20,7 +20,9 @@ export function describeClonePlan(plan: ClonePlan, l10n: FormattingLocalizer): r
     paragraphs.push(`${describeKeptIds(plan.keptIds, l10n)} ${effect}`);
   }
   if (plan.missingSchemas.length > 0) {
-    const subjects = formatList(plan.missingSchemas.map(({ subject }) => subject));
+    const subjects = formatList(
+      plan.missingSchemas.flatMap(({ referenceSubjects, subject }) => [...referenceSubjects, subject]),
+    );
     paragraphs.push(
       l10n.t('Eddy registers the missing schemas in {0}. They remain if you delete the copy.', subjects),
     );

@@ -9,7 +9,7 @@ import { fetchTopicLimits } from '../produce/topicLimits.ts';
 import type { RegistryService } from '../schemas/registryService.ts';
 import { type CloneConfigs, chooseCloneConfigs } from './cloneConfigs.ts';
 import { CloneReader, fetchCommittedRanges } from './cloneReader.ts';
-import { type ClonedSchema, CloneSchemas } from './cloneSchemas.ts';
+import { CloneSchemas, type MissingSchema } from './cloneSchemas.ts';
 
 export interface ClusterTopic {
   readonly service: ClusterService;
@@ -35,7 +35,7 @@ export interface ClonePlan extends Pick<CloneConfigs, 'changedConfigs'> {
   /** The partitions that cannot be read, usually because they have no leader. */
   readonly unavailable: readonly PartitionFailure[];
   /** The schemas to register in the target. Deleting the copy does not remove them. */
-  readonly missingSchemas: readonly ClonedSchema[];
+  readonly missingSchemas: readonly MissingSchema[];
   /** True if messages after the sample can need more schemas, which are then registered too. */
   readonly mayNeedMoreSchemas: boolean;
   /** The reason why some schema IDs cannot be replaced. */

@@ -13,7 +13,7 @@ import {
 import { LineError } from '../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../formats/messages/message.ts';
 import type { JsonMembers, ParsedMessage } from '../../formats/messages/readJsonLine.ts';
-import { type RecordSide, readFrame } from '../../formats/schema/wire.ts';
+import { type RecordHeader, type RecordSide, readFrame } from '../../formats/schema/wire.ts';
 import type { TopicEncoder } from '../schemas/encoder.ts';
 
 export interface PayloadEncoder {
@@ -106,12 +106,17 @@ export function needsEncoding(parsed: EncoderInput, side: RecordSide, encoder: P
 /** Replaces the key or the value, and drops a header that identifies its old schema. */
 export function withPayload(message: MessageToSend, side: RecordSide, bytes: Uint8Array): MessageToSend {
   const headers = (message.headers ?? []).filter(
-    (header) => readFrame(side, noBytes, [header]) === undefined,
+    (header) => readFrame(side, noBytes, [header]) === undefined && !declaresJsonEncoding(header, side),
   );
   // The fields are copied by name, because spreading them is slow.
   const { partition, timestamp, key, value } = message;
   if (side === 'key') return { partition, timestamp, key: bytes, value, headers };
   return { partition, timestamp, key, value: bytes, headers };
+}
+
+/** With this header, Apicurio's deserializer would parse binary Avro as JSON. */
+function declaresJsonEncoding({ key, value }: RecordHeader, side: RecordSide): boolean {
+  return key === `apicurio.${side}.encoding` && value !== null && Buffer.from(value).toString() === 'JSON';
 }
 
 const noBytes = new Uint8Array();

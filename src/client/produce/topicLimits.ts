@@ -17,6 +17,8 @@ export interface TopicLimits {
   readonly mustBeCreated: boolean;
   /** Undefined if unknown. Infinite if a producer's timestamps cannot cause a deletion. */
   readonly retentionMs?: number | undefined;
+  /** Undefined if unknown. */
+  readonly minInsyncReplicas?: number | undefined;
 }
 
 /**
@@ -38,6 +40,7 @@ export async function fetchTopicLimits(service: ClusterService, topic: string): 
     partitionCount,
     mustBeCreated: partitionCount === undefined && find('auto.create.topics.enable') === 'false',
     retentionMs: readRetentionMs(find),
+    minInsyncReplicas: Number(find('min.insync.replicas')) || undefined,
   };
 }
 

@@ -30,6 +30,21 @@ export async function registerSource(
   return await registry.register(subject, schema);
 }
 
+/** Returns a registry for `registerSource` that adds each subject with a new version to `subjects`. */
+export function trackRegistrations(registry: Registry, subjects: Set<string>): Registry {
+  return {
+    version: (...location) => registry.version(...location),
+    lookUp: (subject, schema) => registry.lookUp(subject, schema),
+    register: async (subject, schema) => {
+      const existing = await registry.lookUp(subject, schema);
+      if (existing !== undefined) return existing;
+      const registered = await registry.register(subject, schema);
+      subjects.add(subject);
+      return registered;
+    },
+  };
+}
+
 export interface LinkedSource {
   /** Complete only if `missing` is empty. */
   readonly schema: NewSchema;

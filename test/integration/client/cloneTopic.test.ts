@@ -115,7 +115,9 @@ describe('cloneTopic', () => {
     const references = [{ name: 'id.proto', subject: 'id', version: 1 }];
     const body = [2, 2, 8, 7, 0x78, 1];
     await publish({ value: await frame({ kind, text, references }, body) });
-    await clone();
+    const cloned = await clone();
+    assert.match(cloned.confirmation, /missing schemas in id\.proto, payments/);
+    assert.match(cloned.text, /registered in id\.proto, payments/);
     assert.deepEqual(await decodeCopy(), ['{"b":7}']);
     assert.deepEqual([...((await readCopy())[0]?.value ?? [])].slice(5), body);
   });
@@ -126,6 +128,51 @@ describe('cloneTopic', () => {
     await publish({ key, value: long });
     assert.match((await clone()).text, /registered in Key\. Keys have new schema IDs/);
     assert.deepEqual((await readCopy())[0]?.value, long);
+  });
+
+  it('keeps binary keys that start with the ID of an unrelated schema', async () => {
+    const long = Buffer.from(await frame(avro('Point', 'x', 'y', 'z'), [2, 4, 6], 'points-value'));
+    const keys = [long, Buffer.concat([long, long])];
+    await publish(...keys.map((key) => ({ key, value })));
+    assert.deepEqual((await clone()).result.registeredSubjects, []);
+    assert.deepEqual(
+      (await readCopy()).map(({ key }) => key),
+      keys,
+    );
+  });
+
+  it('does not warn about a binary UUID that starts with a zero byte', async () => {
+    await publish({ key: Buffer.from('005c9e1b7a3d4f20b1c2d3e4f5061728', 'hex'), value });
+    const { confirmation, severity } = await clone();
+    assert.deepEqual([confirmation, severity], ['', 'info']);
+  });
+
+  it("maps a corrupt value that has the ID of the topic's schema", async () => {
+    await publish({ value: await frame(avro('Corrupt', 'a'), [0x80]) });
+    assert.deepEqual((await clone()).result.registeredSubjects, [`${topic}-value`]);
+  });
+
+  it("replaces Apicurio's headers and JSON encoding with a prefix and binary Avro", async () => {
+    const prefix = await frame(avro('Order', 'a'), []);
+    const headers = [
+      { key: 'apicurio.value.contentId', value: Buffer.concat([Buffer.alloc(3), prefix]) },
+      { key: 'apicurio.value.encoding', value: Buffer.from('JSON') },
+    ];
+    await publish({ value: Buffer.from('{"a":1}'), headers });
+    await clone();
+    assert.deepEqual(await decodeCopy(), ['{"a":1}']);
+    assert.deepEqual((await readCopy())[0]?.headers, []);
+  });
+
+  it("lowers the target's default min.insync.replicas to the replication factor", async () => {
+    const strict = await start([0, 0], { 'min.insync.replicas': '2' });
+    try {
+      const plan = await planClone({ ...options, target: { ...strict, topic } });
+      assert.deepEqual(plan.changedConfigs, { 'min.insync.replicas': '1' });
+    } finally {
+      await strict.service.close();
+      await strict.server.close();
+    }
   });
 
   it('creates no topic if the target rejects a schema', async () => {

@@ -15,6 +15,7 @@ const noLimits: TopicLimits = {
   partitionCount: 2,
   mustBeCreated: false,
   retentionMs: undefined,
+  minInsyncReplicas: undefined,
 };
 
 /** @param configs by topic or broker. Describing any other resource is denied. */
@@ -53,6 +54,7 @@ describe('the limits of a topic', () => {
       'log.cleanup.policy': 'delete',
       'log.retention.minutes': '2',
       'log.retention.hours': '1',
+      'min.insync.replicas': '2',
       'auto.create.topics.enable': 'false',
     };
     assert.deepEqual(await fetchLimits('new', { 1: broker }), {
@@ -61,6 +63,7 @@ describe('the limits of a topic', () => {
       partitionCount: undefined,
       mustBeCreated: true,
       retentionMs: 120_000,
+      minInsyncReplicas: 2,
     });
   });
 
