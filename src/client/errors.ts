@@ -20,6 +20,7 @@ export type LocalErrorName =
   | 'CLOSED'
   | 'CANCELLED'
   | 'NO_MAJORITY'
+  | 'NOT_COMPLETED'
   | 'UNKNOWN';
 
 export class KafkaError extends Error implements KafkaErrorFields {

@@ -2,13 +2,8 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import {
-  createOutdatedError,
-  parseResetTarget,
-  planGroupReset,
-  requireCompleteResult,
-  requireNoMembers,
-} from '../../client/admin/groupOffsets.ts';
+import { requireDone } from '../../client/actionResult.ts';
+import { parseResetTarget, planGroupReset, requireNoMembers } from '../../client/admin/groupOffsets.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { executeGroupDeletion, planGroupDeletion } from '../../client/groups/deleteGroup.ts';
@@ -145,7 +140,7 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
     printPreview(`${topic}-${row.partition}: ${row.from ?? 'none'} -> ${row.to}${note}, lag ${row.lag}\n`);
   }
   if (!(await confirm(`Reset the offsets of ${group}?`, request.yes))) return 1;
-  requireCompleteResult(plan, await executeOffsetReset(service, plan));
+  requireDone(await executeOffsetReset(service, plan));
   await printResult(
     request.format,
     rows.map((row) => ({ group, ...row, from: row.from ?? null })),
@@ -176,7 +171,7 @@ async function deleteOffsets(
   if (partitions.some(({ memberId }) => memberId !== undefined)) requireNoMembers(detail, 'delete offsets');
   previewDeletion({ ...detail, partitions });
   if (!(await confirm(`Delete the offsets of ${group} for ${topic}?`, yes))) return 1;
-  requireCompleteResult(plan, await executeOffsetDeletion(service, plan));
+  requireDone(await executeOffsetDeletion(service, plan));
   await printResult(
     format,
     [{ group, topic, deleted: true }],
@@ -204,7 +199,7 @@ async function deleteGroup(service: ClusterService, request: GroupRequest): Prom
   const plan = planGroupDeletion(service, detail);
   previewDeletion(detail);
   if (!(await confirm(`Delete the group ${group}?`, yes))) return 1;
-  if ((await executeGroupDeletion(service, plan)) === 'outdated') throw createOutdatedError(plan);
+  requireDone(await executeGroupDeletion(service, plan));
   await printResult(format, [{ group, deleted: true }], `Deleted the group ${escapeUnprintable(group)}.\n`);
   return 0;
 }

@@ -2,14 +2,12 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
-import { englishLocalizer } from '../../base/localizer.ts';
+import { requireDone } from '../../client/actionResult.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
-import { localError } from '../../client/errors.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
-import { type ActionResult, describeActionResult } from '../../services/admin/actionResult.ts';
 import { planConfigChange } from '../../services/admin/configChange.ts';
 import { readResourceConfigs } from '../../services/admin/configResource.ts';
 import { identifyTopic, type PlannedTopic } from '../../services/admin/plannedTopics.ts';
@@ -183,17 +181,6 @@ async function deleteTopic(service: ClusterService, { topic, yes, format }: Topi
   requireDone(await executeTopicDeletion(service, [info]));
   await printResult(format, [{ topic, deleted: true }], `Deleted the topic ${topic}.\n`);
   return 0;
-}
-
-/** @throws {KafkaError} the broker's error, if any, because it determines the exit code */
-function requireDone(result: ActionResult): void {
-  if (result.status === 'done') return;
-  if (result.status === 'outdated') {
-    const [, text] = describeActionResult(result, englishLocalizer);
-    throw localError('UNKNOWN', text);
-  }
-  if (result.completed.length > 0) printError(`changed only ${result.completed.join(', ')}`);
-  throw result.failures[0].error;
 }
 
 function suggest(input: string, candidates: readonly { readonly name: string }[]): string {

@@ -70,7 +70,7 @@ export async function createAcls(
     pool.check(errorCode, errorMessage, { operation: 'Alter' });
 }
 
-export async function deleteAcls({ pool }: OpenCluster, target: AclTarget): Promise<void> {
+export async function deleteAcls({ pool }: Pick<OpenCluster, 'pool'>, target: AclTarget): Promise<void> {
   const filter = {
     resourceTypeFilter: resourceTypes.indexOf(target.type),
     resourceNameFilter: target.name,

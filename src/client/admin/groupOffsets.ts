@@ -4,7 +4,6 @@ import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { parseReadPosition, rejectEpochSeconds } from '../consume/readPosition.ts';
 import { brokerError } from '../errors.ts';
-import { describeUnchanged, type GroupPlan, type OffsetsResult } from '../groups/groupPlan.ts';
 import type { ResetTarget } from '../groups/offsetReset.ts';
 import { planOffsetReset, type ResetPlan, type ResetRequest } from '../groups/resetOffsets.ts';
 import type { GroupDetail } from '../model.ts';
@@ -67,23 +66,5 @@ export function requireNoMembers({ groupId, members: { length } }: GroupDetail, 
   throw brokerError(
     errorCodes.NON_EMPTY_GROUP,
     `${groupId} has ${count}. Stop its consumers before you ${action}.`,
-  );
-}
-
-/**
- * Returns the changed partitions.
- * @throws {Error} if the plan was outdated, or if a partition was left out
- */
-export function requireCompleteResult(plan: GroupPlan, result: OffsetsResult): readonly number[] {
-  if (result.outcome === 'complete') return result.partitions;
-  if (result.outcome === 'outdated') throw createOutdatedError(plan);
-  throw new Error(
-    `The offsets of ${plan.groupId} were changed only in these partitions: ${result.changed.join(', ')}. Not changed: ${describeUnchanged(result)}`,
-  );
-}
-
-export function createOutdatedError({ groupId }: GroupPlan): Error {
-  return new Error(
-    `Eddy did nothing, because ${groupId} or its topics have changed in the meantime. Try again.`,
   );
 }

@@ -1,8 +1,9 @@
 /** Plans and executes the deletion of a group of any type. It needs no partition leader. */
+import type { ActionResult } from '../actionResult.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail } from '../model.ts';
-import { createGroupPlan, type GroupPlan } from './groupPlan.ts';
+import { createGroupPlan, createOutdatedResult, type GroupPlan } from './groupPlan.ts';
 import { evictMembers } from './removeMembers.ts';
 
 type DeletionService = Pick<ClusterService, 'describeGroup'> & {
@@ -26,12 +27,12 @@ export function planGroupDeletion(service: ClusterService, group: GroupDetail): 
 export async function executeGroupDeletion(
   service: DeletionService,
   { groupId, topics }: GroupDeletionPlan,
-): Promise<'deleted' | 'outdated'> {
+): Promise<ActionResult> {
   const { partitions } = await service.describeGroup(groupId);
-  if (partitions.some(({ topic }) => !topics.includes(topic))) return 'outdated';
+  if (partitions.some(({ topic }) => !topics.includes(topic))) return createOutdatedResult(groupId);
   const error = (await service.admin.deleteGroups([groupId])).get(groupId);
   if (error !== undefined) throw error;
-  return 'deleted';
+  return { status: 'done', summary: (l10n) => l10n.t('Deleted consumer group {0}.', groupId) };
 }
 
 /**

@@ -1,12 +1,14 @@
 /** Plans and executes the deletion of a group's offsets in one topic. It needs no partition leader. */
 
+import type { LocalizableText } from '../../base/localizer.ts';
+import type { ActionResult } from '../actionResult.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail, GroupPartition } from '../model.ts';
 import {
   createGroupPlan,
+  createOutdatedResult,
   type GroupPlan,
   getTopicOffsets,
-  type OffsetsResult,
   toOffsetsResult,
 } from './groupPlan.ts';
 
@@ -34,14 +36,16 @@ export function planOffsetDeletion(
 export async function executeOffsetDeletion(
   service: ClusterService,
   { groupId, topic, partitions }: OffsetDeletionPlan,
-): Promise<OffsetsResult> {
+): Promise<ActionResult> {
   const group = await service.describeGroup(groupId);
   const current = getTopicOffsets(group, topic);
   const isCurrent =
     current.size === partitions.length && partitions.every(({ partition }) => current.has(partition));
-  if (!isCurrent) return { outcome: 'outdated' };
+  if (!isCurrent) return createOutdatedResult(groupId);
+  const summary: LocalizableText = (l10n) =>
+    l10n.t('Deleted the offsets of {0} for topic {1}.', groupId, topic);
   if (group.type !== 'share')
-    return toOffsetsResult(await service.admin.deleteGroupOffsets(groupId, partitions));
+    return toOffsetsResult(await service.admin.deleteGroupOffsets(groupId, partitions), summary);
   await service.admin.deleteShareOffsets(groupId, [topic]);
-  return { outcome: 'complete', partitions: [...current.keys()] };
+  return { status: 'done', summary };
 }

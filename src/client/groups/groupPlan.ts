@@ -1,6 +1,9 @@
 /** The parts that the plans and results of all group actions share. */
+
+import type { LocalizableText } from '../../base/localizer.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import type { PartitionFailure, PartitionResults } from '../adminService.ts';
+import { type ActionResult, fromPartitionResults } from '../actionResult.ts';
+import type { PartitionResults } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail } from '../model.ts';
 
@@ -8,21 +11,6 @@ export interface GroupPlan {
   /** The cluster's name, or its addresses if it has no name. */
   readonly cluster: string;
   readonly groupId: string;
-}
-
-/**
- * The result of a change to several partitions. The variants share only `outcome`, so a caller must check it
- * before it can report anything. `outdated` means that nothing was changed.
- */
-export type OffsetsResult =
-  | { readonly outcome: 'complete'; readonly partitions: readonly number[] }
-  | PartialOffsetsResult
-  | { readonly outcome: 'outdated' };
-
-export interface PartialOffsetsResult {
-  readonly outcome: 'partial';
-  readonly changed: readonly number[];
-  readonly failures: readonly PartitionFailure[];
 }
 
 export function createGroupPlan({ profile }: Pick<ClusterService, 'profile'>, groupId: string): GroupPlan {
@@ -39,21 +27,19 @@ export function getTopicOffsets({ partitions }: GroupDetail, topic: string): Rea
   return offsets;
 }
 
-/** @throws {KafkaError} the first failure, if no partition was changed */
-export function toOffsetsResult({ items, failures }: PartitionResults<TopicPartition>): OffsetsResult {
-  const partitions = items.map(({ partition }) => partition).sort((a, b) => a - b);
-  const [failure] = failures;
-  if (failure === undefined) return { outcome: 'complete', partitions };
-  if (partitions.length === 0) throw failure.error;
-  return { outcome: 'partial', changed: partitions, failures };
+export function createOutdatedResult(groupId: string): ActionResult {
+  return {
+    status: 'outdated',
+    reason: (l10n) => l10n.t('The group {0} or its topics changed in the meantime. Try again.', groupId),
+  };
 }
 
-/** Lists the partitions of each error, such as "orders-1, orders-2: No leader is available." */
-export function describeUnchanged({ failures }: PartialOffsetsResult): string {
-  const messages = new Set(failures.map(({ error }) => error.message));
-  const sentences = [...messages].map((message) => {
-    const failed = failures.filter(({ error }) => error.message === message);
-    return `${failed.map(({ topic, partition }) => `${topic}-${partition}`).join(', ')}: ${message}`;
-  });
-  return sentences.join(' ');
+/** @throws {KafkaError} the first failure if no partition was changed, so that the caller can retry */
+export function toOffsetsResult(
+  results: PartitionResults<TopicPartition>,
+  summary: LocalizableText,
+): ActionResult {
+  const [failure] = results.failures;
+  if (failure !== undefined && results.items.length === 0) throw failure.error;
+  return fromPartitionResults(results, summary);
 }

@@ -1,8 +1,9 @@
 /** Removes members from a group. A member that is still running rejoins automatically. */
+import type { ActionResult } from '../actionResult.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';
-import type { GroupPlan } from './groupPlan.ts';
+import { createOutdatedResult, type GroupPlan } from './groupPlan.ts';
 import { isRemovable } from './members.ts';
 
 export interface MemberRemovalPlan extends GroupPlan {
@@ -16,11 +17,15 @@ export interface MemberRemovalPlan extends GroupPlan {
 export async function executeMemberRemoval(
   service: ClusterService,
   { groupId, member }: MemberRemovalPlan,
-): Promise<'removed' | 'outdated'> {
+): Promise<ActionResult> {
   const group = await service.describeGroup(groupId);
-  if (!group.members.some(({ memberId }) => memberId === member.memberId)) return 'outdated';
+  if (!group.members.some(({ memberId }) => memberId === member.memberId))
+    return createOutdatedResult(groupId);
   await evictMembers(service, group, [member]);
-  return 'removed';
+  return {
+    status: 'done',
+    summary: (l10n) => l10n.t('Removed member {0} from {1}.', member.clientId, groupId),
+  };
 }
 
 /**

@@ -1,15 +1,14 @@
 /** Plans and executes a reset of a group's offsets in one topic. */
-import { errorCodes } from '../../formats/protocol/errors.ts';
+import { type ActionResult, LeaderlessError } from '../actionResult.ts';
 import type { PartitionFailure } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';
-import { brokerError } from '../errors.ts';
 import type { GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
 import {
   createGroupPlan,
+  createOutdatedResult,
   type GroupPlan,
   getTopicOffsets,
-  type OffsetsResult,
   toOffsetsResult,
 } from './groupPlan.ts';
 import { planReset, type ResetRow, type ResetTarget } from './offsetReset.ts';
@@ -60,23 +59,26 @@ export async function planOffsetReset(
 
 /**
  * Sets the committed offsets, or the start offsets of a share group. The plan is outdated if one of its
- * offsets has changed, or its topic was deleted. A plan with leaderless partitions has a partial result.
+ * offsets has changed, or its topic was deleted. A plan with leaderless partitions is never `done`.
  * @throws {KafkaError} if no partition was changed, for example because the group has members
  */
-export async function executeOffsetReset(service: ClusterService, plan: ResetPlan): Promise<OffsetsResult> {
+export async function executeOffsetReset(service: ClusterService, plan: ResetPlan): Promise<ActionResult> {
   const { groupId, topic, rows } = plan;
   const currentTopic = findTopicInfo(await service.metadata([topic.name]), topic.name);
-  if (currentTopic === undefined || currentTopic.id !== topic.id) return { outcome: 'outdated' };
+  if (currentTopic === undefined || currentTopic.id !== topic.id) return createOutdatedResult(groupId);
   // Kafka has no conditional commit, so the offsets are compared as late as possible.
   const group = await service.describeGroup(groupId);
   const current = getTopicOffsets(group, topic.name);
-  if (rows.some(({ partition, from }) => current.get(partition) !== from)) return { outcome: 'outdated' };
+  if (rows.some(({ partition, from }) => current.get(partition) !== from))
+    return createOutdatedResult(groupId);
   const offsets = rows.map(({ partition, to }) => ({ topic: topic.name, partition, offset: to }));
   const { items, failures } =
     group.type === 'share'
       ? await service.admin.alterShareOffsets(groupId, offsets)
       : await service.admin.alterGroupOffsets(groupId, offsets);
-  return toOffsetsResult({ items, failures: [...failures, ...listLeaderFailures(plan)] });
+  return toOffsetsResult({ items, failures: [...failures, ...listLeaderFailures(plan)] }, (l10n) =>
+    l10n.t('Offsets were reset. Partitions affected: {0}.', items.length),
+  );
 }
 
 async function findTimeOffsets(
@@ -91,9 +93,6 @@ async function findTimeOffsets(
 }
 
 function listLeaderFailures({ topic, leaderless }: ResetPlan): readonly PartitionFailure[] {
-  const error = brokerError(
-    errorCodes.LEADER_NOT_AVAILABLE,
-    'No leader is available. Start the stopped brokers.',
-  );
+  const error = new LeaderlessError();
   return leaderless.map((partition) => ({ topic: topic.name, partition, error }));
 }

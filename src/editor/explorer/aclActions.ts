@@ -1,12 +1,12 @@
 /** The Create ACL and Delete ACL commands, for any cluster that has an authorizer. */
 
 import * as vscode from 'vscode';
+import { describeActionResult } from '../../client/actionResult.ts';
 import {
   type AclDeletionPlan,
   executeAclDeletion,
   planAclDeletion,
 } from '../../services/admin/aclDeletion.ts';
-import { describeActionResult } from '../../services/admin/actionResult.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showNotice } from '../common/showNotice.ts';

@@ -2,8 +2,8 @@
 
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describeActionResult } from '../../client/actionResult.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
-import { describeActionResult } from '../../services/admin/actionResult.ts';
 import { executeMoveCancellation } from '../../services/admin/moveCancellation.ts';
 import { commaList } from '../../views/sidebar/labels.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';

@@ -1,8 +1,8 @@
 /** The prompts of the Delete Messages command. */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describeActionResult, formatNameList } from '../../client/actionResult.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
-import { describeActionResult, formatNameList } from '../../services/admin/actionResult.ts';
 import { executePurge, limitPurge, type PurgePlan, planPurge } from '../../services/admin/purge.ts';
 import { offsetRangeText } from '../../views/sidebar/labels.ts';
 import { messagesText, upperBound } from '../../views/sidebar/messageCounts.ts';

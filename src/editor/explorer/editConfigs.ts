@@ -4,9 +4,9 @@
  */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describeActionResult } from '../../client/actionResult.ts';
 import type { AdminService, ConfigChange, ConfigEntry } from '../../client/adminService.ts';
 import { toKafkaError } from '../../client/errors.ts';
-import { describeActionResult } from '../../services/admin/actionResult.ts';
 import {
   executeConfigChange,
   planConfigChange,

@@ -5,6 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describeActionResult } from '../../client/actionResult.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,
@@ -13,7 +14,6 @@ import {
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { describeActionResult } from '../../services/admin/actionResult.ts';
 import { identifyTopic } from '../../services/admin/plannedTopics.ts';
 import { executeTopicChange } from '../../services/admin/topicChange.ts';
 import type { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';

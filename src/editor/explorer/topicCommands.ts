@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { describeActionResult } from '../../services/admin/actionResult.ts';
+import { describeActionResult } from '../../client/actionResult.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
 import type { NameRules } from '../../views/sidebar/nameChoices.ts';

@@ -2,8 +2,8 @@
  * The commands that set compatibility levels and delete schemas. Each prompts before it changes the registry.
  */
 import * as vscode from 'vscode';
+import { describeActionResult } from '../../client/actionResult.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { describeActionResult } from '../../services/admin/actionResult.ts';
 import {
   executeSchemaDeletion,
   planSchemaDeletion,

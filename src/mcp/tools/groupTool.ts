@@ -1,6 +1,8 @@
 /** The `group` tool: resets or deletes a group's offsets in one topic of the embedded cluster. */
+
 import { z } from 'zod';
-import { parseResetTarget, planGroupReset, requireCompleteResult } from '../../client/admin/groupOffsets.ts';
+import { requireDone } from '../../client/actionResult.ts';
+import { parseResetTarget, planGroupReset } from '../../client/admin/groupOffsets.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
@@ -32,8 +34,9 @@ export const groupTool = defineTool({
       const deletion = planOffsetDeletion(service, detail, topic);
       if (deletion.partitions.length === 0)
         throw new Error(`${group} has no offsets for the topic ${topic}.`);
-      const partitions = requireCompleteResult(deletion, await executeOffsetDeletion(service, deletion));
-      return { bootstrapServers, group, topic, deletedPartitions: partitions };
+      requireDone(await executeOffsetDeletion(service, deletion));
+      const deletedPartitions = deletion.partitions.map((item) => item.partition);
+      return { bootstrapServers, group, topic, deletedPartitions };
     }
     const info = findTopicInfo(await service.metadata(), topic);
     if (info === undefined) {
@@ -46,7 +49,7 @@ export const groupTool = defineTool({
       partitions,
       target: toTarget(to, shift),
     });
-    requireCompleteResult(plan, await executeOffsetReset(service, plan));
+    requireDone(await executeOffsetReset(service, plan));
     const unshiftedPartitions = plan.uncommitted.length > 0 ? plan.uncommitted : undefined;
     return {
       bootstrapServers,

@@ -1,7 +1,8 @@
 /** The action that deletes the ACLs of one principal on one resource. */
+
+import type { ActionResult } from '../../client/actionResult.ts';
 import { listAclOperations } from '../../client/admin/acls.ts';
 import type { AclTarget, AdminService } from '../../client/adminService.ts';
-import type { ActionResult } from './actionResult.ts';
 
 export interface AclDeletionPlan {
   readonly acl: AclTarget;

@@ -1,6 +1,7 @@
 /** The action that sets or resets the configs of a topic or broker. Kafka applies all of them or none. */
+
+import { type ActionResult, formatNameList } from '../../client/actionResult.ts';
 import type { AdminService, ConfigChange, ConfigEntry, ConfigSynonym } from '../../client/adminService.ts';
-import { type ActionResult, formatNameList } from './actionResult.ts';
 import { type ConfigResource, readResourceConfigs } from './configResource.ts';
 import { canTopicConfigsDelete, findDeletingBrokerConfigs, getInheritedValue } from './deletingConfigs.ts';
 

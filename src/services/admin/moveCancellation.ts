@@ -1,7 +1,8 @@
 /** The action that cancels partition reassignments. Its plan is a selection from `listReassignments`. */
+
+import { type ActionResult, formatNameList, fromPartitionResults } from '../../client/actionResult.ts';
 import type { AdminService, PartitionReassignmentInfo } from '../../client/adminService.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
-import { type ActionResult, formatNameList, fromPartitionResults } from './actionResult.ts';
 
 /**
  * The plan is out of date if a partition now moves to other brokers. A reassignment that has finished fails

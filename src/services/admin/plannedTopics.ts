@@ -1,10 +1,11 @@
 /** Identifies the topics of a plan, so that its execution does not change a new topic with the same name. */
+
+import type { ActionResult } from '../../client/actionResult.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { findTopicInfo, topicError } from '../../client/connection/metadata.ts';
 import { brokerError } from '../../client/errors.ts';
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
-import type { ActionResult } from './actionResult.ts';
 
 export interface PlannedTopic extends TopicInfo {
   readonly clusterId: string;

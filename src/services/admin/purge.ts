@@ -1,9 +1,9 @@
 /** The action that deletes the oldest messages of a topic, or all of them. It cannot be undone. */
+
+import { type ActionResult, fromPartitionResults, LeaderlessError } from '../../client/actionResult.ts';
 import type { PartitionFailure } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { localError } from '../../client/errors.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
-import { type ActionResult, fromPartitionResults } from './actionResult.ts';
 import { checkPlannedTopics, identifyTopic, type PlannedTopic } from './plannedTopics.ts';
 
 export interface PurgePlan {
@@ -19,10 +19,7 @@ export async function planPurge(service: ClusterService, name: string): Promise<
   const topic = identifyTopic(await service.metadata([name]), name);
   const ranges = (await service.offsets([name])).toSorted((a, b) => a.partition - b.partition);
   const known = new Set(ranges.map(({ partition }) => partition));
-  const error = localError(
-    'NETWORK',
-    'No leader reported the offsets. Try again when the leader is available.',
-  );
+  const error = new LeaderlessError();
   const omitted = topic.partitions
     .filter(({ partition }) => !known.has(partition))
     .map(({ partition }) => ({ topic: name, partition, error }));

@@ -1,6 +1,7 @@
 /** The action that deletes a subject or one of its versions. A permanent deletion cannot be undone. */
+
+import type { ActionResult } from '../../client/actionResult.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import type { ActionResult } from './actionResult.ts';
 
 export interface SchemaDeletion {
   readonly subject: string;

@@ -1,7 +1,8 @@
 /** The action that adds partitions to a topic, changes its configs, or both. */
+
+import type { ActionResult } from '../../client/actionResult.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
-import type { ActionResult } from './actionResult.ts';
 import {
   type ConfigPlan,
   executeConfigChange,

@@ -1,8 +1,9 @@
 /** The action that deletes topics with all their messages. It cannot be undone. */
+
+import { type ActionResult, formatNameList, requireDone, toActionResult } from '../../client/actionResult.ts';
 import { TopicDeletionError } from '../../client/admin/topicAdmin.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { KafkaError } from '../../client/errors.ts';
-import { type ActionResult, formatNameList, requireDone, toActionResult } from './actionResult.ts';
 import { checkPlannedTopics, identifyTopic, type PlannedTopic } from './plannedTopics.ts';
 
 export async function planTopicDeletion(

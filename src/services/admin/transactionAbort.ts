@@ -1,12 +1,10 @@
 /** The action that aborts a transaction and fences its producer. Its plan is the open transaction. */
 import type { TopicPartition } from '../../base/topicPartition.ts';
+import { type ActionResult, fromPartitionResults, LeaderlessError } from '../../client/actionResult.ts';
 import type { OpenTransaction } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { failAll } from '../../client/connection/leaders.ts';
 import { findPartitionLeader } from '../../client/connection/metadata.ts';
-import { brokerError } from '../../client/errors.ts';
-import { errorCodes } from '../../formats/protocol/errors.ts';
-import { type ActionResult, fromPartitionResults } from './actionResult.ts';
 
 export async function executeTransactionAbort(
   service: ClusterService,
@@ -37,9 +35,8 @@ export async function executeTransactionAbort(
   const existing = new Set(cluster.topics.map(({ name }) => name));
   const leaderless = written.filter((partition) => existing.has(partition.topic) && !hasLeader(partition));
   await service.admin.abortTransaction(transactionalId, { awaitsMarkers: leaderless.length === 0 });
-  const error = brokerError(
-    errorCodes.LEADER_NOT_AVAILABLE,
-    'The abort finishes when the partition has a leader again.',
+  const error = new LeaderlessError((l10n) =>
+    l10n.t('The abort finishes when the partition has a leader again.'),
   );
   return fromPartitionResults(
     { items: written.filter(hasLeader), failures: failAll(leaderless, error) },

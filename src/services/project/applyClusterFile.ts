@@ -4,9 +4,9 @@
  */
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { requireDone } from '../../client/actionResult.ts';
 import { registerSource } from '../../client/schemas/registerSource.ts';
 import { getRegistrationStatus } from '../../client/schemas/registrationStatus.ts';
-import { requireDone } from '../admin/actionResult.ts';
 import { type ConfigPlan, executeConfigChange, validateConfigChange } from '../admin/configChange.ts';
 import type { ClusterFile } from './clusterFile.ts';
 import {

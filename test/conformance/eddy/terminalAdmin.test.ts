@@ -53,6 +53,9 @@ describe('administration on the command line', () => {
     const [{ partitions, configs }] = await runJson('topic', 'describe', topic);
     assert.equal(partitions.length, 3);
     assert.deepEqual(configs, [{ name: 'max.message.bytes', value: '5000', source: 'dynamic-topic' }]);
+    const warned = await run(['topic', 'alter', topic, '--set', 'unclean.leader.election.enable=true']);
+    assert.deepEqual([warned.code, warned.stdout], [0, `Altered the topic ${topic}.\n`]);
+    assert.match(warned.stderr, /warning: this change can delete messages/);
     assert.deepEqual(await runJson('topic', 'delete', topic, '--yes'), [{ topic, deleted: true }]);
     await eventually('the topic to disappear', async () => !(await exists()) || undefined);
   }).timeout(60_000);

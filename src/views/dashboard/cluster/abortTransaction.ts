@@ -3,9 +3,9 @@
  * confirmation.
  */
 
+import { describeActionResult } from '../../../client/actionResult.ts';
 import type { OpenTransaction } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import { describeActionResult } from '../../../services/admin/actionResult.ts';
 import { executeTransactionAbort } from '../../../services/admin/transactionAbort.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 

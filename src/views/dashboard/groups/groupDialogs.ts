@@ -1,15 +1,16 @@
 /** The Delete Offsets, Remove Member and Delete Group dialogs. */
 
+import { describeActionResult } from '../../../client/actionResult.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import { executeGroupDeletion, planGroupDeletion } from '../../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../../client/groups/deleteOffsets.ts';
-import { createGroupPlan, type GroupPlan } from '../../../client/groups/groupPlan.ts';
+import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { isRemovable } from '../../../client/groups/members.ts';
 import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
 import type { GroupPartition } from '../../../client/model.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
+import { confirmGroupPlan } from './confirmGroupPlan.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
-import { confirmGroupPlan, warnOfPartialResult } from './planDialogs.ts';
 import { executeWhenEmpty } from './withGroupWait.ts';
 
 /** Deletes the group's offsets for one topic. Its offsets for other topics remain. */
@@ -45,10 +46,7 @@ export async function deleteOffsets(
     if (name !== 'NON_EMPTY_GROUP' && name !== 'GROUP_SUBSCRIBED_TO_TOPIC') throw error;
     return executeWhenEmpty(host, { service, group }, () => executeOffsetDeletion(service, plan));
   });
-  if (result === undefined) return;
-  if (result.outcome === 'outdated') return warnOfOutdatedPlan(host, plan);
-  if (result.outcome === 'partial') return warnOfPartialResult(host, plan, result);
-  void host.notify('info', l10n.t('Deleted the offsets of {0} for topic {1}.', group, topic));
+  if (result !== undefined) void host.notify(...describeActionResult(result, l10n));
 }
 
 export async function removeMember(
@@ -76,8 +74,7 @@ export async function removeMember(
   );
   const plan = { ...createGroupPlan(service, group), member: selected };
   if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
-  if ((await executeMemberRemoval(service, plan)) === 'outdated') return warnOfOutdatedPlan(host, plan);
-  void host.notify('info', l10n.t('Removed member {0} from {1}.', selected.clientId, group));
+  void host.notify(...describeActionResult(await executeMemberRemoval(service, plan), l10n));
 }
 
 export async function deleteGroup(host: HostDialogs, { service, group }: GroupTarget): Promise<void> {
@@ -95,19 +92,8 @@ export async function deleteGroup(host: HostDialogs, { service, group }: GroupTa
           'Its committed offsets are deleted. When its consumers start again, auto.offset.reset determines where they start.',
         );
   if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
-  const outcome = await executeWhenEmpty(host, { service, group }, () => executeGroupDeletion(service, plan));
-  if (outcome === 'outdated') warnOfOutdatedPlan(host, plan);
-  if (outcome === 'deleted') void host.notify('info', l10n.t('Deleted consumer group {0}.', group));
-}
-
-function warnOfOutdatedPlan(host: HostDialogs, { groupId }: GroupPlan): void {
-  void host.notify(
-    'warning',
-    host.l10n.t(
-      'Eddy did nothing, because group {0} has changed in the meantime. Check it and try again.',
-      groupId,
-    ),
-  );
+  const result = await executeWhenEmpty(host, { service, group }, () => executeGroupDeletion(service, plan));
+  if (result !== undefined) void host.notify(...describeActionResult(result, l10n));
 }
 
 /** Returns the committed offset, or the start offset for a share group. */

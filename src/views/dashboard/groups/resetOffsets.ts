@@ -1,11 +1,10 @@
 /** The Reset Offsets dialog. It prompts for the new position, shows a preview and applies it. */
+import { type ActionResult, describeActionResult } from '../../../client/actionResult.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
-import type { OffsetsResult } from '../../../client/groups/groupPlan.ts';
 import type { ResetRow, ResetTarget } from '../../../client/groups/offsetReset.ts';
 import { executeOffsetReset, planOffsetReset, type ResetPlan } from '../../../client/groups/resetOffsets.ts';
 import type { HostDialogs, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
-import { warnOfPartialResult } from './planDialogs.ts';
 import { promptForResetTarget } from './promptForResetTarget.ts';
 import { executeWhenEmpty } from './withGroupWait.ts';
 
@@ -34,7 +33,7 @@ async function previewAndReset(
   { service, group, topic }: GroupTarget & { readonly topic: string },
   target: ResetTarget,
   prompt: PromptOptions,
-): Promise<OffsetsResult['outcome'] | undefined> {
+): Promise<ActionResult['status'] | undefined> {
   const { l10n } = host;
   const info = findTopicInfo(await service.metadata([topic]), topic);
   if (info === undefined) throw new Error(l10n.t('Topic "{0}" does not exist.', topic));
@@ -56,12 +55,11 @@ async function previewAndReset(
   const result = await executeWhenEmpty(host, { service, group }, () =>
     executeOffsetReset(service, { ...plan, rows }),
   );
-  if (result?.outcome === 'partial') warnOfPartialResult(host, plan, result);
-  if (result?.outcome === 'complete') {
-    const summary = l10n.t('Offsets were reset. Partitions affected: {0}.', result.partitions.length);
-    void host.notify('info', [summary, ...omissions].join(' '));
-  }
-  return result?.outcome;
+  if (result === undefined || result.status === 'outdated') return result?.status;
+  const [severity, text] = describeActionResult(result, l10n);
+  // The result already names the partitions without a leader.
+  void host.notify(severity, [text, ...describeOmissions(host, { ...plan, leaderless: [] })].join(' '));
+  return result.status;
 }
 
 function describeOmissions({ l10n }: HostDialogs, { leaderless, uncommitted }: ResetPlan): readonly string[] {

@@ -4,7 +4,7 @@ import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { type SkipPlan, skipMessage } from '../../../client/groups/skipMessage.ts';
 import type { Subject } from '../../../cluster/diagnosis/rule.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
-import { confirmGroupPlan } from './planDialogs.ts';
+import { confirmGroupPlan } from './confirmGroupPlan.ts';
 import { withGroupWait } from './withGroupWait.ts';
 
 export async function confirmSkip(host: HostDialogs, plan: SkipPlan): Promise<boolean> {

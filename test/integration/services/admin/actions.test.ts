@@ -2,15 +2,18 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
+import { type ActionResult, describeActionResult } from '../../../../src/client/actionResult.ts';
+import { deleteAcls } from '../../../../src/client/admin/acls.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../../src/formats/protocol/messages/alterPartitionReassignments.ts';
 import { createTopicsApi } from '../../../../src/formats/protocol/messages/createTopics.ts';
+import { findCoordinatorApi } from '../../../../src/formats/protocol/messages/findCoordinator.ts';
 import { executeAclDeletion, planAclDeletion } from '../../../../src/services/admin/aclDeletion.ts';
-import { type ActionResult, describeActionResult } from '../../../../src/services/admin/actionResult.ts';
 import { executeConfigChange, planConfigChange } from '../../../../src/services/admin/configChange.ts';
 import { readResourceConfigs } from '../../../../src/services/admin/configResource.ts';
 import { executeMoveCancellation } from '../../../../src/services/admin/moveCancellation.ts';
@@ -172,6 +175,16 @@ describe('admin actions', () => {
     assert.equal((await executeAclDeletion(client.admin, current)).status, 'done');
   });
 
+  it('reports an ACL that matches the filter but was not deleted', async () => {
+    const matchingAcls = [{ errorCode: 0 }, { errorCode: errorCodes.UNKNOWN_SERVER_ERROR }];
+    mock.method(pool, 'request', async () => ({ filterResults: [{ errorCode: 0, matchingAcls }] }), {
+      times: 1,
+    });
+    await assert.rejects(deleteAcls({ pool }, { ...anonymousAcl, name: 'audit' }), {
+      name: 'UNKNOWN_SERVER_ERROR',
+    });
+  });
+
   it('does not delete a subject that has gained a version', async () => {
     const registry = new RegistryClient({ url: server.schemaRegistry?.url ?? assert.fail('no registry') });
     const register = (text: string) => registry.register('counts', { kind: 'AVRO', text, references: [] });
@@ -222,6 +235,14 @@ describe('admin actions', () => {
       assert.deepEqual(await countMessages('orders'), [0, 0]);
     });
 
+    it('translates the reason for a partition without a leader', async () => {
+      const result = await executePurge(client, await planPurge(client, 'orders'));
+      const [, text] = describeActionResult(result, {
+        t: (message, ...values) => l10n.t(message.toUpperCase(), ...values),
+      });
+      assert.match(text, /orders-2: NO LEADER IS AVAILABLE/);
+    });
+
     it('names the partition that an election left out', async () => {
       const { text } = electionSummary(await client.admin.electPreferredLeaders('orders'), l10n);
       assert.match(text, /down or not in sync: orders-2\./);
@@ -253,6 +274,14 @@ describe('admin actions', () => {
       const result = await executeTopicChange(client, { topic, partitionCount: 4 });
       assert.equal(toText(result), 'info: grown now has 4 partitions.');
       assert.equal((await executeTopicDeletion(client, [topic])).status, 'done');
+    });
+
+    // This test is the last one, because the second outage leaves no majority to elect a coordinator.
+    it('does not report that a transaction has ended while its coordinator is down', async () => {
+      const plan = (await client.admin.findOpenTransaction('payments')) ?? assert.fail('no transaction');
+      const { nodeId } = await pool.request(findCoordinatorApi, 'any', { key: 'payments', keyType: 1 });
+      server.killNode(nodeId);
+      await assert.rejects(executeTransactionAbort(client, plan), { retriable: true });
     });
   });
 });

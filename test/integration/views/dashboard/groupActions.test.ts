@@ -1,6 +1,8 @@
 /** Tests the group actions with real brokers, when a leader is down or a plan is outdated. */
+
 import assert from 'node:assert/strict';
-import { planGroupReset, requireCompleteResult } from '../../../../src/client/admin/groupOffsets.ts';
+import { requireDone } from '../../../../src/client/actionResult.ts';
+import { planGroupReset } from '../../../../src/client/admin/groupOffsets.ts';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { findTopicInfo } from '../../../../src/client/connection/metadata.ts';
 import { executeOffsetReset, planOffsetReset } from '../../../../src/client/groups/resetOffsets.ts';
@@ -66,12 +68,18 @@ describe('group actions', () => {
 
       const host = new ScriptedHost('Latest', 'OK', 'Delete', 'Delete');
       await resetOffsets(host, target);
-      assert.match(host.messages[0] ?? '', new RegExp(`^warning: .* 2 of 3 .* orders-${offline}: No leader`));
+      assert.match(
+        host.messages[0] ?? '',
+        new RegExp(`^warning: Completed only .* orders-${offline}: No leader`),
+      );
       // The coordinator does not describe a share partition without a leader.
       assert.deepEqual(await readOffsets(), type === 'share' ? [1, 1] : [1, 1, 1].with(offline, 0));
       const plan = await planOffsetReset(service, await service.describeGroup(group), request);
       const result = await executeOffsetReset(service, plan);
-      assert.throws(() => requireCompleteResult(plan, result), new RegExp(`Not changed: orders-${offline}`));
+      assert.throws(() => requireDone(result), {
+        name: 'NOT_COMPLETED',
+        message: new RegExp(`Not completed for orders-${offline}`),
+      });
 
       await deleteOffsets(host, target);
       assert.deepEqual(await readOffsets(), []);
@@ -101,7 +109,7 @@ describe('group actions', () => {
     await service.deleteTopics([topic]);
     await service.createTopic({ name: topic, partitions: 3, replicationFactor: 1 });
     const result = await executeOffsetReset(service, plan);
-    assert.throws(() => requireCompleteResult(plan, result), /did nothing/);
+    assert.throws(() => requireDone(result), /Nothing was changed/);
   });
 
   for (const [dialog, added] of [
@@ -114,7 +122,7 @@ describe('group actions', () => {
       const host = confirmAfter(() => service.admin.alterGroupOffsets(group, [added]));
       await dialog(host, target);
       assert.deepEqual(await readOffsets(), [0, 0]);
-      assert.match(host.messages.join(), /^warning: Eddy did nothing/);
+      assert.match(host.messages.join(), /^warning: Nothing was changed/);
     });
   }
 

@@ -1,9 +1,10 @@
 /** The result of executing a plan, and its text for the user. */
-import { englishLocalizer, type LocalizableText, type Localizer } from '../../base/localizer.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
-import type { PartitionResults } from '../../client/adminService.ts';
-import type { KafkaError } from '../../client/errors.ts';
-import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
+import { englishLocalizer, type LocalizableText, type Localizer } from '../base/localizer.ts';
+import type { TopicPartition } from '../base/topicPartition.ts';
+import { formatPartition } from '../cluster/diagnosis/clusterState.ts';
+import { errorCodes } from '../formats/protocol/errors.ts';
+import type { PartitionResults } from './adminService.ts';
+import { brokerError, KafkaError, localError } from './errors.ts';
 
 /** Only `done` has a summary, so a caller must check the status before it can report a success. */
 export type ActionResult =
@@ -20,6 +21,19 @@ interface ActionFailure {
   /** The name of the topic or partition. */
   readonly name: string;
   readonly error: KafkaError;
+}
+
+/** The failure of a partition without a leader. Eddy detects it, so its text can be translated. */
+export class LeaderlessError extends KafkaError {
+  readonly text: LocalizableText;
+
+  constructor(
+    text: LocalizableText = (l10n) =>
+      l10n.t('No leader is available. Try again when the brokers are running.'),
+  ) {
+    super(brokerError(errorCodes.LEADER_NOT_AVAILABLE, text(englishLocalizer)));
+    this.text = text;
+  }
 }
 
 /** Further names are only counted. */
@@ -43,12 +57,14 @@ export function fromPartitionResults(
 }
 
 /**
- * Ends a larger task if one of its actions did not complete.
- * @throws {Error} the first failure, or the reason why the plan is out of date
+ * Ends a command or a larger task if its action did not complete.
+ * @throws {KafkaError} the first failure if nothing was changed, or `NOT_COMPLETED` with the whole result
  */
 export function requireDone(result: ActionResult): void {
-  if (result.status === 'outdated') throw new Error(result.reason(englishLocalizer));
-  if (result.status === 'incomplete') throw result.failures[0].error;
+  if (result.status === 'done') return;
+  if (result.status === 'incomplete' && result.completed.length === 0) throw result.failures[0].error;
+  const [, message] = describeActionResult(result, englishLocalizer);
+  throw localError('NOT_COMPLETED', message);
 }
 
 /** Returns the arguments of a notification. */
@@ -61,7 +77,8 @@ export function describeActionResult(
     return ['warning', l10n.t('Nothing was changed. {0}', result.reason(l10n))];
   const namesByReason = new Map<string, string[]>();
   for (const { name, error } of result.failures) {
-    const reason = `${error.message} (${error.name})`;
+    const message = error instanceof LeaderlessError ? error.text(l10n) : error.message;
+    const reason = `${message} (${error.name})`;
     const names = namesByReason.get(reason) ?? [];
     names.push(name);
     namesByReason.set(reason, names);
