@@ -26,7 +26,7 @@ export interface TopicLimits {
  * cannot be read, for example without the DescribeConfigs permission, they impose no limit.
  */
 export async function fetchTopicLimits(service: ClusterService, topic: string): Promise<TopicLimits> {
-  const { topics, brokers } = await service.metadata();
+  const { topics, brokers } = await service.metadata([topic]);
   const partitionCount = topics.find(({ name }) => name === topic)?.partitions.length;
   const described = await (partitionCount === undefined
     ? service.admin.describeBrokerConfigs(brokers.slice(0, 1).map(({ id }) => id))
