@@ -23,10 +23,10 @@ export function aclActions(clusters: WindowClusters) {
       await admin.createAcls(acl, acl.operations);
       void showNotice('info', vscode.l10n.t('Created the ACL of {0}.', acl.principal));
     },
-    async 'eddy.acl.delete'({ service: { admin }, acl, l10n }) {
+    async 'eddy.acl.delete'({ service: { admin, profile }, acl, l10n }) {
       if (acl === undefined) return;
       const plan = await planAclDeletion(admin, acl);
-      if (!(await confirmDelete(plan))) return;
+      if (!(await confirmDelete(plan, profile.name))) return;
       void showNotice(...describeActionResult(await executeAclDeletion(admin, plan), l10n));
     },
   } satisfies Handlers;
@@ -40,9 +40,9 @@ async function notifyAclsDisabled(isEmbedded: boolean): Promise<void> {
     await vscode.commands.executeCommand('workbench.action.openSettings', 'eddy.cluster.authorizer');
 }
 
-async function confirmDelete({ acl, operations }: AclDeletionPlan): Promise<boolean> {
+async function confirmDelete({ acl, operations }: AclDeletionPlan, clusterName: string): Promise<boolean> {
   const { principal, name, isPrefix } = acl;
-  const detail = operations.join(', ');
+  const detail = `${operations.join(', ')}\n${vscode.l10n.t('Cluster: {0}', clusterName)}`;
   const action = vscode.l10n.t('Delete');
   const question = vscode.l10n.t('Delete the ACL of {0} on {1}?', principal, `${name}${isPrefix ? '*' : ''}`);
   return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
