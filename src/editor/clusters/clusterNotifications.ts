@@ -1,26 +1,27 @@
 /** Notifications for an embedded cluster that fails to start, stops unexpectedly or is restored. */
 
 import * as vscode from 'vscode';
+import type { DataStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import type { LifecycleNotice } from '../../services/clusters/embedded/lifecycleHost.ts';
-import type { DataPlace } from '../../services/clusters/embedded/savedDataStore.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 /** How long the status bar shows that the cluster was restored. */
 const restoredMessageMs = 10_000;
 
-/** @param savedPlace the place of the data that has survived, if any */
 export async function notifyLifecycle(
   notice: LifecycleNotice,
-  savedPlace: DataPlace | undefined,
+  data: DataStatus,
   log: vscode.LogOutputChannel,
 ): Promise<unknown> {
   switch (notice.kind) {
     case 'startFailed':
       log.error(`cluster did not start: ${notice.reason}`);
       return await notifyStartFailed(notice.reason, log);
+    case 'crashed':
+      return await offerRestart(notice.reason, data, log);
     case 'notSaved':
-      return await offerRestart(vscode.l10n.t('VS Code ended before the cluster was saved'), savedPlace, log);
+      return await offerRestart(vscode.l10n.t('VS Code ended before the cluster was saved'), data, log);
     case 'snapshotAdded':
       log.info(`moved saved data to the snapshot ${notice.name}`);
       return await showNotice(
@@ -53,35 +54,27 @@ export async function notifyStartFailed(reason: string, log: vscode.LogOutputCha
   else if (choice === showLog) log.show(true);
 }
 
-/** @param savedPlace the place of the data that has survived, if any */
-export async function offerRestart(
-  reason: string,
-  savedPlace: DataPlace | undefined,
-  log: vscode.LogOutputChannel,
-): Promise<void> {
+async function offerRestart(reason: string, data: DataStatus, log: vscode.LogOutputChannel): Promise<void> {
   log.error(`cluster ended: ${reason}`);
   const restart = vscode.l10n.t('Restart');
   const showLog = vscode.l10n.t('Show Log');
-  const choice = await vscode.window.showErrorMessage(describeExit(reason, savedPlace), restart, showLog);
+  const choice = await vscode.window.showErrorMessage(describeExit(reason, data), restart, showLog);
   if (choice === restart) await runCommand('eddy.cluster.start');
   else if (choice === showLog) log.show(true);
 }
 
-function describeExit(reason: string, savedPlace: DataPlace | undefined): string {
-  switch (savedPlace) {
-    case 'disk':
-      return vscode.l10n.t('The Kafka cluster stopped unexpectedly: {0}. Its stored data is kept.', reason);
-    case 'memory':
-      return vscode.l10n.t(
-        'The Kafka cluster stopped unexpectedly: {0}. The changes since its last start are lost.',
-        reason,
-      );
-    case undefined:
-      return vscode.l10n.t(
-        'The Kafka cluster stopped unexpectedly: {0}. Its topics and messages are lost.',
-        reason,
-      );
-  }
+function describeExit(reason: string, { hasLostChanges, savedData }: DataStatus): string {
+  if (!hasLostChanges)
+    return vscode.l10n.t('The Kafka cluster stopped unexpectedly: {0}. Its stored data is kept.', reason);
+  if (savedData?.some(({ place }) => place === 'memory'))
+    return vscode.l10n.t(
+      'The Kafka cluster stopped unexpectedly: {0}. The changes since its last start are lost.',
+      reason,
+    );
+  return vscode.l10n.t(
+    'The Kafka cluster stopped unexpectedly: {0}. Its topics and messages are lost.',
+    reason,
+  );
 }
 
 export function notifyRestored(log: vscode.LogOutputChannel): void {

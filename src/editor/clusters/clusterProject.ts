@@ -151,6 +151,20 @@ export class ClusterProject {
     }
   }
 
+  /** Returns the number of brokers that a restart would use, or undefined if it is unknown. */
+  async readBrokerCount(): Promise<number | undefined> {
+    if (this.#sources === undefined) return undefined;
+    const configured = { settings: readClusterSettings(), explicitSettings: listExplicitSettings() };
+    const path = findProjectFile(this.#dependencies.log);
+    try {
+      const selection = this.#confirmed ?? (await selectFile(path, undefined, false));
+      return planStart({ ...this.#sources, ...configured, ...selection }).options.ports.length;
+    } catch {
+      // The start reports the invalid configuration.
+      return undefined;
+    }
+  }
+
   /** Prompts if the system has denied the registry's port. Returns true if later starts use another one. */
   async replaceDeniedRegistryPort(status: ClusterStatus): Promise<boolean> {
     const port =

@@ -36,7 +36,7 @@ import type { LoadedClusterFile } from '../../services/project/loadClusterFile.t
 import { withStartupMarker } from '../../services/project/startupMarker.ts';
 import { createClusterWorker } from '../../services/threads/controlChannel.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
-import { notifyLifecycle, notifyRestored, offerRestart } from './clusterNotifications.ts';
+import { notifyLifecycle, notifyRestored } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
 import { createConnection, localProfile } from './createConnection.ts';
 import { lifecyclePrompts } from './lifecyclePrompts.ts';
@@ -55,7 +55,6 @@ export class LocalCluster implements vscode.Disposable {
   readonly #log: vscode.LogOutputChannel;
   readonly #embedded: EmbeddedCluster;
   readonly #storageWarnings: StorageWarnings;
-  readonly #runTracker: RunTracker;
   readonly #lifecycle: ClusterLifecycle;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
@@ -79,7 +78,7 @@ export class LocalCluster implements vscode.Disposable {
     this.storagePaths = storagePaths;
     this.#log = log;
     this.project = new ClusterProject(dependencies, () => this.#statusChanged.fire());
-    this.#runTracker = new RunTracker(storagePaths, workspaceState);
+    const runTracker = new RunTracker(storagePaths, workspaceState);
     this.#storageWarnings = new StorageWarnings(log, () =>
       this.#runStart('restart', { previous: this.#lifecycle.options, restoresStrays: true }),
     );
@@ -88,12 +87,7 @@ export class LocalCluster implements vscode.Disposable {
       () => this.#update(),
       (line, loss) => this.#storageWarnings.log(line, loss),
     );
-    this.#lifecycle = new ClusterLifecycle(
-      this.#embedded,
-      storagePaths,
-      this.#runTracker,
-      this.#createHost(),
-    );
+    this.#lifecycle = new ClusterLifecycle(this.#embedded, storagePaths, runTracker, this.#createHost());
     this.#update();
     void this.#trackStart(this.#lifecycle.open());
   }
@@ -111,8 +105,9 @@ export class LocalCluster implements vscode.Disposable {
         ? { kind: 'attached', ...cluster, services: this.#attachedControl }
         : { kind: 'gone', owner: cluster.owner };
     }
-    if (state.kind === 'stopped')
-      return { ...state, savedData: this.#lifecycle.savedData, conflict: this.#conflict };
+    const { savedData, hasLostChanges } = this.#lifecycle;
+    if (state.kind === 'stopped') return { ...state, savedData, hasLostChanges, conflict: this.#conflict };
+    if (state.kind === 'failed') return { ...state, savedData, hasLostChanges };
     return state.kind === 'running' ? { ...state, bootstrapServers: this.#embedded.bootstrapServers } : state;
   }
 
@@ -283,6 +278,7 @@ export class LocalCluster implements vscode.Disposable {
     return {
       ...lifecyclePrompts,
       readConfiguredPlace,
+      readConfiguredBrokerCount: () => this.project.readBrokerCount(),
       plan: (request) => this.#plan(request),
       launch: (options, start) => {
         const startup = { file: this.project.file, options, log: (line: string) => this.#log.warn(line) };
@@ -295,7 +291,7 @@ export class LocalCluster implements vscode.Disposable {
         this.#attach({ bootstrapServers, owner, schemaRegistry });
       },
       showPortConflict: (port, options) => this.#showPortConflict(port, options),
-      notify: (notice) => void notifyLifecycle(notice, this.#lifecycle.savedPlace, this.#log),
+      notify: (notice) => void notifyLifecycle(notice, this.#lifecycle, this.#log),
       onDidChangeSavedData: () => this.#statusChanged.fire(),
     };
   }
@@ -385,10 +381,8 @@ export class LocalCluster implements vscode.Disposable {
     }
     if (status.kind !== this.#lastStatusKind) {
       void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
-      if (status.kind === 'failed' && this.#lastStatusKind === 'running') {
-        void this.#runTracker.markEnded();
-        void offerRestart(status.reason, this.#lifecycle.savedPlace, this.#log);
-      }
+      if (status.kind === 'failed' && this.#lastStatusKind === 'running')
+        this.#lifecycle.reportCrash(status.reason);
       this.#lastStatusKind = status.kind;
     }
     this.#statusChanged.fire();

@@ -34,6 +34,8 @@ interface Launch extends LaunchOptions {
   /** Aborted when the window closes. */
   readonly signal: AbortSignal;
   readonly isRestart: boolean;
+  /** The user's choice for the data of the running cluster, if the number of brokers has changed. */
+  brokerChoice?: 'keep' | 'delete' | undefined;
 }
 
 export class ClusterLifecycle {
@@ -46,6 +48,7 @@ export class ClusterLifecycle {
   #commands = new AbortController();
   #options: ServerOptions | undefined;
   #savedData: readonly SavedData[] = [];
+  #hasLostChanges = false;
 
   constructor(embedded: EmbeddedCluster, paths: ClusterDataPaths, tracker: RunTracker, host: LifecycleHost) {
     this.#embedded = embedded;
@@ -71,10 +74,16 @@ export class ClusterLifecycle {
     return this.#savedData;
   }
 
-  /** The place of the last cluster, if it has saved data there. */
-  get savedPlace(): DataPlace | undefined {
-    if (this.options?.storage !== undefined) return 'disk';
-    return this.savedData.find(({ place }) => place === 'memory')?.place;
+  /** True after a cluster in memory has crashed, until it runs again or its data is deleted. */
+  get hasLostChanges(): boolean {
+    return this.#hasLostChanges;
+  }
+
+  /** Call this when the running cluster has ended unexpectedly. */
+  reportCrash(reason: string): void {
+    this.#hasLostChanges = this.#options?.storage === undefined;
+    void this.#tracker.markEnded();
+    this.#host.notify({ kind: 'crashed', reason });
   }
 
   /** Reads the saved data, and resumes the previous window's cluster. Call this before any command. */
@@ -82,7 +91,11 @@ export class ClusterLifecycle {
     return this.#enqueue(async (signal) => {
       await this.#refreshSavedData();
       const previous = await this.#tracker.findPrevious();
-      if (previous.kind === 'lost') this.#host.notify({ kind: 'notSaved' });
+      if (previous.kind === 'lost') {
+        this.#hasLostChanges = true;
+        this.#host.onDidChangeSavedData();
+        this.#host.notify({ kind: 'notSaved' });
+      }
       if (previous.kind === 'fresh') await this.#runCommand('start', { previous: previous.options }, signal);
     });
   }
@@ -113,12 +126,25 @@ export class ClusterLifecycle {
     const steps = lifecycleTable[command][this.state];
     // Another window may have changed the data while this one was attached to its cluster.
     if (steps.length === 0) await this.#refreshSavedData();
+    const restartsWithData = steps.includes('save') && steps.includes('launch');
+    if (restartsWithData && !(await this.#confirmBrokerCount(launch))) return;
     for (const step of steps) {
       if (signal.aborted) return;
       await this.#runStep(step, launch).finally(() => this.#refreshSavedData());
       // Either the last step has started the cluster, or the user has cancelled its stop.
       if (this.#embedded.state.kind === 'running') return;
     }
+  }
+
+  /** Prompts while the cluster still runs. Returns false if the user cancels. */
+  async #confirmBrokerCount(launch: Launch): Promise<boolean> {
+    if (launch.previous !== undefined || this.#options === undefined) return true;
+    const runningCount = this.#options.ports.length;
+    const configuredCount = await this.#host.readConfiguredBrokerCount();
+    if (launch.signal.aborted) return false;
+    if (configuredCount === undefined || configuredCount === runningCount) return true;
+    launch.brokerChoice = await this.#host.chooseBrokerCount(runningCount, configuredCount);
+    return launch.brokerChoice !== undefined;
   }
 
   async #refreshSavedData(): Promise<void> {
@@ -138,6 +164,7 @@ export class ClusterLifecycle {
         return await this.#embedded.stop(true);
       case 'deleteSaved':
         for (const place of dataPlaces) await this.#store.delete(place);
+        this.#hasLostChanges = false;
         // The saved data may have caused the last failure.
         return await this.#runStep('dismiss', launch);
       case 'discard':
@@ -165,7 +192,9 @@ export class ClusterLifecycle {
     for (const place of dataPlaces) {
       const bootstrapServers = await requestHandOver(getPlaceDirectory(this.#paths, place));
       launch.signal.throwIfAborted();
-      if (bootstrapServers.length > 0) return await this.#host.attach(bootstrapServers, place);
+      if (bootstrapServers.length === 0) continue;
+      this.#hasLostChanges = false;
+      return await this.#host.attach(bootstrapServers, place);
     }
     const place = await this.#placeData(launch);
     if (place === undefined) return;
@@ -180,7 +209,8 @@ export class ClusterLifecycle {
   }
 
   /** Moves the saved data to the configured place. Returns its place, or undefined if the user cancels. */
-  async #placeData({ previous, signal }: Launch): Promise<DataPlace | undefined> {
+  async #placeData(launch: Launch): Promise<DataPlace | undefined> {
+    const { previous, signal } = launch;
     const target = this.#host.readConfiguredPlace();
     // A reload does not prompt for data that an earlier version has left in the other place.
     if (previous !== undefined && getDataPlace(previous) === target) return target;
@@ -191,6 +221,8 @@ export class ClusterLifecycle {
     if (other === undefined) return target;
     let chosen = configured === undefined ? other.place : await this.#host.chooseData(configured, other);
     if (chosen === undefined) return undefined;
+    // The permission to delete one cluster does not apply to the other one.
+    if (chosen !== (this.#options && getDataPlace(this.#options))) launch.brokerChoice = undefined;
     try {
       await this.#requireUnlocked(signal);
       await this.#rescueDisplacedSave();
@@ -271,6 +303,7 @@ export class ClusterLifecycle {
     const result = await this.#embedded.start(options);
     const { state } = this.#embedded;
     if (state.kind === 'running') {
+      this.#hasLostChanges = false;
       this.#options = { ...options, ports: state.nodes.map(({ port }) => port) };
       await this.#tracker.markRunning(this.#options);
     }
@@ -279,7 +312,8 @@ export class ClusterLifecycle {
 
   async #resolveBrokerCount(storedCount: number, options: ServerOptions, launch: Launch): Promise<void> {
     const place = getDataPlace(options);
-    const choice = await this.#host.chooseBrokerCount(storedCount, options.ports.length);
+    const choice =
+      launch.brokerChoice ?? (await this.#host.chooseBrokerCount(storedCount, options.ports.length));
     if (choice === undefined) return;
     if (choice === 'keep') return await this.#start({ place, brokerCount: storedCount }, launch);
     await this.#requireUnlocked(launch.signal);

@@ -24,9 +24,15 @@ export interface PortConflict {
   readonly isLocalEddy?: boolean;
 }
 
-export interface StoppedStatus {
-  readonly kind: 'stopped';
+/** The data of a cluster that is not running. */
+export interface DataStatus {
   readonly savedData?: readonly SavedData[];
+  /** True if a cluster in memory has crashed, so that only its last save remains. */
+  readonly hasLostChanges?: boolean;
+}
+
+export interface StoppedStatus extends DataStatus {
+  readonly kind: 'stopped';
   readonly conflict?: PortConflict | undefined;
 }
 
@@ -49,7 +55,7 @@ export type ClusterStatus =
     })
   /** The attached cluster has been stopped by its owner. */
   | { readonly kind: 'gone'; readonly owner: string }
-  | { readonly kind: 'failed'; readonly reason: string };
+  | (DataStatus & { readonly kind: 'failed'; readonly reason: string });
 
 /** Returns no nodes unless an Eddy cluster runs in this window or is attached. */
 export function getServiceStatus(status: ClusterStatus): ServiceStatus {

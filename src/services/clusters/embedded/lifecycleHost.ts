@@ -13,6 +13,7 @@ export interface PlanRequest {
 
 export type LifecycleNotice =
   | { readonly kind: 'startFailed'; readonly reason: string }
+  | { readonly kind: 'crashed'; readonly reason: string }
   /** A step of a move has failed. No data is lost, and the cluster starts in `place`. */
   | { readonly kind: 'notMoved'; readonly place: DataPlace; readonly reason: string }
   | { readonly kind: 'snapshotAdded'; readonly name: string }
@@ -27,6 +28,8 @@ export type UnavailablePort = Extract<StartResult, { readonly kind: 'portUnavail
  */
 export interface LifecycleHost {
   readConfiguredPlace(): DataPlace;
+  /** Unlike `plan`, it never prompts or notifies. Returns undefined if the configuration is invalid. */
+  readConfiguredBrokerCount(): Promise<number | undefined>;
   /** Returns undefined if the user cancels, or after it has reported an invalid configuration. */
   plan(request: PlanRequest): Promise<ServerOptions | undefined>;
   /** Calls `start`, and applies the cluster file if the cluster then runs. */

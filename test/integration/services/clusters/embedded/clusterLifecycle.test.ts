@@ -137,13 +137,20 @@ describe('ClusterLifecycle', () => {
       it('prompts before another number of brokers, and deletes only on request', async () => {
         await startWith(place);
         window.settings.brokers = 2;
+        const { options } = window.lifecycle;
         assert.deepEqual(await window.run('restart'), ['1 or 2 brokers']);
+        await assertRuns(place);
+        assert.equal(window.lifecycle.options, options, 'Cancel has restarted the cluster');
+        await window.run('stop');
+        assert.deepEqual(await window.run('start'), ['1 or 2 brokers']);
         assert.deepEqual([window.lifecycle.state, listPlaces()], ['stopped', [place]]);
         window.choices.brokers = 'keep';
         await window.run('start');
         await assertRuns(place);
+        assert.deepEqual(await window.run('restart'), ['1 or 2 brokers']);
+        await assertRuns(place);
         window.choices.brokers = 'delete';
-        await window.run('restart');
+        assert.deepEqual(await window.run('restart'), ['1 or 2 brokers']);
         assert.deepEqual([window.lifecycle.options?.ports.length, await window.client.topics()], [2, []]);
       });
 
@@ -231,8 +238,10 @@ describe('ClusterLifecycle', () => {
     await window.client.produce('orders', ['b']);
     await faults.killDuring(0, async () => {});
     assert.deepEqual(await window.open(), ['notSaved']);
+    assert.equal(window.lifecycle.hasLostChanges, true);
     writeFileSync(`${window.paths.memoryFile}.tmp`, 'half a file');
     assert.match((await window.run('start')).join(), /^lost: the last save was interrupted/);
+    assert.equal(window.lifecycle.hasLostChanges, false);
     await assertRuns('memory');
   });
 

@@ -83,6 +83,7 @@ export class TestWindow {
     };
     return {
       readConfiguredPlace: () => this.settings.place,
+      readConfiguredBrokerCount: async () => this.settings.brokers,
       plan: async (request) => this.#plan(request),
       launch: (_, start) => start(),
       attach: (servers) => show(`attach ${servers}`, undefined),
