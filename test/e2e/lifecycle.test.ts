@@ -134,12 +134,15 @@ describe('lifecycle of the embedded cluster', function () {
     await assertContinues();
   });
 
-  it('keeps the data at Enter if the number of brokers has changed', async () => {
+  it('keeps running at Cancel, and keeps the data at Enter, if the number of brokers has changed', async () => {
     // The notification for the persistence shows that the extension has received both settings.
     changeSettings({ 'eddy.cluster.persistence': 'memory', 'eddy.cluster.brokers': 2 });
     await toast('from disk to memory').waitFor();
     await runCommand(page, 'Eddy: Restart Cluster');
-    await pressEnter('The number of brokers has changed from 3 to 2.', 'brokers');
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+    await assertContinues();
+    await runCommand(page, 'Eddy: Restart Cluster');
+    await waitForStop(() => pressEnter('The number of brokers has changed from 3 to 2.', 'brokers'));
     await assertContinues();
   });
 

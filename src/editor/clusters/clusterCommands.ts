@@ -41,6 +41,7 @@ export function registerClusterCommands(
     'eddy.cluster.attach': () => clusters.local.attachToPortOwner(),
     'eddy.cluster.useOtherPorts': () =>
       withViewProgress(() => clusters.local.start({ usesOtherPorts: true })),
+    'eddy.cluster.keepOnDisk': () => keepOnDisk(clusters),
     'eddy.cluster.openPortSetting': () =>
       vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`),
     'eddy.cluster.menu': () => showMenu(clusters),
@@ -75,6 +76,20 @@ function createStatusBarItem(clusters: WindowClusters): vscode.Disposable {
   const listener = clusters.onDidChangeStatus(showCurrent);
   item.show();
   return vscode.Disposable.from(item, listener);
+}
+
+/** Turns persistence on for this workspace. If the cluster runs, `watchRestartSettings` offers the restart. */
+async function keepOnDisk({ local }: WindowClusters): Promise<void> {
+  const setting = `${clusterSection}.persistence`;
+  if (vscode.workspace.workspaceFolders === undefined || !vscode.workspace.isTrusted) {
+    // Only the user setting applies here. It affects all workspaces, so the user must change it.
+    await vscode.commands.executeCommand('workbench.action.openSettings', setting);
+    return;
+  }
+  await vscode.workspace
+    .getConfiguration()
+    .update(setting, 'workspace', vscode.ConfigurationTarget.Workspace);
+  await withViewProgress(() => local.start());
 }
 
 async function discardAndStop(clusters: WindowClusters): Promise<void> {

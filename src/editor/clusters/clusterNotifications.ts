@@ -5,6 +5,7 @@ import type { DataStatus } from '../../services/clusters/embedded/clusterStatus.
 import type { LifecycleNotice } from '../../services/clusters/embedded/lifecycleHost.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 
 /** How long the status bar shows that the cluster was restored. */
 const restoredMessageMs = 10_000;
@@ -58,15 +59,25 @@ async function offerRestart(reason: string, data: DataStatus, log: vscode.LogOut
   log.error(`cluster ended: ${reason}`);
   const restart = vscode.l10n.t('Restart');
   const showLog = vscode.l10n.t('Show Log');
-  const choice = await vscode.window.showErrorMessage(describeExit(reason, data), restart, showLog);
+  const keepOnDisk = vscode.l10n.t('Keep Cluster on Disk');
+  const actions = data.hasLostChanges ? [restart, keepOnDisk, showLog] : [restart, showLog];
+  const choice = await vscode.window.showErrorMessage(describeExit(reason, data), ...actions);
   if (choice === restart) await runCommand('eddy.cluster.start');
+  else if (choice === keepOnDisk) await runCommand('eddy.cluster.keepOnDisk');
   else if (choice === showLog) log.show(true);
 }
 
 function describeExit(reason: string, { hasLostChanges, savedData }: DataStatus): string {
   if (!hasLostChanges)
     return vscode.l10n.t('The Kafka cluster stopped unexpectedly: {0}. Its stored data is kept.', reason);
-  if (savedData?.some(({ place }) => place === 'memory'))
+  const lastSave = savedData?.find(({ place }) => place === 'memory');
+  if (lastSave?.summary !== undefined)
+    return vscode.l10n.t(
+      'The Kafka cluster stopped unexpectedly: {0}. The changes since {1} are lost.',
+      reason,
+      vsCodeDialogs.l10n.dateTime(lastSave.summary.savedAtMs),
+    );
+  if (lastSave !== undefined)
     return vscode.l10n.t(
       'The Kafka cluster stopped unexpectedly: {0}. The changes since its last start are lost.',
       reason,

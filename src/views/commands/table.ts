@@ -376,6 +376,7 @@ export const commandTable = {
   // Internal commands, for tree rows, links, lenses and quick fixes.
   'eddy.cluster.attach': {},
   'eddy.cluster.useOtherPorts': {},
+  'eddy.cluster.keepOnDisk': {},
   'eddy.cluster.openPortSetting': {},
   'eddy.topic.reveal': {},
   'eddy.schemas.retry': { target: 'registry' },

@@ -38,7 +38,7 @@ import { pendingChangeNodes } from './pendingChangeItems.ts';
 import { topicPublisherNodes } from './publisherItems.ts';
 import { schemasNode, topicSubjectNodes, unavailablePortNode } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
-import { stoppedClusterRows } from './stoppedClusterRows.ts';
+import { recoveryRows, stoppedClusterRows } from './stoppedClusterRows.ts';
 import type { StreamsTopics } from './streamsTopics.ts';
 import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
@@ -106,7 +106,7 @@ function embeddedTree(state: ExplorerState, l10n: FormattingLocalizer): readonly
     case 'starting':
       return [noticeNode('starting', { label: l10n.t('Starting the cluster…'), icon: 'loading~spin' })];
     case 'failed':
-      return [failedRow(status.reason, l10n)];
+      return [failedRow(status.reason, l10n), ...recoveryRows(status, l10n)];
     case 'gone':
       return [ownerStoppedRow(status.owner, l10n)];
     case 'running':

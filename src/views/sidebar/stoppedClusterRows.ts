@@ -1,6 +1,10 @@
 /** Builds the rows of the stopped embedded cluster: its saved data, a port conflict, and what to do next. */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { PortConflict, StoppedStatus } from '../../services/clusters/embedded/clusterStatus.ts';
+import type {
+  DataStatus,
+  PortConflict,
+  StoppedStatus,
+} from '../../services/clusters/embedded/clusterStatus.ts';
 import type { SavedData } from '../../services/clusters/embedded/savedDataStore.ts';
 import type { CommandId } from '../commands/table.ts';
 import { joinLabels } from './labels.ts';
@@ -13,23 +17,44 @@ export interface ConflictChoice {
   readonly command: CommandId;
 }
 
-/** Returns no rows if there is no saved topic and no conflict, so that VS Code shows the welcome view. */
-export function stoppedClusterRows(
-  { savedData = [], conflict }: StoppedStatus,
-  l10n: FormattingLocalizer,
-): readonly TreeNode[] {
+/** Returns no rows without a saved topic, a conflict or a crash, so that VS Code shows the welcome view. */
+export function stoppedClusterRows(status: StoppedStatus, l10n: FormattingLocalizer): readonly TreeNode[] {
+  const { savedData = [], conflict, hasLostChanges } = status;
   const savedRows = savedData.map((data) => savedDataRow(data, l10n));
   if (conflict !== undefined) return [...conflictRows(conflict, l10n), ...savedRows];
+  if (hasLostChanges) {
+    const crashRow = noticeNode('crash', {
+      label: l10n.t('The cluster stopped unexpectedly'),
+      icon: 'warning',
+      color: 'list.warningForeground',
+    });
+    return [crashRow, ...recoveryRows(status, l10n)];
+  }
   if (savedData.every(({ summary }) => summary?.counts?.topics === 0)) return [];
-  return [
-    noticeNode('start', { label: l10n.t('Start Cluster'), icon: 'play', command: 'eddy.cluster.start' }),
-    ...savedRows,
-    noticeNode('delete', {
-      label: l10n.t('Delete Stored Data…'),
-      icon: 'trash',
-      command: 'eddy.cluster.deleteData',
+  return [startRow(l10n), ...savedRows, deleteRow(l10n)];
+}
+
+/** Returns the remaining data and the next steps, if a cluster in memory has crashed. */
+export function recoveryRows(
+  { savedData = [], hasLostChanges }: DataStatus,
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
+  if (!hasLostChanges) return [];
+  const rows = [
+    noticeNode('last save', { label: describeLastSave(savedData, l10n), icon: 'history' }),
+    ...savedData.map((data) => savedDataRow(data, l10n)),
+    startRow(l10n),
+    noticeNode('keep on disk', {
+      label: l10n.t('Keep Cluster on Disk'),
+      tooltip: l10n.t(
+        'A cluster on disk keeps its messages in a crash. This changes the setting eddy.cluster.persistence.',
+      ),
+      icon: 'save',
+      command: 'eddy.cluster.keepOnDisk',
     }),
   ];
+  if (savedData.length > 0) rows.push(deleteRow(l10n));
+  return rows;
 }
 
 /** Returns the alternatives to another start. The view and the notification offer the same ones. */
@@ -53,6 +78,25 @@ export function listConflictChoices(
 export function describeSavedData(data: SavedData, l10n: FormattingLocalizer): string {
   const place = data.place === 'disk' ? l10n.t('On disk') : l10n.t('Saved from memory');
   return joinLabels([place, formatCounts(data, l10n), data.summary && l10n.dateTime(data.summary.savedAtMs)]);
+}
+
+function describeLastSave(savedData: readonly SavedData[], l10n: FormattingLocalizer): string {
+  const lastSave = savedData.find(({ place }) => place === 'memory');
+  if (lastSave === undefined) return l10n.t('Its data was not saved');
+  if (lastSave.summary === undefined) return l10n.t('Data from before its last start');
+  return l10n.t('Data from {0}', l10n.dateTime(lastSave.summary.savedAtMs));
+}
+
+function startRow(l10n: FormattingLocalizer): TreeNode {
+  return noticeNode('start', { label: l10n.t('Start Cluster'), icon: 'play', command: 'eddy.cluster.start' });
+}
+
+function deleteRow(l10n: FormattingLocalizer): TreeNode {
+  return noticeNode('delete', {
+    label: l10n.t('Delete Stored Data…'),
+    icon: 'trash',
+    command: 'eddy.cluster.deleteData',
+  });
 }
 
 function conflictRows(conflict: PortConflict, l10n: FormattingLocalizer): readonly TreeNode[] {

@@ -40,6 +40,30 @@ describe('stoppedClusterRows', () => {
     ]);
   });
 
+  it('shows the time of the data after a crash, and offers to keep the cluster on disk', () => {
+    assert.deepEqual(listRows({ hasLostChanges: true, savedData: [inMemory] }), [
+      ['The cluster stopped unexpectedly', undefined],
+      [`Data from ${l10n.dateTime(0)}`, undefined],
+      ['Saved · 1 topic · 1,200 messages', undefined],
+      ['Start Cluster', 'eddy.cluster.start'],
+      ['Keep Cluster on Disk', 'eddy.cluster.keepOnDisk'],
+      ['Delete Stored Data…', 'eddy.cluster.deleteData'],
+    ]);
+  });
+
+  it('shows no time after a crash if there is no save, or its time is unknown', () => {
+    const readLabel = (savedData: SavedData[]) => listRows({ hasLostChanges: true, savedData })[1]?.[0];
+    assert.equal(readLabel([]), 'Its data was not saved');
+    assert.equal(readLabel([{ ...inMemory, summary: undefined }]), 'Data from before its last start');
+  });
+
+  it('shows the remaining data below a failure only if changes were lost', () => {
+    const status = { kind: 'failed', reason: 'out of memory', savedData: [inMemory] } as const;
+    assert.equal(buildTree({ status }).length, 1);
+    const [, lastSave] = buildTree({ status: { ...status, hasLostChanges: true } });
+    assert.equal(lastSave?.view.label, `Data from ${l10n.dateTime(0)}`);
+  });
+
   it('mentions the expiry only for data that expires', () => {
     for (const expires of [true, false]) {
       const [, row] = stoppedClusterRows({ kind: 'stopped', savedData: [{ ...inMemory, expires }] }, l10n);
