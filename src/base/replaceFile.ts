@@ -6,7 +6,6 @@ import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { rename, renameSync, rm, rmSync, writeFile } from './retryingFs.ts';
-import { retryWhileBusySync } from './retryWhileBusy.ts';
 
 type Contents = string | Uint8Array;
 
@@ -39,7 +38,7 @@ export async function replaceFileWith(
 export function replaceFileSync(path: string, contents: Contents, options: ReplaceOptions = {}): void {
   const temporaryPath = createTemporaryPath(path);
   try {
-    retryWhileBusySync(() => writeFileSync(temporaryPath, contents, options));
+    writeFileSync(temporaryPath, contents, { ...options, flag: 'wx' });
     renameSync(temporaryPath, path);
   } catch (error) {
     try {
@@ -51,10 +50,15 @@ export function replaceFileSync(path: string, contents: Contents, options: Repla
   }
 }
 
+/** Returns true for the name of a temporary file. Such a file remains if the process ends during a write. */
+export function isTemporaryFileName(name: string): boolean {
+  return /^eddy-[\da-f-]{36}\.tmp$/.test(name);
+}
+
 /**
  * The name is unique, because several windows can write the same file. It omits the file's name, which may
  * already have the maximum length.
  */
 function createTemporaryPath(path: string): string {
-  return join(dirname(path), `${randomUUID()}.tmp`);
+  return join(dirname(path), `eddy-${randomUUID()}.tmp`);
 }

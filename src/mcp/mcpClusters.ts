@@ -1,6 +1,7 @@
 /** Resolves cluster names to connections. It joins the editor's cluster, or starts one for this server. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { TaskQueue } from '../base/taskQueue.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { ClusterProfile, ClusterSecurity } from '../client/model.ts';
@@ -61,7 +62,7 @@ export class McpClusters {
   #embedded: EmbeddedCluster | undefined;
   #file: LoadedClusterFile | undefined;
   /** Selections run one at a time, so that concurrent calls start only one cluster. */
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(sources: ClusterSources, secrets: Secrets) {
     this.#sources = sources;
@@ -86,9 +87,7 @@ export class McpClusters {
   select(mode: 'current'): Promise<EmbeddedCluster | undefined>;
   select(mode: Exclude<SelectionMode, 'current'>): Promise<EmbeddedCluster>;
   select(mode: SelectionMode): Promise<EmbeddedCluster | undefined> {
-    const selection = this.#queue.then(() => this.#select(mode));
-    this.#queue = selection.catch(() => {});
-    return selection;
+    return this.#queue.run(() => this.#select(mode));
   }
 
   /** Reads the current content of a cluster file, and registers the project's secrets. */
@@ -107,7 +106,7 @@ export class McpClusters {
   }
 
   async close(): Promise<void> {
-    await this.#queue;
+    await this.#queue.settled();
     await Promise.all([this.#embedded?.close(), ...this.remotes.map(({ service }) => service.close())]);
   }
 

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { keptMessagesPath } from '../../base/projectPaths.ts';
 import { readSmallFile } from '../../base/readSmallFile.ts';
+import { TaskQueue } from '../../base/taskQueue.ts';
 import type {
   CodeLocation,
   DeclaredPayload,
@@ -141,9 +142,10 @@ export class FolderScan {
   /** The last completed scan. The analysis of an unsaved text uses its information about the other files. */
   #lastScan: TextContext | undefined;
   #scannedFiles: ScannedUses | undefined;
-  #latestScanPromise: Promise<unknown> | undefined;
+  /** Scans share the file records, so they run one after the other. */
+  readonly #scanQueue = new TaskQueue();
   /** The checks run in order, so that an old result never arrives after a newer one. */
-  #latestCheckPromise: Promise<unknown> | undefined;
+  readonly #checkQueue = new TaskQueue();
 
   constructor(folder: string, grammars: Grammars, options: FolderScanOptions = {}) {
     this.#folder = folder;
@@ -172,26 +174,24 @@ export class FolderScan {
   /** Rejects with the signal's reason if it is aborted. The next scan reuses the finished analyses. */
   async scan(options: ScanOptions = {}): Promise<FolderScanResult> {
     const result = await this.#enqueueScan(options);
-    // The check runs outside the queue, so that a request for a sample does not wait for it.
+    // The check runs in its own queue, so that a request for a sample does not wait for it.
     const scanned = this.#scannedFiles as ScannedUses;
-    const check = Promise.allSettled([this.#latestCheckPromise]).then(() =>
+    const unhandled = await this.#checkQueue.run(() =>
       findUnhandledTypes(scanned, this.#grammars, options.signal),
     );
-    this.#latestCheckPromise = check;
-    return { ...result, unhandled: await check };
+    return { ...result, unhandled };
   }
 
   #enqueueScan(options: ScanOptions): Promise<FolderScanResult> {
-    // Scans share the file records, so they run one after the other.
-    const result = Promise.allSettled([this.#latestScanPromise])
-      .then(() => this.#scan(options))
-      .catch((error: unknown) => {
+    return this.#scanQueue.run(async () => {
+      try {
+        return await this.#scan(options);
+      } catch (error) {
         // The next process continues a cancelled scan.
         if (options.signal?.aborted && this.#records) this.#options.cache?.save(this.#records);
         throw error;
-      });
-    this.#latestScanPromise = result;
-    return result;
+      }
+    });
   }
 
   /** Reads the message types at a use of a topic, from the saved files. It scans the folder if necessary. */
@@ -225,7 +225,7 @@ export class FolderScan {
 
   /** Waits for a running scan, because it may follow a change of the listener. */
   async #getScannedFiles(options: ScanOptions): Promise<ScannedUses> {
-    await Promise.allSettled([this.#latestScanPromise]);
+    await this.#scanQueue.settled();
     if (this.#scannedFiles === undefined) await this.#enqueueScan(options);
     return this.#scannedFiles as ScannedUses;
   }

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { errorMessage } from '../../base/errors.ts';
 import { makeDirectory } from '../../base/makeDirectory.ts';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
-import { writeFile } from '../../base/retryingFs.ts';
+import { replaceFile } from '../../base/replaceFile.ts';
+import { TaskQueue } from '../../base/taskQueue.ts';
 import type { FocusStore } from '../../services/clusters/live/clusterFocus.ts';
 
 const maxFileBytes = 1_000_000;
@@ -21,7 +22,7 @@ export function openFocusStore(folder: string, warn: (message: string) => void):
       return undefined;
     }
   };
-  let lastWrite = Promise.resolve();
+  const writeQueue = new TaskQueue();
   return {
     get(key) {
       if (!values.has(key)) values.set(key, read(toPath(key)));
@@ -29,13 +30,14 @@ export function openFocusStore(folder: string, warn: (message: string) => void):
     },
     update(key, value) {
       values.set(key, value);
-      lastWrite = lastWrite
-        .then(() => makeDirectory(folder))
-        .then(() => writeFile(toPath(key), JSON.stringify(value)))
+      return writeQueue
+        .run(async () => {
+          await makeDirectory(folder);
+          await replaceFile(toPath(key), JSON.stringify(value));
+        })
         .catch((error: unknown) =>
           warn(`the focus applies to this run only, because it cannot be stored: ${errorMessage(error)}`),
         );
-      return lastWrite;
     },
   };
 }

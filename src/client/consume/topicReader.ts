@@ -3,6 +3,7 @@
  * have been read. It joins no group and commits no offsets.
  */
 
+import { TaskQueue } from '../../base/taskQueue.ts';
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
@@ -19,7 +20,7 @@ export class TopicReader implements Reading {
   readonly #finish: () => void;
   #buffered: StoredRecord[] = [];
   #skipped: PartitionOffset[] = [];
-  #delivery: Promise<void> = Promise.resolve();
+  readonly #deliveryQueue = new TaskQueue();
   #paused: Deferred | undefined;
   #closing: Promise<void> | undefined;
 
@@ -75,22 +76,22 @@ export class TopicReader implements Reading {
 
   /** Delivers the responses of different brokers one at a time. */
   #deliver(): Promise<void> {
-    this.#delivery = this.#delivery.then(async () => {
-      while (this.#paused !== undefined) await this.#paused.promise;
-      const records = this.#buffered;
-      const skipped = this.#skipped.splice(0);
-      this.#buffered = [];
-      if (records.length > 0 && this.#closing === undefined) {
-        await this.#handlers.onRecords(records);
+    return this.#deliveryQueue.run(async () => {
+      try {
+        while (this.#paused !== undefined) await this.#paused.promise;
+        const records = this.#buffered;
+        const skipped = this.#skipped.splice(0);
+        this.#buffered = [];
+        if (records.length > 0 && this.#closing === undefined) {
+          await this.#handlers.onRecords(records);
+        }
+        if (this.#closing === undefined) for (const position of skipped) this.#handlers.onSkipped?.(position);
+      } catch (error) {
+        // If `onRecords` throws, the error is reported once and reading stops.
+        this.#handlers.onError(toKafkaError(error));
+        void this.close();
       }
-      if (this.#closing === undefined) for (const position of skipped) this.#handlers.onSkipped?.(position);
     });
-    // If `onRecords` throws, the error is reported once and reading stops.
-    this.#delivery = this.#delivery.catch((error: unknown) => {
-      this.#handlers.onError(toKafkaError(error));
-      void this.close();
-    });
-    return this.#delivery;
   }
 
   #onPartitionEnd({ topic, partition }: TopicPartition): void {

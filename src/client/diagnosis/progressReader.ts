@@ -5,6 +5,7 @@
  */
 
 import { BoundedMap } from '../../base/boundedMap.ts';
+import { TaskQueue } from '../../base/taskQueue.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
 import {
   formatPartition,
@@ -81,7 +82,7 @@ export class ProgressReader {
   #nextStallReadAt = 0;
   #nextWatchedReadAt = 0;
   /** Updates of the model must not overlap. */
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(service: ProgressService, now: () => number = Date.now) {
     this.#service = service;
@@ -120,7 +121,7 @@ export class ProgressReader {
     groups: readonly GroupDetail[],
     { readsMessages = true, polled }: PollOptions = {},
   ): Promise<ConsumerState> {
-    return this.#enqueue(async () => {
+    return this.#queue.run(async () => {
       this.#restartIfClockWentBack();
       const consumers = await (polled
         ? this.#measurePolled(groups, polled)
@@ -174,7 +175,7 @@ export class ProgressReader {
         count: high - low,
         isApproximate: high > low,
       }));
-    return await this.#enqueue(async () => {
+    return await this.#queue.run(async () => {
       const ranges = await loadRanges(this.#service, offsets);
       const getRange: ProgressSource['getRange'] = (partition) => ranges.get(formatPartition(partition));
       const backlogs = offsets.map(({ topic, partition, low }) => ({ topic, partition, from: low }));
@@ -271,12 +272,6 @@ export class ProgressReader {
     this.#firstPolledAt = undefined;
     this.#nextStallReadAt = 0;
     this.#nextWatchedReadAt = 0;
-  }
-
-  #enqueue<Result>(action: () => Promise<Result>): Promise<Result> {
-    const result = this.#queue.then(action);
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 }
 

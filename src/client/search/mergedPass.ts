@@ -1,6 +1,7 @@
 /** Reads one range per partition, and tests the candidates oldest first in bounded memory. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
+import { TaskQueue } from '../../base/taskQueue.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { RecordError } from '../../formats/protocol/recordBatch.ts';
@@ -33,8 +34,8 @@ export class MergedPass {
   readonly #sink: MatchSink;
   readonly #queue: CandidateQueue;
   #reading: Reading | undefined;
-  /** Resolves when all candidates that were taken from the queue have been tested. Never rejects. */
-  #testing: Promise<void> = Promise.resolve();
+  /** Serializes the tests of candidates. */
+  readonly #testQueue = new TaskQueue();
   #thrown: { readonly error: unknown } | undefined;
   /** The last permanent error. The partitions that it affects end directly after it. */
   #partitionError: KafkaError | undefined;
@@ -76,7 +77,7 @@ export class MergedPass {
     if (!this.#isRunning()) close();
     await this.#reading.done;
     signal?.removeEventListener('abort', close);
-    await this.#testing;
+    await this.#testQueue.settled();
     if (this.#thrown !== undefined) throw this.#thrown.error;
     const { remaining } = this.#queue;
     const isUnfinished = remaining.some(
@@ -120,8 +121,7 @@ export class MergedPass {
   #testNext(): Promise<void> {
     const candidates = this.#queue.take();
     this.#readsAhead ||= candidates.length > 0;
-    this.#testing = this.#testing.then(() => this.#test(candidates)).catch((error) => this.#throw(error));
-    return this.#testing;
+    return this.#testQueue.run(() => this.#test(candidates).catch((error) => this.#throw(error)));
   }
 
   async #test(candidates: readonly StoredRecord[]): Promise<void> {

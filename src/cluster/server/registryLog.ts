@@ -3,6 +3,7 @@
  * a group coordinator does, so it needs no authentication. It reads only committed records.
  */
 import { setTimeout as pause } from 'node:timers/promises';
+import { TaskQueue } from '../../base/taskQueue.ts';
 import { codecs } from '../../formats/compression/codecs.ts';
 import { errorByCode, errorCodes } from '../../formats/protocol/errors.ts';
 import { batchPositions, batchView, isControl } from '../../formats/protocol/recordBatch.ts';
@@ -49,7 +50,7 @@ export class RegistryLog {
   /** The leader epoch in which the store was loaded, and the next offset to read. */
   #position = { leaderEpoch: -1, offset: 0 };
   /** Serializes changes, so that each one sees the records of the previous one. */
-  #lastChange: Promise<unknown> = Promise.resolve();
+  readonly #changeQueue = new TaskQueue();
 
   constructor(host: RegistryLogHost) {
     this.#host = host;
@@ -68,7 +69,7 @@ export class RegistryLog {
     const result =
       records === undefined
         ? response
-        : await this.#enqueue(() => this.#applyChange(handleRequest, deadline));
+        : await this.#changeQueue.run(() => this.#applyChange(handleRequest, deadline));
     await this.#host.written();
     return result;
   }
@@ -78,12 +79,6 @@ export class RegistryLog {
     this.#catchUp();
     const highestId = this.#store?.highestId ?? 0;
     return highestId === 0 ? undefined : id <= highestId;
-  }
-
-  #enqueue(change: () => Promise<unknown>): Promise<unknown> {
-    const result = this.#lastChange.then(change);
-    this.#lastChange = result.catch(() => {});
-    return result;
   }
 
   async #applyChange(

@@ -1,10 +1,10 @@
 /** The named snapshots of a workspace's embedded cluster. Each snapshot is one file in a folder. */
 
-import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { mkdir, readdir, rename, rm, stat } from '../../base/retryingFs.ts';
+import { replaceFileWith } from '../../base/replaceFile.ts';
+import { mkdir, readdir, rm, stat } from '../../base/retryingFs.ts';
 import { toSnapshotPath } from '../../services/clusters/embedded/dataPaths.ts';
 
 export interface StoredSnapshot {
@@ -77,9 +77,9 @@ export class SnapshotStore {
     if (problem !== undefined) throw new Error(problem);
     const replaced = findSnapshot(snapshots, name);
     const others = snapshots.filter((snapshot) => snapshot !== replaced);
-    const temporaryPath = join(this.#directory, `${randomUUID()}.tmp`);
+    const path = replaced?.path ?? toSnapshotPath(this.#directory, normalize(name));
     await mkdir(this.#directory, { recursive: true });
-    try {
+    await replaceFileWith(path, async (temporaryPath) => {
       await write(temporaryPath);
       const { size } = await stat(temporaryPath);
       if (others.reduce((sum, { sizeBytes }) => sum + sizeBytes, size) > maxTotalBytes)
@@ -89,10 +89,7 @@ export class SnapshotStore {
             formatSize(maxTotalBytes),
           ),
         );
-      await rename(temporaryPath, replaced?.path ?? toSnapshotPath(this.#directory, normalize(name)));
-    } finally {
-      await rm(temporaryPath, { force: true });
-    }
+    });
   }
 
   async delete({ path }: StoredSnapshot): Promise<void> {

@@ -9,7 +9,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type * as vscode from 'vscode';
 import { isReservedFileName } from '../../base/portableFileName.ts';
-import { mkdir, readFile, rename, writeFile } from '../../base/retryingFs.ts';
+import { replaceFile } from '../../base/replaceFile.ts';
+import { mkdir, readFile } from '../../base/retryingFs.ts';
 import {
   internalUser,
   requiresClientCertificates,
@@ -130,7 +131,5 @@ function parseValidCertificate(text: string): CertificatePair | undefined {
  */
 async function writePrivateFile(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-  const tempFile = `${file}.${process.pid}.tmp`;
-  await writeFile(tempFile, text, { mode: 0o600 });
-  await rename(tempFile, file);
+  await replaceFile(file, text, { mode: 0o600 });
 }

@@ -1,10 +1,10 @@
 /** Writes, updates and removes the launchers in one folder. It never changes another program's file. */
 
-import { randomUUID } from 'node:crypto';
 import { lstat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
-import { mkdir, readFile, rename, rm, writeFile } from '../../base/retryingFs.ts';
+import { replaceFile } from '../../base/replaceFile.ts';
+import { mkdir, readFile, rm } from '../../base/retryingFs.ts';
 import { createLauncherScripts, type LauncherTarget, parseEditorId } from './launcherScript.ts';
 
 interface LauncherFile {
@@ -83,11 +83,5 @@ async function readCurrentText(path: string): Promise<string | undefined> {
 /** The write is atomic, because a shell or another window can use the file at the same time. */
 async function writeLauncher({ path, text, currentText }: LauncherFile): Promise<void> {
   if (text === currentText) return;
-  const temporary = `${path}.${randomUUID()}.tmp`;
-  try {
-    await writeFile(temporary, text, { mode: 0o755 });
-    await rename(temporary, path);
-  } finally {
-    await rm(temporary, { force: true });
-  }
+  await replaceFile(path, text, { mode: 0o755 });
 }

@@ -5,6 +5,7 @@
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
+import { TaskQueue } from '../../base/taskQueue.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { followTopic } from '../../client/produce/sendSettings.ts';
 import { listActions } from '../../services/run/actions.ts';
@@ -41,7 +42,7 @@ interface Session {
 export class TestRuns {
   readonly #dependencies: TestRunDependencies;
   readonly #confirmedConnections = new WeakSet<ClusterConnection>();
-  #queue: Promise<void> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(dependencies: TestRunDependencies) {
     this.#dependencies = dependencies;
@@ -65,13 +66,15 @@ export class TestRuns {
     );
     const allFiles = [...controller.items].map(([, item]) => item);
     for (const item of filesToRun(request, allFiles)) {
-      this.#queue = this.#queue
-        .then(() => this.#runFile(item, { request, run, connection, brokers, abortController }))
-        .catch((error: unknown) =>
-          reportResult(run, item, [], notRunResult(item.label, errorMessage(error))),
-        );
+      void this.#queue.run(async () => {
+        try {
+          await this.#runFile(item, { request, run, connection, brokers, abortController });
+        } catch (error) {
+          reportResult(run, item, [], notRunResult(item.label, errorMessage(error)));
+        }
+      });
     }
-    await this.#queue;
+    await this.#queue.settled();
     subscriptions.dispose();
     run.end();
   }

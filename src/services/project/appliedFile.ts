@@ -6,7 +6,8 @@
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
 import { makeDirectory } from '../../base/makeDirectory.ts';
-import { readFile, rename, writeFile } from '../../base/retryingFs.ts';
+import { replaceFile } from '../../base/replaceFile.ts';
+import { readFile } from '../../base/retryingFs.ts';
 import type { ClusterFile } from './clusterFile.ts';
 
 const fileName = '.applied.json';
@@ -37,6 +38,5 @@ export async function readAppliedFile(directory: string): Promise<AppliedFile | 
 export async function writeAppliedFile(directory: string, { path, content }: AppliedFile): Promise<void> {
   const target = join(directory, fileName);
   await makeDirectory(directory);
-  await writeFile(`${target}.tmp`, JSON.stringify({ path, content }), { mode: 0o600 });
-  await rename(`${target}.tmp`, target);
+  await replaceFile(target, JSON.stringify({ path, content }), { mode: 0o600 });
 }

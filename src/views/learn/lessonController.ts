@@ -7,6 +7,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
+import { TaskQueue } from '../../base/taskQueue.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
@@ -46,7 +47,7 @@ export class LessonController {
   readonly onDidChange = this.#changed.event;
   readonly #liveSubscription: Disposable;
   /** Serializes the operations that open and close lessons. */
-  #queue: Promise<void> = Promise.resolve();
+  readonly #queue = new TaskQueue();
   #run: LessonRun | undefined;
   #failure: string | undefined;
   #isVisible = false;
@@ -116,12 +117,12 @@ export class LessonController {
 
   /** Starts a lesson from its first step, and opens its view. Starts the cluster first if necessary. */
   async open(lesson: Lesson): Promise<void> {
-    await this.#enqueue(() => this.#open(lesson));
+    await this.#queue.run(() => this.#open(lesson));
   }
 
   /** Returns to the list of lessons. Stopped brokers stay down, and the list shows a notice about them. */
   async close(): Promise<void> {
-    await this.#enqueue(() => this.#close());
+    await this.#queue.run(() => this.#close());
   }
 
   /** Executes the action of a button. */
@@ -135,7 +136,7 @@ export class LessonController {
 
   /** Deletes the topics and the group that lessons have created. */
   async removeLessonData(): Promise<void> {
-    await this.#enqueue(async () => {
+    await this.#queue.run(async () => {
       await this.#close();
       await this.#runAndReport(async () => {
         await this.#tools.remove(this.topics);
@@ -148,12 +149,6 @@ export class LessonController {
     this.#liveSubscription.dispose();
     this.#changed.dispose();
     void this.close();
-  }
-
-  #enqueue(task: () => Promise<void>): Promise<void> {
-    const done = this.#queue.then(task);
-    this.#queue = done.catch(() => undefined); // The caller receives the error through `done`.
-    return done;
   }
 
   async #open(lesson: Lesson): Promise<void> {

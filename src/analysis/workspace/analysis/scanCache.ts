@@ -1,16 +1,16 @@
 /** Stores the file records of a folder on disk, so that the next process analyses only what has changed. */
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import { threadId } from 'node:worker_threads';
-import { renameSync } from '../../../base/retryingFs.ts';
+import { isTemporaryFileName, replaceFileSync } from '../../../base/replaceFile.ts';
 import { type FileRecord, hashContent } from './sourceFile.ts';
 
 export type FileRecords = ReadonlyMap<string, FileRecord>;
 
 /** The maximum number of cached folders. The least recently saved caches are deleted first. */
 const maxCacheFiles = 20;
+/** Also matches the temporary files of earlier releases. */
 const cacheFileName = /^[\w-]{27}\.lint(?:\.\d+-\d+)?$/;
 
 /**
@@ -43,17 +43,15 @@ export class ScanCache {
 
   /** Does nothing if the directory is not writable. The next scan is then slower, but has the same result. */
   save(records: FileRecords): void {
-    const temporaryFile = `${this.#file}.${process.pid}-${threadId}`;
     try {
       const data = serialize(records);
       // Only the owner may read the cache, because the records contain parts of the user's sources.
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
-      writeFileSync(temporaryFile, this.#createHeader(data), { mode: 0o600 });
-      writeFileSync(temporaryFile, data, { flag: 'a' });
-      renameSync(temporaryFile, this.#file);
+      const header = Buffer.from(this.#createHeader(data));
+      replaceFileSync(this.#file, Buffer.concat([header, data]), { mode: 0o600 });
       this.#deleteOldFiles();
     } catch {
-      // If the temporary file remains, a later save deletes it.
+      // The cache is optional.
     }
   }
 
@@ -63,7 +61,7 @@ export class ScanCache {
 
   #deleteOldFiles(): void {
     const files = readdirSync(this.#directory)
-      .filter((name) => cacheFileName.test(name))
+      .filter((name) => cacheFileName.test(name) || isTemporaryFileName(name))
       .map((name) => join(this.#directory, name))
       .map((file) => ({ file, modifiedMs: statSync(file).mtimeMs }))
       .sort((a, b) => b.modifiedMs - a.modifiedMs);

@@ -6,7 +6,6 @@ import {
   mkdirSync,
   readFileSync,
   realpathSync,
-  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -14,7 +13,7 @@ import { dirname, join } from 'node:path';
 import { parseServicesFile } from '../../../analysis/workspace/model/parseServicesFile.ts';
 import { type ServicesFile, servicesFilePath } from '../../../analysis/workspace/model/servicesFile.ts';
 import { decodeText } from '../../../base/decodeText.ts';
-import { renameSync } from '../../../base/retryingFs.ts';
+import { replaceFileSync } from '../../../base/replaceFile.ts';
 
 interface EditableFile {
   readonly file: string;
@@ -40,19 +39,13 @@ export function editServicesFile(root: string, edit: (text: string, parsed: Serv
   const edited = edit(text, parsed);
   if (edited === text) return;
   mkdirSync(dirname(file), { recursive: true });
-  if (exists) replaceFile(realpathSync(file), edited);
+  if (exists) overwriteFile(realpathSync(file), edited);
   // `wx` does not follow a broken link out of the project.
   else writeFileSync(file, edited, { flag: 'wx' });
 }
 
 /** During a write in place, a scan or another window could read an empty file, and lose all corrections. */
-function replaceFile(file: string, text: string): void {
+function overwriteFile(file: string, text: string): void {
   accessSync(file, constants.W_OK);
-  const temporaryFile = `${file}.${process.pid}`;
-  try {
-    writeFileSync(temporaryFile, text, { flag: 'wx', mode: statSync(file).mode });
-    renameSync(temporaryFile, file);
-  } finally {
-    rmSync(temporaryFile, { force: true });
-  }
+  replaceFileSync(file, text, { mode: statSync(file).mode });
 }

@@ -1,11 +1,12 @@
 /** Stores the observations of all projects in one file, which the editor's windows and `eddy ui` share. */
-import { randomUUID } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import * as z from 'zod/mini';
 import { errorMessage } from '../../../base/errors.ts';
 import { makeDirectory } from '../../../base/makeDirectory.ts';
 import { readSmallFile } from '../../../base/readSmallFile.ts';
-import { rename, rm, stat, writeFile } from '../../../base/retryingFs.ts';
+import { replaceFile } from '../../../base/replaceFile.ts';
+import { stat } from '../../../base/retryingFs.ts';
+import { TaskQueue } from '../../../base/taskQueue.ts';
 import { omitExpired } from '../../../services/flow/memory/mergeObservations.ts';
 import type { Observation } from '../../../services/flow/memory/observation.ts';
 
@@ -19,7 +20,7 @@ export class ObservationStore {
   #observations: readonly Observation[] = [];
   /** Identifies the version of the file that was read last. Undefined if there was no file. */
   #fileStamp: string | undefined;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(folder: string, warn: (message: string) => void) {
     this.#path = join(folder, fileName);
@@ -33,8 +34,7 @@ export class ObservationStore {
 
   /** Reads the file if it has changed. Never rejects. */
   async reload(): Promise<void> {
-    this.#queue = this.#queue.then(() => this.#read());
-    await this.#queue;
+    await this.#queue.run(() => this.#read());
   }
 
   /**
@@ -42,12 +42,10 @@ export class ObservationStore {
    * @throws if the file cannot be written. The change then applies only to this process.
    */
   update(change: (stored: readonly Observation[]) => readonly Observation[]): Promise<void> {
-    const result = this.#queue.then(async () => {
+    return this.#queue.run(async () => {
       await this.#read();
       if (this.#set(change(this.#observations))) await this.#write();
     });
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 
   /** Returns true if the contents have changed. */
@@ -71,13 +69,10 @@ export class ObservationStore {
   }
 
   async #write(): Promise<void> {
-    const temporary = `${this.#path}.${randomUUID()}.tmp`;
     try {
       await makeDirectory(dirname(this.#path));
-      await writeFile(temporary, JSON.stringify(this.#observations), { mode: 0o600 });
-      await rename(temporary, this.#path);
+      await replaceFile(this.#path, JSON.stringify(this.#observations), { mode: 0o600 });
     } catch (error) {
-      await rm(temporary, { force: true }).catch(() => undefined);
       throw new Error(`${this.#path} cannot be written: ${errorMessage(error)}`, { cause: error });
     }
   }

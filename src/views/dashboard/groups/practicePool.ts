@@ -6,6 +6,7 @@
 
 import { Emitter } from '../../../base/emitter.ts';
 import { practiceClientId } from '../../../base/practiceClientId.ts';
+import { TaskQueue } from '../../../base/taskQueue.ts';
 import type {
   PracticeConsumer,
   ProcessedRange,
@@ -54,7 +55,7 @@ export class PracticePool {
   readonly #memberIds = new Set<string>();
   #rate = defaultRate;
   #lastStatusJson = '';
-  #queue: Promise<void> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(activities: Activities, live: Pick<LiveCluster, 'snapshot'>) {
     this.#activities = activities;
@@ -103,9 +104,7 @@ export class PracticePool {
     count: number,
     protocol: PracticeProtocol = 'classic',
   ): Promise<void> {
-    const done = this.#queue.then(() => this.#set(starter, watch, count, protocol));
-    this.#queue = done.catch(() => undefined); // The caller receives the error through `done`. The queue ignores it, so that the next call still runs.
-    return done;
+    return this.#queue.run(() => this.#set(starter, watch, count, protocol));
   }
 
   async #set(

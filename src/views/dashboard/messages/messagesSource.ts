@@ -3,6 +3,7 @@
  * missing topics, adds new ones that match, and starts again if a topic was recreated.
  */
 
+import { TaskQueue } from '../../../base/taskQueue.ts';
 import { inForeground } from '../../../client/connection/inBackground.ts';
 import type { HistoryService } from '../../../client/history/historyReader.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
@@ -52,7 +53,7 @@ export class MessagesSource {
   #isWaiting = false;
   #isActive = false;
   /** Serializes the starting and interrupting of the reader. */
-  #queue: Promise<void> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(options: MessagesSourceOptions) {
     this.#options = options;
@@ -107,7 +108,7 @@ export class MessagesSource {
     if (isActive === this.#isActive) return;
     this.#isActive = isActive;
     if (this.#reader?.isActive === false) return;
-    this.#enqueue(async () => {
+    void this.#queue.run(async () => {
       if (!this.#isActive) await this.#reader?.interrupt();
       else await (this.#reader === undefined ? this.#startReader() : this.#reader.run());
     });
@@ -119,7 +120,7 @@ export class MessagesSource {
     if (!isSameTopic) this.#isWaiting = false;
     this.#query = query;
     const { names } = this.#updateTopics();
-    this.#enqueue(async () => {
+    void this.#queue.run(async () => {
       const { visibleStore } = this;
       await this.#stopReader();
       const isStillQueried = names.includes(visibleStore.list.all[0]?.topic ?? '');
@@ -152,7 +153,7 @@ export class MessagesSource {
       return true;
     }
     reader.include(partitions);
-    this.#enqueue(async () => {
+    void this.#queue.run(async () => {
       if (reader !== this.#reader || !reader.isActive || !this.#isActive) return;
       await reader.interrupt();
       await reader.run();
@@ -171,13 +172,13 @@ export class MessagesSource {
   }
 
   async cancel(): Promise<void> {
-    await this.#enqueue(async () => await this.#reader?.cancel());
+    await this.#queue.run(async () => await this.#reader?.cancel());
   }
 
   /** Drops the records, and stops reading until the next query or metadata. */
   async stop(): Promise<void> {
     this.#topics = noTopics;
-    await this.#enqueue(async () => {
+    await this.#queue.run(async () => {
       this.#store = this.#options.createStore(tailLimits);
       this.#previousStore = undefined;
       await this.#stopReader();
@@ -200,7 +201,7 @@ export class MessagesSource {
 
   /** Reloads the schemas and decodes all records again. The caller must apply the filter again. */
   async decodeAgain(): Promise<void> {
-    await this.#enqueue(() => this.#options.decoder.start(this.#topics.names));
+    await this.#queue.run(() => this.#options.decoder.start(this.#topics.names));
     await this.#store.decodeAgain();
   }
 
@@ -278,10 +279,5 @@ export class MessagesSource {
       this.#previousStore = undefined;
     }
     this.#options.onChange();
-  }
-
-  #enqueue(work: () => Promise<void>): Promise<void> {
-    this.#queue = this.#queue.then(work, work);
-    return this.#queue;
   }
 }

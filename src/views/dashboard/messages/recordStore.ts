@@ -5,6 +5,7 @@
  */
 
 import { forEachInSlices } from '../../../base/slices.ts';
+import { TaskQueue } from '../../../base/taskQueue.ts';
 import type { RecordTest } from '../../../formats/messages/filter.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import {
@@ -39,7 +40,7 @@ export class RecordStore {
   /** Incremented for each new filter, so that work for an outdated filter is discarded. */
   #filterVersion = 0;
   /** Serializes the adding and filtering of records. */
-  #queue: Promise<void> = Promise.resolve();
+  readonly #queue = new TaskQueue();
   #isPaused = false;
   #bufferedMatchCount = 0;
   #addedCount = 0;
@@ -103,12 +104,10 @@ export class RecordStore {
    * @param isLive false for records that existed before reading started.
    */
   async add(records: readonly StoredRecord[], isLive = true): Promise<void> {
-    const task = this.#queue.then(async () => {
+    await this.#queue.run(async () => {
       await this.#add(await this.#decode(this.#latestPerKey?.compact(records) ?? records), isLive);
       this.#addedCount += records.length;
     });
-    this.#queue = task;
-    await task;
   }
 
   /** Freezes the list until `resume` is called. */
@@ -152,14 +151,12 @@ export class RecordStore {
    */
   async refilter(test: RecordTest | undefined): Promise<boolean> {
     const filterVersion = ++this.#filterVersion;
-    const task = this.#queue.then(() => this.#refilter(test, filterVersion));
-    this.#queue = task.then(() => undefined);
-    return await task;
+    return await this.#queue.run(() => this.#refilter(test, filterVersion));
   }
 
   /** Decodes all records again. The caller must apply the filter again afterwards. */
   async decodeAgain(): Promise<void> {
-    this.#queue = this.#queue.then(async () => {
+    await this.#queue.run(async () => {
       const before = this.retained;
       const after = await this.#decode(before);
       const replacements = new Map(before.map((record, index) => [record, after[index] ?? record]));
@@ -168,7 +165,6 @@ export class RecordStore {
         list.evict(this.bounds);
       }
     });
-    await this.#queue;
   }
 
   async #refilter(test: RecordTest | undefined, filterVersion: number): Promise<boolean> {

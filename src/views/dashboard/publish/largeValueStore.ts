@@ -2,8 +2,11 @@
  * Stores the Publish form's value in a file, so that it survives a restart. Used for values that are too
  * large for the webview state or the workspace state.
  */
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+
 import { dirname } from 'node:path';
+import { replaceFile } from '../../../base/replaceFile.ts';
+import { mkdir, readFile, rm } from '../../../base/retryingFs.ts';
+import { TaskQueue } from '../../../base/taskQueue.ts';
 
 export interface LargeValueStore {
   /** Returns the stored value, or an empty string if there is none. */
@@ -13,19 +16,18 @@ export interface LargeValueStore {
 }
 
 export function createLargeValueStore(path: string): LargeValueStore {
-  let writeQueue: Promise<unknown> = Promise.resolve();
+  const writeQueue = new TaskQueue();
   const save = async (value: string): Promise<void> => {
     if (value === '') return await rm(path, { force: true });
     await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, value);
+    await replaceFile(path, value);
   };
   return {
     read: async () => await readFile(path, 'utf8').catch(() => ''),
     async write(value) {
       // Writes run in order, so the last one wins. Errors are ignored, because the value stays in memory
       // until the window closes.
-      writeQueue = writeQueue.then(() => save(value)).catch(() => undefined);
-      await writeQueue;
+      await writeQueue.run(() => save(value)).catch(() => undefined);
     },
   };
 }

@@ -3,6 +3,7 @@
  * the subset at any time, so the reader polls its offsets, and fetches only those that are new in it.
  */
 
+import { TaskQueue } from '../../../../base/taskQueue.ts';
 import { type TopicPartition, toPartitionKey } from '../../../../base/topicPartition.ts';
 import { readRanges } from '../../../../client/consume/readRanges.ts';
 import { toKafkaError } from '../../../../client/errors.ts';
@@ -37,7 +38,7 @@ export class SubsetReader {
   #controller = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Serializes the polls, so that a resumed run does not add the records of an interrupted one again. */
-  #queue: Promise<void> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(options: MessagesReaderOptions, findSubset: SubsetFinder, isShared = false) {
     this.#intervalMs = isShared ? sharedPollIntervalMs : pollIntervalMs;
@@ -72,7 +73,7 @@ export class SubsetReader {
   }
 
   #enqueuePoll(signal: AbortSignal): void {
-    this.#queue = this.#queue.then(() => this.#poll(signal));
+    void this.#queue.run(() => this.#poll(signal));
   }
 
   async #poll(signal: AbortSignal): Promise<void> {

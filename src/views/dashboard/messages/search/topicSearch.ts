@@ -1,5 +1,7 @@
 /** One search of the Messages view. It collects matches newest first, and can stop and continue. */
+
 import { errorMessage } from '../../../../base/errors.ts';
+import { TaskQueue } from '../../../../base/taskQueue.ts';
 import type { TopicPartition } from '../../../../base/topicPartition.ts';
 import type { BoundedRange } from '../../../../client/consume/readRanges.ts';
 import type { ScanFailure } from '../../../../client/search/scanRequest.ts';
@@ -40,7 +42,7 @@ export class TopicSearch {
   #state: SearchState;
   #controller = new AbortController();
   /** Serializes the runs, because a stopped run determines the ranges of the next one. */
-  #queue: Promise<void> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(options: TopicSearchOptions) {
     this.options = options;
@@ -120,7 +122,7 @@ export class TopicSearch {
     this.#controller = new AbortController();
     const { signal } = this.#controller;
     this.#update({ phase: this.#plan === undefined ? 'planning' : 'running', errors: [...this.#skipErrors] });
-    this.#queue = this.#queue.then(async () => {
+    void this.#queue.run(async () => {
       const phase = await this.#search(signal).catch((error: unknown) => {
         this.#addError(errorMessage(error));
         return 'stopped' as const;

@@ -33,6 +33,20 @@ describe('RecordStore', () => {
     );
   });
 
+  it('continues to add, filter and decode after a filter has thrown', async () => {
+    const throwingTest = (): boolean => {
+      throw new Error('filter failed');
+    };
+    const store = new RecordStore(largeLimits, throwingTest);
+    await assert.rejects(store.add([record(0)]), /filter failed/);
+    assert.equal(await store.refilter(undefined), true);
+    await store.add([record(1)]);
+    await assert.rejects(store.refilter(throwingTest), /filter failed/);
+    await store.decodeAgain();
+    await store.add([record(2)]);
+    assert.deepEqual(offsetsOf(store.list.shown), [1, 2]);
+  });
+
   it('evicts the oldest records at the count or size limit, but keeps the last one', async () => {
     const countLimited = new RecordStore({ records: 3, bytes: 1_000_000 }, undefined);
     await countLimited.add([0, 1, 2, 3, 4].map((offset) => record(offset)));
