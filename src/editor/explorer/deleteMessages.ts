@@ -15,7 +15,15 @@ type TopicTarget = TargetOf<'topic'>;
 
 export async function deleteMessages(target: TopicTarget): Promise<void> {
   const { service, topic, l10n } = target;
-  const plan = await promptForPlan(await planPurge(service, topic), target);
+  const wholeTopic = await planPurge(service, topic);
+  if (wholeTopic.isOnlyCompacted) {
+    const text = l10n.t(
+      'Kafka does not delete messages from the compacted topic {0}. Publish tombstones, or set its cleanup.policy to "compact,delete" first.',
+      topic,
+    );
+    return void showNotice('warning', text);
+  }
+  const plan = await promptForPlan(wholeTopic, target);
   if (plan === undefined) return;
   const result = await withViewProgress(() => executePurge(service, plan));
   void showNotice(...describeActionResult(result, l10n));

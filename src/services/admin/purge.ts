@@ -12,6 +12,8 @@ export interface PurgePlan {
   readonly ranges: readonly PartitionOffsets[];
   /** The partitions that keep their messages, because their offsets are unknown. */
   readonly omitted: readonly PartitionFailure[];
+  /** True if the `cleanup.policy` is known to lack `delete`. Kafka then rejects the purge. */
+  readonly isOnlyCompacted: boolean;
 }
 
 /** Plans to delete all messages. */
@@ -23,7 +25,9 @@ export async function planPurge(service: ClusterService, name: string): Promise<
   const omitted = topic.partitions
     .filter(({ partition }) => !known.has(partition))
     .map(({ partition }) => ({ topic: name, partition, error }));
-  return { topic, ranges, omitted };
+  const { values } = await service.admin.describeTopicConfigs([name]);
+  const policy = values.get(name)?.find((entry) => entry.name === 'cleanup.policy');
+  return { topic, ranges, omitted, isOnlyCompacted: policy?.value === 'compact' };
 }
 
 /** Limits a plan to one partition, and to its messages before an offset. */

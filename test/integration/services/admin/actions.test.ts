@@ -119,6 +119,19 @@ describe('admin actions', () => {
     assert.deepEqual(await countMessages('busy'), [1, 0, 0]);
   });
 
+  it('predicts that a topic with only compaction rejects a purge', async () => {
+    await createTopic('table');
+    for (const [policy, isOnlyCompacted, status] of [
+      ['compact', true, 'incomplete'],
+      ['compact,delete', false, 'done'],
+    ] as const) {
+      await client.admin.alterTopicConfigs('table', { set: { 'cleanup.policy': policy } });
+      const plan = await planPurge(client, 'table');
+      assert.equal(plan.isOnlyCompacted, isOnlyCompacted);
+      assert.equal((await executePurge(client, plan)).status, status);
+    }
+  });
+
   it('does not change a topic that was recreated after the planning', async () => {
     await createTopic('again');
     const purge = await planPurge(client, 'again');
