@@ -27,8 +27,6 @@ interface ClientSocketsHost {
 export class ClientSockets {
   readonly #host: ClientSocketsHost;
   readonly #ports = new WeakMap<ClientConnection, SocketPorts>();
-  /** Connections are paused during startup, until the leaders have settled and the initial topics exist. */
-  #isStarting = true;
   #isStopping = false;
 
   constructor(host: ClientSocketsHost) {
@@ -49,11 +47,6 @@ export class ClientSockets {
   /** Returns undefined for a Unix socket. */
   findPorts(connection: ClientConnection): SocketPorts | undefined {
     return this.#ports.get(connection);
-  }
-
-  finishStartup(): void {
-    this.#isStarting = false;
-    this.resumeAll();
   }
 
   resumeAll(): void {
@@ -122,7 +115,6 @@ export class ClientSockets {
     listener.sockets.set(socket, connection);
     if (client.port !== undefined && socket.localPort !== undefined)
       this.#ports.set(connection, { clientPort: client.port, brokerPort: socket.localPort });
-    if (this.#isStarting) socket.pause();
     // Neither event occurs if the server destroys the socket, for example after the idle timeout.
     let isClosedByClient = false;
     socket.on('end', () => {
@@ -139,7 +131,7 @@ export class ClientSockets {
   }
 
   #canRead(socket: Socket, connection: Connection): boolean {
-    const isPaused = this.#isStarting || this.#host.persistence?.shouldPause() === true;
+    const isPaused = this.#host.persistence?.shouldPause() === true;
     return !isPaused && hasCapacity(socket, connection);
   }
 

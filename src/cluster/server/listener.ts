@@ -3,7 +3,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, TLSSocket } from 'node:tls';
 import type { ConnectedClient, Connection } from '../broker/connection.ts';
 import type { ListenerSecurity } from './control.ts';
-import { ipv6LoopbackHost, loopbackHost, probePort } from './loopback.ts';
+import { ipv6LoopbackHost, type ListenContext, loopbackHost, probePort } from './loopback.ts';
 import { getFirstSaslMode, listNodeRoutes, type NodeRoute } from './nodeRoutes.ts';
 import { type OpenPort, openAdditionalPort, openPort } from './openPort.ts';
 import type { ServerHost } from './serverHost.ts';
@@ -14,14 +14,20 @@ import type { ServerHost } from './serverHost.ts';
  */
 const maxConnectionsPerNode = 10_000;
 
+type ClientSettings = Pick<ConnectedClient, 'advertisedEndpoints' | 'saslMode'>;
+
 export interface NodeListener {
   readonly nodeId: number;
   /** 0 until the system has assigned a port. */
   port: number;
   /** The node's additional listeners. */
   readonly routes: readonly NodeRoute[];
-  /** One entry per listener, with the settings for its clients. Empty while the node is down. */
-  readonly openPorts: Map<OpenPort, Pick<ConnectedClient, 'advertisedEndpoints' | 'saslMode'>>;
+  /** One entry per listener. Empty while the node is down. */
+  readonly openPorts: Set<OpenPort>;
+  /** The connections that arrived before the node started, for example while later ports were opening. */
+  readonly waitingSockets: Map<Socket, ConnectedClient>;
+  /** Set while the node accepts clients. */
+  onConnection?: ((socket: Socket, client: ConnectedClient) => void) | undefined;
   readonly sockets: Map<Socket, Connection>;
   readonly tls: ListenerSecurity['tls'];
   /** Set while the ports of a restarting node are being opened. */
@@ -38,7 +44,8 @@ export async function openListeners(ports: readonly number[], host: ServerHost):
       nodeId: index + 1,
       port,
       routes: listNodeRoutes(host, index + 1),
-      openPorts: new Map(),
+      openPorts: new Set(),
+      waitingSockets: new Map(),
       sockets: new Map(),
       tls: host.security?.tls,
     }),
@@ -56,21 +63,14 @@ export async function openListeners(ports: readonly number[], host: ServerHost):
 }
 
 /**
- * Opens the ports of a node again if they are closed, and then calls `onOpen`. Overlapping calls share one
- * attempt.
+ * Opens the ports of a node again if they are closed. Overlapping calls share one attempt.
  * @throws PortUnavailableError if a port is in use or denied
  */
-export async function reopenListener(
-  listener: NodeListener,
-  host: ServerHost,
-  onOpen: () => void,
-): Promise<void> {
+export async function reopenListener(listener: NodeListener, host: ServerHost): Promise<void> {
   if (listener.openPorts.size === 0) {
-    listener.reopening ??= listen(listener, host)
-      .then(onOpen)
-      .finally(() => {
-        listener.reopening = undefined;
-      });
+    listener.reopening ??= listen(listener, host).finally(() => {
+      listener.reopening = undefined;
+    });
   }
   await listener.reopening;
 }
@@ -84,19 +84,20 @@ async function listen(
   host: ServerHost,
   probe?: Promise<readonly string[]>,
 ): Promise<void> {
-  const context = {
-    createServer: () => createListenerServer(listener.tls),
-    log: (message: string) => host.log(message),
-  };
-  const first = await openPort(listener.port, context, probe);
+  const createContext = (settings: ClientSettings): ListenContext<Server> => ({
+    createServer: () => createListenerServer(listener, settings),
+    log: (message) => host.log(message),
+  });
+  const first = await openPort(listener.port, createContext({ saslMode: getFirstSaslMode(host) }), probe);
   listener.port = first.port;
-  listener.openPorts.set(first, { saslMode: getFirstSaslMode(host) });
+  listener.openPorts.add(first);
   try {
     for (const route of listener.routes) {
       const { address, advertisedEndpoints, saslMode } = route;
+      const context = createContext({ advertisedEndpoints, saslMode });
       const opened = await openAdditionalPort(address, host.containers?.socketDirectory, context);
       route.address = { ...address, loopbackPort: opened.port };
-      listener.openPorts.set(opened, { advertisedEndpoints, saslMode });
+      listener.openPorts.add(opened);
     }
   } catch (error) {
     closeListener(listener);
@@ -104,37 +105,52 @@ async function listen(
   }
 }
 
-function createListenerServer(tls: ListenerSecurity['tls']): Server {
-  if (tls === undefined) return createServer();
+function createListenerServer(listener: NodeListener, settings: ClientSettings): Server {
+  const { tls, sockets, waitingSockets } = listener;
+  const server = createSocketServer(tls, (socket) => {
+    // A TLS handshake can finish after its port has closed.
+    if (!server.listening || sockets.size + waitingSockets.size >= maxConnectionsPerNode) {
+      socket.destroy();
+      return;
+    }
+    const client = { ...describeClient(socket), ...settings };
+    if (listener.onConnection !== undefined) {
+      listener.onConnection(socket, client);
+      return;
+    }
+    socket.on('error', () => socket.destroy());
+    waitingSockets.set(socket, client);
+  });
+  return server;
+}
+
+function createSocketServer(tls: ListenerSecurity['tls'], onConnection: (socket: Socket) => void): Server {
+  // `readSocket` replaces a plain socket, and would lose the bytes that the socket has already read.
+  if (tls === undefined) return createServer({ pauseOnConnect: true }, onConnection);
   const { cert, key, clientCa } = tls;
   const clientAuthOptions =
     clientCa === undefined ? {} : { ca: clientCa, requestCert: true, rejectUnauthorized: true };
-  return createTlsServer({ cert, key, ...clientAuthOptions });
+  return createTlsServer({ cert, key, ...clientAuthOptions }, onConnection);
 }
 
 /**
- * Passes each new connection to `accept`, after the TLS handshake if there is one.
+ * Passes each waiting or new connection to `accept`, after the TLS handshake if there is one.
  * @param getThrottleMs returns the throttle time of a client that exceeds its connection rate, or 0
  */
 export function acceptClients(
-  { openPorts, tls, sockets }: NodeListener,
+  listener: NodeListener,
   getThrottleMs: (client: ConnectedClient) => number,
   accept: (socket: Socket, client: ConnectedClient) => void,
 ): void {
-  for (const [{ servers }, settings] of openPorts) {
-    const onConnection = (socket: Socket): void => {
-      if (sockets.size >= maxConnectionsPerNode) {
-        socket.destroy();
-        return;
-      }
-      const client = { ...describeClient(socket), ...settings };
-      const throttleMs = getThrottleMs(client);
-      if (throttleMs > 0) closeAfter(socket, throttleMs);
-      else accept(socket, client);
-    };
-    for (const server of servers)
-      server.on(tls === undefined ? 'connection' : 'secureConnection', onConnection);
+  listener.onConnection = (socket, client) => {
+    const throttleMs = getThrottleMs(client);
+    if (throttleMs > 0) closeAfter(socket, throttleMs);
+    else accept(socket, client);
+  };
+  for (const [socket, client] of listener.waitingSockets) {
+    if (!socket.destroyed) listener.onConnection(socket, client);
   }
+  listener.waitingSockets.clear();
 }
 
 /**
@@ -145,6 +161,8 @@ function closeAfter(socket: Socket, waitMs: number): void {
   const timer = setTimeout(() => socket.destroy(), waitMs);
   socket.on('error', () => socket.destroy());
   socket.on('close', () => clearTimeout(timer));
+  // A paused socket would not detect that the client has closed it.
+  socket.resume();
   timer.unref();
   socket.unref();
 }
@@ -180,10 +198,13 @@ export function writeToSocket(socket: Socket, parts: readonly Buffer[]): void {
   for (const part of parts) socket.write(part);
 }
 
-/** Stops listening. The accepted connections stay open. */
-export function closePorts({ openPorts }: NodeListener): void {
-  for (const port of openPorts.keys()) port.close();
-  openPorts.clear();
+/** Stops listening, and closes the waiting connections. The accepted connections stay open. */
+export function closePorts(listener: NodeListener): void {
+  for (const port of listener.openPorts) port.close();
+  listener.openPorts.clear();
+  listener.onConnection = undefined;
+  for (const socket of listener.waitingSockets.keys()) socket.destroy();
+  listener.waitingSockets.clear();
 }
 
 /** Closes the node's ports and all their connections. */

@@ -21,7 +21,7 @@ export function readSocket(accepted: Socket, onChunk: (chunk: Buffer) => void): 
   const internals = accepted as unknown as SocketInternals;
   const handle = internals._handle;
   if (accepted instanceof TLSSocket || typeof handle?.useUserBuffer !== 'function')
-    return accepted.on('data', onChunk);
+    return accepted.on('data', onChunk).resume();
   // Only the constructor accepts `onread`, and a server does not pass that option to its sockets.
   internals._handle = null;
   accepted.destroy();

@@ -80,8 +80,8 @@ export class RegistryServer {
   }: ContainerListenerOptions): Promise<void> {
     const [address] = schemaRegistry;
     if (address === undefined) return;
-    this.#ports.push(await openAdditionalPort(address, socketDirectory, this.#listenContext));
     for (const { host } of schemaRegistry) this.#hostNames.add(host.toLowerCase());
+    this.#ports.push(await openAdditionalPort(address, socketDirectory, this.#listenContext));
   }
 
   /** Starts serving requests. Call it once the brokers are ready. */

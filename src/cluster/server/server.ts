@@ -145,7 +145,7 @@ export class KafkaServer {
 
   /**
    * Opens one port per node and starts the nodes. Resolves when every broker is ready and the leaders have
-   * settled. On failure, nothing stays open.
+   * settled. Early connections wait until then. On failure, nothing stays open.
    * @param ports 0 selects a free port
    * @throws PortUnavailableError, StorageError if the directory is unusable, or RangeError if a topic is
    * rejected
@@ -166,7 +166,6 @@ export class KafkaServer {
       throw error;
     });
     const server = new KafkaServer(serverHost, listeners, persistence);
-    for (const listener of listeners) server.#sockets.serve(listener);
     const isSettled = await new Promise<boolean>((resolve) => {
       server.#run(() => {
         server.#cluster.start();
@@ -186,7 +185,7 @@ export class KafkaServer {
       throw error;
     }
     server.#run(() => server.#cluster.trackRestoredMembers());
-    server.#sockets.finishStartup();
+    for (const listener of listeners) server.#sockets.serve(listener);
     return server;
   }
 
@@ -262,8 +261,9 @@ export class KafkaServer {
     const listener = this.#getListener(nodeId);
     if (this.#stopCallbacks.has(nodeId)) await this.stopNode(nodeId);
     if (getNodeState(this.#cluster, nodeId) === 'running') return;
-    await reopenListener(listener, this.#host, () => this.#sockets.serve(listener));
+    await reopenListener(listener, this.#host);
     this.#run(() => this.#cluster.startNode(nodeId));
+    this.#sockets.serve(listener);
   }
 
   /** Simulates a crash. The node's port and connections close immediately. */
