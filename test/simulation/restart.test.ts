@@ -48,6 +48,26 @@ describe('full cluster restart', () => {
     }
   }
 
+  for (const nodes of [2, 3]) {
+    it(`accepts records after a crash during the first start of ${nodes} nodes`, () => {
+      for (let seed = 1; seed <= 20; seed++) {
+        const test = new TestCluster({ nodes, seed, configs: developmentConfigs });
+        const { cluster, network } = test;
+        // Without a delay, the whole start takes no simulated time.
+        for (const nodeId of cluster.nodeIds) network.injectFault(nodeId, { kind: 'slow', delayMs: 5 });
+        cluster.start();
+        test.advance(seed * 5);
+        const crashedId = (seed % nodes) + 1;
+        cluster.killNode(crashedId);
+        for (const nodeId of cluster.nodeIds) network.clearFault(nodeId);
+        cluster.startNode(crashedId);
+        test.until(`the cluster is ready (seed ${seed})`, () => cluster.isReady);
+        test.createTopic('orders', [cluster.nodeIds]);
+        assertError(test.produce(1, 'orders', ['a'])?.errorCode, 'NONE');
+      }
+    });
+  }
+
   it('settles more partitions than one round of elections covers', () => {
     const test = startWithTopic(1_600);
     test.cluster.close();

@@ -145,7 +145,7 @@ export class TailReadPlanner {
     const unfinished = this.#partitions.filter(({ low, readStart }) => readStart > low);
     const maxUnreadTimestamp = unfinished.reduce(
       (latest, { firstTimestamp }) => Math.max(latest, firstTimestamp),
-      -1,
+      Number.NEGATIVE_INFINITY,
     );
     const foundCount = this.#timestamps.length;
     const confirmedCount = this.#timestamps.filter((time) => time >= maxUnreadTimestamp).length;

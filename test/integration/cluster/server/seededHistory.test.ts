@@ -90,11 +90,16 @@ describe('the history of messages', function () {
   for (const seed of [firstSeed, firstSeed + 1, firstSeed + 2]) {
     it(`matches what the consumers have recorded, with seed ${seed}`, async () => {
       const run = await start(seed, clean);
+      // A new user often publishes before the group exists.
+      if (seed % 2 === 1) await publish(run, run.producer);
+      await run.group.addMember();
+      await compare(run);
       const remaining = [...Object.entries(steps), ...Object.entries(steps)];
       while (remaining.length > 0) {
         const [name, step] = remaining.splice(run.pick(remaining.length), 1)[0] ?? assert.fail();
         run.log.push(name);
-        await publishAndSettle(run);
+        // The first step can meet an empty topic.
+        if (run.log.length > 1) await publishAndSettle(run);
         await step(run);
         await run.group.settle();
         await compare(run);
@@ -118,7 +123,6 @@ async function start(seed: number, clean: CleanUp): Promise<Run> {
   }
   const group = new RecordingGroup(brokers, topic);
   clean.defer(() => group.close());
-  await group.addMember();
   const random = seededRandom(seed);
   const pick = (limit: number): number => Math.floor(random() * limit);
   const reader = new HistoryReader(client);

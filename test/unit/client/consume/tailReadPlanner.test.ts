@@ -109,7 +109,7 @@ describe('TailReadPlanner', () => {
 
   it('returns exactly the newest records, up to the requested count', () => {
     const partition = fc.record({
-      gaps: fc.array(fc.integer({ min: 1, max: 400 }), { maxLength: 60 }),
+      gaps: fc.array(fc.integer({ min: 1, max: 400 }), { maxLength: 60, size: 'max' }),
       pace: fc.integer({ min: 0, max: 1_000 }),
     });
     fc.assert(

@@ -91,7 +91,10 @@ describe('Timers', () => {
   });
 
   it('matches a sorted list for any set of cancellations', () => {
-    const entries = fc.array(fc.record({ at: fc.nat(50), cancelled: fc.boolean() }), { maxLength: 400 });
+    const entries = fc.array(fc.record({ at: fc.nat(50), cancelled: fc.boolean() }), {
+      maxLength: 400,
+      size: 'max',
+    });
     fc.assert(
       fc.property(entries, (list) => {
         const timers = new Timers(0);

@@ -46,7 +46,7 @@ describe('layOutFlags', () => {
   });
 
   it('never overlaps flags and represents every event', () => {
-    const fractions = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 40 });
+    const fractions = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 40, size: 'max' });
     fc.assert(
       fc.property(fractions, fc.integer({ min: 300, max: 2_000 }), (generated, width) => {
         const flags = layOutFlags(

@@ -167,7 +167,7 @@ function stepsWith(ids: readonly string[]): fc.Arbitrary<HistoryStep[]> {
       { weight: 4, arbitrary: records.map((record) => ({ record })) },
       { weight: 1, arbitrary: topics.map((topic) => ({ topic })) },
     ),
-    { maxLength: 60 },
+    { maxLength: 60, size: 'max' },
   );
 }
 

@@ -107,7 +107,7 @@ describe('Streams group properties', () => {
       'restart',
       'wait',
     );
-    const steps = fc.array(fc.tuple(action, fc.nat(50)), { maxLength: 60 });
+    const steps = fc.array(fc.tuple(action, fc.nat(50)), { maxLength: 60, size: 'max' });
     fc.assert(
       fc.property(steps, (all) => {
         const application = new Application();

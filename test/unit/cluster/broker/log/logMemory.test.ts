@@ -86,7 +86,7 @@ describe('LogMemory', () => {
       fc.record({ kind: fc.constant('truncate' as const), value: fc.integer({ min: 0, max: 30 }) }),
     );
     fc.assert(
-      fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
+      fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
         const memory = new LogMemory();
         const host = new LogHost({ memory });
         const [leader, follower] = [new Log({ configs, host }), new Log({ configs, host })];

@@ -313,35 +313,40 @@ describe('random transactions', () => {
 
   it('matches the expected last stable offset and aborted transactions on the leader, on a follower and after truncation', () => {
     fc.assert(
-      fc.property(fc.array(event, { maxLength: 40 }), fc.nat(100), fc.nat(100), (events, cut, watermark) => {
-        const leader = createLog({ segmentBytes: 700 });
-        const sequences = new Map<number, number>();
-        for (const { id, kind } of events) {
-          const producer = { id, transactional: true };
-          const sequence = sequences.get(id) ?? 0;
-          if (kind !== 'data') endTransaction(leader, producer, kind);
-          else append(leader, sequencedBatch(producer, sequence));
-          if (kind === 'data') sequences.set(id, sequence + 1);
-        }
-        const follower = createLog();
-        follower.appendAsFollower(allBatches(leader));
-        const compare = (log: Log, history: readonly Event[]): void => {
-          const highWatermark = Math.min(watermark, history.length);
-          const expected = computeExpected(history, highWatermark);
-          assert.equal(log.lastStableOffset(highWatermark), expected.stable);
-          const transactions = log.producers.abortedTransactions(0, history.length + 1);
-          const overlapping = transactions.map(
-            ({ producerId, firstOffset, lastOffset }) => `${producerId} ${firstOffset}-${lastOffset}`,
-          );
-          assert.deepEqual(overlapping, expected.aborted);
-        };
-        compare(leader, events);
-        compare(follower, events);
-        assert.deepEqual(follower.producers.activeProducers(), leader.producers.activeProducers());
-        const end = Math.min(cut, events.length);
-        follower.truncateTo(end);
-        compare(follower, events.slice(0, end));
-      }),
+      fc.property(
+        fc.array(event, { maxLength: 40, size: 'max' }),
+        fc.nat(100),
+        fc.nat(100),
+        (events, cut, watermark) => {
+          const leader = createLog({ segmentBytes: 700 });
+          const sequences = new Map<number, number>();
+          for (const { id, kind } of events) {
+            const producer = { id, transactional: true };
+            const sequence = sequences.get(id) ?? 0;
+            if (kind !== 'data') endTransaction(leader, producer, kind);
+            else append(leader, sequencedBatch(producer, sequence));
+            if (kind === 'data') sequences.set(id, sequence + 1);
+          }
+          const follower = createLog();
+          follower.appendAsFollower(allBatches(leader));
+          const compare = (log: Log, history: readonly Event[]): void => {
+            const highWatermark = Math.min(watermark, history.length);
+            const expected = computeExpected(history, highWatermark);
+            assert.equal(log.lastStableOffset(highWatermark), expected.stable);
+            const transactions = log.producers.abortedTransactions(0, history.length + 1);
+            const overlapping = transactions.map(
+              ({ producerId, firstOffset, lastOffset }) => `${producerId} ${firstOffset}-${lastOffset}`,
+            );
+            assert.deepEqual(overlapping, expected.aborted);
+          };
+          compare(leader, events);
+          compare(follower, events);
+          assert.deepEqual(follower.producers.activeProducers(), leader.producers.activeProducers());
+          const end = Math.min(cut, events.length);
+          follower.truncateTo(end);
+          compare(follower, events.slice(0, end));
+        },
+      ),
       { numRuns: scaleRuns(300) },
     );
   });

@@ -60,6 +60,18 @@ describe('recovery of a cluster', () => {
     }
   });
 
+  it('accepts records after a crash at every point of the first start', () => {
+    const storage = new RecordedStorage();
+    startOnDisks(recoverTestDisks(storage, new Map()), 1);
+    for (let count = 0; count <= storage.length; count++) {
+      const files = storage.files(count, Math.floor(storage.operationSize(count) / 2));
+      const test = startOnDisks(recoverTestDisks(new RecordedStorage(files), files), count);
+      test.createTopic('orders', [[1, 2, 3]]);
+      assertError(test.produce(1, 'orders', ['a'])?.errorCode, 'NONE');
+      assert.deepEqual(readValues(test, 'orders'), ['a'], `after ${count} operations`);
+    }
+  });
+
   it('continues from the previous process across repeated crashes', () => {
     let files: StoredFiles = new Map();
     const expected: string[] = [];
