@@ -15,13 +15,13 @@ export function listMemoryFiles(memoryFile: string): readonly string[] {
 
 /**
  * Returns the path of an empty file that marks data which the user has saved, for example with Stop Cluster.
- * A pinned memory file does not expire, and it remains while the cluster runs again.
+ * A pinned memory file does not expire.
  */
 export function pinPath(memoryFile: string): string {
   return `${memoryFile}.pinned`;
 }
 
-/** Returns the path to which a pinned memory file moves before a save that lacks messages replaces it. */
+/** Returns the path to which a complete save moves before a save that lacks messages replaces it. */
 export function displacedPath(memoryFile: string): string {
   return `${memoryFile}.displaced`;
 }

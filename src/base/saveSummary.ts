@@ -8,8 +8,8 @@ import { join } from 'node:path';
 
 export interface SaveSummary {
   readonly savedAtMs: number;
-  /** `stop` is a command of the user, and `close` is the end of the window. */
-  readonly cause: 'stop' | 'close';
+  /** `stop` is a command of the user, and `close` ends the window. After `deletion`, the cluster runs on. */
+  readonly cause: 'stop' | 'close' | 'deletion';
   /** Unknown if a broker was unavailable, or if not all messages were saved. */
   readonly counts?: { readonly topics: number; readonly messages: number } | undefined;
 }

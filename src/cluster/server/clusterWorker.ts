@@ -1,10 +1,17 @@
 /** Handles the control messages from the main thread, and sends one response to each. */
 
-import { errorStack } from '../../base/errors.ts';
+import { errorMessage, errorStack } from '../../base/errors.ts';
 import { type SaveSummary, writeSaveSummary } from '../../base/saveSummary.ts';
+import { TaskQueue } from '../../base/taskQueue.ts';
 import { schemasTopic } from '../../formats/schema/schemasTopic.ts';
 import { handleClusterRequest } from './clusterRequests.ts';
-import type { ControlEvent, ControlMessage, ServerOptions } from './control.ts';
+import type {
+  ClusterRequest,
+  ClusterResponse,
+  ControlEvent,
+  ControlMessage,
+  ServerOptions,
+} from './control.ts';
 import { convertSavedData } from './convertSavedData.ts';
 import { EventBatcher } from './eventBatcher.ts';
 import { type InitialDisks, type LogFunction, MemoryFileStore } from './memoryFileStore.ts';
@@ -12,11 +19,14 @@ import { NamingGuard } from './namingGuard.ts';
 import { PortUnavailableError } from './portUnavailableError.ts';
 import { prepareRestore } from './prepareRestore.ts';
 import type { KafkaServer } from './server.ts';
+import { writeSnapshot } from './snapshotFile.ts';
 import { startCluster } from './startCluster.ts';
 import { isDisturbed } from './status.ts';
 import { StorageError } from './storageError.ts';
 
 const notRunningReason = 'The cluster is not running.';
+/** A series of deletions causes one save, when the brokers have executed them. */
+const deletionDebounceMs = 1_000;
 
 export class ClusterWorker {
   readonly #post: (event: ControlEvent) => void;
@@ -27,28 +37,24 @@ export class ClusterWorker {
   readonly #namingGuard = new NamingGuard(this.#log);
   #server: KafkaServer | undefined;
   #startOptions: ServerOptions | undefined;
+  #stopFlag: Int32Array | undefined;
+  readonly #isClosing = (): boolean => this.#stopFlag !== undefined && Atomics.load(this.#stopFlag, 0) === 1;
+  #deletionTimer: NodeJS.Timeout | undefined;
   #isTracing = false;
   #isDebuggerPaused = false;
   /** Set while an in-memory cluster holds the lock of its memory file. */
   #memoryStore: MemoryFileStore | undefined;
   /** Serializes requests, so that a stop waits for the preceding start. */
-  #lastRequest: Promise<unknown> = Promise.resolve();
+  readonly #requests = new TaskQueue();
 
   constructor(post: (event: ControlEvent) => void) {
     this.#post = post;
   }
 
   receive(message: ControlMessage): void {
-    void this.#enqueue(async () =>
+    void this.#requests.run(async () =>
       this.#post(await this.#handle(message).catch((error) => toFailedEvent(message.id, error))),
     );
-  }
-
-  #enqueue<Result>(action: () => Promise<Result>): Promise<Result> {
-    const result = this.#lastRequest.then(action);
-    // The caller handles the error.
-    this.#lastRequest = result.catch(() => {});
-    return result;
   }
 
   async #handle(message: ControlMessage): Promise<ControlEvent> {
@@ -56,6 +62,7 @@ export class ClusterWorker {
     switch (message.type) {
       case 'start': {
         if (this.#server !== undefined) return badRequest(id, 'The cluster is already running.');
+        this.#stopFlag = message.stopFlag;
         const { listening: brokers, nodes, schemaRegistry } = await this.#start(message.options);
         const isRestored = this.#memoryStore?.disks !== undefined;
         return { type: 'listening', id, brokers, nodes, schemaRegistry, isRestored };
@@ -80,10 +87,11 @@ export class ClusterWorker {
         this.#isDebuggerPaused = message.on;
         return { type: 'done', id };
       case 'saveSnapshot':
-        this.#requireServer().saveSnapshot(message.path);
+        writeSnapshot(message.path, this.#requireServer().exportData());
         return { type: 'done', id };
       case 'restoreSnapshot':
         await this.#restoreSnapshot(message.path);
+        this.#replaceOrDeleteSave();
         return { type: 'done', id };
       case 'listGroupTopics': {
         const topics = this.#requireServer().monitor.groups.listTopics(message.groupId);
@@ -91,8 +99,40 @@ export class ClusterWorker {
       }
       default: {
         const { id: _, ...request } = message;
-        return { ...(await handleClusterRequest(this.#requireServer(), request, this.#batcher)), id };
+        return { ...(await this.#handleClusterRequest(request)), id };
       }
+    }
+  }
+
+  async #handleClusterRequest(request: ClusterRequest): Promise<ClusterResponse> {
+    const response = await handleClusterRequest(this.#requireServer(), request, this.#batcher);
+    if (request.type === 'reset') this.#replaceOrDeleteSave();
+    return response;
+  }
+
+  /** Replaces an existing save, so that a crash does not restore deleted data. */
+  #replaceSave(): void {
+    const server = this.#server;
+    if (server === undefined || !this.#memoryStore?.hasSave) return;
+    this.#memoryStore.replace(server.exportData(), summarize(server, 'deletion'), this.#isClosing);
+  }
+
+  #scheduleSave(): void {
+    if (this.#memoryStore === undefined) return;
+    const report = (error: unknown): void =>
+      this.#log(`a crash would restore the deleted data, because the save failed: ${errorMessage(error)}`);
+    const save = (): void => void this.#requests.run(() => this.#replaceSave()).catch(report);
+    clearTimeout(this.#deletionTimer);
+    this.#deletionTimer = setTimeout(save, deletionDebounceMs).unref();
+  }
+
+  /** Call this after the user has deleted or replaced all messages. */
+  #replaceOrDeleteSave(): void {
+    try {
+      this.#replaceSave();
+    } catch (error) {
+      this.#log(`the outdated save is deleted, because it cannot be replaced: ${errorMessage(error)}`);
+      this.#memoryStore?.deleteFile();
     }
   }
 
@@ -109,7 +149,6 @@ export class ClusterWorker {
     }
     this.#startOptions = options;
     this.#isDebuggerPaused = false;
-    if (this.#memoryStore?.isPinned === false) this.#memoryStore.deleteFile();
     if (options.storage !== undefined) writeSaveSummary(options.storage.directory, undefined);
     return this.#server;
   }
@@ -138,7 +177,7 @@ export class ClusterWorker {
     const storage = this.#startOptions?.storage;
     if (storage !== undefined) writeSaveSummary(storage.directory, summary);
     else if (this.#memoryStore !== undefined)
-      this.#memoryStore.saveAll((path) => server.saveSnapshot(path), summary);
+      this.#memoryStore.saveAll(server.exportData(), summary, this.#isClosing);
     else throw new StorageError('EIO', 'The workspace storage was not available when the cluster started.');
     // The data is safe now, and an error response would mean that the cluster is still running.
     await this.#close().catch((error) => this.#log(`the cluster did not stop cleanly: ${errorStack(error)}`));
@@ -175,9 +214,9 @@ export class ClusterWorker {
       onFailure: (error) => this.#reportFailure(error),
       log: this.#log,
       event: (event) => batcher.addEvent(event),
-      applyChange: (request) =>
-        this.#enqueue(() => handleClusterRequest(this.#requireServer(), request, batcher)),
+      applyChange: (request) => this.#requests.run(() => this.#handleClusterRequest(request)),
       onRequestCompleted: (trace) => batcher.addRequest(trace),
+      onUserDeletion: () => this.#scheduleSave(),
       memoryChanged: (memory) => this.#post({ type: 'memory', memory }),
     });
   }
@@ -190,6 +229,7 @@ export class ClusterWorker {
 
   /** The caller closes the store. No later request can then change the saved file. */
   #takeMemoryStore(): MemoryFileStore | undefined {
+    clearTimeout(this.#deletionTimer);
     const store = this.#memoryStore;
     this.#memoryStore = undefined;
     return store;

@@ -360,8 +360,11 @@ export interface DataConversion {
 }
 
 export type ControlRequest =
-  | { readonly type: 'start'; readonly options: ServerOptions }
-  /** With `save`, an in-memory cluster is written to its `memoryFile`, within limits of time and space. */
+  | { readonly type: 'start'; readonly options: ServerOptions; readonly stopFlag?: Int32Array }
+  /**
+   * With `save`, an in-memory cluster is written to its `memoryFile`, within limits of time and space. The
+   * host first sets the shared `stopFlag` to 1, because a running save blocks all messages.
+   */
   | { readonly type: 'stop'; readonly save: boolean }
   /** If not everything can be saved, the request fails and the cluster keeps running. */
   | { readonly type: 'saveAllAndStop' }

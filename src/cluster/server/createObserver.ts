@@ -1,6 +1,7 @@
 /** Forwards the events of the cluster to the monitor, the event log and the host's log. */
 import type { ClusterObserver } from '../broker/clusterObserver.ts';
 import { type ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts';
+import { isUserDeletion } from './isUserDeletion.ts';
 import type { ClusterMonitor } from './monitor/clusterMonitor.ts';
 import type { ServerHost } from './serverHost.ts';
 
@@ -8,10 +9,13 @@ import type { ServerHost } from './serverHost.ts';
 export function createObserver(
   getMonitor: () => ClusterMonitor,
   eventLog: ClusterEventLog,
-  host: Pick<ServerHost, 'log'>,
+  host: Pick<ServerHost, 'log' | 'onUserDeletion'>,
 ): ClusterObserver {
   return {
-    requestReceived: (request) => getMonitor().onRequest(request),
+    requestReceived: (request) => {
+      if (isUserDeletion(request)) host.onUserDeletion?.();
+      return getMonitor().onRequest(request);
+    },
     requestUnsupported: (connection, header, api) => getMonitor().onUnsupported(connection, header, api),
     connectionClosed: (connection, isClosedByClient) =>
       getMonitor().onConnectionClosed(connection, !isClosedByClient),

@@ -7,7 +7,16 @@
  * number.
  */
 import { createHash } from 'node:crypto';
-import { closeSync, fstatSync, fsyncSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  fsyncSync,
+  ftruncateSync,
+  openSync,
+  readSync,
+  writeSync,
+} from 'node:fs';
 import { temporaryPath } from '../../base/memoryFilePaths.ts';
 import { renameSync, rmSync } from '../../base/retryingFs.ts';
 import { retryWhileBusySync } from '../../base/retryWhileBusy.ts';
@@ -23,13 +32,11 @@ import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 
 /** The time and space available for writing. */
 export interface WriteBudget {
-  /** A `performance.now()` value. */
-  readonly deadline: number;
+  /** Called between writes. Once it returns true, no more messages are written. */
+  isOutOfTime(): boolean;
   readonly bytes: number;
   /** If true, there is time to compute a checksum for every file. */
   readonly hasChecksums?: boolean;
-  /** If true, there is time to wait until the file survives a power failure. */
-  readonly flushes?: boolean;
 }
 
 export interface MemoryFileContents {
@@ -79,9 +86,10 @@ const footerBytes = 8 + magic.length;
  * unchanged.
  */
 export function saveCompleteFile(path: string, nodes: ReadonlyMap<number, ExportedDisk>): void {
-  const unlimited = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
-  writeMemoryFile(temporaryPath(path), nodes, { ...unlimited, hasChecksums: true, flushes: true });
+  const unlimited = { isOutOfTime: () => false, bytes: Number.POSITIVE_INFINITY };
+  writeMemoryFile(temporaryPath(path), nodes, { ...unlimited, hasChecksums: true });
   try {
+    flushFile(temporaryPath(path));
     renameSync(temporaryPath(path), path);
   } finally {
     // The caller still has the data, so this file is not its only copy.
@@ -100,12 +108,31 @@ export function writeMemoryFile(
 ): boolean {
   const file = retryWhileBusySync(() => openSync(path, 'w'));
   try {
-    const isComplete = writeAll(file, nodes, budget);
-    if (budget.flushes) fsyncSync(file);
-    return isComplete;
+    return writeAll(file, nodes, budget);
   } catch (error) {
     rmSync(path, { force: true });
     throw error;
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** Waits until the file survives a power failure. */
+export function flushFile(path: string): void {
+  const file = retryWhileBusySync(() => openSync(path, 'r+'));
+  try {
+    fsyncSync(file);
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** Returns true if the file exists, and its table of contents reports no missing message. */
+export function hasAllMessages(path: string): boolean {
+  if (!existsSync(path)) return false;
+  const file = retryWhileBusySync(() => openSync(path, 'r'));
+  try {
+    return readTable(file)?.missing.every(([, messageCount]) => messageCount === 0) === true;
   } finally {
     closeSync(file);
   }
@@ -115,14 +142,9 @@ export function writeMemoryFile(
 export function readMemoryFile(path: string): MemoryFileContents | undefined {
   const file = openSync(path, 'r');
   try {
-    const { size } = fstatSync(file);
-    const footer = readFully(file, Math.max(0, size - footerBytes), Math.min(size, footerBytes));
-    if (footer.length < footerBytes || !footer.subarray(8).equals(magic)) return undefined;
-    const tableSize = footer.readUInt32BE(0);
-    if (tableSize > size - footerBytes) return undefined;
-    const table = readFully(file, size - footerBytes - tableSize, tableSize);
-    if (crc32c(table) !== footer.readUInt32BE(4)) return undefined;
-    const { missing, entries }: FileTable = JSON.parse(table.toString('utf8'));
+    const table = readTable(file);
+    if (table === undefined) return undefined;
+    const { missing, entries } = table;
     const nodes = new Map<number, Map<string, StoredFile>>();
     for (const entry of entries) {
       const storedFile = { bytes: readFully(file, entry.position, entry.size), modified: entry.modified };
@@ -136,6 +158,17 @@ export function readMemoryFile(path: string): MemoryFileContents | undefined {
   }
 }
 
+function readTable(file: number): FileTable | undefined {
+  const { size } = fstatSync(file);
+  const footer = readFully(file, Math.max(0, size - footerBytes), Math.min(size, footerBytes));
+  if (footer.length < footerBytes || !footer.subarray(8).equals(magic)) return undefined;
+  const tableSize = footer.readUInt32BE(0);
+  if (tableSize > size - footerBytes) return undefined;
+  const table = readFully(file, size - footerBytes - tableSize, tableSize);
+  if (crc32c(table) !== footer.readUInt32BE(4)) return undefined;
+  return JSON.parse(table.toString('utf8'));
+}
+
 function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget: WriteBudget): boolean {
   const now = Date.now();
   const entries: FileTableEntry[] = [];
@@ -147,11 +180,11 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
   const writeEntry = (
     entry: Pick<FileTableEntry, 'nodes' | 'path' | 'modified'>,
     parts: readonly Buffer[],
-    deadline?: number,
+    isOutOfTime?: () => boolean,
   ): boolean => {
     let size = 0;
     for (const part of parts) {
-      if (deadline !== undefined && performance.now() >= deadline) return false;
+      if (isOutOfTime?.()) return false;
       size += writeFully(file, part, position + size);
     }
     entries.push({ ...entry, position, size, ...(budget.hasChecksums && { sha256: computeSha256(parts) }) });
@@ -168,7 +201,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
     // After one segment is skipped, skip all older ones, so that no log has a gap.
     else if (skippedSegments.length > 0 || position + segment.sizeBytes > budget.bytes)
       skippedSegments.push(sharedSegment);
-    else if (!writeEntry(entry, parts, budget.deadline)) skippedSegments.push(sharedSegment);
+    else if (!writeEntry(entry, parts, budget.isOutOfTime)) skippedSegments.push(sharedSegment);
   }
   for (const [node, path] of emptySegmentPaths(nodes, entries))
     writeEntry({ nodes: [node], path, modified: now }, []);

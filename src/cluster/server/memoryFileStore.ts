@@ -1,5 +1,6 @@
 /**
  * Saves an in-memory cluster to a file when it stops or its window closes, and restores it at the next start.
+ * The file remains while the cluster runs, so that a crash loses only the later changes.
  */
 
 import { existsSync, statfsSync, writeFileSync } from 'node:fs';
@@ -20,12 +21,19 @@ import { readStoredClusterId } from '../broker/storage/storedClusterId.ts';
 import { newClusterId } from './clusterId.ts';
 import type { StorageLoss } from './control.ts';
 import { DirectoryLock } from './directoryLock.ts';
-import { type MemoryFileContents, readMemoryFile, writeMemoryFile } from './memoryFile.ts';
+import {
+  flushFile,
+  hasAllMessages,
+  type MemoryFileContents,
+  readMemoryFile,
+  type WriteBudget,
+  writeMemoryFile,
+} from './memoryFile.ts';
 import { StorageError } from './storageError.ts';
 
 /**
- * The time allowed for writing messages. VS Code gives extensions 5 seconds to deactivate, and the file's
- * table of contents must still be written after this timeout.
+ * The time allowed for writing messages while the window closes. VS Code gives extensions 5 seconds to
+ * deactivate, and the table of contents must still be written after this timeout.
  */
 const saveTimeoutMs = 3_000;
 /** A save that the user has not requested leaves this much disk space free, or else half of it. */
@@ -50,6 +58,8 @@ interface CloseOptions {
   readonly summary?: SaveSummary | undefined;
   readonly timeoutMs?: number | undefined;
 }
+
+export type ExportedCluster = ReadonlyMap<number, ExportedDisk>;
 
 export type LogFunction = (message: string, loss?: StorageLoss) => void;
 
@@ -90,36 +100,47 @@ export class MemoryFileStore {
     this.#log = log;
   }
 
-  get isPinned(): boolean {
-    return existsSync(pinPath(this.#file));
+  get hasSave(): boolean {
+    return hasSavedFile(this.#file);
   }
 
   /** Deletes the saved data. The lock remains. */
   deleteFile(): void {
-    writeSaveSummary(dirname(this.#file), undefined);
-    // Delete the older file first, so that an interruption does not leave only outdated data.
-    for (const file of [pinPath(this.#file), ...listMemoryFiles(this.#file).toReversed()]) {
-      try {
-        rmSync(file, { force: true });
-      } catch (error) {
-        this.#log(`the next start may restore outdated data: ${errorMessage(error)}`);
-      }
+    removeFiles([displacedPath(this.#file)], this.#log);
+    deleteSave(this.#file, this.#log);
+  }
+
+  /**
+   * Saves all messages of a cluster that the user stops. There is no time limit until the window closes.
+   * @throws StorageError
+   */
+  saveAll(nodes: ExportedCluster, summary: SaveSummary, isClosing: () => boolean): void {
+    let deadline: number | undefined;
+    const isOutOfTime = (): boolean => {
+      if (!isClosing()) return false;
+      deadline ??= performance.now() + saveTimeoutMs;
+      return performance.now() >= deadline;
+    };
+    try {
+      const isComplete = this.#write(nodes, { isOutOfTime, bytes: Number.POSITIVE_INFINITY });
+      writeFileSync(pinPath(this.#file), '');
+      this.#commit(summary, isComplete);
+    } catch (error) {
+      throw StorageError.from(dirname(this.#file), error);
     }
   }
 
   /**
-   * Saves all messages, however long that takes, and pins the file.
-   * @param saveSnapshot writes the running cluster to a file
-   * @throws StorageError
+   * Replaces the save of a running cluster. A closing window cancels this, because its own save follows.
+   * @throws {Error} if not all messages can be saved; the previous save then remains
    */
-  saveAll(saveSnapshot: (path: string) => void, summary: SaveSummary): void {
-    try {
-      saveSnapshot(this.#file);
-      writeSaveSummary(dirname(this.#file), summary);
-      writeFileSync(pinPath(this.#file), '');
-    } catch (error) {
-      throw StorageError.from(dirname(this.#file), (error as Error).cause ?? error);
+  replace(nodes: ExportedCluster, summary: SaveSummary, isClosing: () => boolean): void {
+    if (this.#write(nodes, { isOutOfTime: isClosing, bytes: this.#measureUsableBytes() })) {
+      this.#commit(summary, true);
+      return;
     }
+    rmSync(temporaryPath(this.#file));
+    if (!isClosing()) throw new Error('The disk is almost full.');
   }
 
   /**
@@ -139,22 +160,28 @@ export class MemoryFileStore {
 
   #save(cluster: ClosedCluster, { summary, timeoutMs = saveTimeoutMs }: CloseOptions): void {
     const deadline = performance.now() + timeoutMs;
+    const budget = { isOutOfTime: () => performance.now() >= deadline, bytes: this.#measureUsableBytes() };
+    this.#commit(summary, this.#write(exportCluster(cluster), budget));
+  }
+
+  #measureUsableBytes(): number {
     const { bavail, bsize } = statfsSync(dirname(this.#file));
     const freeBytes = bavail * bsize;
-    const bytes = Math.max(freeBytes - reservedDiskBytes, freeBytes / 2);
-    const isComplete = writeMemoryFile(temporaryPath(this.#file), exportCluster(cluster), {
-      deadline,
-      bytes,
-      // Otherwise a power failure could destroy both this save and the one that it replaces.
-      flushes: this.isPinned,
-    });
+    return Math.max(freeBytes - reservedDiskBytes, freeBytes / 2);
+  }
+
+  /** Writes the temporary file, and returns true if it has all messages. Batches have their own checksums. */
+  #write(nodes: ExportedCluster, budget: WriteBudget): boolean {
+    // The previous save still has the temporary name if its rename has failed.
+    if (hasAllMessages(temporaryPath(this.#file))) commitTemporaryFile(this.#file);
+    return writeMemoryFile(temporaryPath(this.#file), nodes, budget);
+  }
+
+  /** The slow flush comes last. If the process ends during it, the next start finds the temporary file. */
+  #commit(summary: SaveSummary | undefined, isComplete: boolean): void {
     const counts = isComplete ? summary?.counts : undefined;
     writeSaveSummary(dirname(this.#file), summary && { ...summary, counts });
-    try {
-      commitTemporaryFile(this.#file, isComplete);
-    } catch {
-      // The file is complete, and the next start also finds it under its temporary name.
-    }
+    commitTemporaryFile(this.#file);
   }
 }
 
@@ -162,7 +189,7 @@ export class MemoryFileStore {
 export function exportCluster(
   cluster: ClosedCluster,
   brokerEpochs?: ReadonlyMap<number, number>,
-): ReadonlyMap<number, ExportedDisk> {
+): ExportedCluster {
   const { clusterId, nodeIds } = cluster;
   const exportNode = (nodeId: number): ExportedDisk => {
     const properties = { clusterId, nodeId, directoryId: randomUuid(Math.random) };
@@ -180,8 +207,8 @@ export async function readSavedFile(file: string, log: LogFunction): Promise<Mem
     existsSync(path) ? await retryWhileBusy(() => readMemoryFile(path)) : undefined;
   const uncommitted = await read(temporaryPath(file));
   if (uncommitted !== undefined) {
-    // The next save overwrites the temporary file, so pinned data cannot stay there.
-    if (existsSync(pinPath(file))) commitTemporaryFile(file, uncommitted.missing.size === 0);
+    // The next save overwrites the temporary file, so the data cannot stay there.
+    commitTemporaryFile(file);
     return uncommitted;
   }
   const contents = await read(file);
@@ -193,13 +220,36 @@ export async function readSavedFile(file: string, log: LogFunction): Promise<Mem
   return contents;
 }
 
-/** A save that lacks messages does not destroy a pinned one, which may contain these messages. */
-function commitTemporaryFile(file: string, isComplete: boolean): void {
-  if (!isComplete && existsSync(pinPath(file))) {
-    if (existsSync(file)) renameSync(file, displacedPath(file));
-    rmSync(pinPath(file));
+/**
+ * Gives the new save its final name. A save that lacks messages does not destroy a complete one.
+ * @throws {Error} if the disk cannot store the file
+ */
+function commitTemporaryFile(file: string): void {
+  const newFile = temporaryPath(file);
+  // Otherwise a power failure could destroy both this save and the one that it replaces.
+  flushFile(newFile);
+  try {
+    if (!hasAllMessages(newFile) && hasAllMessages(file)) renameSync(file, displacedPath(file));
+    renameSync(newFile, file);
+  } catch {
+    // The next start also finds the file under its temporary name.
   }
-  renameSync(temporaryPath(file), file);
+}
+
+function deleteSave(file: string, log: LogFunction): void {
+  writeSaveSummary(dirname(file), undefined);
+  // Delete the older file first, so that an interruption does not leave only outdated data.
+  removeFiles([pinPath(file), ...listMemoryFiles(file).toReversed()], log);
+}
+
+function removeFiles(paths: readonly string[], log: LogFunction): void {
+  for (const path of paths) {
+    try {
+      rmSync(path, { force: true });
+    } catch (error) {
+      log(`the next start may restore outdated data: ${errorMessage(error)}`);
+    }
+  }
 }
 
 function hasSavedFile(file: string): boolean {
@@ -223,6 +273,7 @@ async function readDisks(
     if (existsSync(pinPath(file)))
       throw new RecoveryError(`${errorMessage(error)} To start without this data, run Delete Stored Data.`);
     log(`the previous cluster cannot be restored: ${errorMessage(error)}`, 'lost');
+    deleteSave(file, log);
     return undefined;
   }
 }

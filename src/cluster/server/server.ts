@@ -36,7 +36,7 @@ import {
   reopenListener,
 } from './listener.ts';
 import { loopbackHost } from './loopback.ts';
-import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
+import type { ClosedCluster, ExportedCluster, InitialDisks } from './memoryFileStore.ts';
 import { MemoryMonitor } from './memoryMonitor.ts';
 import { ClusterMonitor } from './monitor/clusterMonitor.ts';
 import { describeListeners, listLoopbackPorts } from './nodeRoutes.ts';
@@ -44,7 +44,7 @@ import { Persistence } from './persistence.ts';
 import { createSaslOptions } from './saslOptions.ts';
 import { serveControlRequest } from './serveControlRequest.ts';
 import type { ServerHost } from './serverHost.ts';
-import { writeSnapshot } from './snapshotFile.ts';
+import { exportRunningCluster } from './snapshotFile.ts';
 import {
   getMemoryStatus,
   getNodeState,
@@ -345,11 +345,14 @@ export class KafkaServer {
     return keptTopics;
   }
 
-  /** @throws RangeError if the file cannot be written */
-  saveSnapshot(path: string): void {
-    writeSnapshot(path, this.#cluster);
-    // The snapshot has updated the checkpoints of a stored cluster.
+  /**
+   * Returns the files of all brokers. Write them in the same turn of the event loop. The export also updates
+   * the checkpoints of a stored cluster.
+   */
+  exportData(): ExportedCluster {
+    const nodes = exportRunningCluster(this.#cluster);
     this.#persistence?.startWriting();
+    return nodes;
   }
 
   healAll(): void {

@@ -51,6 +51,8 @@ export interface ServerHost {
   event?(event: ClusterEvent): void;
   /** Reports a completed client request, while tracing is on. */
   onRequestCompleted?(trace: RequestTrace): void;
+  /** Reports a request with which the user deletes data. The brokers have not executed it yet. */
+  onUserDeletion?(): void;
   /** Reports a significant change in memory usage. */
   memoryChanged(memory: MemoryStatus): void;
 }

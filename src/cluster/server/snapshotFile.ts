@@ -11,7 +11,12 @@ import type { Cluster } from '../broker/cluster.ts';
 import type { StoredFiles } from '../broker/storage/storage.ts';
 import type { StorageLoss } from './control.ts';
 import { type MemoryFileContents, readMemoryFile, saveCompleteFile } from './memoryFile.ts';
-import { exportCluster, type InitialDisks, recoverMemoryFile } from './memoryFileStore.ts';
+import {
+  type ExportedCluster,
+  exportCluster,
+  type InitialDisks,
+  recoverMemoryFile,
+} from './memoryFileStore.ts';
 
 /** The cluster that a snapshot must fit. */
 export interface SnapshotTarget {
@@ -31,18 +36,22 @@ const mebibyte = 1024 * 1024;
 /** A file in a broker's directory or one level below it. */
 const nodeFilePath = /^(?!\.\.\/)([\w.-]+\/)?(?!\.\.$)[\w.-]+$/;
 
-/**
- * Writes the files that a clean shutdown would leave now. It blocks the brokers, so the state is consistent.
- * @throws RangeError if the file cannot be written; an existing file is then unchanged
- */
-export function writeSnapshot(path: string, cluster: Cluster): void {
+/** Returns the files that a clean shutdown would leave now. Write them before the brokers run again. */
+export function exportRunningCluster(cluster: Cluster): ExportedCluster {
   const brokerEpochs = new Map<number, number>();
   for (const nodeId of cluster.nodeIds) {
     const broker = cluster.broker(nodeId);
     broker?.replicas.checkpointAll();
     if (broker !== undefined && broker.brokerEpoch !== -1) brokerEpochs.set(nodeId, broker.brokerEpoch);
   }
-  const nodes = exportCluster(cluster, brokerEpochs);
+  return exportCluster(cluster, brokerEpochs);
+}
+
+/**
+ * Blocks the brokers, so the state is consistent.
+ * @throws RangeError if the file cannot be written; an existing file is then unchanged
+ */
+export function writeSnapshot(path: string, nodes: ExportedCluster): void {
   try {
     mkdirSync(dirname(path), { recursive: true });
     saveCompleteFile(path, nodes);

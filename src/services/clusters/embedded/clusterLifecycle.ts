@@ -1,6 +1,7 @@
 /** Runs the commands of `lifecycleTable` on the embedded cluster and its saved data, one at a time. */
 import { isDeepStrictEqual } from 'node:util';
 import { errorMessage } from '../../../base/errors.ts';
+import { TaskQueue } from '../../../base/taskQueue.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import type { ClusterDataPaths } from './dataPaths.ts';
 import type { EmbeddedCluster, StartResult } from './embeddedCluster.ts';
@@ -44,7 +45,7 @@ export class ClusterLifecycle {
   readonly #tracker: RunTracker;
   readonly #host: LifecycleHost;
   readonly #store: SavedDataStore;
-  #lastCommand: Promise<unknown> = Promise.resolve();
+  #queue = new TaskQueue();
   #commands = new AbortController();
   #options: ServerOptions | undefined;
   #savedData: readonly SavedData[] = [];
@@ -108,17 +109,14 @@ export class ClusterLifecycle {
     if (command === 'close') {
       this.#commands.abort();
       this.#commands = new AbortController();
-      this.#lastCommand = Promise.resolve();
+      this.#queue = new TaskQueue();
     }
     return this.#enqueue((signal) => this.#runCommand(command, options, signal));
   }
 
   #enqueue(action: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const { signal } = this.#commands;
-    const result = this.#lastCommand.then(() => action(signal));
-    // The caller handles the error.
-    this.#lastCommand = result.catch(() => {});
-    return result;
+    return this.#queue.run(() => action(signal));
   }
 
   async #runCommand(command: LifecycleCommand, options: LaunchOptions, signal: AbortSignal): Promise<void> {
@@ -227,7 +225,7 @@ export class ClusterLifecycle {
       await this.#requireUnlocked(signal);
       await this.#rescueDisplacedSave();
       if (configured !== undefined) {
-        // An interrupted move can leave a copy without a pin, which the start would delete.
+        // An interrupted move can leave a copy without a pin, which would expire.
         if (chosen === 'memory') await this.#store.pin();
         const names = await this.#store.moveToSnapshots(chosen === target ? other.place : target);
         for (const name of names) this.#host.notify({ kind: 'snapshotAdded', name });

@@ -60,6 +60,7 @@ export class EmbeddedCluster {
   #channel: ControlChannel | undefined;
   /** A second stop waits for the first, so that the process does not end during a save. */
   #lastStop: Promise<void> | undefined;
+  #stopFlag: Int32Array | undefined;
   #memory: MemoryStatus | undefined;
   #clients: readonly string[] = [];
   #state: EmbeddedState = { kind: 'stopped' };
@@ -116,10 +117,11 @@ export class EmbeddedCluster {
     this.#setState({ kind: 'starting' });
     this.#memory = undefined;
     this.events.clear();
+    this.#stopFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
     const channel = this.#openChannel();
     try {
       const { nodes, schemaRegistry, isRestored } = await channel.request(
-        { type: 'start', options },
+        { type: 'start', options, stopFlag: this.#stopFlag },
         'listening',
       );
       if (this.#channel !== channel) return interruptedStart;
@@ -142,13 +144,14 @@ export class EmbeddedCluster {
   async stop(save = false): Promise<void> {
     const channel = this.#channel;
     this.#channel = undefined;
+    if (this.#stopFlag !== undefined) Atomics.store(this.#stopFlag, 0, 1);
     if (channel !== undefined) this.#lastStop = channel.stop(save);
     await this.#lastStop;
     this.#setState({ kind: 'stopped' });
   }
 
   /**
-   * Saves all data, however long that takes, and stops the cluster.
+   * Saves all data and stops the cluster. A call of `stop` limits the remaining time to a few seconds.
    * @throws {Error} if not everything can be saved; the cluster then keeps running
    */
   async saveAllAndStop(): Promise<void> {

@@ -10,7 +10,7 @@ import { existsSync } from 'node:fs';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { lockFileName } from '../../../base/lockHolder.ts';
-import { listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
+import { displacedPath, listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
 import { readSaveSummary } from '../../../base/saveSummary.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import type { ClusterDataPaths } from './dataPaths.ts';
@@ -95,7 +95,8 @@ export class RunTracker {
     if (options.storage === undefined) {
       const times = await Promise.all(listMemoryFiles(this.#paths.memoryFile).map(readModifiedMs));
       savedAtMs = times.find((time) => time !== undefined);
-      // A file that is older than the leftover lock is from an earlier stop.
+      if (summary?.cause === 'deletion') return lockedAtMs === undefined ? 'none' : 'lost';
+      // A file that is older than the leftover lock is from an earlier run.
       if (lockedAtMs !== undefined && (savedAtMs ?? 0) <= lockedAtMs) return 'lost';
     } else if (summary === undefined && lockedAtMs !== undefined) {
       // The process has crashed, which a cluster on disk survives.
@@ -119,7 +120,8 @@ export async function removeExpiredMemoryFiles(file: string): Promise<void> {
     workspaceNames.map(async (workspace) => {
       const memoryFile = join(workspacesDirectory, workspace, basename(storage), name, basename(file));
       if (existsSync(pinPath(memoryFile))) return;
-      for (const path of listMemoryFiles(memoryFile)) {
+      if (await isInRecentUse(dirname(memoryFile))) return;
+      for (const path of [...listMemoryFiles(memoryFile), displacedPath(memoryFile)]) {
         const modifiedMs = await readModifiedMs(path);
         if (modifiedMs === undefined || Date.now() - modifiedMs <= maxFileAgeMs) continue;
         // A file of another workspace must not prevent this start. The next start tries again.
@@ -127,6 +129,13 @@ export async function removeExpiredMemoryFiles(file: string): Promise<void> {
       }
     }),
   );
+}
+
+/** The save of a cluster that runs, or that has crashed after a recent start, is needed however old it is. */
+async function isInRecentUse(directory: string): Promise<boolean> {
+  const lockedAtMs = await readModifiedMs(join(directory, lockFileName));
+  if (lockedAtMs === undefined) return false;
+  return Date.now() - lockedAtMs <= maxFileAgeMs || (await isLockedByOtherProcess(directory));
 }
 
 /** Returns undefined if the file does not exist. */

@@ -31,7 +31,6 @@ describe('MemoryFileStore', () => {
     };
     const host = { onFailure, log: () => {}, memoryChanged: () => {}, disks: store?.disks };
     server = await startCluster({ ...defaults, ...options }, host);
-    store?.deleteFile();
     return new RawClient(server.nodes[0]?.port ?? 0);
   }
 
@@ -54,7 +53,7 @@ describe('MemoryFileStore', () => {
     await stop();
     const after = await start({ ports: [port ?? 0, 0, 0] });
     assert.deepEqual(lines, []);
-    assert.equal(existsSync(file()), false, 'the file is deleted after the restore');
+    assert.equal(existsSync(file()), true, 'the file remains after the restore');
     assert.deepEqual(await after.topics(), ['__consumer_offsets', 'empty', 'orders']);
     assert.deepEqual(await after.configs('orders'), { 'retention.ms': '12345678' });
     assert.deepEqual(await after.read('orders'), ['0:a', '1:b', '2:c', '3:d']);
@@ -101,7 +100,7 @@ describe('MemoryFileStore', () => {
     const after = await start();
     assert.deepEqual(lines, []);
     assert.deepEqual(await after.read('orders'), ['0:a']);
-    assert.deepEqual(readdirSync(dirname(file())), ['.lock']);
+    assert.deepEqual(readdirSync(dirname(file())), ['.lock', 'saved', 'saved.tmp']);
     await stop();
   });
 
@@ -116,11 +115,12 @@ describe('MemoryFileStore', () => {
     await stop();
   });
 
-  it('runs the cluster even if the restored file cannot be deleted', async () => {
+  it('reports a save that cannot be deleted', async () => {
     await (await start()).createTopic('orders', {});
     await stop();
     fileSystem.fail('rm', /saved$/, 'EPERM');
     assert.deepEqual(await (await start()).topics(), ['orders']);
+    store?.deleteFile();
     assert.match(lines.join(), /^the next start may restore outdated data/);
     await stop();
   });

@@ -18,7 +18,7 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const orders = { id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' };
 const payments = { id: 'KhO9arq8kuLj1Hsp48vknQ', name: 'payments' };
-const unlimited: WriteBudget = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
+const unlimited: WriteBudget = { isOutOfTime: () => false, bytes: Number.POSITIVE_INFINITY };
 const segmentBytes = 1_000;
 
 describe('writeMemoryFile', () => {
@@ -96,15 +96,9 @@ describe('writeMemoryFile', () => {
       return encodeBatch({ records, baseOffset });
     });
     disks[0]?.openLog(orders, 0, defaultLogConfig).log.appendAsFollower(batches);
-    const { now } = performance;
-    // Each buffer takes one second, so there is time for payments and half of orders.
-    let seconds = 0;
-    performance.now = () => seconds++;
-    try {
-      write({ ...unlimited, deadline: 2 });
-    } finally {
-      performance.now = now;
-    }
+    // There is time for two buffers: payments and half of orders.
+    let writeCount = 0;
+    write({ ...unlimited, isOutOfTime: () => writeCount++ >= 2 });
     assert.deepEqual(readSegments(1), ['payments 0.log']);
     assert.deepEqual(readMemoryFile(file())?.missing, new Map([['orders', 2]]));
   });

@@ -1,4 +1,4 @@
-/** The faults for tests of the lifecycle: a port in use, a full disk, and a killed process. */
+/** The faults for tests of the lifecycle: a port in use, a full disk, a closed window and a killed process. */
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
@@ -54,6 +54,21 @@ export class LifecycleFaults {
       this.#window.settings.port = 0;
       server.close();
     }
+  }
+
+  /** Closes the window when the action has made `changeCount` changes to files, or else after the action. */
+  async closeDuring(changeCount: number, action: () => Promise<unknown>): Promise<void> {
+    let remainingCount = changeCount;
+    let closed: Promise<unknown> | undefined;
+    this.#onChange = () => {
+      if (remainingCount-- === 0) closed = this.#window.run('close');
+    };
+    await action().finally(() => {
+      this.#onChange = undefined;
+    });
+    await closed;
+    // A reload has opened a second window.
+    await this.#window.run('close');
   }
 
   /**

@@ -32,6 +32,7 @@ export class TestWindow {
   readonly choices: { data?: DataPlace; brokers?: 'keep' | 'delete'; partialSave?: boolean } = {};
   workspaceState = new Map<string, unknown>();
   lifecycle: ClusterLifecycle;
+  embedded!: EmbeddedCluster;
   #shown: string[] = [];
 
   constructor(root: string) {
@@ -72,8 +73,8 @@ export class TestWindow {
       get: <Value>(key: string) => this.workspaceState.get(key) as Value | undefined,
       update: async (key, value) => void this.workspaceState.set(key, value),
     });
-    const embedded = new EmbeddedCluster(createInlineWorker, () => {}, onLog);
-    return new ClusterLifecycle(embedded, this.paths, tracker, this.#createHost());
+    this.embedded = new EmbeddedCluster(createInlineWorker, () => {}, onLog);
+    return new ClusterLifecycle(this.embedded, this.paths, tracker, this.#createHost());
   }
 
   #createHost(): LifecycleHost {
