@@ -84,7 +84,8 @@ export class ClusterLifecycle {
   reportCrash(reason: string): void {
     this.#hasLostChanges = this.#options?.storage === undefined;
     void this.#tracker.markEnded();
-    this.#host.notify({ kind: 'crashed', reason });
+    // A deletion may have replaced the save since the start.
+    void this.#refreshSavedData().then(() => this.#host.notify({ kind: 'crashed', reason }));
   }
 
   /** Reads the saved data, and resumes the previous window's cluster. Call this before any command. */
