@@ -5,6 +5,7 @@
 
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { setImmediate as pause } from 'node:timers/promises';
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
@@ -184,12 +185,16 @@ function formatLineError(error: LineError, { format }: MessageReaderOptions): st
   return mayBeText ? `${reason} To send each line unchanged, add --format text.` : reason;
 }
 
-function readInput({ file, reading, interrupt }: Publishing): AsyncIterable<readonly LineMessage[]> {
+async function* readInput({ file, reading, interrupt }: Publishing): AsyncIterable<readonly LineMessage[]> {
   const input = file === undefined ? process.stdin : createReadStream(file);
   interrupt.signal.addEventListener('abort', () => input.destroy());
   const terminal = file === undefined && process.stdin.isTTY ? readTerminal(input) : undefined;
   if (terminal !== undefined) printError(`enter one message per line; press ${terminal.endKeys} to finish`);
-  return readMessageBatches(terminal?.chunks ?? input, reading);
+  for await (const batch of readMessageBatches(terminal?.chunks ?? input, reading)) {
+    yield batch;
+    // A document is parsed without asynchronous I/O, which would block the timer of `limitYoungGeneration`.
+    await pause();
+  }
 }
 
 /** Sends the input, and shows the progress unless the user types the messages. */

@@ -1,6 +1,6 @@
 /**
- * Stores an input that is parsed several times, because a pipe can be read only once and a file can change.
- * A large input goes to a temporary file. If that file cannot be written, the input stays in memory.
+ * Stores bytes that are read later, such as an input that is parsed several times. A large amount goes to a
+ * temporary file. If that file cannot be written, the bytes stay in memory.
  */
 import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
@@ -19,6 +19,11 @@ export class ByteSpool implements Iterable<Buffer> {
   #fileBytes = 0;
   #isWritable = true;
 
+  /** False after a write to the file has failed. */
+  get isWritable(): boolean {
+    return this.#isWritable;
+  }
+
   append(block: Buffer): void {
     this.#blocks.push(block);
     this.sizeBytes += block.length;
@@ -33,15 +38,23 @@ export class ByteSpool implements Iterable<Buffer> {
 
   /** Yields all bytes from the start. A chunk can end inside a line or a character. */
   *[Symbol.iterator](): Generator<Buffer> {
-    for (let position = 0; position < this.#fileBytes; ) {
-      if (this.#descriptor === undefined) throw new Error('The temporary file of the input is closed.');
-      const chunk = Buffer.allocUnsafe(Math.min(readBytes, this.#fileBytes - position));
-      const length = readSync(this.#descriptor, chunk, 0, chunk.length, position);
-      if (length === 0) throw new Error('The temporary file of the input was truncated.');
-      position += length;
-      yield chunk.subarray(0, length);
-    }
+    for (let position = 0; position < this.#fileBytes; position += readBytes)
+      yield this.read(position, Math.min(readBytes, this.#fileBytes - position));
     yield* this.#blocks;
+  }
+
+  /** Returns a range that lies within one appended block, or within the file. */
+  read(position: number, sizeBytes: number): Buffer {
+    const memoryStart = position - this.#fileBytes;
+    if (memoryStart >= 0) return Buffer.concat(this.#blocks, memoryStart + sizeBytes).subarray(memoryStart);
+    if (this.#descriptor === undefined) throw new Error('The temporary file of the input is closed.');
+    const bytes = Buffer.allocUnsafe(sizeBytes);
+    for (let filled = 0; filled < sizeBytes; ) {
+      const length = readSync(this.#descriptor, bytes, filled, sizeBytes - filled, position + filled);
+      if (length === 0) throw new Error('The temporary file of the input was truncated.');
+      filled += length;
+    }
+    return bytes;
   }
 
   close(): void {

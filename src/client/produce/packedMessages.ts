@@ -22,11 +22,34 @@ const column = { start: 0, size: 1, timestamp: 2, partition: 3, keyHash: 4 } as 
 const rowLength = 5;
 const absent = Number.NEGATIVE_INFINITY;
 
+/** The content of `PackedMessages` in a form that can be serialized. */
+export interface PackedData {
+  readonly fields: Buffer;
+  readonly rows: Float64Array;
+}
+
 export class PackedMessages {
   /** The keys, values and headers in the format of a record batch. */
-  readonly #fields = new VarintWriter(0);
-  #rows = new Float64Array(rowLength);
+  #fields = new VarintWriter(0);
+  #rows: Float64Array = new Float64Array(rowLength);
   #count = 0;
+
+  /** Restores at least one message, without copying the data. */
+  static fromData({ fields, rows }: PackedData): PackedMessages {
+    const messages = new PackedMessages();
+    messages.#fields = new VarintWriter(0, fields.length);
+    messages.#fields.buffer = fields;
+    messages.#rows = rows;
+    messages.#count = rows.length / rowLength;
+    return messages;
+  }
+
+  toData(): PackedData {
+    return {
+      fields: this.#fields.buffer.subarray(0, this.#fields.position),
+      rows: this.#rows.subarray(0, this.#count * rowLength),
+    };
+  }
 
   get count(): number {
     return this.#count;

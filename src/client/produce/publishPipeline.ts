@@ -39,7 +39,7 @@ export class PublishPipeline {
   readonly #publisher: StreamPublisher;
   readonly #warningTexts = new Set<string>();
   #limits: Promise<TopicLimits | undefined> | undefined;
-  /** True if the validated input fits into the publisher's queue, so that it is not read again. */
+  /** True if the publisher holds the whole validated input, so that it is not read again. */
   #isQueued = false;
   #validatedCount: number | undefined;
 
@@ -72,6 +72,7 @@ export class PublishPipeline {
 
   /**
    * Checks all messages without sending any, and returns their number. A cancellation ends it early.
+   * Valid messages can wait in a temporary file, which `send` closes. Set `isDryRun` if no `send` follows.
    * @throws {LineError} for the first invalid message
    */
   async validate(
@@ -82,16 +83,20 @@ export class PublishPipeline {
     const limits = await this.loadLimits();
     let isQueued = !this.#options.isDryRun;
     let messageCount = 0;
-    for await (const encoded of source()) {
-      if (produceOptions.signal?.aborted) return messageCount;
-      const batch = await this.#runStages(encoded, limits);
-      messageCount += batch.length;
-      onBatch?.(messageCount, batch);
-      isQueued &&= this.#publisher.hold(batch);
+    try {
+      for await (const encoded of source()) {
+        if (produceOptions.signal?.aborted) return messageCount;
+        const batch = await this.#runStages(encoded, limits);
+        messageCount += batch.length;
+        onBatch?.(messageCount, batch);
+        isQueued &&= this.#publisher.hold(batch);
+      }
+      this.#validatedCount = messageCount;
+      this.#isQueued = isQueued;
+      return messageCount;
+    } finally {
+      if (!this.#isQueued) this.#publisher.discardHeld();
     }
-    this.#validatedCount = messageCount;
-    this.#isQueued = isQueued;
-    return messageCount;
   }
 
   /** Sends the messages in order, until the first failure or a cancellation. */
@@ -105,7 +110,13 @@ export class PublishPipeline {
   }
 
   async #send(source: MessageSource, limits: TopicLimits | undefined): Promise<PublishReport> {
-    await prepareSchemasTopic(this.#options);
+    try {
+      await prepareSchemasTopic(this.#options);
+    } catch (error) {
+      this.#publisher.discardHeld();
+      this.#isQueued = false;
+      throw error;
+    }
     const lineError = this.#isQueued ? undefined : await this.#sendSource(source, limits);
     await this.#publisher.end();
     const { sent, sentTombstones, failure } = this.#publisher;

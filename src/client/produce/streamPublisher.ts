@@ -5,6 +5,7 @@
 import type { ClusterService, ProduceOptions } from '../clusterService.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';
+import { BatchSpool, type NumberedBatch } from './batchSpool.ts';
 import type { LineMessage } from './messageReader.ts';
 import { PackedMessages } from './packedMessages.ts';
 import { cancelledError } from './sendCancellation.ts';
@@ -12,7 +13,6 @@ import { SendError } from './sendError.ts';
 
 /** A batch is full at this size. Reading the input pauses while a full batch waits. */
 const maxBatchBytes = 2 * 1024 * 1024;
-const maxHeldBytes = 128 * 1024 * 1024;
 /** The limits if the caller needs each message's offset. Such messages wait as objects on the heap. */
 const maxTrackedBatchBytes = 512 * 1024;
 const maxTrackedHeldBytes = 2 * 1024 * 1024;
@@ -51,11 +51,7 @@ export interface PublishTarget {
   onProgress?(sent: number): void;
 }
 
-interface NumberedBatch {
-  readonly messages: PackedMessages;
-  /** The line number of each message. */
-  readonly lines: number[];
-  readonly tombstoneIndexes: number[];
+interface QueuedBatch extends NumberedBatch {
   /** The messages for `onAcknowledged`. Empty without that callback. */
   readonly tracked: LineMessage[];
 }
@@ -69,7 +65,9 @@ export class StreamPublisher {
   readonly #service: Pick<ClusterService, 'produce' | 'producePacked'>;
   readonly #target: PublishTarget;
   readonly #signal: AbortSignal | undefined;
-  #queue: NumberedBatch[] = [];
+  #queue: QueuedBatch[] = [];
+  /** The held batches that precede the queue. */
+  #spool: BatchSpool | undefined;
   #sending: Promise<void> | undefined;
   /** Resolves when the next batch can be sent. */
   #inFlight: Promise<void> | undefined;
@@ -94,14 +92,21 @@ export class StreamPublisher {
   }
 
   /**
-   * Queues the messages without sending them. If the queue exceeds its limit, discards all queued messages
-   * and returns false.
+   * Stores the messages until `end` sends them. If there is no room, discards all held messages and returns
+   * false. Do not call `add` while messages are held.
    */
   hold(messages: readonly LineMessage[]): boolean {
     this.#enqueue(messages);
-    if (this.#queuedBytes <= (this.#isTracking ? maxTrackedHeldBytes : maxHeldBytes)) return true;
+    const isHeld = this.#isTracking ? this.#queuedBytes <= maxTrackedHeldBytes : this.#spoolFullBatches();
+    if (!isHeld) this.discardHeld();
+    return isHeld;
+  }
+
+  /** Releases the held messages and their temporary file. */
+  discardHeld(): void {
+    this.#spool?.close();
+    this.#spool = undefined;
     this.#queue = [];
-    return false;
   }
 
   /** Starts sending, and resolves when the queue has room again. After a failure, it does nothing. */
@@ -117,6 +122,7 @@ export class StreamPublisher {
   async end(): Promise<void> {
     this.#hasEnded = true;
     this.#endLinger?.();
+    if (this.#spool !== undefined) await this.#sendSpool(this.#spool);
     this.#startSending();
     await this.#sending;
   }
@@ -134,7 +140,7 @@ export class StreamPublisher {
     return this.#target.onAcknowledged !== undefined;
   }
 
-  #hasRoom({ messages }: NumberedBatch): boolean {
+  #hasRoom({ messages }: QueuedBatch): boolean {
     if (messages.count === this.#target.maxBatchMessages) return false;
     return messages.sizeBytes < (this.#isTracking ? maxTrackedBatchBytes : maxBatchBytes);
   }
@@ -150,6 +156,26 @@ export class StreamPublisher {
       if (message.value === null) batch.tombstoneIndexes.push(batch.lines.length);
       batch.lines.push(message.line);
       if (this.#isTracking) batch.tracked.push(message);
+    }
+  }
+
+  #spoolFullBatches(): boolean {
+    while (this.#isFull) {
+      this.#spool ??= new BatchSpool();
+      if (!this.#spool.append(this.#queue.shift() as QueuedBatch)) return false;
+    }
+    return true;
+  }
+
+  async #sendSpool(spool: BatchSpool): Promise<void> {
+    try {
+      for (const batch of spool) {
+        await this.#sendBatch({ ...batch, tracked: [] });
+        if (this.failure !== undefined) break;
+      }
+    } finally {
+      spool.close();
+      this.#spool = undefined;
     }
   }
 
@@ -176,7 +202,7 @@ export class StreamPublisher {
     clearTimeout(timer);
   }
 
-  async #produce(batch: NumberedBatch): Promise<void> {
+  async #produce(batch: QueuedBatch): Promise<void> {
     const { topic, produceOptions } = this.#target;
     const options = { awaitsRecovery: this.sent > 0, ...produceOptions, signal: this.#signal };
     if (!this.#isTracking) return await this.#service.producePacked(topic, batch.messages, options);
@@ -186,14 +212,14 @@ export class StreamPublisher {
     this.#reportOffsets(batch, await this.#service.produce(records, options));
   }
 
-  #reportOffsets({ tracked }: NumberedBatch, results: SendError['acknowledged']): void {
+  #reportOffsets({ tracked }: QueuedBatch, results: SendError['acknowledged']): void {
     tracked.forEach((message, index) => {
       const result = results[index];
       if (result !== undefined) this.#target.onAcknowledged?.(message, result);
     });
   }
 
-  async #sendBatch(batch: NumberedBatch): Promise<void> {
+  async #sendBatch(batch: QueuedBatch): Promise<void> {
     const { messages, lines, tombstoneIndexes } = batch;
     if (this.#signal?.aborted) {
       this.failure = { error: cancelledError(), line: undefined, first: 0, last: 0, sent: 0, lines };

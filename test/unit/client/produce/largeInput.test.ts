@@ -3,7 +3,10 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { BatchSpool, type NumberedBatch } from '../../../../src/client/produce/batchSpool.ts';
 import { ByteSpool } from '../../../../src/client/produce/byteSpool.ts';
+import { PackedMessages } from '../../../../src/client/produce/packedMessages.ts';
+import { StreamPublisher } from '../../../../src/client/produce/streamPublisher.ts';
 import { seededRandom } from '../../../simulation/seededRandom.ts';
 import { readInput } from './readInput.ts';
 
@@ -83,6 +86,33 @@ describe('ByteSpool', () => {
     assert.ok(Buffer.concat([...spool]).equals(createBytes()));
     spool.close();
     assert.deepEqual(readdirSync(folder), []);
+  });
+
+  for (const [place, sizeBytes] of Object.entries({ memory: 10, 'a file': 2 ** 21 })) {
+    it(`restores validated batches from ${place}`, () => {
+      const batches = [1, 2, 3].map((index): NumberedBatch => {
+        const messages = new PackedMessages();
+        messages.add({ value: Buffer.alloc(sizeBytes + index, index), timestamp: index }, index);
+        messages.add({ key: Buffer.from('key'), value: null }, undefined);
+        return { messages, lines: [10 * index, 10 * index + 2], tombstoneIndexes: [1] };
+      });
+      const batchSpool = new BatchSpool();
+      for (const batch of batches) assert.ok(batchSpool.append(batch));
+      const restored = [...batchSpool];
+      batchSpool.close();
+      const toPlain = (batch: NumberedBatch) => ({ ...batch, messages: batch.messages.toData() });
+      assert.deepEqual(restored.map(toPlain), batches.map(toPlain));
+    });
+  }
+
+  it('makes the publisher discard its held messages if there is no temporary folder', async () => {
+    rmSync(folder, { recursive: true });
+    const service = { produce: () => assert.fail(), producePacked: async () => {} };
+    const publisher = new StreamPublisher(service, { topic: 'orders', keepsPartition: false });
+    assert.ok(publisher.hold([{ line: 1, value: Buffer.alloc(2 ** 21) }]));
+    assert.ok(!publisher.hold([{ line: 2, value: createBytes() }]));
+    await publisher.end();
+    assert.equal(publisher.sent, 0);
   });
 
   it('uses memory if there is no temporary folder', () => {

@@ -71,10 +71,10 @@ describe('StreamPublisher', () => {
     assert.deepEqual([counts, publisher.sent], [[2, 2, 1], 5]);
   });
 
-  it('discards all held messages when they exceed 128 MiB', async () => {
+  it('sends none of the held messages after they were discarded', async () => {
     const { publisher, counts } = createPublisher();
-    assert.ok(publisher.hold([message(1)]));
-    assert.ok(!publisher.hold([message(2, 128 * 2 ** 20)]));
+    assert.ok(publisher.hold([message(1, 5 * 2 ** 20), message(2)]));
+    publisher.discardHeld();
     await publisher.add([message(1)]);
     await publisher.end();
     assert.deepEqual(counts, [1]);
