@@ -11,6 +11,7 @@ import { registerActivities } from './editor/activities/activityCommands.ts';
 import { notifyStoppedActivities } from './editor/activities/stoppedNotice.ts';
 import { registerClusterCommands } from './editor/clusters/clusterCommands.ts';
 import { trackContextKeys } from './editor/clusters/contextKeys.ts';
+import { createWindowStorage, followWindow } from './editor/clusters/followWindow.ts';
 import { LocalCluster } from './editor/clusters/localCluster.ts';
 import { RemoteClusters } from './editor/clusters/remoteClusters.ts';
 import { remoteCommands } from './editor/clusters/remoteCommands.ts';
@@ -49,8 +50,10 @@ import { registerSubjectCommands } from './editor/schemas/subjectCommands.ts';
 import { KeyStore } from './editor/security/keyStore.ts';
 import { readSecurity, registerSecurity } from './editor/security/register.ts';
 import { registerTesting } from './editor/testing/register.ts';
+import type { WindowFiles } from './services/clusters/embedded/copyWindowFiles.ts';
 import { resolveDataPaths } from './services/clusters/embedded/dataPaths.ts';
 import { serveClusterRequests } from './services/clusters/embedded/handOver.ts';
+import type { WindowStorage } from './services/clusters/embedded/windowStorage.ts';
 import { Activities } from './services/clusters/live/activities.ts';
 import { LiveCluster } from './services/clusters/live/liveCluster.ts';
 import { LiveFindings } from './services/clusters/live/liveFindings.ts';
@@ -64,12 +67,28 @@ import { LiveFlow } from './views/dashboard/flow/liveFlow.ts';
 import { PracticePool } from './views/dashboard/groups/practicePool.ts';
 import { PublishedFiles } from './views/dashboard/publish/publishedFiles.ts';
 
-let running: { readonly clusters: WindowClusters; readonly stoppedActivities: StoppedActivities } | undefined;
+let running:
+  | {
+      readonly clusters: WindowClusters;
+      readonly stoppedActivities: StoppedActivities;
+      readonly storage: WindowStorage;
+    }
+  | undefined;
 
-export function activate(context: vscode.ExtensionContext): void {
-  const services = createServices(context);
+/** Runs synchronously, unless the window has just become a workspace. */
+export async function activate(context: vscode.ExtensionContext): Promise<void> {
+  const log = vscode.window.createOutputChannel('Eddy', { log: true });
+  const storage = createWindowStorage(context, log);
+  const previousFiles = storage.open();
+  if (previousFiles !== undefined) await followWindow(storage, previousFiles);
+  void storage.removeExpiredFiles();
+  const services = createServices(context, storage.files, log);
   const { clusters, local, conventions, explorer, activities, practice } = services;
-  running = { clusters, stoppedActivities: new StoppedActivities(activities, context.workspaceState) };
+  running = {
+    clusters,
+    storage,
+    stoppedActivities: new StoppedActivities(activities, context.workspaceState),
+  };
   context.subscriptions.push(
     enforceNaming(local, conventions),
     trackContextKeys(clusters, services.remotes, activities),
@@ -84,11 +103,10 @@ export function activate(context: vscode.ExtensionContext): void {
 }
 
 /** Creates the objects that several features share. */
-function createServices(context: vscode.ExtensionContext) {
-  const log = vscode.window.createOutputChannel('Eddy', { log: true });
+function createServices(context: vscode.ExtensionContext, files: WindowFiles, log: vscode.LogOutputChannel) {
   const remotes = new RemoteClusters(context, vscode.env.remoteName);
   const keys = new KeyStore(context.secrets, join(context.globalStorageUri.fsPath, 'certificates'));
-  const local = createLocalCluster(context, keys, log);
+  const local = createLocalCluster(context, files, keys, log);
   const clusters = new WindowClusters(local, remotes, context.workspaceState, log);
   const conventions = new Conventions();
   const names = new WorkspaceNames(createLintThread(context), conventions, log, context.workspaceState);
@@ -121,6 +139,7 @@ function createServices(context: vscode.ExtensionContext) {
   context.subscriptions.push(liveFlow, ...Object.values(disposables));
   return {
     ...disposables,
+    files,
     liveFlow,
     remotes,
     keys,
@@ -177,7 +196,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),
     ...registerLearning(context, { ...shared, rules: naming, topicsChanged }),
-    ...registerDashboard(context, {
+    ...registerDashboard(context, services.files.draftFile, {
       ...shared,
       findings,
       names,
@@ -222,10 +241,15 @@ function openNamingSettings(): void {
   void vscode.commands.executeCommand('workbench.action.openSettings', namingSection);
 }
 
-function createLocalCluster(context: vscode.ExtensionContext, keys: KeyStore, log: vscode.LogOutputChannel) {
+function createLocalCluster(
+  context: vscode.ExtensionContext,
+  files: WindowFiles,
+  keys: KeyStore,
+  log: vscode.LogOutputChannel,
+) {
   return new LocalCluster({
     workerFile: bundlePath(context, 'worker'),
-    storagePaths: resolveDataPaths((context.storageUri ?? context.globalStorageUri).fsPath),
+    storagePaths: resolveDataPaths(files.directory),
     workspaceState: context.workspaceState,
     log,
     readSecurity: () => readSecurity(keys),
@@ -240,6 +264,7 @@ function bundlePath({ extensionUri }: vscode.ExtensionContext, name: string): st
 /** VS Code waits for this promise. When it resolves, the worker has exited and its ports are free. */
 export async function deactivate(): Promise<void> {
   running?.stoppedActivities.dispose();
+  running?.storage.close();
   await running?.clusters.close();
   running = undefined;
 }

@@ -8,8 +8,8 @@ import type * as Extension from './extension.ts';
 
 const bundle = loadWithCodeCache<typeof Extension>(join(__dirname, 'extensionMain.cjs'), 'extension');
 
-export const activate: typeof Extension.activate = (context) => {
-  bundle.exports.activate(context);
+export const activate: typeof Extension.activate = async (context) => {
+  await bundle.exports.activate(context);
   setImmediate(bundle.saveCache);
 };
 

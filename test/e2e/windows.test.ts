@@ -90,6 +90,23 @@ describe('VS Code window', function () {
     assert.equal(await page.locator('.notification-toast').count(), 0);
   });
 
+  it('keeps its cluster after Add Folder to Workspace and Save Workspace As', async () => {
+    const port = await findFreePortRange(3);
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+    const { page, root } = workbench;
+    await openEddy(page);
+    await startEmptyButton(page).click();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
+    const wire = new RawClient(port);
+    await wire.createTopic(topic, {});
+    await wire.produce(topic, ['a']);
+    mkdirSync(join(root, 'billing', 'invoices'), { recursive: true });
+    await enterWorkspace(workbench, 'Add Folder to Workspace', 'billing/');
+    await wire.produce(topic, ['b']);
+    await enterWorkspace(workbench, 'Save Workspace As', 'billing/shop.code-workspace');
+    assert.deepEqual(await wire.read(topic), ['0:a', '1:b']);
+  });
+
   it('stops and starts the brokers of an attached cluster, and lists its clients', async () => {
     const port = await findFreePortRange(3);
     const flags = ['--brokers', '3', '--port', String(port)];
@@ -149,6 +166,19 @@ describe('VS Code window', function () {
     await page.getByRole('treeitem', { name: /^Pending changes: 1/ }).waitFor();
   });
 });
+
+/** Completes the file dialog of a command, and waits for the cluster of the new workspace. */
+async function enterWorkspace({ root, page }: Workbench, command: string, name: string): Promise<void> {
+  const address = page.url();
+  await runCommand(page, `Workspaces: ${command}`);
+  await page.locator('.quick-input-list').getByText('..', { exact: true }).waitFor();
+  const input = page.locator('.quick-input-box input');
+  await input.fill(join(root, name));
+  await page.locator('.quick-input-list').getByText('invoices', { exact: true }).waitFor();
+  await input.press('Enter');
+  await page.waitForURL((url) => url.href !== address);
+  await page.locator('.statusbar-item', { hasText: 'Kafka cluster restored' }).waitFor();
+}
 
 /** Checks the links of the installed pages, and follows one to a page with a picture. */
 async function checkManual({ root, page }: Workbench): Promise<void> {

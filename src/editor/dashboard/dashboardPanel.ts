@@ -3,7 +3,6 @@
  * polls while the panel is visible. The session handles the messages to and from the webview.
  */
 
-import { join } from 'node:path';
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { pollUntil } from '../../base/retry.ts';
@@ -41,10 +40,13 @@ const viewType = 'eddy.panel';
 /** The time for which Open Dashboard waits for the first scan, to choose its view. */
 const maxScanWaitMs = 1_500;
 
-export function registerDashboard(context: vscode.ExtensionContext, dependencies: DashboardDependencies) {
+export function registerDashboard(
+  context: vscode.ExtensionContext,
+  draftFile: string,
+  dependencies: DashboardDependencies,
+) {
   const { clusters } = dependencies;
   const workspaceState = context.workspaceState;
-  const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
   let openPanel: DashboardPanel | undefined;
   // The session outlives the panel, so its activities continue after the panel is closed.
   let session: DashboardSession | undefined;
@@ -54,7 +56,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
     const { createSession } = await import('./createSession.ts');
     session ??= createSession(dependencies, {
       host: createVsCodeHost(workspaceState),
-      largeValueStore: createLargeValueStore(valuePath),
+      largeValueStore: createLargeValueStore(draftFile),
       post,
     });
     return session;

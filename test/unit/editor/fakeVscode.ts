@@ -108,6 +108,7 @@ export const window = withStubs({
 });
 
 export const workspace = withStubs({
+  workspaceFile: undefined,
   workspaceFolders: undefined,
   textDocuments: [],
   findFiles: async () => [],
@@ -130,6 +131,7 @@ const clipboard = {
   },
 };
 
+export const UIKind = { Desktop: 1, Web: 2 };
 export const env = withStubs({ language: 'en', remoteName: undefined, clipboard });
 export const debug = withStubs({
   registerDebugConfigurationProvider: (_type: string, _provider: object): Disposable => stub,

@@ -43,12 +43,12 @@ describe('commands of the extension', () => {
   const subscriptions: Disposable[] = [];
   let storage: string;
 
-  before(() => {
+  before(async () => {
     storage = mkdtempSync(join(tmpdir(), 'eddy-commands-'));
     const state = withStubs({ get: (_key: string, fallback: unknown) => fallback });
     const storageUri = { fsPath: storage };
     const context = { subscriptions, storageUri, globalStorageUri: storageUri, secrets: stub };
-    activate(withStubs({ ...context, workspaceState: state, globalState: state }) as never);
+    await activate(withStubs({ ...context, workspaceState: state, globalState: state }) as never);
   });
 
   beforeEach(resetUser);
