@@ -13,10 +13,8 @@ export function createWindowStorage(
     globalDirectory: context.globalStorageUri.fsPath,
     isBrowser: vscode.env.uiKind === vscode.UIKind.Web,
     workspaceState: context.workspaceState,
-    readWorkspaceFolders: () => {
-      const { workspaceFile, workspaceFolders = [] } = vscode.workspace;
-      return workspaceFile && workspaceFolders.map(({ uri }) => uri.toString());
-    },
+    firstFolder: vscode.workspace.workspaceFolders?.[0]?.uri.toString(),
+    isWorkspace: () => vscode.workspace.workspaceFile !== undefined,
     warn: (message) => log.warn(message),
   });
 }

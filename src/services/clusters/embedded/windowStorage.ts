@@ -4,7 +4,7 @@
  *
  * On the desktop, VS Code copies the workspace state, so the state names the previous folder. In a browser,
  * the state starts empty. There, a closing workspace writes its state to a transfer file, and a new workspace
- * with the same folders reads it. The closing window already has the new list of folders.
+ * with the same first folder reads it. The closing window already is a workspace, but can have no folders.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -25,8 +25,10 @@ export interface WindowContext {
     get<Value>(key: string): Value | undefined;
     update(key: string, value: unknown): PromiseLike<void>;
   };
-  /** Returns the current folder URIs, or undefined in an empty or single-folder window. */
-  readWorkspaceFolders(): readonly string[] | undefined;
+  /** The URI of the first folder at activation. */
+  readonly firstFolder: string | undefined;
+  /** Returns true if the window has a workspace file now, which may be untitled. */
+  isWorkspace(): boolean;
   warn(message: string): void;
 }
 
@@ -50,9 +52,11 @@ export class WindowStorage {
    * @returns the previous files if the window has become this workspace. Pass them to `copyFrom`.
    */
   open(): WindowFiles | undefined {
-    this.#readTransferFile();
+    this.#readTransferFile(this.#context.firstFolder);
+    // The previous window may have been empty.
+    this.#readTransferFile(undefined);
     const stored = this.#storedFiles;
-    const isWorkspace = this.#context.readWorkspaceFolders() !== undefined;
+    const isWorkspace = this.#context.isWorkspace();
     if (isWorkspace && stored !== undefined && getStorageId(stored) !== getStorageId(this.files))
       return stored;
     if (stored?.draftFile !== this.files.draftFile) this.#storeFiles();
@@ -66,7 +70,7 @@ export class WindowStorage {
 
   /** Writes synchronously, because the next extension host is already starting. Never throws. */
   close(): void {
-    const path = this.#transferFile;
+    const path = this.#findTransferFile(this.#context.firstFolder);
     if (path === undefined) return;
     const { workspaceState } = this.#context;
     const entries = workspaceState.keys().map((key) => [key, workspaceState.get(key)]);
@@ -108,15 +112,14 @@ export class WindowStorage {
     return isFromEarlierVersion ? defaultFile : join(directory, 'drafts', `${randomUUID()}.txt`);
   }
 
-  get #transferFile(): string | undefined {
-    const folders = this.#context.readWorkspaceFolders();
-    if (!this.#context.isBrowser || folders === undefined) return undefined;
-    const name = createHash('sha256').update(folders.join('\n')).digest('hex');
+  #findTransferFile(firstFolder = ''): string | undefined {
+    if (!this.#context.isBrowser || !this.#context.isWorkspace()) return undefined;
+    const name = createHash('sha256').update(firstFolder).digest('hex');
     return join(this.#context.globalDirectory, 'transfers', `${name}.json`);
   }
 
-  #readTransferFile(): void {
-    const path = this.#transferFile;
+  #readTransferFile(firstFolder: string | undefined): void {
+    const path = this.#findTransferFile(firstFolder);
     if (path === undefined) return;
     const { workspaceState } = this.#context;
     try {

@@ -43,7 +43,8 @@ describe('WindowStorage', () => {
         get: <Value>(key: string) => state.get(key) as Value,
         update: async (key, value) => void state.set(key, value),
       },
-      readWorkspaceFolders: () => options.folders,
+      firstFolder: options.folders?.[0],
+      isWorkspace: () => options.folders !== undefined,
       warn: assert.fail,
     });
     const previous = storage.open();
@@ -125,12 +126,12 @@ describe('WindowStorage', () => {
     assert.ok(!existsSync(toPath('new', 'memory')));
   });
 
-  it('transfers the state in a browser once, to a workspace with the same folders', async () => {
+  it('transfers the state in a browser once, to a workspace with the same first folder', async () => {
     const options = { folders, isBrowser: true };
     const { state, storage } = await openWindow('old', options);
     state.set('draft', 'text');
     storage.close();
-    assert.equal((await openWindow('other', { ...options, folders: ['file:///shop'] })).outcome, undefined);
+    assert.equal((await openWindow('other', { ...options, folders: ['file:///other'] })).outcome, undefined);
     assert.equal((await openWindow('new', options)).state.get('draft'), 'text');
     assert.equal((await openWindow('third', options)).outcome, undefined);
   });
