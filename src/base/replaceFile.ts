@@ -3,9 +3,14 @@
  * old or the new contents, and a failure leaves the old file intact. The directory must exist.
  */
 import { randomUUID } from 'node:crypto';
-import { writeFileSync } from 'node:fs';
+import { readdirSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { rename, renameSync, rm, rmSync, writeFile } from './retryingFs.ts';
+
+/** The writer of a snapshot adds a second suffix. */
+const temporaryFileName = /^\.eddy-[\da-f-]{36}(?:\.tmp)+$/;
+/** A temporary file that has changed more recently may belong to a running write of another process. */
+const maxTemporaryAgeMs = 60 * 60_000;
 
 type Contents = string | Uint8Array;
 
@@ -23,6 +28,7 @@ export async function replaceFileWith(
   path: string,
   write: (temporaryPath: string) => void | Promise<void>,
 ): Promise<void> {
+  removeAbandonedFiles(dirname(path));
   const temporaryPath = createTemporaryPath(path);
   try {
     await write(temporaryPath);
@@ -36,6 +42,7 @@ export async function replaceFileWith(
 
 /** The variant of `replaceFile` for synchronous code. It blocks the thread while the file is busy. */
 export function replaceFileSync(path: string, contents: Contents, options: ReplaceOptions = {}): void {
+  removeAbandonedFiles(dirname(path));
   const temporaryPath = createTemporaryPath(path);
   try {
     writeFileSync(temporaryPath, contents, { ...options, flag: 'wx' });
@@ -50,9 +57,17 @@ export function replaceFileSync(path: string, contents: Contents, options: Repla
   }
 }
 
-/** Returns true for the name of a temporary file. Such a file remains if the process ends during a write. */
-export function isTemporaryFileName(name: string): boolean {
-  return /^eddy-[\da-f-]{36}\.tmp$/.test(name);
+/** Deletes the temporary files of processes that ended during a write. Never throws. */
+export function removeAbandonedFiles(directory: string): void {
+  try {
+    for (const name of readdirSync(directory)) {
+      if (!temporaryFileName.test(name)) continue;
+      const path = join(directory, name);
+      if (Date.now() - statSync(path).mtimeMs > maxTemporaryAgeMs) unlinkSync(path);
+    }
+  } catch {
+    // The next write to this directory tries again.
+  }
 }
 
 /**
@@ -60,5 +75,5 @@ export function isTemporaryFileName(name: string): boolean {
  * already have the maximum length.
  */
 function createTemporaryPath(path: string): string {
-  return join(dirname(path), `eddy-${randomUUID()}.tmp`);
+  return join(dirname(path), `.eddy-${randomUUID()}.tmp`);
 }

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { replaceFileWith } from '../../base/replaceFile.ts';
+import { removeAbandonedFiles, replaceFileWith } from '../../base/replaceFile.ts';
 import { mkdir, readdir, rm, stat } from '../../base/retryingFs.ts';
 import { toSnapshotPath } from '../../services/clusters/embedded/dataPaths.ts';
 
@@ -38,6 +38,8 @@ export class SnapshotStore {
 
   /** Returns the snapshots, newest first. */
   async list(): Promise<readonly StoredSnapshot[]> {
+    // An interrupted snapshot can be large, and the user may never save another one.
+    removeAbandonedFiles(this.#directory);
     const snapshots: StoredSnapshot[] = [];
     for (const file of (await readdir(this.#directory).catch(ignoreMissing)) ?? []) {
       const name = snapshotFileName.exec(file)?.[1];

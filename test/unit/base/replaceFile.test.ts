@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isTemporaryFileName, replaceFile, replaceFileSync } from '../../../src/base/replaceFile.ts';
+import { replaceFile, replaceFileSync } from '../../../src/base/replaceFile.ts';
 import { temporaryDirectory } from '../cluster/server/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../fileSystemDoubles.ts';
 
@@ -31,7 +31,19 @@ for (const replace of [replaceFile, replaceFileSync]) {
       fileSystem.fail('rename', /\.tmp$/, 'ENOSPC');
       fileSystem.fail('rm', /\.tmp$/, 'EIO');
       await assert.rejects(async () => replace(path(), 'new'), { code: 'ENOSPC' });
-      assert.equal(readdirSync(directory()).filter(isTemporaryFileName).length, 1);
+    });
+
+    it('deletes the temporary file of an interrupted write when it is old', async () => {
+      writeFileSync(join(directory(), 'other.tmp'), '');
+      fileSystem.fail('rename', /\.tmp$/, 'ENOSPC', 1);
+      fileSystem.fail('rm', /\.tmp$/, 'EIO', 1);
+      await assert.rejects(async () => replace(path(), 'interrupted'));
+      await replace(path(), 'new');
+      const names = readdirSync(directory());
+      assert.equal(names.length, 3);
+      for (const name of names) utimesSync(join(directory(), name), 1, 1);
+      await replace(path(), 'newer');
+      assert.deepEqual(readdirSync(directory()).sort(), ['file', 'other.tmp']);
     });
 
     it('stores one complete version after overlapping writes', async () => {

@@ -3,7 +3,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import { isTemporaryFileName, replaceFileSync } from '../../../base/replaceFile.ts';
+import { replaceFileSync } from '../../../base/replaceFile.ts';
 import { type FileRecord, hashContent } from './sourceFile.ts';
 
 export type FileRecords = ReadonlyMap<string, FileRecord>;
@@ -61,7 +61,7 @@ export class ScanCache {
 
   #deleteOldFiles(): void {
     const files = readdirSync(this.#directory)
-      .filter((name) => cacheFileName.test(name) || isTemporaryFileName(name))
+      .filter((name) => cacheFileName.test(name))
       .map((name) => join(this.#directory, name))
       .map((file) => ({ file, modifiedMs: statSync(file).mtimeMs }))
       .sort((a, b) => b.modifiedMs - a.modifiedMs);

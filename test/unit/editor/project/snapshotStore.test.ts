@@ -4,6 +4,7 @@ import { mkdtemp, readdir, readFile, rm, utimes, writeFile } from 'node:fs/promi
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { temporaryPath } from '../../../../src/base/memoryFilePaths.ts';
 import { formatSize, SnapshotStore } from '../../../../src/editor/project/snapshotStore.ts';
 
 describe('the snapshot store', () => {
@@ -32,6 +33,17 @@ describe('the snapshot store', () => {
     assert.deepEqual(await readAll(), ['con=d', '주문 1.0=abc']);
     await store.delete(first);
     assert.deepEqual(await readAll(), ['con=d']);
+  });
+
+  it('deletes the file that a crashed worker has left', async () => {
+    const crash = async (path: string): Promise<void> => {
+      await writeFile(temporaryPath(path), 'part');
+      await utimes(temporaryPath(path), 1, 1);
+      throw new Error('crashed');
+    };
+    await assert.rejects(store.save('a', crash), /crashed/);
+    assert.deepEqual(await store.list(), []);
+    assert.deepEqual(await readdir(join(storage, 'snapshots')), []);
   });
 
   it('rejects a name that is empty, too long or a path', async () => {
