@@ -13,8 +13,13 @@ export function createObserver(
 ): ClusterObserver {
   return {
     requestReceived: (request) => {
-      if (isUserDeletion(request)) host.onUserDeletion?.();
-      return getMonitor().onRequest(request);
+      const onResponse = getMonitor().onRequest(request);
+      if (!isUserDeletion(request)) return onResponse;
+      host.onUserDeletion?.();
+      return (response) => {
+        onResponse?.(response);
+        host.onUserDeletion?.();
+      };
     },
     requestUnsupported: (connection, header, api) => getMonitor().onUnsupported(connection, header, api),
     connectionClosed: (connection, isClosedByClient) =>

@@ -51,7 +51,10 @@ export interface ServerHost {
   event?(event: ClusterEvent): void;
   /** Reports a completed client request, while tracing is on. */
   onRequestCompleted?(trace: RequestTrace): void;
-  /** Reports a request with which the user deletes data. The brokers have not executed it yet. */
+  /**
+   * Reports a request with which the user deletes data. It is called again at the response, if there is one,
+   * because a fault can delay the deletion.
+   */
   onUserDeletion?(): void;
   /** Reports a significant change in memory usage. */
   memoryChanged(memory: MemoryStatus): void;

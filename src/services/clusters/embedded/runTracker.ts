@@ -96,7 +96,9 @@ export class RunTracker {
       const times = await Promise.all(listMemoryFiles(this.#paths.memoryFile).map(readModifiedMs));
       savedAtMs = times.find((time) => time !== undefined);
       if (summary?.cause === 'deletion') return lockedAtMs === undefined ? 'none' : 'lost';
-      // A file that is older than the leftover lock is from an earlier run.
+      // An interrupted save leaves a new file, but the summary of the earlier stop.
+      if (summary?.cause === 'stop') savedAtMs = summary.savedAtMs;
+      // A save that is older than the leftover lock is from an earlier run.
       if (lockedAtMs !== undefined && (savedAtMs ?? 0) <= lockedAtMs) return 'lost';
     } else if (summary === undefined && lockedAtMs !== undefined) {
       // The process has crashed, which a cluster on disk survives.
@@ -121,9 +123,11 @@ export async function removeExpiredMemoryFiles(file: string): Promise<void> {
       const memoryFile = join(workspacesDirectory, workspace, basename(storage), name, basename(file));
       if (existsSync(pinPath(memoryFile))) return;
       if (await isInRecentUse(dirname(memoryFile))) return;
-      for (const path of [...listMemoryFiles(memoryFile), displacedPath(memoryFile)]) {
-        const modifiedMs = await readModifiedMs(path);
-        if (modifiedMs === undefined || Date.now() - modifiedMs <= maxFileAgeMs) continue;
+      // The files expire together, because an older one can be the only complete save.
+      const paths = [...listMemoryFiles(memoryFile), displacedPath(memoryFile)];
+      const times = await Promise.all(paths.map(readModifiedMs));
+      if (times.some((time) => time !== undefined && Date.now() - time <= maxFileAgeMs)) return;
+      for (const path of paths.filter((_, index) => times[index] !== undefined)) {
         // A file of another workspace must not prevent this start. The next start tries again.
         await rm(path, { force: true }).catch(() => {});
       }

@@ -4,6 +4,8 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { displacedPath, temporaryPath } from '../../../../../src/base/memoryFilePaths.ts';
+import { writeSaveSummary } from '../../../../../src/base/saveSummary.ts';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
 import { resolveDataPaths } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
 import {
@@ -78,6 +80,30 @@ describe('RunTracker', () => {
     await createTracker().markRunning(options);
     await createTracker().markEnded();
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
+  });
+
+  it('reports a crash during a save, if the previous save is from a stop', async () => {
+    const directory = dirname(snapshotPath('a'));
+    save('a', hourSeconds);
+    writeSaveSummary(directory, { savedAtMs: Date.now() - hourSeconds * 1000, cause: 'stop' });
+    await createTracker().markRunning(options);
+    const startedAt = new Date(Date.now() - 60_000);
+    writeFileSync(join(directory, '.lock'), '999999999 - -');
+    utimesSync(join(directory, '.lock'), startedAt, startedAt);
+    writeFileSync(temporaryPath(snapshotPath('a')), 'part');
+    assert.deepEqual(await createTracker().findPrevious(), { kind: 'lost' });
+  });
+
+  it('keeps a complete save as long as the partial save that has displaced it', async () => {
+    const displaced = displacedPath(snapshotPath('b'));
+    save('b', 9 * 24 * hourSeconds);
+    renameSync(snapshotPath('b'), displaced);
+    save('b', 5);
+    await removeExpiredMemoryFiles(snapshotPath('a'));
+    assert.ok(existsSync(displaced));
+    save('b', 8 * 24 * hourSeconds);
+    await removeExpiredMemoryFiles(snapshotPath('a'));
+    assert.ok(!existsSync(displaced));
   });
 
   it('deletes snapshots older than a week in all workspaces', async () => {
