@@ -25,7 +25,14 @@ interface Manifest {
 }
 
 /** Labels that the manual prints in bold, but that belong to VS Code. */
-const vsCodeLabels = ['Install from VSIX…', 'Reload Window', 'Developer: Reload Window', 'MCP: List Servers'];
+const vsCodeLabels = [
+  'Install from VSIX…',
+  'Reload Window',
+  'Developer: Reload Window',
+  'MCP: List Servers',
+  'Add Folder to Workspace…',
+  'Save Workspace As…',
+];
 
 function findAll(text: string, pattern: RegExp): readonly string[] {
   return [...text.matchAll(pattern)].map(([, match = '']) => match);

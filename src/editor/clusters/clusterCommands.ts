@@ -78,7 +78,7 @@ function createStatusBarItem(clusters: WindowClusters): vscode.Disposable {
   return vscode.Disposable.from(item, listener);
 }
 
-/** Turns persistence on for this workspace. If the cluster runs, `watchRestartSettings` offers the restart. */
+/** Enables persistence in this workspace. If the cluster runs, `watchRestartSettings` offers the restart. */
 async function keepOnDisk({ local }: WindowClusters): Promise<void> {
   const setting = `${clusterSection}.persistence`;
   if (vscode.workspace.workspaceFolders === undefined || !vscode.workspace.isTrusted) {
