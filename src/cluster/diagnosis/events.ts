@@ -70,6 +70,11 @@ export interface FetchCompleted extends ClientEvent {
   readonly delivered: readonly DeliveredRange[];
 }
 
+/** A consumer has ended its fetch session (KIP-227). Java clients since 3.5 do that in `close()`. */
+interface FetchSessionClosed extends ClientEvent {
+  readonly type: 'fetchSessionClosed';
+}
+
 export interface DeliveredRange extends TopicPartition {
   /** The offset after the last delivered batch. */
   readonly until: number;
@@ -187,6 +192,7 @@ export type ClientActivity =
   | BatchSent
   | Fetched
   | FetchCompleted
+  | FetchSessionClosed
   | MemberActive
   | LeaveSent
   | CommitSent

@@ -81,7 +81,8 @@ export function readRequest(request: ClientRequest, client: ObservedClient, sink
       }
     }
   } else if (api === fetchApi) {
-    const { topics, isolationLevel } = body as Decoded<typeof fetchApi.request>;
+    const { topics, isolationLevel, sessionId, sessionEpoch } = body as Decoded<typeof fetchApi.request>;
+    if (sessionId !== 0 && sessionEpoch === -1) sink.emit({ type: 'fetchSessionClosed', at, client });
     const readsCommitted = isolationLevel === 1;
     for (const { topic: name, topicId, partitions } of topics) {
       const topic = sink.getTopicName(name, topicId);
