@@ -94,7 +94,7 @@ describe('RunTracker', () => {
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'lost' });
   });
 
-  it('keeps a complete save as long as the partial save that has displaced it', async () => {
+  it('keeps a complete save when the partial save that has displaced it expires', async () => {
     const displaced = displacedPath(snapshotPath('b'));
     save('b', 9 * 24 * hourSeconds);
     renameSync(snapshotPath('b'), displaced);
@@ -103,7 +103,8 @@ describe('RunTracker', () => {
     assert.ok(existsSync(displaced));
     save('b', 8 * 24 * hourSeconds);
     await removeExpiredMemoryFiles(snapshotPath('a'));
-    assert.ok(!existsSync(displaced));
+    assert.ok(!existsSync(snapshotPath('b')));
+    assert.ok(existsSync(displaced));
   });
 
   it('deletes snapshots older than a week in all workspaces', async () => {
