@@ -10,6 +10,7 @@ import {
   type DepartureFact,
   findIdleReason,
   type GroupProgress,
+  isAddedPartitionSkip,
   isTimeout,
   type PauseFact,
   type PlainFactType,
@@ -36,6 +37,7 @@ export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Loc
   if (fact?.type === 'rejoinedAfterPause') return l10n.t('rejoined after a pause');
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
+  if (isAddedPartitionSkip(fact)) return l10n.t('skipped messages');
   if (fact?.type === 'noLeader') return l10n.t('no leader');
   if (fact?.type === 'lagGrowing') return l10n.t('falling behind');
   if (fact?.type === 'redeliveredAndCommitted')
@@ -112,11 +114,7 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     case 'transaction':
       return describeTransaction(fact.transactionalId, l10n.time(fact.at), l10n);
     case 'startedLate':
-      return l10n.t(
-        'Started at offset {0}. Earlier messages that it has not received: {1}.',
-        fact.offset,
-        l10n.count(fact.count),
-      );
+      return describeLateStart(fact, l10n);
     case 'skippedAhead':
       return l10n.t(
         'Started at offset {0} instead of the committed offset {1}. Skipped messages: {2}.',
@@ -146,6 +144,16 @@ function describeWait(
   return type === 'notReceived'
     ? l10n.t('Has not fetched offset {0}, which has waited since {1}.', offset, l10n.time(at))
     : l10n.t('Has not committed offset {0}, which has waited since {1} or longer.', offset, l10n.time(at));
+}
+
+function describeLateStart(
+  { offset, count, isInAddedPartition }: Extract<ProgressFact, { type: 'startedLate' }>,
+  l10n: ProgressLocalizer,
+): string {
+  const total = l10n.count(count);
+  return isInAddedPartition
+    ? l10n.t('Partitions were added, and it started at their end. Skipped messages: {0}.', total)
+    : l10n.t('Started at offset {0}. Earlier messages that it has not received: {1}.', offset, total);
 }
 
 function describePause({ type, at }: PauseFact, l10n: ProgressLocalizer): string {

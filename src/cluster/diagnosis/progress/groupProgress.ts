@@ -41,6 +41,9 @@ export interface Skip {
   readonly at: number;
 }
 
+/** The start of a consumer in a partition without a commit, after `count` messages. */
+export type LateStart = Omit<Skip, 'committed'>;
+
 /** The end of a membership. */
 export interface DepartureFact {
   readonly type: 'departed';
@@ -115,7 +118,13 @@ export type ProgressFact =
   | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
   | { readonly type: 'transaction'; readonly transactionalId: string | undefined; readonly at: number }
   /** A consumer without a commit has started after `count` messages. */
-  | { readonly type: 'startedLate'; readonly offset: number; readonly count: number }
+  | {
+      readonly type: 'startedLate';
+      readonly offset: number;
+      readonly count: number;
+      /** True if the group already read the topic. In a summary, `count` is then the total. */
+      readonly isInAddedPartition?: true;
+    }
   /** A consumer has started after the commit, so the group has never received `count` messages. */
   | ({ readonly type: 'skippedAhead' } & Skip)
   | { readonly type: 'beyondEnd'; readonly committed: number; readonly end: number }
@@ -190,6 +199,8 @@ export interface PartitionProgress extends Progress, TopicPartition {
   readonly isOwned: boolean;
   /** The latest messages that the group has received several times, oldest first. */
   readonly redeliveries: readonly Redelivery[];
+  /** Set if the partition was added to a topic of the group, and the group skipped its first messages. */
+  readonly skipped?: LateStart;
 }
 
 export interface GroupProgress extends Progress {
@@ -202,6 +213,14 @@ export interface GroupProgress extends Progress {
 /** Returns true for the old offsets of a topic that the group no longer reads. */
 export function isUnsubscribed(progress: Pick<Progress, 'fact'> | undefined): boolean {
   return progress?.fact?.type === 'unsubscribed';
+}
+
+export function isAddedPartitionSkip(fact: ProgressFact | undefined): boolean {
+  return fact?.type === 'startedLate' && fact.isInAddedPartition === true;
+}
+
+export function countSkipped(partitions: readonly PartitionProgress[]): number {
+  return partitions.reduce((sum, { skipped }) => sum + (skipped?.count ?? 0), 0);
 }
 
 export function isPaused(progress: Pick<Progress, 'fact'> | undefined): boolean {
@@ -263,15 +282,17 @@ export function summarizeProgress(
     waiting: isKnown ? total : undefined,
     isApproximate: counts.length < partitions.length || partitions.some(({ isApproximate }) => isApproximate),
     oldestAgeMs: ages.length === 0 ? undefined : ages.reduce((oldest, age) => Math.max(oldest, age)),
-    fact: noted && addOtherRetries(noted, partitions),
+    fact: noted && addOtherPartitions(noted, partitions),
     subject: isAboutGroup ? undefined : { topic: noted.topic, partition: noted.partition },
   };
 }
 
-function addOtherRetries(
+function addOtherPartitions(
   { fact }: PartitionProgress,
   partitions: readonly PartitionProgress[],
 ): ProgressFact | undefined {
+  if (fact?.type === 'startedLate' && fact.isInAddedPartition)
+    return { ...fact, count: countSkipped(partitions) };
   if (fact?.type !== 'redeliveredAndCommitted') return fact;
   const others = partitions.flatMap(({ topic, partition, redeliveries, from = 0, fact: own }) =>
     redeliveries
@@ -341,6 +362,7 @@ function isNotFetching(fact: ProgressFact | undefined): boolean {
 }
 
 function isGroupFact(fact: ProgressFact): boolean {
+  if (isAddedPartitionSkip(fact)) return true;
   return fact.type === 'departed' ? !namesMessage(fact) : groupFactTypes.has(fact.type);
 }
 

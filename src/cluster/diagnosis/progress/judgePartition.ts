@@ -216,10 +216,8 @@ function findDelivery(
   return { type: 'received', offset, at, hasCommitted: history.committed !== undefined };
 }
 
-function findLateStart(
-  { source, history, readers }: PartitionView,
-  { range, from }: Measurement,
-): ProgressFact | undefined {
+function findLateStart(view: PartitionView, { range, from }: Measurement): ProgressFact | undefined {
+  const { source, history } = view;
   if (
     history.committed !== undefined ||
     !source.reportsFetches ||
@@ -228,11 +226,21 @@ function findLateStart(
     from <= range.start
   )
     return undefined;
-  let count = 0;
   // The group can have received messages before its offsets were deleted.
-  for (const { start, end } of listUnreceived(readers, { start: range.start, end: from }))
-    count += source.countMessages(history, start).count - source.countMessages(history, end).count;
+  const count = countUnreceived(view, range.start, from);
   return count > 0 ? { type: 'startedLate', offset: from, count } : undefined;
+}
+
+/** Counts the messages from `from` up to, but not including, `until` that the group has not received. */
+export function countUnreceived(
+  { source, history, readers }: PartitionView,
+  from: number,
+  until: number,
+): number {
+  let count = 0;
+  for (const { start, end } of listUnreceived(readers, { start: from, end: until }))
+    count += source.countMessages(history, start).count - source.countMessages(history, end).count;
+  return count;
 }
 
 function explainUnknown(

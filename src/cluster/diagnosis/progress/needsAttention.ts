@@ -6,6 +6,7 @@ import {
   findIdleReason,
   type GroupProgress,
   isAbruptDeparture,
+  isAddedPartitionSkip,
   isPaused,
   isUnsubscribed,
   type Progress,
@@ -26,6 +27,7 @@ export function needsAttention(
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
   if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing' || fact?.type === 'rejoinedAfterPause')
     return true;
+  if (isAddedPartitionSkip(fact)) return true;
   if (status === 'stopped') return fact?.type === 'disconnected' && !fact.isOrderly;
   if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
   if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;
@@ -41,6 +43,8 @@ export function findNotableMessage(
 ): (TopicPartition & { readonly offset: number }) | undefined {
   if (progress === undefined || !(needsAttention(progress) || progress.status === 'stopped'))
     return undefined;
+  // The next message has nothing to do with the skipped ones.
+  if (isAddedPartitionSkip(progress.fact)) return undefined;
   for (const { topic, partition, isFine, fact, next } of progress.partitions.toSorted(compareProgress)) {
     const offset = fact?.type === 'redeliveredAndCommitted' ? fact.offset : next;
     if (!isFine && !isUnsubscribed({ fact }) && offset !== undefined) return { topic, partition, offset };

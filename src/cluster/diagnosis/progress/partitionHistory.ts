@@ -61,6 +61,8 @@ export class PartitionHistory implements TopicPartition {
   nonMemberCommitAt = 0;
   /** The latest member that has read the partition's offset, and the time of its first request. */
   takeover: { readonly memberId: string; readonly at: number } | undefined;
+  /** True if a member has requested the offset while the group had none. */
+  hasStartedWithoutCommit = false;
   /** The time since which every update has seen an owner. */
   ownedSince: number | undefined;
   /** The time since which no update has seen an owner or a rebalance. */

@@ -17,6 +17,7 @@ import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
+import { AddedPartitions } from './addedPartitions.ts';
 import { CommitInterval } from './commitInterval.ts';
 import {
   type GroupProgress,
@@ -50,6 +51,7 @@ export interface ConsumerState extends Pick<ProgressModel, 'members' | 'readers'
 interface GroupHistory {
   readonly partitions: Map<string, PartitionHistory>;
   readonly commitInterval: CommitInterval;
+  readonly addedPartitions: AddedPartitions;
   rebalancingSince?: number | undefined;
   emptySince?: number | undefined;
   /** The member that has sent the latest request. */
@@ -97,10 +99,7 @@ export class ProgressModel {
       this.#getGroup(activity.groupId).lastMemberId = activity.memberId;
     else if (activity.type === 'batchSent') this.#outputs.add(activity);
     else if (activity.type === 'commitSent') this.#addCommit(activity);
-    else if (activity.type === 'topicDeleted') {
-      for (const { partitions } of this.#groups.values())
-        for (const [key, { topic }] of partitions) if (topic === activity.topic) partitions.delete(key);
-    }
+    else if (activity.type === 'topicDeleted') this.#deleteTopic(activity.topic);
   }
 
   /** Measures the given groups, except election groups. The history of other groups is retained. */
@@ -134,6 +133,13 @@ export class ProgressModel {
       for (const { wait } of partitions.values()) if (wait !== undefined) wait.ownedAt = undefined;
   }
 
+  #deleteTopic(deleted: string): void {
+    for (const { partitions, addedPartitions } of this.#groups.values()) {
+      addedPartitions.deleteTopic(deleted);
+      for (const [key, { topic }] of partitions) if (topic === deleted) partitions.delete(key);
+    }
+  }
+
   #addCommit(activity: CommitSent): void {
     const { at, client, groupId, offset } = activity;
     const group = this.#getGroup(groupId);
@@ -162,6 +168,7 @@ export class ProgressModel {
     const history = this.#getPartition(groupId, activity, offset);
     history.setCommitted(offset, at);
     history.commits.add(offset, at);
+    history.hasStartedWithoutCommit ||= offset === undefined;
     if (history.takeover?.memberId !== memberId) history.takeover = { memberId, at };
     const consumer = { memberId, clientId: client.clientId, family: client.family };
     history.setConsumer(consumer, at, (previousId) => this.members.hasLeft(previousId));
@@ -182,6 +189,7 @@ export class ProgressModel {
     history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
     this.#adoptManualConsumers(source, history);
     learnCommitInterval(history, group, source.now);
+    history.addedPartitions.resetIfUnused(group);
     const views = this.#listViews(source, group);
     const membership: Membership = {
       group,
@@ -202,7 +210,8 @@ export class ProgressModel {
         view.history.consumer = undefined;
         if (view.history.committed === undefined) return [];
       } else if (view.history.wait !== undefined) waitingPartitions.push({ measurement, ...view });
-      return toPartitionProgress(view, measurement, verdict);
+      const measured = toPartitionProgress(view, measurement, verdict);
+      return history.addedPartitions.markSkip(view, measurement, measured);
     });
     const progress = { groupId, ...summarizeProgress(partitions), partitions };
     for (const view of views) {
@@ -295,6 +304,7 @@ export class ProgressModel {
     return this.#groups.getOrCreate(groupId, () => ({
       partitions: new Map(),
       commitInterval: new CommitInterval(),
+      addedPartitions: new AddedPartitions(),
     }));
   }
 

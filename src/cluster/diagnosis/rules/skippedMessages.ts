@@ -1,6 +1,7 @@
 /**
  * Reports a new group that has started at the end of a topic with messages, and has received nothing since. A
  * broker cannot see whether that is intended. A generated group ID or a topic with new messages suggests it.
+ * Also reports a group that has started at the end of partitions that were added to its topic.
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
@@ -8,11 +9,14 @@ import { type ClusterState, formatPartition, type GroupState } from '../clusterS
 import type { Consumers } from '../consumers/stalls.ts';
 import type { ClientActivity } from '../events.ts';
 import { findLibraryTerm } from '../libraryTerms.ts';
-import type { Check, Problem, Rule, Subject } from '../rule.ts';
+import { countSkipped, type GroupProgress } from '../progress/groupProgress.ts';
+import type { Check, Explanation, Problem, Rule, Subject } from '../rule.ts';
 
 interface Evidence {
-  /** An upper bound, because compaction and transactions leave gaps in the offsets. */
+  /** For a new group, an upper bound, because compaction and transactions leave gaps in the offsets. */
   readonly skippedCount: number;
+  /** The added partitions that contain the skipped messages. Undefined for a new group. */
+  readonly addedPartitions?: readonly number[];
 }
 
 /** The start of a consumer in a partition for which its group had no committed offset. */
@@ -35,20 +39,14 @@ const replyTopic = /[._-]repl(?:y|ies)$/i;
 
 export const skippedMessages: Rule<Evidence> = {
   id: 'skipped-messages',
-  description: 'A new group starts at the end of a topic and skips its messages.',
+  description: 'A group starts at the end of a topic or an added partition, and skips its messages.',
   severity: 'warning',
   needsActivity: true,
   createCheck: () => new SkippedMessagesCheck(),
-  explain: ({ subject, evidence }, l10n) => ({
-    label: l10n.t('skipped existing messages'),
-    message: l10n.t(
-      'Group {0} had no committed offsets and started at the end of {1}. It has received no message. Skipped messages: up to {2}.',
-      subject.groupId ?? '',
-      subject.topic ?? '',
-      evidence.skippedCount,
-    ),
-    fix: `${describeSetting(subject, l10n)} ${l10n.t('If the group has committed offsets by now, also reset them or use a new group ID.')}`,
-  }),
+  explain: (problem, l10n) =>
+    problem.evidence.addedPartitions === undefined
+      ? explainNewGroup(problem, l10n)
+      : explainAddedPartitions(problem, l10n),
 };
 
 class SkippedMessagesCheck implements Check<Evidence> {
@@ -58,7 +56,7 @@ class SkippedMessagesCheck implements Check<Evidence> {
   observe(activity: ClientActivity): void {
     if (activity.type === 'offsetRead' && activity.offset === undefined) {
       const { groupId, at, client } = activity;
-      if (generatedGroupId.test(groupId) || replyTopic.test(activity.topic)) return;
+      if (isSkipIntended(groupId, activity.topic)) return;
       const key = `${formatPartition(activity)} ${client.clientId}`;
       const others = (this.#starts.get(key) ?? []).filter((start) => start.groupId !== groupId);
       const start = { groupId, at, offset: Number.POSITIVE_INFINITY };
@@ -71,16 +69,19 @@ class SkippedMessagesCheck implements Check<Evidence> {
 
   evaluate(state: ClusterState, consumers: Consumers): readonly Problem<Evidence>[] {
     if (this.#starts.size === 0) return [];
+    const added = consumers.groups.flatMap((group) => findAddedPartitionSkips(state, group));
+    const keys = new Set(added.map(({ key }) => key));
+    return [...added, ...this.#findNewGroupSkips(state, consumers).filter(({ key }) => !keys.has(key))];
+  }
+
+  #findNewGroupSkips(state: ClusterState, consumers: Consumers): readonly Problem<Evidence>[] {
     return state.groups.flatMap((group) => {
       const { groupId, members } = group;
       const topics = new Set(members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)));
       return [...topics].flatMap((topic) => {
         const skippedCount = this.#countSkipped(state, consumers, group, topic);
         if (skippedCount === 0) return [];
-        const { clientId, family } =
-          members.find(({ assignment }) => assignment.some((item) => item.topic === topic)) ?? {};
-        const subject = { role: 'consumer', groupId, topic, clientId, family } as const;
-        return { key: `${groupId} ${topic}`, subject, evidence: { skippedCount } };
+        return toProblem(groupId, members, topic, { skippedCount });
       });
     });
   }
@@ -112,6 +113,68 @@ class SkippedMessagesCheck implements Check<Evidence> {
     }
     return count;
   }
+}
+
+function isSkipIntended(groupId: string, topic: string): boolean {
+  return generatedGroupId.test(groupId) || replyTopic.test(topic);
+}
+
+function findAddedPartitionSkips(
+  state: ClusterState,
+  { groupId, partitions }: GroupProgress,
+): readonly Problem<Evidence>[] {
+  const affected = partitions.filter(({ skipped }) => skipped && state.now - skipped.at >= minWaitMs);
+  if (affected.length === 0) return [];
+  const { members = [] } = state.groups.find((group) => group.groupId === groupId) ?? {};
+  return [...new Set(affected.map(({ topic }) => topic))].flatMap((topic) => {
+    if (isSkipIntended(groupId, topic)) return [];
+    const inTopic = partitions.filter((item) => item.topic === topic && item.skipped !== undefined);
+    const addedPartitions = inTopic.map(({ partition }) => partition).sort((a, b) => a - b);
+    return toProblem(groupId, members, topic, { skippedCount: countSkipped(inTopic), addedPartitions });
+  });
+}
+
+function toProblem(
+  groupId: string,
+  members: GroupState['members'],
+  topic: string,
+  evidence: Evidence,
+): Problem<Evidence> {
+  const { clientId, family } =
+    members.find(({ assignment }) => assignment.some((item) => item.topic === topic)) ?? {};
+  const subject = { role: 'consumer', groupId, topic, clientId, family } as const;
+  return { key: `${groupId} ${topic}`, subject, evidence };
+}
+
+function explainNewGroup({ subject, evidence }: Problem<Evidence>, l10n: Localizer): Explanation {
+  return {
+    label: l10n.t('skipped existing messages'),
+    message: l10n.t(
+      'Group {0} had no committed offsets and started at the end of {1}. It has received no message. Skipped messages: up to {2}.',
+      subject.groupId ?? '',
+      subject.topic ?? '',
+      evidence.skippedCount,
+    ),
+    fix: `${describeSetting(subject, l10n)} ${l10n.t('If the group has committed offsets by now, also reset them or use a new group ID.')}`,
+  };
+}
+
+function explainAddedPartitions({ subject, evidence }: Problem<Evidence>, l10n: Localizer): Explanation {
+  const { skippedCount, addedPartitions = [] } = evidence;
+  const reset = l10n.t(
+    'To receive the skipped messages, reset the group to the earliest offset in these partitions: {0}.',
+    addedPartitions.join(', '),
+  );
+  return {
+    label: l10n.t('skipped messages'),
+    message: l10n.t(
+      'Partitions were added to {1}, and group {0} started at their end, because it had no committed offsets there. Skipped messages: {2}.',
+      subject.groupId ?? '',
+      subject.topic ?? '',
+      skippedCount,
+    ),
+    fix: `${describeSetting(subject, l10n)} ${reset}`,
+  };
 }
 
 function describeSetting(subject: Subject, l10n: Localizer): string {

@@ -113,6 +113,7 @@ function explainConsumerRules(): readonly string[] {
     explain(pollTimeout, [{ count: 2, cause: 'pollInterval' }]),
     explain(pollTimeout, [{ count: 2, cause: 'sessionTimeout' }]),
     explain(skippedMessages, [{ skippedCount: 3 }]),
+    explain(skippedMessages, [{ skippedCount: 20, addedPartitions: [1, 2] }]),
     explain(stuckConsumer, [
       { ...stall, symptom: 'stopped', outlier, isLastMessage: false },
       { ...stall, symptom: 'waiting', outlier, mayHaveSkipped: true },
