@@ -57,9 +57,11 @@ function markView(
   const labels = new Set(findings.map(({ label }) => label));
   const label = labels.size === 1 ? findings[0]?.label : problemsText(findings.length, l10n);
   const explanations = findings.slice(0, maxTooltipFindings).map(explanationText);
+  // The status of a group can have the same words as its finding.
+  const isShown = label !== undefined && view.description?.includes(label);
   return {
     ...view,
-    description: joinLabels([label, view.description]),
+    description: joinLabels([view.description, isShown ? undefined : label]),
     tooltip: [...explanations, view.tooltip].join('\n\n'),
     // A topic without a leader keeps its error icon.
     ...(view.icon === 'error' ? {} : { icon: 'warning', color: 'list.warningForeground', problem: label }),

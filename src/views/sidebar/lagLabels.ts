@@ -35,11 +35,12 @@ export function progressIcon(progress: Progress | undefined): Pick<ItemView, 'ic
 /** Returns the main part first, for example `not committing`, `lag 1`, `time lag 2 min`. */
 export function progressTexts(progress: Progress | undefined, l10n: FormattingLocalizer): readonly string[] {
   const { oldestAgeMs = 0 } = progress ?? {};
-  if (oldestAgeMs < minShownAgeMs) return shortProgressTexts(progress, l10n);
-  return [...shortProgressTexts(progress, l10n), l10n.t('time lag {0}', roundedAgeText(oldestAgeMs, l10n))];
+  const texts = shortProgressTexts(progress, l10n).toReversed();
+  if (oldestAgeMs < minShownAgeMs) return texts;
+  return [...texts, l10n.t('time lag {0}', roundedAgeText(oldestAgeMs, l10n))];
 }
 
-/** Returns the status if it is notable, and the lag. A narrow row has no room for more. */
+/** Returns the lag, and the status if it is notable. In a narrow row, a long status must not hide the lag. */
 export function shortProgressTexts(
   progress: Progress | undefined,
   l10n: FormattingLocalizer,
@@ -49,7 +50,7 @@ export function shortProgressTexts(
     waiting === undefined
       ? l10n.t('lag unknown')
       : l10n.t('lag {0}', `${isApproximate ? '~' : ''}${l10n.count(waiting)}`);
-  return [progress && describeNotableStatus(progress, l10n), lag].filter((text) => text !== undefined);
+  return [lag, progress && describeNotableStatus(progress, l10n)].filter((text) => text !== undefined);
 }
 
 /** Like `progressTexts`, but always with a status, and with the offsets that are outside of the log. */

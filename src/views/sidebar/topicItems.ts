@@ -166,7 +166,7 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
     target: { topic: name },
     view: {
       label: name,
-      description: joinLabels([health?.label, waitText, shortSize]),
+      description: joinLabels([shortSize, health?.label, waitText]),
       tooltip: appendWaitText(
         topicTooltip(topic, [fullSize, ...explainGaps(knownRanges, l10n)], visibleWarning, health, l10n),
         waitText,

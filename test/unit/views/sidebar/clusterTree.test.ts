@@ -113,8 +113,11 @@ describe('cluster tree', () => {
       const transactions = { at: 0, open: [], blockedPartitions: [{ ...heldPartition, ageSeconds }] };
       return node(`topic ${orders}`, buildTree({ snapshot: createSnapshot({ transactions }) })).view;
     };
-    assert.match(view(47).description ?? '', /^blocked by transaction of billing-1, open for 40 s · /);
-    assert.match(view(200).description ?? '', /open for 3 min · /);
+    assert.match(
+      view(47).description ?? '',
+      /^3,003 messages · blocked by transaction of billing-1, open for 40 s$/,
+    );
+    assert.match(view(200).description ?? '', /open for 3 min$/);
     assert.equal(view(47).icon, 'watch');
   });
 
@@ -409,7 +412,7 @@ describe('cluster tree', () => {
       /^leader 1 · under-replicated · 1,000 messages/,
     );
     assert.match(node(`partition ${orders}/1`, roots).view.description ?? '', /^no leader · 1,001 messages/);
-    assert.match(node(`topic ${orders}`, roots).view.description ?? '', /^no leader · /);
+    assert.match(node(`topic ${orders}`, roots).view.description ?? '', / messages · no leader$/);
     assert.equal(node(`topic ${orders}`, roots).view.icon, 'error');
   });
 

@@ -71,7 +71,7 @@ describe('findings in the tree', () => {
       const state = { snapshot, diagnosis, failure: undefined, viewOptions: defaultViewOptions };
       const view = groupsTree(state, l10n).rows[0]?.view;
       assert.equal(view?.icon, 'warning');
-      assert.match(view.description ?? '', /^retrying/);
+      assert.match(view.description ?? '', /^lag 3 · retrying/);
     }
   });
 
@@ -105,7 +105,7 @@ describe('findings in the tree', () => {
     const { view } =
       groupsTree({ ...state, diagnosis: { ...noFindings, findings: [finding] } }, l10n).rows[0] ?? {};
     assert.equal(view?.icon, 'warning');
-    assert.match(view?.description ?? '', /^stuck on a message · retrying · lag/);
+    assert.match(view?.description ?? '', /^lag \d+ · retrying · .*stuck on a message$/);
     assert.match(view?.tooltip ?? '', /^It is stuck\.\nSkip it\./);
     assert.match(view?.tooltip ?? '', /Received offset 1000/);
   });

@@ -43,7 +43,7 @@ describe('groups tree', () => {
   it('puts the status of a failing group first, and its note in the tooltip', () => {
     const groups = createGroups(retrying);
     const { view } = node('group billing', { groups });
-    assert.deepEqual([view.icon, view.description], ['warning', 'retrying · lag 3 · 1 idle']);
+    assert.deepEqual([view.icon, view.description], ['warning', 'lag 3 · retrying · 1 idle']);
     assert.match(
       view.tooltip ?? '',
       /Partition 1: Received offset 1000 repeatedly \(4 times\), and has not committed it\./,
@@ -115,7 +115,7 @@ describe('groups tree', () => {
     const fact = { type: 'transaction', transactionalId: 'billing-1', at: 0 } as const;
     const groups = createGroups({ status: 'waiting-for-transaction', isFine: false, fact });
     const { description, tooltip } = node('group billing', { groups }).view;
-    assert.match(description ?? '', /^waiting for a transaction · lag/);
+    assert.match(description ?? '', /^lag \d+ · waiting for a transaction/);
     assert.match(tooltip ?? '', /Waits for the transaction of billing-1/);
   });
 
