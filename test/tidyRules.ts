@@ -228,6 +228,7 @@ const editorLayers = [
 const progressTexts = [
   'src/cluster/diagnosis/progress/describeProgress.ts',
   'src/cluster/diagnosis/history/describeDelivery.ts',
+  'src/cluster/diagnosis/history/describeReader.ts',
 ];
 
 /** Files whose types, but not values, may be imported from the given folders. */

@@ -87,6 +87,9 @@ export function describeForAnnouncement(graph: FlowGraph): string {
 function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: NumberFormatter): Headline {
   const { readings } = graph;
   const total = toGroupIds(readings).size;
+  const readers = graph.edges.flatMap((edge) => edge.readers ?? []);
+  if (total === 0 && readers.some(({ status }) => status === 'fetching'))
+    return { isWarning: false, lead: l10n.t('Only consumers without a group are reading.'), details: [] };
   if (total === 0 && isNarrowed)
     return { isWarning: false, lead: l10n.t('No known group reads the topics in the focus.'), details: [] };
   if (total === 0) return { isWarning: false, lead: l10n.t('No consumer group is reading.'), details: [] };

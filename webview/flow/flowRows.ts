@@ -3,6 +3,7 @@
  * that normal changes of lag do not move them. The rows of the `focused` part of the graph come first.
  */
 import type {
+  FlowEdge,
   FlowGraph,
   FlowReading,
   FoldedTopic,
@@ -24,7 +25,7 @@ export interface GroupRow extends FlowRow {
 }
 
 /** The other end of an edge. */
-export interface Neighbour {
+export interface Neighbour extends Pick<FlowEdge, 'readers'> {
   readonly name: string;
   readonly direction: 'publishes' | 'reads' | 'unknown';
   readonly isSeen: boolean;
@@ -161,8 +162,10 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
   const inside = new Set(focused.nodes);
   const names = new Map(graph.nodes.map(({ id, name }) => [id, name]));
   const neighboursById = new Map(nodes.map(({ id }): [string, Neighbour[]] => [id, []]));
-  for (const { service, topic, direction, isSeen, isInferred, isUnsubscribed, lastSeenAt } of graph.edges) {
+  for (const flowEdge of graph.edges) {
+    const { service, topic, direction, isSeen, isInferred, isUnsubscribed, lastSeenAt, readers } = flowEdge;
     let edge: Omit<Neighbour, 'name'> = { direction, isSeen };
+    if (readers !== undefined) edge = { ...edge, readers };
     if (isInferred) edge = { ...edge, isInferred };
     if (isUnsubscribed) edge = { ...edge, isUnsubscribed };
     if (lastSeenAt !== undefined) edge = { ...edge, lastSeenAt };

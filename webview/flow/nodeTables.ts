@@ -7,6 +7,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { explainUnsubscribed } from '../../src/cluster/diagnosis/progress/describeProgress.ts';
 import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/views/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
+import { describeFlowReader } from './describeReaders.ts';
 import { describeService } from './describeService.ts';
 import { describeOutage } from './describeState.ts';
 import { describeCount, describeTopicFacts, listFactColumns } from './describeTopicFacts.ts';
@@ -199,9 +200,11 @@ function renderUnsubscribed(node: ServiceNode | TopicNode, { name }: Neighbour):
 }
 
 function renderNeighbour(
-  { name, direction, isSeen, isInferred, lastSeenAt }: Neighbour,
+  { name, direction, isSeen, isInferred, lastSeenAt, readers }: Neighbour,
   marksUnseen: boolean,
 ): TemplateResult {
+  if (readers !== undefined)
+    return html`<span>${renderBreakable(name)} <span class="muted">(${readers.map(describeFlowReader).join('; ')})</span> </span>`;
   if (lastSeenAt !== undefined)
     return html`<span>${renderBreakable(name)} <span class="muted">(${describeLastSeen(lastSeenAt)})</span> </span>`;
   if (isInferred && direction !== 'unknown')

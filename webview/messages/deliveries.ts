@@ -1,4 +1,5 @@
 /** Renders what happened to a message: in its details, as a mark in the list, and in a step of a trace. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import {
@@ -19,6 +20,7 @@ import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import { numbers } from '../state.ts';
 import { deliveries, findRowHistory, selectedHistory } from './messagesState.ts';
+import { listReaderLines, renderReader, renderReaderSummary } from './readerDeliveries.ts';
 
 const localizer = { t: l10n.t, count: (value: number) => numbers.value.count(value), time: formatClock };
 
@@ -41,8 +43,12 @@ export function renderDeliverySummary(): TemplateResult | undefined {
   const history = selectedHistory.value;
   if (history === undefined) return undefined;
   const [first, ...others] = history.deliveries;
-  if (first === undefined) return html`<span class="cut">${l10n.t('No known consumer group')}</span>`;
-  const otherCount = others.length + (deliveries.value.selected?.omittedGroups ?? 0);
+  if (first === undefined)
+    return (
+      renderReaderSummary(history) ?? html`<span class="cut">${l10n.t('No known consumer group')}</span>`
+    );
+  const otherCount =
+    others.length + (history.readers?.length ?? 0) + (deliveries.value.selected?.omittedGroups ?? 0);
   const text = l10n.t('{0}: {1}', describeGroup(first), describeState(first));
   return html`${first.isExceptional ? icon('warning', 'warn') : nothing}<span class="cut delivery-summary" title=${text}>${text}</span>
     ${otherCount > 0 ? html`<span>${l10n.t('+{0} more', localizer.count(otherCount))}</span>` : nothing}`;
@@ -67,7 +73,8 @@ export function renderStepDeliveries(position: RecordPosition): TemplateResult |
   if (row === undefined) return nothing;
   const [first] = row.history.deliveries;
   const isExceptional = describeException(row.history) !== undefined;
-  if (first === undefined && !isExceptional) return html`<span class="muted">${l10n.t('no group')}</span>`;
+  if (first === undefined && !isExceptional)
+    return renderReaderSummary(row.history) ?? html`<span class="muted">${l10n.t('no group')}</span>`;
   const state = isExceptional ? renderExceptionMark(position) : first && describeState(first);
   const [copy] = row.history.deadLetters ?? [];
   // Only its headers prove which group has published a dead letter.
@@ -85,10 +92,11 @@ function listLeadingGroups({ history, omittedGroups }: ShownHistory): string {
 
 function renderGroups(history: NamedHistory): TemplateResult {
   const [first] = history.deliveries;
-  if (first === undefined) return html`<p>${l10n.t('No known group reads this partition.')}</p>`;
+  if (first === undefined && history.readers === undefined)
+    return html`<p>${l10n.t('No known group reads this partition.')}</p>`;
   const omitted = deliveries.value.selected?.omittedGroups ?? 0;
-  const sharedGap = history.deliveries.every(({ gap }) => gap === first.gap) ? first.gap : undefined;
-  return html`<ul>${history.deliveries.map((delivery) => renderGroup(delivery, sharedGap === undefined))}</ul>
+  const sharedGap = history.deliveries.every(({ gap }) => gap === first?.gap) ? first?.gap : undefined;
+  return html`<ul>${history.deliveries.map((delivery) => renderGroup(delivery, sharedGap === undefined))}${history.readers?.map(renderReader)}</ul>
     ${omitted > 0 ? html`<p>${l10n.t('{0} more not shown', omitted)}</p>` : nothing}
     ${sharedGap === undefined ? nothing : html`<p>${describeHistoryGap(sharedGap, l10n)}</p>`}`;
 }
@@ -143,5 +151,5 @@ function describeGroups({ history, omittedGroups }: ShownHistory): string {
       `${describeGroup(delivery)}: ${describeState(delivery)}. ${describeDelivery(delivery, localizer)}`,
     );
   if (omittedGroups > 0) lines.push(l10n.t('{0} more not shown', omittedGroups));
-  return lines.join('\n');
+  return [...lines, ...listReaderLines(history)].join('\n');
 }

@@ -12,6 +12,10 @@ import {
   describeDeliveryState,
   describeInference,
 } from '../../cluster/diagnosis/history/describeDelivery.ts';
+import {
+  describeReaderDelivery,
+  describeReaderName,
+} from '../../cluster/diagnosis/history/describeReader.ts';
 import type { GroupDelivery, MessageHistory } from '../../cluster/diagnosis/history/messageHistory.ts';
 import { escapeUnsafeCharacters, writeJsonLine } from '../../formats/messages/jsonLine.ts';
 import type { TerminalInfo } from '../common/output.ts';
@@ -61,6 +65,10 @@ function listLines(
     text: `${delivery.group}: ${describe(delivery)}`,
     isExceptional: delivery.isExceptional,
   }));
+  for (const reader of history.readers ?? []) {
+    const name = describeReaderName(reader.process?.program ?? reader.clientId, englishFormatter);
+    lines.push({ text: `${name}: ${describeReaderDelivery(reader, englishFormatter)}` });
+  }
   if (lines.length === 0) lines.push({ text: 'no group is known to read it' });
   return [...listLinkLines(history), ...lines];
 }

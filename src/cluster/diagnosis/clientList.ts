@@ -4,6 +4,7 @@ import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { ErrorName } from '../../formats/protocol/errors.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ClientProcess, MemberProcess, ObservedProcess } from './connections/clientProcess.ts';
+import type { TopicReaderState } from './history/standaloneReader.ts';
 
 export interface ClientList {
   /** Applications come first and Eddy's own clients last. Within each, connected clients come first. */
@@ -59,6 +60,8 @@ export interface PublisherList {
   readonly publishers: readonly TopicPublisher[];
   /** Joins publishers with the consumers of their process. Older versions of Eddy omit it. */
   readonly members?: readonly MemberProcess[];
+  /** The consumers without a group. Older versions of Eddy omit it. */
+  readonly readers?: readonly TopicReaderState[];
 }
 
 /** One client and one topic to which it has sent messages. */

@@ -43,6 +43,7 @@ export async function handleClusterRequest(
         type: 'topicPublishers',
         publishers: server.monitor.listPublishers(),
         members: server.monitor.groups.listMemberProcesses(),
+        readers: server.monitor.readStandaloneReaders().list(),
       };
     case 'findPublishers':
       return {

@@ -2,6 +2,10 @@
 
 import { addTo } from '../../base/multimap.ts';
 import {
+  isReaderConnected,
+  type TopicReaderState,
+} from '../../cluster/diagnosis/history/standaloneReader.ts';
+import {
   type DerivedTopic,
   findDerivedTopics,
   isDeadLetterName,
@@ -19,15 +23,16 @@ import { PublisherMatcher } from './matchPublishers.ts';
 import { listObservations, type MatchedTraffic } from './memory/listObservations.ts';
 import { directionByKind, type LiveObservation } from './memory/observation.ts';
 import { omitWorkers } from './omitWorkers.ts';
-import { findOnly, type Owner, toOwner } from './owner.ts';
+import { findOnly, isToolId, type Owner, toOwner } from './owner.ts';
 import { placeFindings } from './placeFindings.ts';
+import { isToolProcess } from './program.ts';
 import { resolveEdges } from './resolveEdges.ts';
 import { ServiceNodes } from './serviceNodes.ts';
 import { listGroupTopics, listSubscriptions, type Subscription } from './subscriptions.ts';
 import { compareEdgeReadings, compareReadings, toReading, withProblem } from './toReading.ts';
 import { unfoldTopics } from './unfoldTopics.ts';
 
-/** The result does not depend on the order of the input's lists, except for the findings. */
+/** The result does not depend on the order of the input's lists, except for findings and readers. */
 export function buildFlowGraph(input: FlowInput): FlowGraph {
   return new GraphBuilder(omitWorkers(input)).build();
 }
@@ -36,6 +41,8 @@ export function buildFlowGraph(input: FlowInput): FlowGraph {
 export function observeTraffic(input: FlowInput): readonly LiveObservation[] {
   return new GraphBuilder(omitWorkers(input)).observe();
 }
+
+type DraftEdge = FlowEdge & { readonly readings: FlowReading[] };
 
 class GraphBuilder {
   readonly #cluster: FlowCluster | undefined;
@@ -50,7 +57,7 @@ class GraphBuilder {
   /** The internal topics of Connect that get no node. */
   readonly #workerTopics: Set<string>;
   readonly #services: ServiceNodes;
-  readonly #edges = new Map<string, FlowEdge & { readonly readings: FlowReading[] }>();
+  readonly #edges = new Map<string, DraftEdge>();
   readonly #deniedEdgeIds = new Set<string>();
   readonly #readings: FlowReading[] = [];
   readonly #traffic: MatchedTraffic[] = [];
@@ -85,6 +92,7 @@ class GraphBuilder {
     this.#addConnectors();
     const publishers = (this.#cluster?.publishers ?? []).toSorted(comparePublishers);
     const matcher = new PublisherMatcher(this.#code, this.#derived, groups);
+    for (const reader of this.#cluster?.readers ?? []) this.#addReader(reader, matcher);
     const clients = matcher.match(publishers);
     for (const [publisher, owner] of clients) this.#addPublisher(publisher, owner);
     this.#addRememberedEdges();
@@ -193,6 +201,19 @@ class GraphBuilder {
     this.#addEdge(owner, 'publishes', topic, true);
   }
 
+  #addReader(reader: TopicReaderState, matcher: PublisherMatcher): void {
+    const { clientId, topic, process } = reader;
+    if (!this.#hasNode(topic) || !this.#clusterTopics.has(topic)) return;
+    const isConnected = isReaderConnected(reader);
+    const isTool = isToolId(clientId) || (process !== undefined && isToolProcess(process));
+    if (isTool && !isConnected) return;
+    const client = { clientId, topic, process, isConnected, rate: 0 };
+    const owner = matcher.matchReader(client);
+    this.#services.addReader(client, owner);
+    const edge = this.#addEdge(owner, 'reads', topic, true);
+    this.#edges.set(edge.id, { ...edge, readers: [...(edge.readers ?? []), reader] });
+  }
+
   #addConnectors(): void {
     for (const owner of this.#connectors.owners) {
       this.#services.addConnector(owner);
@@ -236,7 +257,7 @@ class GraphBuilder {
   }
 
   /** Adds a candidate for `resolveEdges`. Returns the existing one, if there is one. */
-  #addEdge(owner: Owner, direction: Direction, topic: string, isSeen: boolean) {
+  #addEdge(owner: Owner, direction: Direction, topic: string, isSeen: boolean): DraftEdge {
     const service = owner.id;
     const id = toEdgeId(service, direction, topic);
     const edge = this.#edges.get(id) ?? {

@@ -4,6 +4,7 @@
 
 import type { InferenceReason } from '../../analysis/workspace/model/fact.ts';
 import type { LatestDeadLetter } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
+import type { TopicReaderState } from '../../cluster/diagnosis/history/standaloneReader.ts';
 import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 
 /** The reason why a group or client is shown as part of a service. */
@@ -187,6 +188,8 @@ export interface FlowEdge {
   readonly isUnsubscribed?: boolean;
   /** The groups of a `reads` edge, worst first. */
   readonly readings: readonly FlowReading[];
+  /** The consumers of a `reads` edge that have no group. Absent if there is none. */
+  readonly readers?: readonly TopicReaderState[];
 }
 
 export interface FlowDeadLetter extends LatestDeadLetter {

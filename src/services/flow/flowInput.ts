@@ -6,6 +6,7 @@ import type { ServiceLocation } from '../../analysis/workspace/model/topicMap.ts
 import type { WorkspaceService } from '../../analysis/workspace/model/workspaceModel.ts';
 import type { ConnectState } from '../../cluster/diagnosis/connect/connectState.ts';
 import type { MemberProcess, ObservedProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
+import type { TopicReaderState } from '../../cluster/diagnosis/history/standaloneReader.ts';
 import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import type { Explanation, Subject } from '../../cluster/diagnosis/rule.ts';
 import type { FlowDeadLetter, FlowReading, TopicNode } from './flowGraph.ts';
@@ -55,6 +56,8 @@ export interface FlowCluster {
   readonly groups: readonly FlowGroup[];
   /** Undefined if the cluster does not report publishers. */
   readonly publishers: readonly FlowPublisher[] | undefined;
+  /** The consumers without a group. Only an Eddy cluster reports them. */
+  readonly readers?: readonly TopicReaderState[] | undefined;
   /** In the order of the report, worst first. */
   readonly findings: readonly FlowFinding[];
   readonly connect?: ConnectState | undefined;

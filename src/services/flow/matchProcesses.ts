@@ -127,5 +127,7 @@ function listTraffic({ cluster, linkedRoots }: FlowInput): Iterable<ProcessTraff
     for (const { process } of group.processes ?? []) add(process, 'reads', listGroupTopics(group));
   for (const { process, topic } of cluster?.publishers ?? [])
     if (process !== undefined) add(process, 'writes', topic === undefined ? [] : [topic]);
+  for (const { process, topic } of cluster?.readers ?? [])
+    if (process !== undefined) add(process, 'reads', [topic]);
   return byId.values();
 }

@@ -81,10 +81,15 @@ export class PublisherMatcher {
     );
   }
 
-  #findOwner(publisher: FlowPublisher): Owner | undefined {
+  /** A consumer without a group has the same evidence as a publisher: its client ID and its process. */
+  matchReader(client: FlowPublisher): Owner {
+    return this.#findOwner(client, 'reads') ?? toClientOwner(client);
+  }
+
+  #findOwner(publisher: FlowPublisher, direction: 'publishes' | 'reads' = 'publishes'): Owner | undefined {
     const { clientId, topic = '', transactionalId, process } = publisher;
     const assigned = this.#code.findAssigned({ kind: 'client', id: clientId, topic });
-    const users = this.#code.findUsers(topic, 'publishes');
+    const users = this.#code.findUsers(topic, direction);
     const declaring = findDeclaringClient(this.#code, clientId);
     if (assigned === undefined && declaring.length === 0 && isEddyClientId(clientId)) return eddyOwner;
     return selectOwner({
@@ -96,7 +101,7 @@ export class PublisherMatcher {
         selectDeclaring(declaring, users, [{ kind: 'client', id: clientId }]) ??
         selectDeclaring(this.#findDeclaringTransaction(transactionalId), users),
       sibling: this.#findSibling(publisher),
-      similar: declaring.length === 0 ? this.#findSimilar(publisher) : undefined,
+      similar: declaring.length === 0 ? this.#findSimilar(publisher, direction) : undefined,
     });
   }
 
@@ -113,10 +118,10 @@ export class PublisherMatcher {
     return findCommonOwner(this.#byGroupId.get(clientId.replace(streamsSuffix, '')));
   }
 
-  #findSimilar({ clientId, topic = '' }: FlowPublisher): Owner | undefined {
+  #findSimilar({ clientId, topic = '' }: FlowPublisher, direction: 'publishes' | 'reads'): Owner | undefined {
     if (isSharedId(clientId) || isToolId(clientId)) return undefined;
     const name = clientId.replace(/-\d+$/, '');
-    return findSimilarName(this.#code, name, this.#code.findPossibleUsers(topic, 'publishes'));
+    return findSimilarName(this.#code, name, this.#code.findPossibleUsers(topic, direction));
   }
 
   #findDeclaringTransaction(transactionalId: string | undefined): readonly CodeService[] {

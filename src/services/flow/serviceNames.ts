@@ -1,7 +1,9 @@
 /** Finds the names under which the flow graph shows the publisher and the groups of a message. */
+
 import { addTo } from '../../base/multimap.ts';
 import { isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
 import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
+import type { StandaloneReader, TopicReaderState } from '../../cluster/diagnosis/history/standaloneReader.ts';
 import { buildFlowGraph } from './buildFlowGraph.ts';
 import { CodeIndex } from './codeIndex.ts';
 import { findClientConnector } from './connectorIndex.ts';
@@ -51,6 +53,17 @@ export class ServiceNames {
     const instances = this.#processesByProgram.get(toProgramKey(process)) ?? [];
     const listed = instances.find(({ id }) => id === process.id);
     return this.#code.findRunning(listed === undefined ? instances : [listed])?.name;
+  }
+
+  /** Returns the node's name for a consumer without a group, also for an earlier run of its program. */
+  findReader(topic: string, { clientId, process }: StandaloneReader): string | undefined {
+    const programKey = process && toProgramKey(process);
+    const isSame = (reader: TopicReaderState): boolean =>
+      reader.topic === topic &&
+      reader.clientId === clientId &&
+      (reader.process && toProgramKey(reader.process)) === programKey;
+    const edge = this.#graph.edges.find(({ readers }) => readers?.some(isSame));
+    return this.#graph.nodes.find(({ id }) => id === edge?.service)?.name;
   }
 
   findGroup(topic: string, groupId: string): GroupService {

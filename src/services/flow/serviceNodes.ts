@@ -98,6 +98,15 @@ export class ServiceNodes {
     draft.isRunning ||= isConnected;
   }
 
+  addReader({ clientId, topic = '', isConnected, process }: FlowPublisher, owner: Owner): void {
+    const draft = this.#get(owner);
+    if (!draft.clients.has(clientId)) draft.clients.set(clientId, owner.match);
+    if (process !== undefined && !isToolProcess(process)) draft.processes.push(process);
+    draft.isRunning ||= isConnected;
+    if (!isConnected || owner.origin !== 'client' || isToolId(clientId)) return;
+    for (const service of this.#code.findPossibleUsers(topic, 'reads')) this.#possibleReaders.add(service);
+  }
+
   addConnector(owner: Owner): void {
     this.#get(owner);
   }

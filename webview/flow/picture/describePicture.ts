@@ -1,6 +1,7 @@
 /** The texts of the nodes and arrows. The picture shows a short text, and the tooltip has all facts. */
 
 import * as l10n from '@vscode/l10n';
+import { explainStandaloneReader } from '../../../src/cluster/diagnosis/history/describeReader.ts';
 import {
   describeNotableStatus,
   explainUnsubscribed,
@@ -16,6 +17,7 @@ import type {
 } from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { describeProcessState } from '../../describeProcessState.ts';
 import { numbers } from '../../state.ts';
+import { describeFlowReader } from '../describeReaders.ts';
 import { describeMissingService } from '../describeScan.ts';
 import { describeConnector, describeOutage, describeReadingStatus } from '../describeState.ts';
 import {
@@ -64,7 +66,7 @@ export function summarizeReading(
 
 /** Returns the lines of an arrow's tooltip and accessible name. */
 export function describeEdge(
-  { direction, isSeen, isInferred, isUnsubscribed, lastSeenAt, readings }: FlowEdge,
+  { direction, isSeen, isInferred, isUnsubscribed, lastSeenAt, readings, readers = [] }: FlowEdge,
   service: string,
   topic: string,
 ): string[] {
@@ -78,7 +80,9 @@ export function describeEdge(
     const line = l10n.t('Group {0}: {1}', reading.groupId, progress);
     return reading.problem === undefined ? line : `${line}\n${reading.problem.message}`;
   });
-  return [...lines, ...limitList(groups)];
+  lines.push(...limitList([...groups, ...readers.map(describeFlowReader)]));
+  if (readers.length > 0) lines.push(explainStandaloneReader(l10n));
+  return lines;
 }
 
 function describeDirection(

@@ -34,10 +34,10 @@ export function listFocusStops(graph: PictureGraph, layout: FlowLayout): FocusSt
     const box = layout.nodes.get(node.id);
     if (box !== undefined) add(nodeKey(node.id), box);
   }
-  for (const { id, service, topic, readings, isUnsubscribed } of graph.edges) {
+  for (const { id, service, topic, readings, readers, isUnsubscribed } of graph.edges) {
     const route = layout.edges.get(id);
     if (route === undefined) continue;
-    if (route.label === undefined || (readings.length === 0 && !isUnsubscribed)) {
+    if (route.label === undefined || (readings.length === 0 && readers === undefined && !isUnsubscribed)) {
       link(nodeKey(service), nodeKey(topic));
     } else {
       add(edgeKey(id), route.label);

@@ -1,4 +1,5 @@
 /** Renders the nodes, the arrows and their labels at the positions of the layout. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { classMap } from 'lit-html/directives/class-map.js';
@@ -7,6 +8,7 @@ import { icon } from '../../icons.ts';
 import { inlineStyle } from '../../inlineStyle.ts';
 import { numbers } from '../../state.ts';
 import { describeLatestReason } from '../describeLatestReason.ts';
+import { summarizeReaders } from '../describeReaders.ts';
 import {
   assignToService,
   canAssign,
@@ -219,7 +221,7 @@ export function renderLabel(
   context: PictureContext,
 ): TemplateResult | typeof nothing {
   const [worst, ...others] = edge.readings;
-  if (worst === undefined) return edge.isUnsubscribed ? renderUnsubscribedLabel(edge, box, context) : nothing;
+  if (worst === undefined) return renderLabelWithoutGroup(edge, box, context);
   const key = edgeKey(edge.id);
   const { lag, status } = summarizeReading(worst, others);
   const groupCount = edge.readings.length;
@@ -245,11 +247,23 @@ export function renderLabel(
   </div>`;
 }
 
-function renderUnsubscribedLabel(edge: FlowEdge, box: NodeBox, context: PictureContext): TemplateResult {
+function renderLabelWithoutGroup(
+  edge: FlowEdge,
+  box: NodeBox,
+  context: PictureContext,
+): TemplateResult | typeof nothing {
+  const { isUnsubscribed = false, readers = [] } = edge;
+  const status = summarizeReaders(readers);
+  if (status === undefined && !isUnsubscribed) return nothing;
   const key = edgeKey(edge.id);
-  const text = l10n.t('not subscribed');
+  const text = isUnsubscribed ? l10n.t('not subscribed') : l10n.t('no group');
+  const classes = {
+    'flow-label': true,
+    'flow-unsubscribed': isUnsubscribed,
+    'flow-near': context.highlighted.has(key),
+  };
   const description = describe(edge, context);
-  return html`<div class="flow-label flow-unsubscribed" ${place(box)}>
+  return html`<div class=${classMap(classes)} ${place(box)}>
     <button
       type="button"
       data-item=${key}
@@ -260,7 +274,7 @@ function renderUnsubscribedLabel(edge: FlowEdge, box: NodeBox, context: PictureC
       @click=${() => openEdge(edge, context)}
       @keydown=${denyOnRequest(edge)}
       @contextmenu=${denyOnRequest(edge)}
-    >${text}</button>
+    >${text}${status === undefined ? nothing : html` <small>${status}</small>`}</button>
   </div>`;
 }
 

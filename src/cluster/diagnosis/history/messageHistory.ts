@@ -1,6 +1,8 @@
 /** The history of one message, as JSON data. Every front end formats it, and none judges it again. */
+
 import type { ClientProcess } from '../connections/clientProcess.ts';
 import type { DeadLetterLinks } from './deadLetterLinks.ts';
+import type { ReaderDelivery } from './standaloneReader.ts';
 
 export interface MessagePublisher {
   /** The client ID of the producer, if the cluster has recorded it. */
@@ -12,6 +14,8 @@ export interface MessagePublisher {
 export interface MessageHistory extends MessagePublisher, DeadLetterLinks {
   /** One entry for each group that reads the partition, or has read the message. */
   readonly deliveries: readonly GroupDelivery[];
+  /** The consumers without a group. Absent if none is known. */
+  readonly readers?: readonly ReaderDelivery[] | undefined;
 }
 
 /**

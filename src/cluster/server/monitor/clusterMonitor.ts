@@ -61,6 +61,7 @@ import {
 } from './readActivity.ts';
 import { readClusterState } from './readClusterState.ts';
 import { type HistorySource, listExceptions, readHistory } from './readHistory.ts';
+import { StandaloneReaders } from './standaloneReaders.ts';
 
 const evaluationIntervalMs = 1_000;
 /** The time that clients get to recover after a fault or a broker failure. */
@@ -166,9 +167,21 @@ export class ClusterMonitor {
   }
 
   readHistory(partitions: readonly PartitionSpans[]): readonly MessageHistory[] {
-    return readHistory(this.#readHistorySource(), partitions, this.#deadLetters.read(), (position) =>
-      this.#describePublisher(position),
-    );
+    const source = this.#readHistorySource();
+    const readers = this.readStandaloneReaders(source);
+    return readHistory(source, partitions, this.#deadLetters.read(), {
+      findPublisher: (position) => this.#describePublisher(position),
+      listReaders: (topic) => readers.listRecords(topic),
+    });
+  }
+
+  readStandaloneReaders(source = this.groups.readHistorySource()): StandaloneReaders {
+    return new StandaloneReaders({
+      ...source,
+      now: this.#host.now(),
+      connect: this.#connect.state,
+      countFrom: (partition, offset) => this.groups.countFrom(partition, offset),
+    });
   }
 
   listExceptions(topics: readonly string[]): readonly PartitionExceptions[] {

@@ -167,6 +167,12 @@ export class GroupMonitor {
       });
   }
 
+  /** Counts the messages from an offset. Returns undefined if the partition has no leader. */
+  countFrom(partition: TopicPartition, offset: number): number | undefined {
+    const leader = this.#host.inspector.findLeader(partition);
+    return leader && this.#counter.count(leader, offset).count;
+  }
+
   readHistorySource(): Omit<HistorySource, 'stuck'> {
     const { inspector } = this.#host;
     return {

@@ -19,6 +19,7 @@ import {
   type PartitionSpans,
 } from '../../diagnosis/history/messageHistory.ts';
 import { clipSpans, mergeSpans } from '../../diagnosis/history/spans.ts';
+import type { StandaloneRecord } from '../../diagnosis/history/standaloneRecord.ts';
 import type { Subject } from '../../diagnosis/rule.ts';
 import type { MessagePosition } from '../control.ts';
 import type { DeadLetterView } from './deadLetterIndex.ts';
@@ -32,6 +33,11 @@ export interface HistorySource extends RecordSource {
   readonly stuck: readonly Pick<Subject, 'groupId' | 'topic' | 'partition' | 'offset'>[];
 }
 
+interface ClientLookup {
+  findPublisher(position: MessagePosition): MessagePublisher;
+  listReaders(topic: string): readonly StandaloneRecord[];
+}
+
 /** A response is built on the brokers' thread. */
 const maxDeliveriesPerResponse = 20_000;
 const maxSpansPerPartition = 5_000;
@@ -41,7 +47,7 @@ export function readHistory(
   source: HistorySource,
   partitions: readonly PartitionSpans[],
   deadLetters: DeadLetterView,
-  findPublisher: (position: MessagePosition) => MessagePublisher,
+  clients: ClientLookup,
 ): readonly MessageHistory[] {
   checkSpans(partitions);
   const { inspector, groups, clock } = source;
@@ -49,6 +55,7 @@ export function readHistory(
   let deliveryCount = 0;
   for (const { spans, ...partition } of partitions) {
     const records = listGroupRecords(partition, source, groups);
+    const standalone = clients.listReaders(partition.topic);
     const leader = inspector.findLeader(partition);
     const stuck = listStuck(source, partition);
     const offsets = spans.flatMap(({ start, end }) =>
@@ -67,12 +74,16 @@ export function readHistory(
         return { ...toWallClock(delivery, clock), isExceptional: isExceptional || isStuck };
       });
       const links = deadLetters.findLinks(position);
-      histories.push({
-        ...findPublisher(position),
+      const history = {
+        ...clients.findPublisher(position),
         deliveries: markFailedGroups(found, links),
         ...links,
-      });
-      deliveryCount += records.length;
+      };
+      const readers = standalone.flatMap(
+        (record) => record.read(partition.partition, offset, isAborted) ?? [],
+      );
+      histories.push(readers.length === 0 ? history : { ...history, readers });
+      deliveryCount += records.length + readers.length;
       if (deliveryCount >= maxDeliveriesPerResponse) return histories;
     }
   }

@@ -186,6 +186,7 @@ export class FlowSession implements ViewSession {
       latestDeadLetters,
       cluster: snapshot && {
         ...toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics, watcher?.members),
+        readers: watcher?.readers,
         connect,
       },
     });

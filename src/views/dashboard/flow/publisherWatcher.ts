@@ -3,12 +3,14 @@
 import { toKafkaError, unlessForbidden } from '../../../client/errors.ts';
 import type { TopicPublisher } from '../../../cluster/diagnosis/clientList.ts';
 import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';
+import type { TopicReaderState } from '../../../cluster/diagnosis/history/standaloneReader.ts';
 import type { SessionConnection } from '../viewSession.ts';
 
 export class PublisherWatcher {
   /** Undefined for another Kafka, an older Eddy, or a user without the Describe permission on the cluster. */
   publishers: readonly TopicPublisher[] | undefined;
   members: readonly MemberProcess[] = [];
+  readers: readonly TopicReaderState[] = [];
   /** `failed` retains the last publishers. */
   state: 'loading' | 'current' | 'failed' = 'loading';
   readonly #service: Pick<SessionConnection['service'], 'eddy'>;
@@ -33,6 +35,7 @@ export class PublisherWatcher {
         control && (await unlessForbidden(control.request({ type: 'listPublishers' }, 'topicPublishers')));
       this.publishers = response?.publishers;
       this.members = response?.members ?? [];
+      this.readers = response?.readers ?? [];
       this.state = 'current';
     } catch (error) {
       const isUnsupported = toKafkaError(error).name === 'INVALID_REQUEST';

@@ -36,7 +36,7 @@ export class ServiceNameReader {
     return new ServiceNames({
       ...this.#deps.flowCode.read(),
       observations: this.#deps.liveFlow?.recall(),
-      cluster: { ...cluster, connect },
+      cluster: { ...cluster, connect, readers: watcher.readers },
     });
   }
 }

@@ -126,9 +126,10 @@ describe('the history of messages', () => {
       stuck: [{ ...orders, groupId: 'billing', offset: 1 }],
     };
     const deadLetters = { hasGap: false, findLinks: () => ({}), listOriginals: () => [] };
-    const histories = readHistory(source, [{ ...orders, spans }], deadLetters, () => ({
-      publisher: undefined,
-    }));
+    const histories = readHistory(source, [{ ...orders, spans }], deadLetters, {
+      findPublisher: () => ({ publisher: undefined }),
+      listReaders: () => [],
+    });
     assert.deepEqual(
       histories.map(({ deliveries }) => deliveries[0]?.isExceptional),
       [false, true],

@@ -1,5 +1,7 @@
 /** The histories of the messages that the Messages view shows. They change while the messages do not. */
+
 import type { GroupDelivery, MessageHistory } from '../../../../cluster/diagnosis/history/messageHistory.ts';
+import type { ReaderDelivery } from '../../../../cluster/diagnosis/history/standaloneReader.ts';
 import type { GroupService } from '../../../../services/flow/serviceNames.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
 
@@ -27,6 +29,7 @@ export interface NamedHistory extends MessageHistory {
   /** The service of the publisher. */
   readonly service?: string | undefined;
   readonly deliveries: readonly NamedDelivery[];
+  readonly readers?: readonly (ReaderDelivery & Pick<GroupService, 'service'>)[] | undefined;
 }
 
 export interface ShownHistory extends RecordPosition {

@@ -131,7 +131,11 @@ function addServices(shown: ShownHistory, names: ServiceNames | undefined): Show
     return { ...delivery, service, processState: delivery.state === 'waiting' ? processState : undefined };
   });
   const service = names.findPublisher(shown.topic, history.publisher, publisherProcess);
-  return { ...shown, history: { ...history, service, deliveries } };
+  const readers = history.readers?.map((reader) => ({
+    ...reader,
+    service: names.findReader(shown.topic, reader),
+  }));
+  return { ...shown, history: { ...history, service, deliveries, readers } };
 }
 
 function rank({ isExceptional, state }: GroupDelivery): number {
