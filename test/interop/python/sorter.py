@@ -1,5 +1,6 @@
-"""A correct confluent-kafka service. diagnosis/serviceLifecycle.ts describes its input and output."""
+"""A correct confluent-kafka service. diagnosis/sorters.ts describes its input and output."""
 
+import os
 import sys
 import threading
 import time
@@ -7,8 +8,8 @@ import time
 from confluent_kafka import Consumer, Producer
 
 connection = {"bootstrap.servers": sys.argv[1]}
-producer = Producer(connection)
-consumer = Consumer({**connection, "group.id": "sorter", "auto.offset.reset": "earliest"})
+producer = Producer(connection) if os.environ["SORTER_LABELS"] == "true" else None
+consumer = Consumer({**connection, "group.id": "sorter", "auto.offset.reset": os.environ["SORTER_START"]})
 consumer.subscribe(["parcels"])
 input_reader = threading.Thread(target=sys.stdin.read, daemon=True)
 input_reader.start()
@@ -17,7 +18,8 @@ while input_reader.is_alive():
     if parcel is None or parcel.error():
         continue
     time.sleep(int(parcel.value()) / 1000)
-    producer.produce("labels", parcel.key())
-    producer.flush()
+    if producer is not None:
+        producer.produce("labels", parcel.key())
+        producer.flush()
     print("sorter", parcel.key().decode(), flush=True)
 consumer.close()

@@ -1,4 +1,4 @@
-// A correct Sarama service. diagnosis/serviceLifecycle.ts describes its input and output.
+// A correct Sarama service. diagnosis/sorters.ts describes its input and output.
 package main
 
 import (
@@ -23,11 +23,15 @@ func (s sorter) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.C
 			break
 		}
 		work, err := time.ParseDuration(string(parcel.Value) + "ms")
-		shown.Check(err)
+		if err != nil {
+			return err
+		}
 		time.Sleep(work)
-		label := sarama.ProducerMessage{Topic: "labels", Value: sarama.ByteEncoder(parcel.Key)}
-		_, _, err = s.producer.SendMessage(&label)
-		shown.Check(err)
+		if os.Getenv("SORTER_LABELS") == "true" {
+			label := sarama.ProducerMessage{Topic: "labels", Value: sarama.ByteEncoder(parcel.Key)}
+			_, _, err = s.producer.SendMessage(&label)
+			shown.Check(err)
+		}
 		fmt.Printf("sorter %s\n", parcel.Key)
 		session.MarkMessage(parcel, "")
 	}
@@ -36,7 +40,9 @@ func (s sorter) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.C
 
 func main() {
 	config := sarama.NewConfig()
-	config.Consumer.Offsets.Initial = sarama.OffsetOldest
+	if os.Getenv("SORTER_START") == "earliest" {
+		config.Consumer.Offsets.Initial = sarama.OffsetOldest
+	}
 	config.Producer.Return.Successes = true
 	producer, err := sarama.NewSyncProducer(os.Args[1:], config)
 	shown.Check(err)

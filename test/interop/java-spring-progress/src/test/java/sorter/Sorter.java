@@ -18,13 +18,15 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
 
 /**
- * A correct record listener, batch listener and Streams topology. diagnosis/serviceLifecycle.ts describes their
- * input and output. The arguments are the state folder, the session timeout of Streams, and a broker's address.
+ * A correct record listener, batch listener and Streams topology. diagnosis/sorters.ts describes their
+ * input and output. The arguments are the state folder, the groups to run, and a broker's address.
  */
 @SpringBootConfiguration
 @EnableAutoConfiguration
 @EnableKafkaStreams
 public class Sorter {
+    private static final boolean PUBLISHES = Boolean.parseBoolean(System.getenv("SORTER_LABELS"));
+
     @Autowired KafkaTemplate<String, String> template;
 
     public static void main(String[] arguments) throws Exception {
@@ -33,9 +35,11 @@ public class Sorter {
             "spring.main.banner-mode", "off",
             "logging.level.root", "error",
             "spring.kafka.bootstrap-servers", arguments[2],
-            "spring.kafka.consumer.auto-offset-reset", "earliest",
+            "spring.kafka.consumer.auto-offset-reset", System.getenv("SORTER_START"),
             "spring.kafka.streams.application-id", "streams",
-            "spring.kafka.streams.properties.session.timeout.ms", arguments[1],
+            "spring.kafka.streams.auto-startup", arguments[1].contains("streams"),
+            "sorter.records", arguments[1].contains("records"),
+            "sorter.batches", arguments[1].contains("batches"),
             "spring.kafka.streams.state-dir", arguments[0] + "/" + ProcessHandle.current().pid()));
         try (var context = application.run()) {
             System.in.readAllBytes();
@@ -47,17 +51,17 @@ public class Sorter {
         System.out.println(groupId + " " + key);
     }
 
-    @KafkaListener(topics = "parcels", groupId = "records")
+    @KafkaListener(topics = "parcels", groupId = "records", autoStartup = "${sorter.records}")
     void onParcel(ConsumerRecord<String, String> parcel) {
         handle("records", parcel.key(), parcel.value());
-        template.send("labels", parcel.key());
+        if (PUBLISHES) template.send("labels", parcel.key());
     }
 
-    @KafkaListener(topics = "parcels", groupId = "batches", batch = "true")
+    @KafkaListener(topics = "parcels", groupId = "batches", batch = "true", autoStartup = "${sorter.batches}")
     void onParcels(List<ConsumerRecord<String, String>> parcels) {
         for (var parcel : parcels) {
             handle("batches", parcel.key(), parcel.value());
-            template.send("labels", parcel.key());
+            if (PUBLISHES) template.send("labels", parcel.key());
         }
     }
 

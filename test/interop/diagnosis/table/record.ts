@@ -1,0 +1,37 @@
+/** `npm run record:clients -- [PATTERN...]`: records the matching cells of the client table again. */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { errorMessage } from '../../../../src/base/errors.ts';
+import '../../../kafkaJsWarning.ts';
+import {
+  type Cell,
+  formatCell,
+  selectCells,
+  writeRecording,
+} from '../../../unit/cluster/diagnosis/table/recording.ts';
+import { buildSorter, type Service } from '../sorters.ts';
+import { recordCell } from './situations.ts';
+
+const selected = selectCells(process.argv.slice(2));
+if (selected.length === 0) throw new Error('No cell matches. A cell has a name such as kafkajs.slow-1.');
+const folder = await mkdtemp(join(tmpdir(), 'eddy-table-'));
+try {
+  for (const client of new Set(selected.map((cell) => cell.client))) {
+    const service = await buildSorter(client, folder);
+    await Promise.all(selected.filter((cell) => cell.client === client).map((cell) => record(cell, service)));
+  }
+} finally {
+  await rm(folder, { recursive: true, force: true, maxRetries: 3 });
+}
+process.exit();
+
+async function record(cell: Cell, service: Service): Promise<void> {
+  try {
+    writeRecording(await recordCell(cell, service));
+    console.log(`Recorded ${formatCell(cell)}.`);
+  } catch (error) {
+    console.error(`Could not record ${formatCell(cell)}: ${errorMessage(error)}`);
+    process.exitCode = 1;
+  }
+}
