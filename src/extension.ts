@@ -133,7 +133,8 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
   const payloads = new WorkspacePayloads(names.index, log);
   const naming = new TopicNaming(conventions, names);
   const activities = new Activities();
-  const explorer = new Explorer(live, findings, clusters, remotes, naming, activities, context.globalState);
+  const sources = { live, findings, programs: liveFlow.programs };
+  const explorer = new Explorer(sources, clusters, remotes, naming, activities, context.globalState);
   const practice = new PracticePool(activities, live);
   const disposables = { log, local, clusters, live, findings, topics, conventions, names, naming, explorer };
   context.subscriptions.push(liveFlow, ...Object.values(disposables));

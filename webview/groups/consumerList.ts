@@ -122,11 +122,11 @@ function formatSubtitle(consumer: ConsumerRow, idle: boolean): string {
   return consumer.practice || idle ? '' : (consumer.endpoint ?? consumer.host);
 }
 
-/** Returns the consumer's name and host, and the details that its group type provides. */
+/** Returns the consumer's client ID and host, and the details that its group type provides. */
 function formatTooltip(consumer: ConsumerRow): string {
   const { pattern, endpoint, isClassic } = consumer;
   return [
-    `${consumer.name} ${consumer.host}`,
+    l10n.t('Client {0} at {1}', consumer.clientId || consumer.name, consumer.host),
     ...(pattern === null ? [] : [l10n.t('Subscribed to the regular expression {0}', pattern)]),
     ...(isClassic ? [l10n.t('Uses the classic protocol')] : []),
     ...(endpoint === null ? [] : [l10n.t('Endpoint {0}', endpoint)]),

@@ -57,11 +57,12 @@ function renderGroup(
   numbers: NumberFormatter,
 ): TemplateResult {
   const { text, note } = describeProgress(group, copies === 1, numbers);
+  const program = group.program === undefined ? '' : ` (${group.program})`;
   const skip = progress.value.skips.find((status) => status.id === id && status.group === group.groupId);
   return html`<div class="group-row">
     ${icon(...stateIcons[group.state])}
     <div>
-      <span title=${group.state === 'committed' ? l10n.t('The time is an upper bound. A commit does not prove that processing succeeded.') : nothing}><b>${group.groupId}</b> ${text}</span>
+      <span title=${group.state === 'committed' ? l10n.t('The time is an upper bound. A commit does not prove that processing succeeded.') : nothing}><b>${group.groupId}</b>${program} ${text}</span>
       ${note === '' || skip?.state === 'waiting' ? nothing : html`<p class="muted">${note}</p>`}
       ${skip === undefined ? nothing : html`<p role="status" class=${skip.state === 'waiting' ? '' : 'warn'}>${describeSkip(skip)}</p>`}
       ${renderSkipButton(id, group, skip)}

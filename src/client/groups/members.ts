@@ -10,6 +10,11 @@ export function isRemovable({ type }: Pick<GroupDetail, 'type'>, member: GroupMe
   return type === undefined || type === 'classic';
 }
 
+/** Returns the name under which the views show a member. */
+export function getMemberName({ program, clientId, memberId }: GroupMember): string {
+  return program ?? (shortClientId(clientId) || memberId);
+}
+
 /**
  * Shortens the client ID of a Kafka Streams thread, such as `application-UUID-StreamThread-1-consumer`. The
  * first characters of the UUID are enough to distinguish the instances in a group.

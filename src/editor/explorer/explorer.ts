@@ -15,6 +15,7 @@ import type { Demand } from '../../services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import { RegistryWatcher, schemasTopic } from '../../services/clusters/live/registryWatcher.ts';
+import type { ProgramNames } from '../../services/flow/programNames.ts';
 import { RisingLagTracker } from '../../views/dashboard/groups/risingLagTracker.ts';
 import { editFocus } from '../../views/dashboard/host/editFocus.ts';
 import type { AclsState } from '../../views/sidebar/aclItems.ts';
@@ -50,6 +51,12 @@ const isFilteredKey = 'eddy.explorer.isFiltered';
 const layoutKey = 'eddy.explorer.layout';
 const sortKey = 'eddy.explorer.sort';
 
+interface ClusterSources {
+  readonly live: LiveCluster;
+  readonly findings: LiveFindings;
+  readonly programs: ProgramNames;
+}
+
 export class Explorer implements vscode.Disposable {
   readonly registry = new RegistryWatcher(() => this.#render());
   readonly #risingLag = new RisingLagTracker();
@@ -60,6 +67,7 @@ export class Explorer implements vscode.Disposable {
   readonly #remotes: RemoteClusters;
   readonly #naming: TopicNaming;
   readonly #activities: Activities;
+  readonly #programs: ProgramNames;
   readonly #globalState: vscode.Memento;
   readonly #l10n: FormattingLocalizer = createFormattingLocalizer(
     vscode.l10n,
@@ -81,8 +89,7 @@ export class Explorer implements vscode.Disposable {
   #acls: { readonly connection: ClusterConnection | undefined; readonly result: AclsState } = noAclsLoaded;
 
   constructor(
-    live: LiveCluster,
-    findings: LiveFindings,
+    { live, findings, programs }: ClusterSources,
     clusters: WindowClusters,
     remotes: RemoteClusters,
     naming: TopicNaming,
@@ -90,6 +97,7 @@ export class Explorer implements vscode.Disposable {
     globalState: vscode.Memento,
   ) {
     this.#live = live;
+    this.#programs = programs;
     this.#findings = findings;
     this.#clusters = clusters;
     this.#remotes = remotes;
@@ -349,12 +357,14 @@ export class Explorer implements vscode.Disposable {
     const { snapshot } = this.#live;
     if (snapshot !== undefined)
       this.#streamsTopics = findStreamsTopics(snapshot.cluster.topics, snapshot.groups, this.#streamsTopics);
+    const groups = snapshot?.groups.map((group) => this.#programs.addPrograms(group)) ?? [];
     const state: ExplorerState = {
       status: this.#clusters.local.status,
       remotes: this.#remotes.list,
       currentLocation: this.#remotes.currentLocation,
       remote: this.#clusters.remote,
-      snapshot,
+      snapshot: snapshot && { ...snapshot, groups },
+      programs: this.#programs,
       failure: this.#live.failure,
       diagnosis: this.#findings.state,
       risingLagGroups: this.#risingLag.update(snapshot),

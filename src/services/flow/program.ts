@@ -36,6 +36,11 @@ export function isToolProcess({ program = '' }: ClientProcess): boolean {
   return toolPatterns.some((pattern) => pattern.test(toForwardSlashes(program)));
 }
 
+/** Returns the name of an application's script, jar, main class or executable. */
+export function findProgramName(process: ClientProcess): string | undefined {
+  return isToolProcess(process) ? undefined : parseProgram(process)?.name;
+}
+
 export function parseProgram(
   process: ClientProcess,
   linkedRoots: readonly LinkedRoot[] = [],

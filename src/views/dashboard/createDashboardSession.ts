@@ -55,6 +55,7 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     }),
     confirmNewTopics: (topics) => confirmNewTopics(host, topics, access.choices),
     liveFlow: cluster.liveFlow,
+    programs: cluster.liveFlow.programs,
     forgetObservations: () => forgetObservations(host, project.flowCode.read(), cluster.liveFlow),
     assignToService: (targets) => assignToService(host, project.flowCode.read(), targets, project.folders()),
     denyClaims: (claims) => denyClaims(host, project.flowCode.getModel(), claims),

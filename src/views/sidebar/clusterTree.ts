@@ -35,7 +35,7 @@ import { addMessageCounts } from './messageCounts.ts';
 import { nextStepNodes } from './nextSteps.ts';
 import { dimNode, noMajorityRow, noticeNode } from './notices.ts';
 import { pendingChangeNodes } from './pendingChangeItems.ts';
-import { topicPublisherNodes } from './publisherItems.ts';
+import { type PublisherNames, topicPublisherNodes } from './publisherItems.ts';
 import { schemasNode, topicSubjectNodes, unavailablePortNode } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
 import { recoveryRows, stoppedClusterRows } from './stoppedClusterRows.ts';
@@ -71,6 +71,7 @@ export interface ExplorerState {
   readonly acls: AclsState;
   /** Only an Eddy cluster reports its clients. */
   readonly clients?: readonly ClientSummary[];
+  readonly programs?: PublisherNames;
   readonly hasSeenApplication?: boolean | undefined;
   /** Undefined if the cluster has no schema registry. */
   readonly registry?: RegistrySnapshot | undefined;
@@ -247,7 +248,7 @@ function clusterChildren(
   const names = cluster.topics.map((topic) => topic.name);
   const shownTopics = cluster.topics.filter((topic) => state.showInternal || !topic.internal);
   const rowSources = [
-    topicPublisherNodes(state.clients ?? [], l10n),
+    topicPublisherNodes(state.clients ?? [], l10n, state.programs),
     topicSubjectNodes(state.registry, l10n),
   ];
   const brokers = brokersNode(cluster, shownTopics, nodes, (owner) => state.configs(owner), l10n);

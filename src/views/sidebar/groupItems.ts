@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { listUnsubscribedTopics, narrowProgress } from '../../client/groups/groupsOfTopic.ts';
-import { shortClientId } from '../../client/groups/members.ts';
+import { getMemberName } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../../client/model.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
@@ -43,6 +43,7 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
     groupTypeText(group, l10n),
     failure === undefined ? membersText(members.length, l10n) : unknownMembersText(failure, l10n),
     idleText,
+    group.program,
   ];
   const facts =
     failure === undefined
@@ -55,7 +56,7 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
     target: { group: groupId },
     view: {
       label: groupId,
-      description: joinLabels([...facts, notableState]),
+      description: joinLabels([...facts, notableState, group.program]),
       tooltip: groupTooltip({ ...group, partitions }, joinLabels([...details, notableState]), l10n),
       ...(group.lastKnown === true && group.lastWarning === undefined
         ? { icon: 'history', color: 'disabledForeground' }
@@ -225,7 +226,7 @@ function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLoc
     id: `member ${group.groupId} ${member.memberId}`,
     target: { group: group.groupId, member: member.memberId },
     view: {
-      label: shortClientId(member.clientId),
+      label: getMemberName(member),
       description: joinLabels(descriptionParts),
       tooltip: [
         member.memberId,
@@ -235,10 +236,7 @@ function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLoc
       icon: isMemberIdle ? 'debug-pause' : assignedPartitions.length === 0 ? 'sync' : 'person',
       context: memberContext(group, member),
       collapsible: assignedPartitions.length === 0 ? 'none' : 'collapsed',
-      accessibilityLabel: joinLabels([
-        l10n.t('consumer {0}', shortClientId(member.clientId)),
-        ...descriptionParts,
-      ]),
+      accessibilityLabel: joinLabels([l10n.t('consumer {0}', getMemberName(member)), ...descriptionParts]),
     },
     children: assignedPartitions.map((partition) => lagNode(group, partition, l10n)),
   };

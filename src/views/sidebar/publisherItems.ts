@@ -1,8 +1,14 @@
 /** Builds the rows of the applications that an Eddy cluster has observed publishing to a topic. */
+
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ClientSummary, TopicWrites } from '../../cluster/diagnosis/clientList.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
+
+export interface PublisherNames {
+  /** Returns the programs that publish with this client ID, if they are known. */
+  listPublishers(topic: string, clientId: string): readonly string[];
+}
 
 const maxRowsPerTopic = 10;
 
@@ -10,6 +16,7 @@ const maxRowsPerTopic = 10;
 export function topicPublisherNodes(
   clients: readonly ClientSummary[],
   l10n: FormattingLocalizer,
+  programs?: PublisherNames,
 ): (topic: string) => readonly TreeNode[] {
   const byTopic = new Map<string, { client: ClientSummary; writes: TopicWrites }[]>();
   for (const client of clients.filter(({ family }) => family !== 'eddy')) {
@@ -20,16 +27,22 @@ export function topicPublisherNodes(
     const publishers = byTopic.get(topic) ?? [];
     const rows = publishers
       .slice(0, maxRowsPerTopic)
-      .map(({ client, writes }) => publisherNode(client, writes, l10n));
+      .map(({ client, writes }) => publisherNode(client, writes, programs, l10n));
     const omittedCount = publishers.length - rows.length;
     return omittedCount === 0 ? rows : [...rows, moreNode(topic, omittedCount, l10n)];
   };
 }
 
-function publisherNode(client: ClientSummary, writes: TopicWrites, l10n: FormattingLocalizer): TreeNode {
+function publisherNode(
+  client: ClientSummary,
+  writes: TopicWrites,
+  programs: PublisherNames | undefined,
+  l10n: FormattingLocalizer,
+): TreeNode {
   const { clientId, family, library, version, connectionCount, lastError } = client;
   const { topic, acks, isIdempotent } = writes;
-  const label = clientId || l10n.t('(no client ID)');
+  const clientName = clientId || l10n.t('(no client ID)');
+  const label = programs?.listPublishers(topic, clientId).join(', ') || clientName;
   const description = joinLabels([
     l10n.t('publisher'),
     connectionCount === 0 ? l10n.t('disconnected') : formatRate(writes, l10n),
@@ -41,7 +54,7 @@ function publisherNode(client: ClientSummary, writes: TopicWrites, l10n: Formatt
       label,
       description,
       tooltip: [
-        joinLabels([label, `${library} ${version}`.trim() || undefined]),
+        joinLabels([clientName, `${library} ${version}`.trim() || undefined]),
         l10n.t(
           'Messages sent: {0}, the last at {1}',
           l10n.count(writes.messageCount),

@@ -226,6 +226,7 @@ function topicGroupNode(topic: string, topicGroup: GroupOfTopic, l10n: Formattin
         ...shortProgressTexts(progress, l10n),
         ...outsideLogTexts(partitions, l10n),
         notableStateText(group, l10n),
+        group.program,
       ]),
       tooltip: [group.groupId, summary, ...progressTooltipLines(progress, partitions, l10n)].join('\n'),
       ...(needsAttention(progress) ? progressIcon(progress) : { icon: 'organization' }),

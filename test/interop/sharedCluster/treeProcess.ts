@@ -26,7 +26,10 @@ const services = await openFolderServices({
   warn: console.error,
   scanner: new LintThread(join(import.meta.dirname, '../../../dist/lintWorker.cjs')),
 });
-const { access, live, findings } = services.getInputs({ l10n: englishFormatter, translations: {} }).cluster;
+const { access, live, findings, liveFlow } = services.getInputs({
+  l10n: englishFormatter,
+  translations: {},
+}).cluster;
 const remote = { ...profile, readOnly: true, protocol: 'SASL_PLAINTEXT' };
 const clusters = withStubs({
   get current() {
@@ -38,8 +41,7 @@ const clusters = withStubs({
 });
 user.hasSideBarOpen = true;
 new Explorer(
-  live as never,
-  findings as never,
+  { live, findings, programs: liveFlow.programs } as never,
   clusters as never,
   withStubs({ list: [remote] }) as never,
   withStubs({ getWarning: () => undefined }) as never,

@@ -2,6 +2,7 @@
  * Joins the code with live and remembered traffic, also while Flow is closed. There is one per window or
  * `eddy ui`. It polls and records only a local Eddy cluster, and sends no request to a remote one.
  */
+
 import { DisposableStore } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { errorMessage } from '../../../base/errors.ts';
@@ -14,6 +15,7 @@ import type { FlowCluster, FlowInput } from '../../../services/flow/flowInput.ts
 import { FlowOwners } from '../../../services/flow/flowOwners.ts';
 import { mergeObservations, observationIntervalMs } from '../../../services/flow/memory/mergeObservations.ts';
 import { type Observation, toArrowKey, toServicePath } from '../../../services/flow/memory/observation.ts';
+import { ProgramNames } from '../../../services/flow/programNames.ts';
 import { SubscriptionGrace } from '../../../services/flow/subscriptionGrace.ts';
 import type { FlowCodeSource } from './flowCode.ts';
 import { ObservationStore } from './observationStore.ts';
@@ -53,11 +55,15 @@ export class LiveFlow {
   #traffic: FlowCluster | undefined;
   /** The inputs of the last recording. They are cleared when the code changes. */
   #recorded: readonly unknown[] = [];
+  /** The traffic from which `programs` was built. It is cleared when the code changes. */
+  #namedTraffic: FlowCluster | undefined;
   #joined: JoinedFlow | undefined;
   #grace = new SubscriptionGrace();
   #isStarted = false;
   #hasWarned = false;
 
+  /** The names of the local cluster's applications. */
+  readonly programs = new ProgramNames();
   /** Fires when the local traffic or the observations change. */
   readonly onDidChange = this.#changed.event;
 
@@ -68,12 +74,14 @@ export class LiveFlow {
     this.#disposables.addAll(
       clusters.onDidChange(() => {
         this.#traffic = undefined;
+        this.#updatePrograms();
         this.#grace = new SubscriptionGrace();
         this.#changed.fire();
         if (clusters.current !== undefined) this.#start();
       }),
       flowCode.onDidChange(() => {
         this.#recorded = [];
+        this.#namedTraffic = undefined;
       }),
     );
     if (clusters.current !== undefined) this.#start();
@@ -170,6 +178,7 @@ export class LiveFlow {
     const before = [this.#traffic, this.#store.observations];
     await this.#store.reload();
     await this.#updateTraffic();
+    this.#updatePrograms();
     try {
       await this.#record();
     } catch (error) {
@@ -188,6 +197,12 @@ export class LiveFlow {
     const traffic = await readTraffic(service).catch(() => undefined);
     if (clusters.current?.service !== service) return;
     if (JSON.stringify(traffic) !== JSON.stringify(this.#traffic)) this.#traffic = traffic;
+  }
+
+  #updatePrograms(): void {
+    if (this.#traffic === undefined) this.programs.update(undefined);
+    else if (this.#traffic !== this.#namedTraffic) this.programs.update(this.#createInput());
+    this.#namedTraffic = this.#traffic;
   }
 
   async #record(): Promise<void> {

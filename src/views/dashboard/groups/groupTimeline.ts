@@ -6,6 +6,7 @@
 import { shortClientId } from '../../../client/groups/members.ts';
 import type { GroupEvent as CoordinatorEvent } from '../../../cluster/server/control.ts';
 import type { GroupTimelineEvent } from '../../../services/clusters/embedded/clusterEvents.ts';
+import { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { GroupEvent } from '../dashboardProtocol.ts';
 
 export interface GroupTimeline {
@@ -21,14 +22,18 @@ type Rebalance = Extract<GroupEvent, { readonly kind: 'rebalance' }>;
 type RebalanceReason = Rebalance['reason'];
 
 /** Builds the timeline from the events of one group and of the brokers, sorted oldest first. */
-export function buildGroupTimeline(entries: readonly GroupTimelineEvent[]): GroupTimeline {
-  const timeline = new TimelineBuilder();
+export function buildGroupTimeline(
+  entries: readonly GroupTimelineEvent[],
+  programs = new ProgramNames(),
+): GroupTimeline {
+  const timeline = new TimelineBuilder(programs);
   for (const entry of entries) {
     if (entry.type === 'nodeAction')
       timeline.events.push({ at: entry.at, kind: 'fault', request: entry.request });
     else if (entry.type === 'clientHeld') {
-      const { at, clientId, deadline } = entry;
-      timeline.events.push({ at, kind: 'held', name: shortClientId(clientId), deadline });
+      const { at, groupId, clientId, deadline } = entry;
+      const name = programs.findGroupClient(groupId, clientId) ?? shortClientId(clientId);
+      timeline.events.push({ at, kind: 'held', name, deadline });
     } else timeline.add(entry.event);
   }
   return timeline;
@@ -41,6 +46,11 @@ class TimelineBuilder implements GroupTimeline {
   /** The index in `events` of the rebalance that is waiting for its new generation. */
   #pendingIndex: number | undefined;
   #members: readonly string[] | undefined;
+  readonly #programs: ProgramNames;
+
+  constructor(programs: ProgramNames) {
+    this.#programs = programs;
+  }
 
   add(event: CoordinatorEvent): void {
     switch (event.type) {
@@ -51,8 +61,9 @@ class TimelineBuilder implements GroupTimeline {
         this.#completeRebalance(event);
         break;
       case 'fastRejoin': {
-        const { at, clientId, savedMs } = event;
-        this.events.push({ at, kind: 'fastRejoin', name: shortClientId(clientId), savedMs });
+        const { at, groupId, clientId, savedMs } = event;
+        const name = this.#programs.findGroupClient(groupId, clientId) ?? shortClientId(clientId);
+        this.events.push({ at, kind: 'fastRejoin', name, savedMs });
         break;
       }
       case 'stable':
@@ -74,13 +85,12 @@ class TimelineBuilder implements GroupTimeline {
     this.generation ??= generation;
     this.rebalancingSince ??= at;
     this.#pendingIndex = this.events.length;
-    const reasonWithClientIds = withClientIds(reason);
     this.events.push({
       at,
       kind: 'rebalance',
       from: generation,
       to: null,
-      reason: reasonWithClientIds,
+      reason: this.#withNames(reason),
       joined: [],
       left: [],
     });
@@ -102,26 +112,31 @@ class TimelineBuilder implements GroupTimeline {
       joined:
         previousMemberIds === undefined && pending.from > 0
           ? []
-          : listClientIdsNotIn(memberIds, previousMemberIds ?? []),
-      left: listClientIdsNotIn(previousMemberIds ?? [], memberIds),
+          : this.#listNamesNotIn(memberIds, previousMemberIds ?? []),
+      left: this.#listNamesNotIn(previousMemberIds ?? [], memberIds),
     };
     this.events[this.#pendingIndex] = completed;
     this.#pendingIndex = undefined;
   }
-}
 
-/** Replaces the member IDs in a reason with client IDs. */
-function withClientIds(reason: RebalanceReason): RebalanceReason {
-  if ('memberId' in reason) return { ...reason, memberId: toClientId(reason.memberId) };
-  return 'memberIds' in reason ? { ...reason, memberIds: reason.memberIds.map(toClientId) } : reason;
-}
+  /** Replaces the member IDs in a reason with names. */
+  #withNames(reason: RebalanceReason): RebalanceReason {
+    if ('memberId' in reason) return { ...reason, memberId: this.#getName(reason.memberId) };
+    if (!('memberIds' in reason)) return reason;
+    return { ...reason, memberIds: reason.memberIds.map((memberId) => this.#getName(memberId)) };
+  }
 
-/** Returns the sorted client IDs of the members that are not in `others`. */
-function listClientIdsNotIn(members: readonly string[], others: readonly string[]): readonly string[] {
-  return members
-    .filter((member) => !others.includes(member))
-    .map(toClientId)
-    .sort();
+  /** Returns the sorted names of the members that are not in `others`. */
+  #listNamesNotIn(memberIds: readonly string[], others: readonly string[]): readonly string[] {
+    return memberIds
+      .filter((memberId) => !others.includes(memberId))
+      .map((memberId) => this.#getName(memberId))
+      .sort();
+  }
+
+  #getName(memberId: string): string {
+    return this.#programs.findMember(memberId) ?? toClientId(memberId);
+  }
 }
 
 /** Extracts the client ID. A member ID is the client ID followed by a UUID or by 16 bytes in Base64. */

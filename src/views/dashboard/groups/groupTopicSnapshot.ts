@@ -8,7 +8,7 @@ import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { defaultSessionTimeoutMs } from '../../../client/consume/groupReader.ts';
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
-import { isRemovable, shortClientId } from '../../../client/groups/members.ts';
+import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../../client/model.ts';
 import { type Progress, summarizeProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { findNotableMessage } from '../../../cluster/diagnosis/progress/needsAttention.ts';
@@ -151,22 +151,18 @@ export function listGroupTopics(detail: GroupDetail): readonly string[] {
 }
 
 /**
- * Maps member IDs to display names: the client ID, plus a number if several members share it. Numbers follow
- * the order of member IDs, so they are stable while the membership is unchanged.
+ * Maps member IDs to display names: the program or client ID, plus a number if several members share it.
+ * Numbers follow the order of member IDs, so they are stable while the membership is unchanged.
  */
 export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
   for (const member of sorted) {
-    const name = getBaseName(member);
-    const duplicates = sorted.filter((other) => getBaseName(other) === name);
+    const name = getMemberName(member);
+    const duplicates = sorted.filter((other) => getMemberName(other) === name);
     names.set(member.memberId, duplicates.length === 1 ? name : `${name} #${duplicates.indexOf(member) + 1}`);
   }
   return names;
-}
-
-function getBaseName({ clientId, memberId }: GroupMember): string {
-  return clientId === '' ? memberId : shortClientId(clientId);
 }
 
 /** Returns events for the members that joined or left between two polls. */
@@ -179,10 +175,10 @@ export function diffMembers(
   const joined = after.filter((member) => !before.some((other) => other.memberId === member.memberId));
   const events: GroupEvent[] = [];
   if (joined.length > 0) {
-    events.push({ at, kind: 'joined', names: joined.map((member) => shortClientId(member.clientId)).sort() });
+    events.push({ at, kind: 'joined', names: joined.map(getMemberName).sort() });
   }
   if (left.length > 0) {
-    events.push({ at, kind: 'left', names: left.map((member) => shortClientId(member.clientId)).sort() });
+    events.push({ at, kind: 'left', names: left.map(getMemberName).sort() });
   }
   return events;
 }
@@ -262,6 +258,7 @@ function buildConsumerRows(
     const consumed = sumRates(partitions.map((partition) => rates[partition] ?? noRates)).consumedPerSecond;
     return {
       name: names.get(member.memberId) ?? member.clientId,
+      clientId: member.clientId,
       practice: isPracticeClientId(member.clientId),
       host: member.host.replace(/^\//, ''),
       partitions,

@@ -14,6 +14,7 @@ import { historySpanMs } from '../../../cluster/diagnosis/lag/lagSeries.ts';
 import { isRebalancing } from '../../../cluster/diagnosis/progress/progressModel.ts';
 import type { ClusterEvents } from '../../../services/clusters/embedded/clusterEvents.ts';
 import { isStale, type PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
+import { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { GroupEvent, GroupTopicSnapshot, WatchTarget } from '../dashboardProtocol.ts';
 import { buildSubtopologyRows } from './groupKindRows.ts';
 import { buildGroupTimeline } from './groupTimeline.ts';
@@ -55,13 +56,15 @@ interface GroupRecording {
 
 export class GroupWatcher {
   readonly #l10n: FormattingLocalizer;
+  readonly #programs: ProgramNames;
   #recordings = new Map<string, GroupRecording>();
   #retentionMinutes: Promise<number | undefined> | undefined;
   #sentKey = '';
   #sentUntil = Number.NEGATIVE_INFINITY;
 
-  constructor(l10n: FormattingLocalizer) {
+  constructor(l10n: FormattingLocalizer, programs = new ProgramNames()) {
     this.#l10n = l10n;
+    this.#programs = programs;
   }
 
   /** Makes the next snapshot include the whole history. Called for a new webview. */
@@ -107,7 +110,7 @@ export class GroupWatcher {
     if (description.type !== 'share' && !service.isScheduled)
       await fillGap(service, recording, { ...watch, topic: topic.name }, now);
     const at = service.isScheduled ? (description.at ?? now()) : now();
-    const detail = withLastAssignment(description, recording.members ?? []);
+    const detail = withLastAssignment(this.#programs.addPrograms(description), recording.members ?? []);
     const sample = createLagSample(detail, topic, ends, at);
     const isConnected = service.isScheduled && !isStale(sample, recording.history.samples.at(-1)?.at);
     recording.history.add(isConnected ? { ...sample, isConnected } : sample);
@@ -118,7 +121,8 @@ export class GroupWatcher {
       .filter((event) => event.at >= at - historySpanMs)
       .slice(-maxEvents);
     recording.members = detail.members;
-    const timeline = clusterEvents && buildGroupTimeline(clusterEvents.getGroupEvents(watch.group));
+    const timeline =
+      clusterEvents && buildGroupTimeline(clusterEvents.getGroupEvents(watch.group), this.#programs);
     const firstSeenAt = recording.rebalancingSince ?? at;
     recording.rebalancingSince = isRebalancing(detail.state)
       ? (timeline?.rebalancingSince ?? firstSeenAt)

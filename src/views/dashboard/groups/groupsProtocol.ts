@@ -149,8 +149,9 @@ export interface PartitionRow extends LagFields {
 }
 
 export interface ConsumerRow {
-  /** The client ID, plus a number if several members share it. */
+  /** The program or client ID, plus a number if several members share it. */
   readonly name: string;
+  readonly clientId?: string;
   readonly practice: boolean;
   readonly host: string;
   readonly partitions: readonly number[];

@@ -9,6 +9,7 @@ import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../../services/clusters/live/liveFindings.ts';
+import type { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { DashboardViewId, WatchTarget } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import type { ProtocolSupport } from './groupsProtocol.ts';
@@ -28,6 +29,7 @@ export interface GroupsDependencies {
   /** The shared cluster state, so that all views show the same data for a group. */
   readonly live: Pick<LiveCluster, 'snapshot' | 'describeGroup'>;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
+  readonly programs?: ProgramNames;
   /** Runs the command of a finding's action. */
   findingAction(action: FindingAction, findingId: string): Promise<unknown>;
   /** Returns the embedded cluster, or undefined while another cluster is selected. */
@@ -74,7 +76,7 @@ export class GroupsSession implements ViewSession {
   constructor(frame: DashboardFrame, dependencies: GroupsDependencies) {
     this.#frame = frame;
     this.#deps = dependencies;
-    this.#watcher = new GroupWatcher(dependencies.l10n);
+    this.#watcher = new GroupWatcher(dependencies.l10n, dependencies.programs);
     this.#scheduled = new ScheduledGroupSource(dependencies.live);
     this.#pool = dependencies.practice;
     this.#subscription = this.#pool.onDidChange(() => this.#postPractice());

@@ -18,6 +18,8 @@ export interface SendProgress {
 /** The progress of one group with the messages of one send. */
 export interface MessageProgress {
   readonly groupId: string;
+  /** The name of the group's program, if it differs from the group ID. */
+  readonly program?: string;
   /** Determines the normal commit interval, and whether the group commits offsets at all. */
   readonly kind: 'consumer' | 'streams' | 'sink' | 'share';
   /**

@@ -12,8 +12,10 @@ import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail } from '../../../client/model.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
+import type { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { DashboardViewId, PublishResult } from '../dashboardProtocol.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
+import type { MessageProgress } from './progressProtocol.ts';
 import { type ProgressRequest, progressRequest, type SkipStatus } from './progressProtocol.ts';
 import { SendTracker } from './sendTracker.ts';
 
@@ -22,6 +24,7 @@ export interface ProgressDependencies {
   readonly live: Pick<LiveCluster, 'snapshot' | 'failure' | 'describeGroup'>;
   /** Returns undefined unless the embedded cluster is selected. */
   embedded(): object | undefined;
+  readonly programs?: ProgramNames;
   confirmSkip(plan: SkipPlan): Promise<boolean>;
 }
 
@@ -211,6 +214,11 @@ export class ProgressSession implements ViewSession {
     return this.#frame.cluster?.topics.find((topic) => topic.name === name)?.id;
   }
 
+  #addProgram(group: MessageProgress): MessageProgress {
+    const program = this.#deps.programs?.findGroup(group.groupId);
+    return program === undefined ? group : { ...group, program };
+  }
+
   #post(): void {
     const sends = this.#tracker?.progress ?? [];
     // A skip must not continue after its send has left the tracker, because it could not be cancelled.
@@ -219,7 +227,7 @@ export class ProgressSession implements ViewSession {
     }
     this.#frame.postIfChanged({
       type: 'groupProgress',
-      sends,
+      sends: sends.map((send) => ({ ...send, groups: send.groups.map((group) => this.#addProgram(group)) })),
       skips: [...this.#skips].filter(({ isConfirming }) => !isConfirming).map(({ status }) => status),
     });
   }

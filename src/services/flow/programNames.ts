@@ -1,0 +1,107 @@
+/** The names of the programs behind groups, members and publishers, so that all views agree with Flow. */
+import { BoundedMap } from '../../base/boundedMap.ts';
+import { addTo } from '../../base/multimap.ts';
+import { isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
+import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
+import { CodeIndex } from './codeIndex.ts';
+import { findClientConnector } from './connectorIndex.ts';
+import type { FlowGroup, FlowInput } from './flowInput.ts';
+import { isSharedId } from './matchPublishers.ts';
+import { omitWorkers } from './omitWorkers.ts';
+import { findOnly } from './owner.ts';
+import { findProgramName } from './program.ts';
+
+interface NamedMember {
+  readonly groupId: string;
+  readonly clientId: string;
+  readonly program: string | undefined;
+}
+
+interface GroupMembers {
+  readonly groupId: string;
+  readonly members: readonly { readonly memberId: string }[];
+}
+
+const maxMembers = 5_000;
+
+/** Only processes and the user's assignments count, because these views cannot mark a name as inferred. */
+export class ProgramNames {
+  /** By member ID. It retains former members for the timeline of their group. */
+  readonly #members = new BoundedMap<string, NamedMember>(maxMembers);
+  readonly #groups = new Map<string, string>();
+  /** By topic and client ID. */
+  readonly #publishers = new Map<string, string[]>();
+
+  /** @param input undefined if the cluster reports no application */
+  update(input: FlowInput | undefined): void {
+    this.#groups.clear();
+    this.#publishers.clear();
+    if (input?.cluster === undefined) return;
+    const code = new CodeIndex(omitWorkers(input));
+    for (const group of input.cluster.groups) this.#addGroup(code, group);
+    for (const { clientId, topic, process } of input.cluster.publishers ?? []) {
+      if (topic === undefined) continue;
+      const assigned = code.findAssigned({ kind: 'client', id: clientId, topic });
+      const name = assigned?.name ?? findClientProgram(code, clientId, process) ?? clientId;
+      addTo(this.#publishers, `${topic} ${clientId}`, name);
+    }
+  }
+
+  /** Returns the service that runs the group, unless it has the group's name. */
+  findGroup(groupId: string): string | undefined {
+    return this.#groups.get(groupId);
+  }
+
+  findMember(memberId: string): string | undefined {
+    return this.#members.get(memberId)?.program;
+  }
+
+  /** Returns undefined if several programs have used the client ID in this group. */
+  findGroupClient(groupId: string, clientId: string): string | undefined {
+    const members = [...this.#members.values()].filter(
+      (member) => member.groupId === groupId && member.clientId === clientId,
+    );
+    return findOnly([...new Set(members.map(({ program }) => program))]);
+  }
+
+  /** Returns the programs that publish with this client ID. The ID stands for an unknown program. */
+  listPublishers(topic: string, clientId: string): readonly string[] {
+    return [...new Set(this.#publishers.get(`${topic} ${clientId}`))].sort();
+  }
+
+  /** Returns the group with the `program` of itself and of its members. */
+  addPrograms<Group extends GroupMembers>(group: Group): Group {
+    if (this.#members.size === 0 && this.#groups.size === 0) return group;
+    const members = group.members.map((member) => ({ ...member, program: this.findMember(member.memberId) }));
+    return { ...group, members, program: this.findGroup(group.groupId) };
+  }
+
+  #addGroup(code: CodeIndex, { groupId, members, processes = [] }: FlowGroup): void {
+    const findAssigned = (topic: string | undefined) =>
+      code.findAssigned({ kind: 'group', id: groupId, topic });
+    const processesByMember = new Map(processes.map(({ memberId, process }) => [memberId, process]));
+    for (const { memberId, clientId, assignment } of members) {
+      // A practice consumer can join the group of an application.
+      if (memberId === undefined || isEddyClientId(clientId)) continue;
+      const assigned = findAssigned(assignment[0]?.topic);
+      const program = assigned?.name ?? findClientProgram(code, clientId, processesByMember.get(memberId));
+      this.#members.set(memberId, { groupId, clientId, program });
+    }
+    const service = findAssigned(undefined) ?? code.findRunning(processes.map(({ process }) => process));
+    if (service !== undefined && service.name !== groupId) this.#groups.set(groupId, service.name);
+  }
+}
+
+/** Names a program outside the workspace. A client ID that its author has chosen remains its name. */
+export function findExternalName(clientId: string, process: ClientProcess): string | undefined {
+  return isSharedId(clientId) ? findProgramName(process) : undefined;
+}
+
+function findClientProgram(
+  code: CodeIndex,
+  clientId: string,
+  process: ClientProcess | undefined,
+): string | undefined {
+  if (process === undefined || findClientConnector(clientId) !== undefined) return undefined;
+  return code.findRunning([process])?.name ?? findExternalName(clientId, process);
+}

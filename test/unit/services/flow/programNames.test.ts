@@ -1,0 +1,66 @@
+/** Tests that the side bar and the Groups view use the names that Flow gives to programs. */
+import assert from 'node:assert/strict';
+import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
+import type { GroupDetail } from '../../../../src/client/model.ts';
+import { ProgramNames } from '../../../../src/services/flow/programNames.ts';
+import { buildGroupTimeline } from '../../../../src/views/dashboard/groups/groupTimeline.ts';
+import { assignMemberNames } from '../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
+import { groupNode } from '../../../../src/views/sidebar/groupItems.ts';
+import { createInput, createPublisher } from './flowSamples.ts';
+
+const billing = { id: 1, pid: 1, program: 'main.js', folder: '/shop/billing' };
+const weigher = { id: 2, pid: 2, program: 'weigher.py', folder: '/tools' };
+
+function createNames(groupId = 'invoices') {
+  const assignment = [{ topic: 'orders', partitions: [0] }];
+  const group: GroupDetail = {
+    groupId,
+    state: 'Stable',
+    protocol: '',
+    protocolType: 'consumer',
+    coordinator: 1,
+    members: ['shop', 'unknown'].map((id) => ({ memberId: `${id}-1`, clientId: id, host: '', assignment })),
+    partitions: [],
+  };
+  const groups = [{ ...group, processes: [{ groupId, memberId: 'shop-1', process: billing }] }];
+  const publishers = [
+    { ...createPublisher('producer-1', 'orders'), process: billing },
+    { ...createPublisher('producer-1', 'orders'), process: weigher },
+    { ...createPublisher('scales', 'orders'), process: weigher },
+  ];
+  const names = new ProgramNames();
+  names.update({
+    ...createInput({ billing: { reads: ['orders'] } }, { topics: { orders: 1 }, publishers, groups }),
+    services: [{ name: 'billing', root: '/shop', folder: 'billing' }],
+  });
+  return { names, group: names.addPrograms(group) };
+}
+
+describe('the names of programs', () => {
+  it('names a member after its service, or else after its client ID', () => {
+    const { group } = createNames();
+    const labels = groupNode(group, englishFormatter).children.map(({ view }) => view.label);
+    assert.deepEqual(labels, ['billing', 'unknown']);
+    assert.deepEqual([...assignMemberNames(group.members).values()], labels);
+  });
+
+  it("shows the service in a group's row only if the names differ", () => {
+    const describeRow = (id: string) => groupNode(createNames(id).group, englishFormatter).view.description;
+    assert.deepEqual(['invoices', 'billing'].map(describeRow), ['lag unknown · billing', 'lag unknown']);
+  });
+
+  it('distinguishes the publishers with a default client ID, and keeps a chosen ID outside the workspace', () => {
+    const { names } = createNames();
+    assert.deepEqual(names.listPublishers('orders', 'producer-1'), ['billing', 'weigher']);
+    assert.deepEqual(names.listPublishers('orders', 'scales'), ['scales']);
+  });
+
+  it('names a former member in the timeline', () => {
+    const { names } = createNames();
+    names.update(undefined);
+    const event = { type: 'fastRejoin', groupId: 'invoices', at: 0, clientId: 'shop', savedMs: 1 } as const;
+    const { events } = buildGroupTimeline([{ type: 'group', event }], names);
+    assert.partialDeepStrictEqual(events, [{ name: 'billing' }]);
+    assert.equal(names.findMember('shop-1'), 'billing');
+  });
+});
