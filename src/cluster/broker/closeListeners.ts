@@ -45,13 +45,12 @@ export class CloseListeners {
   }
 
   /** Calls and removes all listeners. */
-  notify(isClosedByClient: boolean, now: number): void {
-    const cause = this.#getCause(isClosedByClient, now);
+  notify(cause: CloseCause): void {
     for (const listener of [...this.#listeners]) listener(cause);
     this.#listeners.clear();
   }
 
-  #getCause(isClosedByClient: boolean, now: number): CloseCause {
+  getCause(isClosedByClient: boolean, now: number): CloseCause {
     if (!isClosedByClient || now <= this.#faultEndMs + faultReactionMs) return 'broker';
     return this.#getIdleMs(now) > this.#longestIdleMs ? 'idle' : 'client';
   }

@@ -6,6 +6,7 @@
 import type { ErrorName } from '../../formats/protocol/errors.ts';
 import type { RequestHeader } from '../../formats/protocol/frames.ts';
 import type { Api } from '../../formats/protocol/schema.ts';
+import type { CloseCause } from './closeListeners.ts';
 import type { GroupEvent, OffsetChange } from './group/groupEvents.ts';
 import type { ClientHeldEvent } from './hold/clientHold.ts';
 
@@ -74,7 +75,7 @@ export interface ClusterObserver {
    */
   requestUnsupported?(connection: ClientConnection, header: RequestHeader, api: Api | undefined): void;
   /** Called once, whichever side has closed the connection. */
-  connectionClosed?(connection: ClientConnection, isClosedByClient: boolean): void;
+  connectionClosed?(connection: ClientConnection, cause: CloseCause): void;
   /** Not called for the duplicate of an idempotent producer's batch. */
   batchAppended?(batch: AppendedBatch): void;
   groupEvent?(event: GroupEvent): void;

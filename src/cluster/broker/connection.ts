@@ -160,13 +160,14 @@ export class Connection {
 
   /** Cancels all pending requests after the connection has closed. */
   close(isClosedByClient = false): void {
-    if (!this.#closed) this.#host.broker.observer.connectionClosed?.(this, isClosedByClient);
+    const cause = this.#closeListeners.getCause(isClosedByClient, this.#host.broker.timers.now);
+    if (!this.#closed) this.#host.broker.observer.connectionClosed?.(this, cause);
     this.#closed = true;
     this.#host.broker.hold.presence.onClosed(this);
     this.#responses.cancelAll();
     this.#backlog.length = 0;
     this.#backlogBytes = 0;
-    this.#closeListeners.notify(isClosedByClient, this.#host.broker.timers.now);
+    this.#closeListeners.notify(cause);
   }
 
   /**

@@ -23,7 +23,7 @@ interface ClientEvent {
 
 export interface Disconnected extends ClientEvent {
   readonly type: 'disconnected';
-  /** True if the broker has stopped, or has closed the connection. The client may still be running. */
+  /** True if a broker or an injected fault has closed the connection. The client may still be running. */
   readonly isClosedByBroker?: boolean;
 }
 
@@ -70,9 +70,13 @@ export interface FetchCompleted extends ClientEvent {
   readonly delivered: readonly DeliveredRange[];
 }
 
-/** A consumer has ended its fetch session (KIP-227). Java clients since 3.5 do that in `close()`. */
-interface FetchSessionClosed extends ClientEvent {
-  readonly type: 'fetchSessionClosed';
+/**
+ * A fetch session (KIP-227) has started or ended. The start is reported only for clients that are known to end
+ * their sessions in `close()`.
+ */
+interface FetchSessionChanged extends ClientEvent {
+  readonly type: 'fetchSessionChanged';
+  readonly state: 'open' | 'closed';
 }
 
 export interface DeliveredRange extends TopicPartition {
@@ -85,6 +89,8 @@ export interface MemberActive extends ClientEvent {
   readonly type: 'memberActive';
   readonly groupId: string;
   readonly memberId: string;
+  /** True for a member of a classic group that has a `group.instance.id`. */
+  readonly isStatic?: boolean;
 }
 
 /** A member leaves, or an administrator removes it. During a rebalance, no `memberRemoved` follows. */
@@ -192,7 +198,7 @@ export type ClientActivity =
   | BatchSent
   | Fetched
   | FetchCompleted
-  | FetchSessionClosed
+  | FetchSessionChanged
   | MemberActive
   | LeaveSent
   | CommitSent

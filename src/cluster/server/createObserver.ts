@@ -22,8 +22,7 @@ export function createObserver(
       };
     },
     requestUnsupported: (connection, header, api) => getMonitor().onUnsupported(connection, header, api),
-    connectionClosed: (connection, isClosedByClient) =>
-      getMonitor().onConnectionClosed(connection, !isClosedByClient),
+    connectionClosed: (connection, cause) => getMonitor().onConnectionClosed(connection, cause === 'broker'),
     batchAppended: (batch) => getMonitor().onBatchAppended(batch),
     offsetChanged: (change) => getMonitor().onOffsetChanged(change),
     groupEvent: (event) => {

@@ -4,77 +4,47 @@
  * it has opened a new one. Its other connections stay open, which distinguishes it from a killed process.
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
+import { type Closure, ClosureIndex, explainClosure } from '../../../base/closureIndex.ts';
 import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
 
 /** The time in which a running client replaces a connection, even on a busy machine. */
 export const maxReconnectMs = 5_000;
-/** The default `max.poll.interval.ms`. The wait needs a limit, because processes can share a client ID. */
-const maxSuspendedMs = 300_000;
-/** The connections of a process that exits close within this time, in any order. */
-const exitSpanMs = 1_000;
 const maxEntries = 1_000;
-const maxSiblings = 100;
-
-/** Does not refer to its connection, so that the buffers of a closed connection are released. */
-interface ConnectionState {
-  isOpen: boolean;
-}
-
-interface Closure<Member> {
-  readonly member: Member;
-  /** See `Timers.awakeMs`. */
-  readonly atMs: number;
-  /** The other connections of a Java client at that time. Empty if its process may have exited. */
-  readonly siblings: readonly ConnectionState[];
-}
 
 export class ClosedConnections<Member> {
   readonly #timers: Timers;
-  readonly #open = new Map<ClientConnection, ConnectionState>();
-  readonly #closures = new BoundedMap<string, Closure<Member>>(maxEntries);
-  readonly #closedAtMsByClientId = new BoundedMap<string, number>(maxEntries);
+  /** Its clock is `Timers.awakeMs`. */
+  readonly #index = new ClosureIndex();
+  readonly #members = new BoundedMap<string, { member: Member; closure: Closure }>(maxEntries);
 
   constructor(timers: Timers) {
     this.#timers = timers;
   }
 
   onOpened(connection: ClientConnection): void {
-    this.#open.set(connection, { isOpen: true });
+    this.#index.open(connection);
   }
 
   /** Records a closed connection, with its members by a unique key. */
   onClosed(connection: ClientConnection, members: ReadonlyMap<string, Member>): void {
-    const state = this.#open.get(connection);
-    if (state !== undefined) state.isOpen = false;
-    this.#open.delete(connection);
-    const atMs = this.#timers.awakeMs;
-    for (const [key, member] of members)
-      this.#closures.set(key, { member, atMs, siblings: this.#listSiblings(connection) });
-    this.#closedAtMsByClientId.set(connection.clientId, atMs);
+    const isJavaMember = members.size > 0 && connection.software.name === 'apache-kafka-java';
+    // The hold waits for a member with other connections, whichever side has closed this one.
+    const event = { at: this.#timers.awakeMs, isClosedByBroker: false, isJavaMember };
+    const closure = this.#index.close(connection, event);
+    for (const [key, member] of members) this.#members.set(key, { member, closure });
   }
 
   /** Returns the member if it may still reconnect. */
   find(key: string): Member | undefined {
-    const closure = this.#closures.get(key);
-    if (closure === undefined) return undefined;
-    const isRecent = this.#timers.awakeMs - closure.atMs < maxReconnectMs;
-    return isRecent || this.hasKeptOtherConnections(key) ? closure.member : undefined;
+    const entry = this.#members.get(key);
+    if (entry === undefined) return undefined;
+    const isRecent = this.#timers.awakeMs - entry.closure.at < maxReconnectMs;
+    return isRecent || this.hasKeptOtherConnections(key) ? entry.member : undefined;
   }
 
   hasKeptOtherConnections(key: string): boolean {
-    const closure = this.#closures.get(key);
-    if (closure === undefined || closure.siblings.length === 0) return false;
-    if (this.#timers.awakeMs - closure.atMs >= maxSuspendedMs) return false;
-    return closure.siblings.every(({ isOpen }) => isOpen);
-  }
-
-  #listSiblings({ clientId, software }: ClientConnection): readonly ConnectionState[] {
-    if (software.name !== 'apache-kafka-java') return [];
-    const closedAtMs = this.#closedAtMsByClientId.get(clientId) ?? -Infinity;
-    if (this.#timers.awakeMs - closedAtMs < exitSpanMs) return [];
-    const siblings = [...this.#open].filter(([connection]) => connection.clientId === clientId);
-    if (siblings.length > maxSiblings) return [];
-    return siblings.map(([, state]) => state);
+    const closure = this.#members.get(key)?.closure;
+    return closure !== undefined && explainClosure(closure, { now: this.#timers.awakeMs }) === 'reconnect';
   }
 }

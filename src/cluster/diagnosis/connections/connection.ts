@@ -1,5 +1,6 @@
 /** One client connection, with its process and its group. Only the connection index modifies it. */
-import type { ObservedClient } from '../events.ts';
+import { type CloseReason, type Closure, explainClosure } from '../../../base/closureIndex.ts';
+import type { MemberActive, ObservedClient } from '../events.ts';
 import type { ClientProcess } from './clientProcess.ts';
 
 /** The state that all connections of a process share. */
@@ -23,7 +24,9 @@ export class Connection {
   readonly client: ObservedClient;
   /** The time of the latest fetch response. */
   fetchedAt: number;
-  closedAt: number | undefined;
+  closure: Closure | undefined;
+  /** True if it has sent a member's request. */
+  hasMember = false;
   /** The groups to which the consumer can belong. Empty if it is unknown, or if it has no group. */
   groupIds: readonly string[] = [];
   evidence: GroupEvidence | undefined;
@@ -37,7 +40,23 @@ export class Connection {
   }
 
   get isClosed(): boolean {
-    return this.closedAt !== undefined;
+    return this.closure !== undefined;
+  }
+
+  get closedAt(): number | undefined {
+    return this.closure?.at;
+  }
+
+  /**
+   * Returns undefined while the connection is open.
+   * @param member undefined for a consumer with a manual assignment
+   */
+  findCloseReason(member: Pick<MemberActive, 'isStatic'> | undefined, now: number): CloseReason | undefined {
+    if (this.closure === undefined) return undefined;
+    const isStreams = this.client.clientId.includes('-StreamThread-');
+    const neverLeaves = member === undefined || member.isStatic === true || isStreams;
+    const hasExited = this.processState?.exitedAt !== undefined;
+    return explainClosure(this.closure, { now, neverLeaves, hasExited });
   }
 
   /** The certainty of `groupIds`. A process that runs several groups does not identify one of them. */

@@ -6,8 +6,9 @@
  */
 
 import { BoundedMap } from '../../../base/boundedMap.ts';
+import { ClosureIndex } from '../../../base/closureIndex.ts';
 import type { GroupState } from '../clusterState.ts';
-import type { ClientActivity, MemberActive, ObservedClient } from '../events.ts';
+import type { ClientActivity, Disconnected, MemberActive, ObservedClient } from '../events.ts';
 import type { ClientProcess, MemberProcess } from './clientProcess.ts';
 import { Connection, type GroupEvidence, type ProcessState } from './connection.ts';
 
@@ -39,6 +40,7 @@ export class ConnectionIndex {
   readonly #open = new BoundedMap<number, Connection>(maxEntries);
   /** A separate limit prevents short connections from displacing open ones. */
   readonly #closed = new BoundedMap<number, Connection>(maxEntries);
+  readonly #closures = new ClosureIndex();
   readonly #processes = new BoundedMap<number, ProcessState>(maxEntries);
   readonly #groups = new BoundedMap<string, GroupClients>(maxEntries);
   /** The latest connection of each member ID. */
@@ -68,7 +70,10 @@ export class ConnectionIndex {
         this.#addGroupRequest(this.getOrCreate(activity.client, activity.at), activity.groupId);
         break;
       case 'disconnected':
-        this.#close(this.getOrCreate(activity.client, activity.at), activity.at);
+        this.#close(activity);
+        break;
+      case 'fetchSessionChanged':
+        this.#closures.setFetchSession(activity.client, activity.state, activity.at);
         break;
       case 'processFound':
         this.#setProcess(activity.client, activity.process, activity.at);
@@ -82,7 +87,10 @@ export class ConnectionIndex {
 
   /** Returns the open connection of a client that has just sent a request. */
   getOrCreate(client: ObservedClient, at: number): Connection {
-    return this.#open.getOrCreate(client.connectionId, () => new Connection(client, at));
+    return this.#open.getOrCreate(client.connectionId, () => {
+      this.#closures.open(client);
+      return new Connection(client, at);
+    });
   }
 
   /** Returns the process of an open or recently closed connection. Each process has one object. */
@@ -172,6 +180,7 @@ export class ConnectionIndex {
 
   #addMember({ at, client, groupId, memberId }: MemberActive): void {
     const connection = this.getOrCreate(client, at);
+    connection.hasMember = true;
     setMembership(connection, groupId);
     this.#addGroupRequest(connection, groupId);
     if (this.#memberGroups.get(client.clientId) !== groupId) this.#memberGroups.set(client.clientId, groupId);
@@ -197,8 +206,10 @@ export class ConnectionIndex {
     group.unresolvedCount++;
   }
 
-  #close(connection: Connection, at: number): void {
-    connection.closedAt = at;
+  #close({ at, client, isClosedByBroker = false }: Disconnected): void {
+    const connection = this.getOrCreate(client, at);
+    const isJavaMember = connection.hasMember && client.family === 'java';
+    connection.closure = this.#closures.close(connection.client, { at, isClosedByBroker, isJavaMember });
     for (const group of this.#namedGroups.get(connection) ?? []) group.unresolvedCount--;
     this.#undecided.delete(connection);
     this.#open.delete(connection.client.connectionId);

@@ -17,12 +17,18 @@ interface Owner {
   readonly member: Claim['member'];
 }
 
-interface Handover {
+/** The last activity of a partition's previous consumer. */
+export interface LastActivity {
   readonly previous: Owner;
-  readonly next: Owner;
   /** The time of the partition's latest commit. */
   readonly committedAt: number;
+  /** True if it has fetched from an offset after the commit, so it has polled uncommitted messages. */
+  readonly hasPolledUncommitted: boolean;
   readonly at: number;
+}
+
+interface Handover extends LastActivity {
+  readonly next: Owner;
 }
 
 /** The longest time from the last commit or the leave request of a shutdown to the disconnect. */
@@ -51,12 +57,15 @@ function mayBePollTimeout(leave: MemberRemoved, { previous, next, at }: Handover
 }
 
 /**
- * Kafka Streams and a consumer with a manual assignment send no leave request. They commit and disconnect.
+ * Kafka Streams, static members and consumers with a manual assignment send no leave request. They commit and
+ * disconnect. A stream thread that fails also closes its consumer, but it does not commit.
  */
-function hasStoppedWithoutLeaving({ previous, committedAt }: Handover): boolean {
-  const { client, closedAt } = previous.connection;
-  const neverLeaves = previous.member === undefined || client.clientId.includes('-StreamThread-');
-  if (!neverLeaves || closedAt === undefined) return false;
+export function hasStoppedWithoutLeaving(activity: LastActivity): boolean {
+  const { previous, committedAt, hasPolledUncommitted } = activity;
+  const { closedAt } = previous.connection;
+  const reason = previous.connection.findCloseReason(previous.member, activity.at);
+  if (closedAt === undefined || (reason !== 'shutdown' && reason !== 'unknown')) return false;
+  if (reason === 'shutdown' && !hasPolledUncommitted) return true;
   // Kafka Streams commits only the partitions in which it has made progress.
   const commitTimes = [committedAt, previous.member?.commitSentAt ?? committedAt];
   return commitTimes.some((at) => Math.abs(closedAt - at) <= maxShutdownMs);

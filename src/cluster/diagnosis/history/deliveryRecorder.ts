@@ -6,7 +6,12 @@
 
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
-import { classifyRelease, type Release } from './classifyRelease.ts';
+import {
+  classifyRelease,
+  hasStoppedWithoutLeaving,
+  type LastActivity,
+  type Release,
+} from './classifyRelease.ts';
 import type { DeliveryLog, Repeat, RepeatKind } from './deliveryLog.ts';
 import { type Claim, explainHandover } from './handovers.ts';
 import type { RepeatReason } from './messageHistory.ts';
@@ -80,6 +85,12 @@ export class DeliveryRecorder {
   /** The repeats of the message to which the consumer has last moved back. */
   get currentRepeat(): Repeat | undefined {
     return this.#seek && findSpan(this.log.repeats, this.#seek.offset);
+  }
+
+  /** Returns true if the consumer of the latest delivery has stopped in an orderly way, without leaving. */
+  hasStoppedWithoutLeaving(now: number): boolean {
+    if (this.#receiver === undefined) return false;
+    return hasStoppedWithoutLeaving(this.#getLastActivity(this.#receiver, this.#claim, now));
   }
 
   mayHaveCommitted(clientId: string): boolean {
@@ -166,12 +177,18 @@ export class DeliveryRecorder {
   #classifyRelease(previousClaim: Claim | undefined, reader: Reader, at: number): Release {
     // Without a new claim, the consumer has moved back after a lost connection.
     if (this.#receiver === undefined || previousClaim === this.#claim) return 'interrupted';
-    return classifyRelease({
-      previous: { connection: this.#receiver.connection, member: previousClaim?.member },
-      next: { connection: reader.connection, member: this.#claim?.member },
+    const next = { connection: reader.connection, member: this.#claim?.member };
+    return classifyRelease({ ...this.#getLastActivity(this.#receiver, previousClaim, at), next });
+  }
+
+  #getLastActivity(receiver: Reader, claim: Claim | undefined, at: number): LastActivity {
+    const next = this.#findMessage(this.#partition, this.log.committed ?? receiver.firstOffset);
+    return {
+      previous: { connection: receiver.connection, member: claim?.member },
       committedAt: this.#committedAt,
+      hasPolledUncommitted: receiver.fetchOffset > next,
       at,
-    });
+    };
   }
 
   #addHandover(from: number, reason: RepeatReason, release: Release): void {

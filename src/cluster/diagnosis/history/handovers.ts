@@ -6,6 +6,7 @@ import type { RepeatReason } from './messageHistory.ts';
 /** One member, from its first request to its removal. */
 interface MemberSession {
   readonly joinedAt: number;
+  readonly isStatic: boolean;
   removal: MemberRemoved | undefined;
   /** True if a generation has started without it. A timeout during a rebalance has no `removal`. */
   isDropped?: true;
@@ -32,10 +33,10 @@ export class Handovers {
   /** The member IDs of each group's latest generation. */
   readonly #memberIds = new BoundedMap<string, readonly string[]>(maxEntries);
 
-  addActivity({ at, client: { clientId }, groupId, memberId }: MemberActive): void {
+  addActivity({ at, client: { clientId }, groupId, memberId, isStatic = false }: MemberActive): void {
     const known = this.#members.get(memberId);
     if (known !== undefined && known.removal === undefined && !known.isDropped) return;
-    const member = { joinedAt: known?.joinedAt ?? at, removal: undefined };
+    const member = { joinedAt: known?.joinedAt ?? at, isStatic, removal: undefined };
     this.#members.set(memberId, member);
     // With the consumer protocol, a removal names the member with its client ID as a prefix.
     if (!memberId.startsWith(clientId)) this.#members.set(`${clientId}-${memberId}`, member);
@@ -49,7 +50,10 @@ export class Handovers {
   }
 
   addCommitRequest({ at, client: { clientId }, groupId }: CommitSent): void {
-    const member = this.#newest.get(`${groupId} ${clientId}`);
+    // With exactly-once processing, the producer of a stream thread commits for its consumer.
+    const member =
+      this.#newest.get(`${groupId} ${clientId}`) ??
+      this.#newest.get(`${groupId} ${clientId.replace(/-producer$/, '-consumer')}`);
     if (member !== undefined) member.commitSentAt = at;
   }
 

@@ -8,6 +8,7 @@ import { addFailureDoubt, describeSharedRepeat } from '../history/describeDelive
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import {
   type DepartureFact,
+  type Disconnect,
   findIdleReason,
   type GroupProgress,
   isAddedPartitionSkip,
@@ -191,14 +192,12 @@ function describeReceipt(
   return isSilent ? `${receipt} ${l10n.t('It is connected, but sends no heartbeats.')}` : receipt;
 }
 
-function describeDeparture(
-  { cause, at, offset, lastCommitted }: DepartureFact,
-  l10n: ProgressLocalizer,
-): string {
+function describeDeparture(fact: DepartureFact, l10n: ProgressLocalizer): string {
+  const { cause, at, offset, lastCommitted } = fact;
   const time = l10n.time(at);
   const departure =
     lastCommitted === undefined
-      ? describeCause(cause, time, l10n)
+      ? describeCause(fact, time, l10n)
       : l10n.t(
           'Left the group at {0}, just after receiving offset {1}, which it committed.',
           time,
@@ -211,13 +210,13 @@ function describeDeparture(
   return `${departure} ${receipt}`;
 }
 
-function describeCause(cause: DepartureFact['cause'], time: string, l10n: Localizer): string {
-  switch (cause) {
+function describeCause(fact: DepartureFact, time: string, l10n: Localizer): string {
+  switch (fact.cause) {
     case 'left':
     case 'left-uncommitted':
       return l10n.t('Left the group at {0}.', time);
     case 'disconnected':
-      return l10n.t('Disconnected without leaving the group. Its last heartbeat was at {0}.', time);
+      return describeDisconnect(fact, time, l10n);
     case 'session-timeout':
       return l10n.t(
         'Stayed connected, but was silent until its session timed out. Its last heartbeat was at {0}.',
@@ -229,6 +228,26 @@ function describeCause(cause: DepartureFact['cause'], time: string, l10n: Locali
       return l10n.t('Was removed at {0}, because it did not complete a rebalance in time.', time);
     case 'removed':
       return l10n.t('Was removed from the group at {0} by another client.', time);
+  }
+}
+
+function describeDisconnect({ closeReason, isOrderly }: Disconnect, time: string, l10n: Localizer): string {
+  switch (closeReason) {
+    case 'shutdown':
+      if (isOrderly) return l10n.t('Shut down. Its last heartbeat was at {0}.', time);
+      return l10n.t('Shut down without a final commit. Its last heartbeat was at {0}.', time);
+    case 'unknown':
+      return l10n.t(
+        'Shut down or was killed. Both look the same with this client. Its last heartbeat was at {0}.',
+        time,
+      );
+    case 'broker':
+      return l10n.t(
+        'Did not return after a broker closed its connection. Its last heartbeat was at {0}.',
+        time,
+      );
+    default:
+      return l10n.t('Disconnected without leaving the group. Its last heartbeat was at {0}.', time);
   }
 }
 
@@ -319,7 +338,7 @@ function describeMembers(fact: MemberFact, l10n: ProgressLocalizer): string {
         fact.clientId,
       );
     case 'disconnected':
-      return describeCause(fact.type, l10n.time(fact.at), l10n);
+      return describeDisconnect(fact, l10n.time(fact.at), l10n);
     case 'silent':
       return l10n.t('Is connected, but has sent no heartbeat since {0}.', l10n.time(fact.at));
     case 'unsubscribed':

@@ -1,5 +1,6 @@
 /** Relates the departure of a partition's consumer to the last messages that it received. */
-import type { DepartureFact } from './groupProgress.ts';
+import type { CloseReason } from '../../../base/closureIndex.ts';
+import type { DepartureFact, Disconnect } from './groupProgress.ts';
 import { maxCommitDelayMs } from './judgePartition.ts';
 import { findDeliveryTime } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
@@ -23,10 +24,26 @@ export function findDepartureFact(
       : findLastDeliveryTime(view, next, view.history.wait?.receivedAt, departure);
   const offset = receivedAt === undefined ? undefined : next;
   const fact = { type: 'departed', cause, at, offset } as const;
+  if (cause === 'disconnected') {
+    const unfinished = offset === undefined ? undefined : view;
+    return { ...fact, ...judgeDisconnect(departure.closeReason, unfinished) };
+  }
   if (cause !== 'left') return fact;
   const isPrompt = receivedAt !== undefined && at - receivedAt <= maxCommitDelayMs;
   if (isPrompt && hasFailed(membership, view, measurement)) return { ...fact, cause: 'left-uncommitted' };
   return { ...fact, lastCommitted: findLastCommitted(view, departure) };
+}
+
+/** @param unfinished a partition in which the consumer has not committed all that it received */
+export function judgeDisconnect(
+  closeReason: CloseReason | undefined,
+  unfinished?: PartitionView,
+): Disconnect {
+  if (closeReason !== 'shutdown' && closeReason !== 'unknown') return { closeReason };
+  const isOrderly =
+    unfinished === undefined ||
+    unfinished.readers.some(({ recorder }) => recorder?.hasStoppedWithoutLeaving(unfinished.source.now));
+  return isOrderly ? { closeReason, isOrderly } : { closeReason };
 }
 
 /** Clients fetch ahead, so an uncommitted message alone does not show that a handler has seen it. */

@@ -1,5 +1,6 @@
 /** The progress of a consumer group, as JSON data. Every front end formats it, and none judges it again. */
 
+import type { CloseReason } from '../../../base/closureIndex.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import type { RepeatReason } from '../history/messageHistory.ts';
 
@@ -44,12 +45,19 @@ export interface Skip {
 /** The start of a consumer in a partition without a commit, after `count` messages. */
 export type LateStart = Omit<Skip, 'committed'>;
 
+/** The details of a consumer that has closed its connections without leaving its group. */
+export interface Disconnect {
+  readonly closeReason?: CloseReason | undefined;
+  /** True if this is how the client shuts down, and nothing shows that it has lost progress. */
+  readonly isOrderly?: true;
+}
+
 /** The end of a membership. */
-export interface DepartureFact {
+export interface DepartureFact extends Disconnect {
   readonly type: 'departed';
   /**
    * - `left-uncommitted`: it left just after it had received `offset`, and there is evidence of a failure.
-   * - `disconnected`: it closed its connection without leaving, as a killed process does.
+   * - `disconnected`: it closed its connection without leaving. `closeReason` explains why.
    * - `session-timeout`: it stayed connected without heartbeats, as a frozen process does.
    * - `removed`: another client removed it.
    */
@@ -131,12 +139,7 @@ export type ProgressFact =
   /** Consumers of several groups have this client ID, and their fetches cannot be distinguished. */
   | { readonly type: 'sharedClientId'; readonly clientId: string }
   /** The consumer has closed its connections without leaving. `at` is its last heartbeat. */
-  | {
-      readonly type: 'disconnected';
-      readonly at: number;
-      /** True if this is how the client shuts down, and it has committed all that it received. */
-      readonly isOrderly?: true;
-    }
+  | ({ readonly type: 'disconnected'; readonly at: number } & Disconnect)
   /** The member is connected, but sends neither heartbeats nor fetches. `at` is its last heartbeat. */
   | { readonly type: 'silent'; readonly at: number }
   | DepartureFact
@@ -230,7 +233,8 @@ export function isPaused(progress: Pick<Progress, 'fact'> | undefined): boolean 
 
 /** Returns true if a member has departed, and it was neither an orderly stop nor a requested removal. */
 export function isAbruptDeparture(fact: ProgressFact | undefined): boolean {
-  return fact?.type === 'departed' && fact.cause !== 'left' && fact.cause !== 'removed';
+  if (fact?.type !== 'departed' || fact.isOrderly) return false;
+  return fact.cause !== 'left' && fact.cause !== 'removed';
 }
 
 /** Returns the `reason` field of JSON output, which explains why no consumer is reading. */

@@ -1,8 +1,8 @@
 /** Decides whether a consumer is running for a partition, and reports what happened to it otherwise. */
 import { formatMember, listSubscribedTopics, type MemberState } from '../clusterState.ts';
-import { findDepartureFact } from './findDepartureFact.ts';
+import { findDepartureFact, judgeDisconnect } from './findDepartureFact.ts';
 import { isAbruptDeparture, namesMessage, type ProgressFact } from './groupProgress.ts';
-import { isStreamsApplication, judgePartition, type Verdict } from './judgePartition.ts';
+import { judgePartition, type Verdict } from './judgePartition.ts';
 import { findAwaitedPause } from './judgePause.ts';
 import { hasManualConsumer } from './manualConsumer.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
@@ -31,7 +31,10 @@ export function judgeIdleGroup(membership: Membership): Verdict {
   const stopTimes = group.members.flatMap(({ memberId }) => index.findStopTime(memberId, now) ?? []);
   if (stopTimes.length === 0 || stopTimes.length < group.members.length)
     return judgeWithoutPartitions(membership);
-  return stopped({ type: 'disconnected', at: Math.max(...stopTimes) });
+  const at = Math.max(...stopTimes);
+  const last = group.members[stopTimes.indexOf(at)];
+  const closeReason = last && index.findCloseReason(last.memberId, now);
+  return stopped({ type: 'disconnected', at, ...judgeDisconnect(closeReason) });
 }
 
 function judgeOwner(
@@ -47,7 +50,11 @@ function judgeOwner(
   const leave = index.findLeave(memberId);
   if (leave !== undefined) return stopped(findDepartureFact(membership, view, measurement, leave));
   const stoppedAt = index.findStopTime(memberId, now);
-  if (stoppedAt !== undefined) return stopped(explainDisconnect(view, stoppedAt));
+  if (stoppedAt !== undefined) {
+    const unfinished = view.history.wait?.receivedAt === undefined ? undefined : view;
+    const disconnect = judgeDisconnect(index.findCloseReason(memberId, now), unfinished);
+    return stopped({ type: 'disconnected', at: stoppedAt, ...disconnect });
+  }
   const verdict = judgePartition(view, measurement);
   if (index.awaitsReconnect(memberId))
     return needsAttention({ ...verdict, waiting: measurement.waiting?.count })
@@ -70,13 +77,6 @@ function judgeRevocation({ source, group, history }: PartitionView): Verdict | u
   if (previous === undefined || subscribers.length < 2) return undefined;
   const fact = { type: 'rebalancing', at, member: formatMember(previous) } as const;
   return { status: 'rebalancing', isFine: false, fact };
-}
-
-/** Kafka Streams commits when it shuts down, but does not leave its group. */
-function explainDisconnect({ group, history }: PartitionView, at: number): ProgressFact {
-  const fact = { type: 'disconnected', at } as const;
-  const hasUncommitted = history.wait?.receivedAt !== undefined;
-  return isStreamsApplication(group) && !hasUncommitted ? { ...fact, isOrderly: true } : fact;
 }
 
 /**
@@ -110,7 +110,8 @@ function judgeWithoutPartitions(membership: Membership): Verdict {
     return unassigned({ type: 'noPartitions', topics: listSubscribedTopics(group) });
   if (lastDeparture === undefined || lastDeparture.cause === 'left')
     return stopped({ type: 'noMembers', at: lastDeparture?.at });
-  return stopped({ type: 'departed', cause: lastDeparture.cause, at: lastDeparture.at });
+  const { cause, at, closeReason } = lastDeparture;
+  return stopped({ type: 'departed', cause, at, ...judgeDisconnect(closeReason) });
 }
 
 function stopped(fact: ProgressFact): Verdict {

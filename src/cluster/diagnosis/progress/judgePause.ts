@@ -70,7 +70,7 @@ function findExit(
   { history: { consumer } }: PartitionView,
   { status, fact }: Verdict,
 ): ProgressFact | undefined {
-  const exit = consumer && index.findPauseExit(consumer.memberId);
+  const exit = consumer && index.findPauseExit(consumer.memberId, now);
   if (consumer === undefined || exit === undefined) return undefined;
   const { at, cause } = exit;
   const settings = [getSettingName(cause, consumer)];

@@ -1,20 +1,16 @@
 /** Tracks the heartbeats of members, how they departed, and their evictions. */
 import { BoundedMap } from '../../../base/boundedMap.ts';
+import type { CloseReason } from '../../../base/closureIndex.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import type { ClientFamily } from '../clientFamily.ts';
-import type {
-  ClientActivity,
-  Disconnected,
-  LeaveSent,
-  MemberActive,
-  MemberRemoved,
-  ObservedClient,
-} from '../events.ts';
+import type { Connection } from '../connections/connection.ts';
+import type { ConnectionIndex } from '../connections/connectionIndex.ts';
+import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
 import { isPollTimeout } from '../history/handovers.ts';
 import { DebuggerPauses, getOverlapMs, type Period, resumeGraceMs } from './debuggerPauses.ts';
 import type { DepartureFact } from './groupProgress.ts';
 
-export interface Departure extends Pick<DepartureFact, 'cause' | 'at'> {
+export interface Departure extends Pick<DepartureFact, 'cause' | 'at' | 'closeReason'> {
   /** The time at which the membership ended. */
   readonly endedAt: number;
 }
@@ -34,11 +30,11 @@ export interface Evictions {
 /** A client has ended its membership during a pause, because of a timeout that it enforces itself. */
 type PauseExit = Pick<Evictions, 'cause' | 'at'>;
 
-interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client'> {
+interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client' | 'isStatic'> {
+  readonly connection: Connection | undefined;
   readonly connectedAt: number;
   activeAt: number;
   removedAt?: number;
-  isClosedByBroker?: boolean;
   /** One of the topics that were assigned to it. */
   topic?: string;
   /** It counts as an eviction if the same connection becomes active again. */
@@ -65,12 +61,18 @@ export class MemberIndex {
   readonly #byMemberId = new BoundedMap<string, Consumer>(maxConsumers);
   /** The latest departure of each member. With the consumer protocol, a member returns with the same ID. */
   readonly #departures = new BoundedMap<string, Departure>(maxConsumers);
+  readonly #connections: ConnectionIndex | undefined;
+
+  /** @param connections explains closed connections. A caller that only lists evictions can omit it. */
+  constructor(connections?: ConnectionIndex) {
+    this.#connections = connections;
+  }
 
   observe(activity: ClientActivity): void {
     if (activity.type === 'memberActive') this.#addActivity(activity);
     else if (activity.type === 'holdChanged') this.pauses.observe(activity);
     else if (activity.type === 'leaveSent') this.#addLeave(activity);
-    else if (activity.type === 'disconnected') this.#addDisconnect(activity);
+    else if (activity.type === 'disconnected') this.#byConnection.delete(activity.client.connectionId);
     else if (activity.type === 'offsetRead') {
       const consumer = this.#byConnection.get(activity.client.connectionId);
       if (consumer !== undefined) consumer.topic = activity.topic;
@@ -122,9 +124,7 @@ export class MemberIndex {
   hasLeft(memberId: string): boolean {
     const consumer = this.#byMemberId.get(memberId);
     if (consumer === undefined) return false;
-    return (
-      (consumer.removedAt ?? 0) >= consumer.activeAt || !this.#byConnection.has(consumer.client.connectionId)
-    );
+    return isRemoved(consumer) || !this.#byConnection.has(consumer.client.connectionId);
   }
 
   /** Returns true if the member has sent no request since the cluster started. A full index cannot know. */
@@ -142,15 +142,21 @@ export class MemberIndex {
     return this.#byMemberId.has(memberId) && !this.hasLeft(memberId) && !this.isSilent(memberId, now);
   }
 
+  /** Returns the reason why the member's latest connection has closed, or undefined if it is open. */
+  findCloseReason(memberId: string, now: number): CloseReason | undefined {
+    const consumer = this.#byMemberId.get(memberId);
+    return consumer?.connection?.findCloseReason(consumer, now);
+  }
+
   /** Returns true if the member has disconnected, and was already silent at the given time. */
   hadStopped(memberId: string, at: number): boolean {
-    const connectionId = this.#byMemberId.get(memberId)?.client.connectionId;
-    return connectionId !== undefined && !this.#byConnection.has(connectionId) && this.isSilent(memberId, at);
+    const consumer = this.#byMemberId.get(memberId);
+    return consumer !== undefined && !this.#isConnected(consumer, at) && this.isSilent(memberId, at);
   }
 
   /** Returns true if a broker has closed the member's connection, and the member has not returned yet. */
   awaitsReconnect(memberId: string): boolean {
-    return this.#byMemberId.get(memberId)?.isClosedByBroker === true;
+    return this.#byMemberId.get(memberId)?.connection?.closure?.isClosedByBroker === true;
   }
 
   /** Returns the time of the member's last request if it has disconnected and stayed silent since. */
@@ -169,8 +175,9 @@ export class MemberIndex {
   /** Returns the time of the member's last request if it is silent, and the brokers wait for it. */
   findPauseStart(memberId: string, now: number): number | undefined {
     if (this.pauses.mode !== 'always' && !this.pauses.includes(now)) return undefined;
-    const from = this.#findHoldable(memberId)?.activeAt;
-    if (from === undefined || this.hasLeft(memberId) || !this.isSilent(memberId, now)) return undefined;
+    const consumer = this.#findHoldable(memberId, now);
+    if (consumer === undefined || isRemoved(consumer) || !this.isSilent(memberId, now)) return undefined;
+    const from = consumer.activeAt;
     if (this.pauses.mode === 'always') return from;
     // A pause does not explain a silence that was already reported before it.
     return this.pauses.getRunningMs({ from, until: now }) > minSilenceMs ? undefined : from;
@@ -178,21 +185,26 @@ export class MemberIndex {
 
   /** Returns the part of a period that the member may have spent in a debugger. The period ends now. */
   getPausedMs(memberId: string, period: Period): number {
-    const consumer = this.#findHoldable(memberId);
+    const consumer = this.#findHoldable(memberId, period.until);
     if (consumer === undefined) return 0;
     const pause = this.#findPause(consumer, period.until);
     return Math.max(this.pauses.getPausedMs(period), pause === undefined ? 0 : getOverlapMs(pause, period));
   }
 
-  findPauseExit(memberId: string): PauseExit | undefined {
-    return this.#findHoldable(memberId)?.pauseExit;
+  findPauseExit(memberId: string, now: number): PauseExit | undefined {
+    return this.#findHoldable(memberId, now)?.pauseExit;
   }
 
   /** The brokers hold only connected members, and no practice consumers. */
-  #findHoldable(memberId: string): Consumer | undefined {
+  #findHoldable(memberId: string, now: number): Consumer | undefined {
     const consumer = this.#byMemberId.get(memberId);
     if (consumer === undefined || isPracticeClientId(consumer.client.clientId)) return undefined;
-    return this.#byConnection.has(consumer.client.connectionId) ? consumer : undefined;
+    return this.#isConnected(consumer, now) ? consumer : undefined;
+  }
+
+  /** A member that is replacing its coordinator connection still has its other connections. */
+  #isConnected({ client, memberId }: Consumer, now: number): boolean {
+    return this.#byConnection.has(client.connectionId) || this.findCloseReason(memberId, now) === 'reconnect';
   }
 
   /** Returns the consumer's current or latest silence that the brokers have waited for. */
@@ -207,12 +219,6 @@ export class MemberIndex {
     if (pause === undefined) return false;
     consumer.pause = pause;
     return at < pause.until;
-  }
-
-  #addDisconnect({ client, isClosedByBroker = false }: Disconnected): void {
-    const consumer = this.#byConnection.get(client.connectionId);
-    if (consumer !== undefined) consumer.isClosedByBroker = isClosedByBroker;
-    this.#byConnection.delete(client.connectionId);
   }
 
   #addLeave({ at, client, memberId, clientReason }: LeaveSent): void {
@@ -241,24 +247,34 @@ export class MemberIndex {
     const { memberId, activeAt } = consumer;
     const isRecorded = (this.#departures.get(memberId)?.endedAt ?? -1) >= activeAt;
     if (isRecorded) return;
-    const isConnected = this.#byConnection.has(consumer.client.connectionId);
+    const isConnected = this.#isConnected(consumer, at);
     const times = { at, endedAt: at };
     if (cause === 'left') this.#departures.set(memberId, { cause: getLeaveCause(clientReason), ...times });
     else if (cause === 'sessionTimeout' || !isConnected) this.#addLoss(consumer, at);
     else this.#departures.set(memberId, { cause: 'rebalance-timeout', ...times });
   }
 
-  #addLoss({ memberId, client, activeAt }: Consumer, endedAt: number): void {
-    const cause = this.#byConnection.has(client.connectionId) ? 'session-timeout' : 'disconnected';
-    this.#departures.set(memberId, { cause, at: activeAt, endedAt });
+  #addLoss(consumer: Consumer, endedAt: number): void {
+    const { memberId, activeAt: at } = consumer;
+    if (this.#isConnected(consumer, endedAt)) {
+      this.#departures.set(memberId, { cause: 'session-timeout', at, endedAt });
+      return;
+    }
+    const closeReason = this.findCloseReason(memberId, endedAt);
+    this.#departures.set(memberId, { cause: 'disconnected', closeReason, at, endedAt });
   }
 
-  #addActivity({ at, client, groupId, memberId }: MemberActive): void {
+  #addActivity({ at, client, groupId, memberId, isStatic = false }: MemberActive): void {
     const previous = this.#byConnection.get(client.connectionId);
     const isKnown = previous?.groupId === groupId && previous.memberId === memberId;
     if (previous !== undefined) this.#resume(previous, at);
-    const inherited = previous?.groupId === groupId ? previous : { connectedAt: at };
-    const consumer: Consumer = isKnown ? previous : { ...inherited, client, groupId, memberId, activeAt: at };
+    const inherited =
+      previous?.groupId === groupId
+        ? previous
+        : { connectedAt: at, connection: this.#connections?.getOrCreate(client, at) };
+    const consumer: Consumer = isKnown
+      ? previous
+      : { ...inherited, client, groupId, memberId, isStatic, activeAt: at };
     // A member can use several connections. The one with its latest request represents it.
     if (this.#byMemberId.get(memberId) !== consumer || !isKnown) {
       this.#byConnection.set(client.connectionId, consumer);
@@ -273,6 +289,10 @@ export class MemberIndex {
     consumer.removal = undefined;
     consumer.activeAt = at;
   }
+}
+
+function isRemoved({ removedAt = 0, activeAt }: Consumer): boolean {
+  return removedAt >= activeAt;
 }
 
 function getLeaveCause(clientReason: string | undefined): Departure['cause'] {

@@ -23,7 +23,7 @@ export function needsAttention(
     return false;
   const { status, fact, waiting } = progress;
   // Many applications end without leaving. After the session timeout, that matters if messages may wait.
-  if (fact?.type === 'departed' && fact.cause === 'disconnected') return waiting !== 0;
+  if (fact?.type === 'departed' && fact.cause === 'disconnected') return !fact.isOrderly && waiting !== 0;
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
   if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing' || fact?.type === 'rejoinedAfterPause')
     return true;

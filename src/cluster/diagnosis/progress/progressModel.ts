@@ -75,7 +75,7 @@ export function isRebalancing(state: string): boolean {
 
 export class ProgressModel {
   readonly connections = new ConnectionIndex();
-  readonly members = new MemberIndex();
+  readonly members = new MemberIndex(this.connections);
   readonly readers: ReaderIndex;
   readonly deliveries: DeliveryHistory;
   readonly #outputs = new OutputIndex(this.connections);

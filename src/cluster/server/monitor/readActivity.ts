@@ -40,6 +40,8 @@ export interface ActivitySink {
   emit(activity: ClientActivity): void;
 }
 
+/** The Fetch version of Java clients since 3.5, which end their fetch sessions in `close()`. */
+const minSessionClosingVersion = 15;
 const streamsAssignor = 'stream';
 const memberApis: ReadonlySet<ClientRequest['api']> = new Set([
   heartbeatApi,
@@ -82,7 +84,8 @@ export function readRequest(request: ClientRequest, client: ObservedClient, sink
     }
   } else if (api === fetchApi) {
     const { topics, isolationLevel, sessionId, sessionEpoch } = body as Decoded<typeof fetchApi.request>;
-    if (sessionId !== 0 && sessionEpoch === -1) sink.emit({ type: 'fetchSessionClosed', at, client });
+    if (sessionId !== 0 && sessionEpoch === -1)
+      sink.emit({ type: 'fetchSessionChanged', at, client, state: 'closed' });
     const readsCommitted = isolationLevel === 1;
     for (const { topic: name, topicId, partitions } of topics) {
       const topic = sink.getTopicName(name, topicId);
@@ -114,13 +117,14 @@ function readMembership({ at, api, body }: ClientRequest, client: ObservedClient
   if (!memberApis.has(api)) return;
   const { groupId, memberId, memberEpoch = 0 } = body as Decoded<typeof consumerGroupHeartbeatApi.request>;
   if (memberId === '') return;
-  sink.emit({ type: 'memberActive', at, client, groupId, memberId });
+  const isStatic = Boolean((body as Decoded<typeof heartbeatApi.request>).groupInstanceId);
+  sink.emit({ type: 'memberActive', at, client, groupId, memberId, isStatic });
   // A heartbeat with a negative epoch leaves the group (KIP-848).
   if (memberEpoch < 0) sink.emit({ type: 'leaveSent', at, client, groupId, memberId });
 }
 
 export function readResponse(
-  { at, api, body }: ClientRequest,
+  { at, api, version, body }: ClientRequest,
   response: object,
   client: ObservedClient,
   sink: ActivitySink,
@@ -147,7 +151,10 @@ export function readResponse(
     });
   });
   if (api === fetchApi) {
-    const { responses } = response as Encodable<typeof fetchApi.response>;
+    const { responses, sessionId } = response as Encodable<typeof fetchApi.response>;
+    const isNewSession = Boolean(sessionId) && (body as Decoded<typeof fetchApi.request>).sessionEpoch === 0;
+    if (isNewSession && client.family === 'java' && version >= minSessionClosingVersion)
+      sink.emit({ type: 'fetchSessionChanged', at, client, state: 'open' });
     const delivered: DeliveredRange[] = [];
     for (const { topic, topicId, partitions } of responses) {
       for (const { partitionIndex: partition, records } of partitions) {

@@ -66,6 +66,8 @@ export class ConsumerScenario {
 
   /** Starts a process, which joins the group. */
   start(): this {
+    // Connection 0 has only set the group's initial offset.
+    if (this.#connectionId === 0) this.kill();
     this.#connectionId++;
     return this.join();
   }

@@ -1,8 +1,10 @@
 /** Tests that restarts, outages and long batches cause no warning, and that similar faults still do. */
 import assert from 'node:assert/strict';
+import { listGroupRecords } from '../../../../../src/cluster/diagnosis/history/groupRecord.ts';
 import { needsAttention } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
 import { ConsumerScenario, orders } from '../consumerScenario.ts';
 import { fakeClient, fakeGroup, fakeMember } from '../fakeCluster.ts';
+import { PlayedConnection } from '../playedConnection.ts';
 import { readGroups, summarizeAfter } from '../summarizeGroup.ts';
 
 const client = fakeClient('app', 'java', 1);
@@ -43,12 +45,55 @@ describe('A consumer that stops', () => {
     assert.match(showAfter(scenario.commit(2).stop(), 1), /^stopped 7/);
   });
 
-  it('may disconnect without leaving if it is Kafka Streams and has committed', () => {
-    const stopAt = (offset: number): string =>
-      showAfter(Object.assign(receive(2), { kind: 'streams' }).commit(offset).kill(), 10, 'silent');
-    assert.match(stopAt(2), /^stopped 0 Disconnected/);
-    assert.match(stopAt(1), /^! stopped 1 Disconnected/);
+  it('is not blamed for a connection that a broker has closed', () => {
+    const scenario = receive(1);
+    scenario.cluster.observe({ type: 'disconnected', client, isClosedByBroker: true });
+    assert.match(showAfter(scenario.remove('sessionTimeout'), 1), /Did not return after a broker closed/);
   });
+
+  it('is only silent while a Java client keeps its other connections', () => {
+    const scenario = receive(1).commit(1);
+    const fetcher = new PlayedConnection(scenario).fetch(1);
+    scenario.run(2);
+    assert.match(showAfter(scenario.kill(), 12, 'silent'), /Is connected, but has sent no heartbeat/);
+    fetcher.close();
+    assert.match(showAfter(scenario, 1, 'silent'), /^! stopped 0 Disconnected/);
+  });
+});
+
+describe('Kafka Streams, which never leaves its group,', () => {
+  const clientId = 'payment-StreamThread-1-consumer';
+  const cases = [
+    ['shuts down with a fetched message', 'closed', [0], undefined, /^stopped .*Shut down\./],
+    ['commits a part of a batch and shuts down', 'closed', [0, 2], 1, /^stopped .*Shut down\./],
+    ['fails in a batch', 'closed', [0, 2], undefined, /^! stopped .*without a final commit/],
+    ['is killed just after a commit', 'open', [0], 1, /^! stopped .*Disconnected without leaving/],
+    ['commits and ends, in an old version', undefined, [0], 1, /^stopped .*Both look the same/],
+    [
+      'ends without a commit, in an old version',
+      undefined,
+      [0],
+      undefined,
+      /^! stopped .*Both look the same/,
+    ],
+  ] as const;
+
+  for (const [title, state, fetchOffsets, committed, expected] of cases) {
+    it(`gets one verdict in its status and its history if it ${title}`, () => {
+      const scenario = Object.assign(new ConsumerScenario('java'), { clientId });
+      scenario.commit(0).start().run(5);
+      scenario.publish(2).fetch(...fetchOffsets);
+      if (committed !== undefined) scenario.commit(committed);
+      if (state !== undefined)
+        scenario.cluster.observe({ type: 'fetchSessionChanged', client: { ...client, clientId }, state });
+      const status = showAfter(scenario.kill(), 10, 'silent');
+      assert.match(status, expected);
+      assert.match(showAfter(scenario.remove('sessionTimeout').publish(1), 1), expected);
+      scenario.start().fetch(committed ?? 0);
+      const [record] = listGroupRecords(orders, scenario.cluster.progress, scenario.cluster.groups);
+      assert.equal(record?.read(1, false)?.isExceptional, status.startsWith('!'));
+    });
+  }
 });
 
 describe('The wait for a commit', () => {

@@ -115,7 +115,7 @@ describe('MemberIndex', () => {
       heartbeat(at + absenceMs);
       heartbeat(at + 1_000);
       assert.equal(index.listEvictions(at)[0]?.cause, expected);
-      assert.equal(index.findPauseExit(memberId), undefined);
+      assert.equal(index.findPauseExit(memberId, 200_000), undefined);
     });
   }
 
@@ -149,7 +149,7 @@ describe('MemberIndex', () => {
       connect(family);
       hold(100_000, 'debugger');
       remove(160_000, cause);
-      assert.equal(index.findPauseExit(memberId)?.cause, expected);
+      assert.equal(index.findPauseExit(memberId, 200_000)?.cause, expected);
       assert.equal(index.findPauseStart(memberId, 160_000), undefined);
     });
   }
@@ -160,7 +160,7 @@ describe('MemberIndex', () => {
     heartbeat(160_000);
     assert.equal(index.getPausedMs(memberId, { from: 150_000, until: 166_000 }), 15_000);
     remove(165_000, 'sessionTimeout');
-    assert.equal(index.findPauseExit(memberId), undefined);
+    assert.equal(index.findPauseExit(memberId, 200_000), undefined);
   });
 
   it('joins the steps of a debugger into one pause, which a closed connection does not share', () => {
