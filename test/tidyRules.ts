@@ -157,6 +157,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'views/dashboard',
     'services/admin',
     'services/clusters',
+    'services/flow',
     'services/lint',
     'services/project',
     'services/run',

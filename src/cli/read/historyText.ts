@@ -18,6 +18,7 @@ import {
 } from '../../cluster/diagnosis/history/describeReader.ts';
 import type { GroupDelivery, MessageHistory } from '../../cluster/diagnosis/history/messageHistory.ts';
 import { escapeUnsafeCharacters, writeJsonLine } from '../../formats/messages/jsonLine.ts';
+import { findProgramName } from '../../services/flow/program.ts';
 import type { TerminalInfo } from '../common/output.ts';
 
 interface HistoryLine {
@@ -29,7 +30,8 @@ interface HistoryLine {
 export function writeJsonWithHistory(record: RecordWithHistory): string {
   const line = writeJsonLine(record);
   if (record.history === undefined) return line;
-  const fields = escapeUnsafeCharacters(JSON.stringify(toHistoryJson(record.history)));
+  const json = { ...toHistoryJson(record.history), publisherProgram: findPublisherProgram(record.history) };
+  const fields = escapeUnsafeCharacters(JSON.stringify(json));
   return `${line.slice(0, -1)},${fields.slice(1)}`;
 }
 
@@ -46,8 +48,20 @@ export function formatHistorySuffix(record: RecordWithHistory, terminal: Termina
   if (history === undefined) return '';
   if (terminal === undefined) return `\t${listHistoryCells(record).join('\t')}`;
   const lines = listLines(history, explainDelivery);
-  if (history?.publisher !== undefined) lines.unshift({ text: `published by ${history.publisher}` });
+  const publisher = describePublisher(history);
+  if (publisher !== undefined) lines.unshift({ text: `published by ${publisher}` });
   return lines.map((line) => `\n${formatTerminalLine(line, terminal)}`).join('');
+}
+
+function findPublisherProgram(history: MessageHistory | null): string | undefined {
+  return history?.publisherProcess && findProgramName(history.publisherProcess);
+}
+
+function describePublisher(history: MessageHistory | null): string | undefined {
+  const program = findPublisherProgram(history);
+  const clientId = history?.publisher;
+  if (program === undefined || program === clientId) return clientId;
+  return clientId === undefined ? program : `${program} (client ID ${clientId})`;
 }
 
 function formatTerminalLine({ text, isExceptional }: HistoryLine, { isColoured }: TerminalInfo): string {
@@ -66,7 +80,8 @@ function listLines(
     isExceptional: delivery.isExceptional,
   }));
   for (const reader of history.readers ?? []) {
-    const name = describeReaderName(reader.process?.program ?? reader.clientId, englishFormatter);
+    const program = reader.process && findProgramName(reader.process);
+    const name = describeReaderName(program ?? reader.clientId, englishFormatter);
     lines.push({ text: `${name}: ${describeReaderDelivery(reader, englishFormatter)}` });
   }
   if (lines.length === 0) lines.push({ text: 'no group is known to read it' });

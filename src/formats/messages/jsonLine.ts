@@ -169,6 +169,7 @@ export function listUnknownFields(names: readonly string[]): readonly string[] {
 
 const historyFieldNames: ReadonlySet<string> = new Set([
   'publisher',
+  'publisherProgram',
   'exceptional',
   'deliveries',
   'deadLetters',

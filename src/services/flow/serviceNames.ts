@@ -12,6 +12,7 @@ import type { FlowGraph, ServiceNode } from './flowGraph.ts';
 import type { FlowInput } from './flowInput.ts';
 import { omitWorkers } from './omitWorkers.ts';
 import { findOnly } from './owner.ts';
+import { findExternalName } from './programNames.ts';
 
 export interface GroupService extends Pick<ServiceNode, 'processState'> {
   /** The connector, or the service that a process or an assignment selects, unless it equals the group ID. */
@@ -38,7 +39,7 @@ export class ServiceNames {
       if (process !== undefined) addTo(this.#processesByProgram, toProgramKey(process), process);
   }
 
-  /** Returns the connector, or the service that a process or an assignment selects. */
+  /** Returns the connector, the service that a process or an assignment selects, or else the program. */
   findPublisher(
     topic: string,
     clientId: string | undefined,
@@ -52,7 +53,8 @@ export class ServiceNames {
     if (assigned !== undefined) return assigned.name;
     const instances = this.#processesByProgram.get(toProgramKey(process)) ?? [];
     const listed = instances.find(({ id }) => id === process.id);
-    return this.#code.findRunning(listed === undefined ? instances : [listed])?.name;
+    const service = this.#code.findRunning(listed === undefined ? instances : [listed]);
+    return service?.name ?? findExternalName(clientId, process);
   }
 
   /** Returns the node's name for a consumer without a group, also for an earlier run of its program. */

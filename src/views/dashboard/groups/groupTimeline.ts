@@ -31,8 +31,8 @@ export function buildGroupTimeline(
     if (entry.type === 'nodeAction')
       timeline.events.push({ at: entry.at, kind: 'fault', request: entry.request });
     else if (entry.type === 'clientHeld') {
-      const { at, groupId, clientId, deadline } = entry;
-      const name = programs.findGroupClient(groupId, clientId) ?? shortClientId(clientId);
+      const { at, memberId = '', clientId, deadline } = entry;
+      const name = programs.findMember(memberId) ?? shortClientId(clientId);
       timeline.events.push({ at, kind: 'held', name, deadline });
     } else timeline.add(entry.event);
   }

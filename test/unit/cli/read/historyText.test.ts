@@ -33,6 +33,17 @@ describe('the output of --deliveries', () => {
     );
   });
 
+  it("names the publisher's program, and keeps the client ID for scripts", () => {
+    const publisherProcess = { id: 1, pid: 7, program: 'weigher.cjs', folder: '/depot' };
+    const named = { ...record(0), history: { publisher: 'producer-1', publisherProcess, deliveries: [] } };
+    const text = formatHistorySuffix(named, { columns: 80, isColoured: false });
+    assert.match(text, /published by weigher \(client ID producer-1\)/);
+    assert.equal(formatHistorySuffix(named, undefined).split('\t')[1], 'producer-1');
+    const line = writeJsonWithHistory(named);
+    assert.partialDeepStrictEqual(JSON.parse(line), { publisher: 'producer-1', publisherProgram: 'weigher' });
+    assert.equal(isMessageLine(line), true);
+  });
+
   it('has null for an unknown count in JSON', () => {
     const { deliveries } = JSON.parse(writeJsonWithHistory(message));
     assert.deepEqual([deliveries[0].count, deliveries[1].count], [4, null]);
