@@ -124,6 +124,12 @@ export class ConnectionIndex {
     return this.#memberGroups.get(clientId);
   }
 
+  /** Returns true if the client is a group member, and is known to run in the connection's process. */
+  isInMemberProcess({ processState }: Connection, { connectionId }: ObservedClient): boolean {
+    const other = this.#open.get(connectionId);
+    return processState !== undefined && other?.processState === processState && other.hasMember;
+  }
+
   /** Returns true if the group provably runs only in other processes than that of the connection. */
   isForeign({ processState }: Connection, groupId: string): boolean {
     if (processState === undefined) return false;

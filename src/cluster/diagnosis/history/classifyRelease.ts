@@ -8,9 +8,10 @@ import { type Claim, isPollTimeout } from './handovers.ts';
  *
  * - `stopped`: it has shut down in an orderly way.
  * - `reassigned`: it still runs, and nothing shows that it has lost progress.
- * - `interrupted`: it has crashed or timed out.
+ * - `silent`: its session has expired while it was connected, as in a frozen process.
+ * - `interrupted`: it has crashed, or has exceeded another timeout.
  */
-export type Release = 'stopped' | 'reassigned' | 'interrupted';
+export type Release = 'stopped' | 'reassigned' | 'silent' | 'interrupted';
 
 interface Owner {
   readonly connection: Connection;
@@ -42,9 +43,16 @@ export function classifyRelease(handover: Handover): Release {
   if (mayBeTool) return 'reassigned';
   const removal = member?.removal;
   if (removal?.cause === 'left') return mayBePollTimeout(removal, handover) ? 'interrupted' : 'stopped';
+  if (hasExpiredWhileConnected(previous)) return 'silent';
   if (hasStoppedWithoutLeaving(handover)) return 'stopped';
   if (member === undefined || removal !== undefined || member.isDropped) return 'interrupted';
   return member === next.member || !connection.isClosed ? 'reassigned' : 'interrupted';
+}
+
+function hasExpiredWhileConnected({ connection, member }: Owner): boolean {
+  const removal = member?.removal;
+  if (removal === undefined) return member?.isDropped === true && !connection.isClosed;
+  return removal.cause === 'sessionTimeout' && removal.at < (connection.closedAt ?? Infinity);
 }
 
 /** librdkafka sends no reason when it leaves after `max.poll.interval.ms`, but it stays connected. */

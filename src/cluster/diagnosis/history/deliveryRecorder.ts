@@ -6,13 +6,14 @@
 
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
+import type { ClientFamily } from '../clientFamily.ts';
 import {
   classifyRelease,
   hasStoppedWithoutLeaving,
   type LastActivity,
   type Release,
 } from './classifyRelease.ts';
-import type { DeliveryLog, Repeat, RepeatKind } from './deliveryLog.ts';
+import { type DeliveryLog, historyResolutionMs, type Repeat, type RepeatKind } from './deliveryLog.ts';
 import { type Claim, explainHandover } from './handovers.ts';
 import type { RepeatReason } from './messageHistory.ts';
 import type { Reader } from './reader.ts';
@@ -31,6 +32,8 @@ interface ExpectedRepeat {
 }
 
 const maxOtherCommitters = 8;
+/** These clients handle a batch before they fetch again, so their session can expire without another fetch. */
+const sequentialFamilies: readonly ClientFamily[] = ['kafkajs', 'eddy'];
 
 export class DeliveryRecorder {
   readonly log: DeliveryLog;
@@ -45,6 +48,8 @@ export class DeliveryRecorder {
   #requestedReset: number | undefined;
   /** The offset of a consumer's commit that has not taken effect. It has handled the earlier messages. */
   #handledUntil = 0;
+  /** The end of the messages that the receiver's client has taken while it was still a member. */
+  #takenUntil = 0;
   #committedAt = Number.NEGATIVE_INFINITY;
   readonly #partition: TopicPartition;
   readonly #findMessage: MessageFinder;
@@ -133,6 +138,7 @@ export class DeliveryRecorder {
   addFetch(offset: number): void {
     this.log.origin = Math.min(this.log.origin, offset);
     this.#seek?.addFetch(offset);
+    if (this.reader === this.#receiver) this.#setTaken(offset);
     // After its offsets were deleted, a group can start after the messages that it has received.
     const startsWithoutCommit = this.log.committed === undefined && this.#nextClaim !== undefined;
     if (startsWithoutCommit && this.log.isAwaited(offset)) this.log.awaitedFrom = offset;
@@ -151,6 +157,8 @@ export class DeliveryRecorder {
     this.#countExpected(from, until, at);
     this.log.addDelivery(from, until, at);
     this.#receiver = reader;
+    // The socket of a frozen process accepts a response, so usually only the next fetch confirms a delivery.
+    this.#setTaken(sequentialFamilies.includes(reader.client.family) ? until : from);
     // A fetch that was already waiting can complete after an offset reset.
     if (from <= (this.log.committed ?? from)) this.#wasRewound = false;
     this.activeAt = at;
@@ -198,7 +206,7 @@ export class DeliveryRecorder {
     const isFailing = seek?.isFailing === true && seek.offset >= Math.max(from, this.#passedUntil);
     const end = isFailing ? seek.offset + 1 : this.log.end;
     const clamp = (offset: number): number => Math.max(from, Math.min(offset, end));
-    const handledUntil = clamp(release === 'interrupted' ? end : this.#handledUntil);
+    const handledUntil = clamp(this.#findHandledEnd(from, release));
     let attemptedUntil = handledUntil;
     if (isFailing) attemptedUntil = end;
     else if (release === 'stopped' && handledUntil < end)
@@ -212,6 +220,23 @@ export class DeliveryRecorder {
     this.#passedUntil = 0;
     seek?.finish();
     if (!isFailing) this.#seek = undefined;
+  }
+
+  /** A consumer that resumes after its session timeout fetches once more, and usually discards the response. */
+  #setTaken(until: number): void {
+    const member = this.#claim?.member;
+    if (member?.removal === undefined && !member?.isDropped) this.#takenUntil = until;
+  }
+
+  /** Returns the end of the uncommitted messages that the previous consumer has probably handled. */
+  #findHandledEnd(from: number, release: Release): number {
+    if (release === 'interrupted') return this.log.end;
+    if (release !== 'silent') return this.#handledUntil;
+    const next = this.#findMessage(this.#partition, from);
+    // If the latest commit has omitted an older delivery, the later messages were waiting in a queue.
+    const receivedAt = findSpan(this.log.received, next)?.at ?? Infinity;
+    const hadBacklog = this.#committedAt - receivedAt > historyResolutionMs;
+    return Math.max(this.#handledUntil, hadBacklog ? next + 1 : this.#takenUntil);
   }
 
   #addSeek(from: number, until: number, at: number): Seek | undefined {

@@ -51,7 +51,8 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   const sentences: string[] = [];
   if (receivedAt !== undefined) sentences.push(l10n.t('Received at {0}.', l10n.time(receivedAt)));
   if (repeat !== undefined) sentences.push(describeRepeat(repeat.reason, l10n.time(repeat.at), l10n));
-  if (wasFetchedAhead(delivery))
+  const isUnprovenDuplicate = repeat?.reason === 'sessionTimeout' && !delivery.isExceptional;
+  if (wasFetchedAhead(delivery) || isUnprovenDuplicate)
     sentences.push(l10n.t('Consumers fetch ahead, so it may have been handled only once.'));
   if (repeat?.isShared) sentences.push(describeSharedRepeat(l10n));
   if (repeat?.reason === 'seek' && delivery.count === 2)

@@ -5,7 +5,14 @@ import { formatPartition } from '../clusterState.ts';
 import type { Connection } from '../connections/connection.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';
 import { listGroupCandidates } from '../connections/listGroupCandidates.ts';
-import type { ClientActivity, FetchCompleted, Fetched, ObservedClient, OffsetRead } from '../events.ts';
+import type {
+  ClientActivity,
+  CommitSent,
+  FetchCompleted,
+  Fetched,
+  ObservedClient,
+  OffsetRead,
+} from '../events.ts';
 import type { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { Reader } from '../history/reader.ts';
 
@@ -49,6 +56,9 @@ export class ReaderIndex {
         break;
       case 'offsetRead':
         this.#getConsumers(activity, activity.client).expected.set(activity.groupId, activity);
+        break;
+      case 'commitSent':
+        this.#addCommit(activity);
         break;
       case 'topicDeleted':
         this.#lookups = new WeakMap();
@@ -113,13 +123,46 @@ export class ReaderIndex {
 
   #addResponse({ at, client, delivered }: FetchCompleted): void {
     for (const range of delivered) {
-      const reader = this.#getConsumers(range, client).readers.get(client.connectionId);
+      const consumers = this.#getConsumers(range, client);
+      const reader = consumers.readers.get(client.connectionId);
       if (reader === undefined) this.#history.addUntracked(range);
       // A waiting fetch can complete after its connection has closed.
       if (reader === undefined || reader.connection.isClosed) continue;
+      if (reader.connection.certainty === 'unknown') this.#matchOffsetReads(reader, consumers);
       this.#history.addDelivery(reader, range, at);
       reader.deliver(range, at);
     }
+  }
+
+  #matchOffsetReads(reader: Reader, consumers: Consumers): void {
+    for (const read of consumers.expected.values())
+      if (read.offset === reader.fetchOffset) this.#identifyLate(reader, consumers, read);
+  }
+
+  /** A consumer that retains its position when it rejoins does not read the group's offset. */
+  #addCommit(commit: CommitSent): void {
+    if (commit.isStandalone) return;
+    const consumers = this.#getConsumers(commit, commit.client);
+    for (const reader of consumers.readers.values()) {
+      if (reader.connection.certainty !== 'unknown' || reader.connection.isClosed) continue;
+      if (reader.position === commit.offset || reader.hasReceived(commit.offset))
+        this.#identifyLate(reader, consumers, commit);
+    }
+  }
+
+  /**
+   * After a broker restart or a freeze, a consumer can fetch on a new connection before it rejoins. The
+   * connection belongs to the member in its process, unless the group reads on another connection.
+   */
+  #identifyLate(reader: Reader, { readers }: Consumers, request: OffsetRead | CommitSent): void {
+    const { groupId, client } = request;
+    if (!this.#connections.isInMemberProcess(reader.connection, client)) return;
+    const hasOtherReader = [...readers.values()].some(
+      ({ connection, activeAt }) =>
+        connection.groupIds.includes(groupId) && (!connection.isClosed || activeAt > reader.startedAt),
+    );
+    if (hasOtherReader) return;
+    this.#connections.identify(reader.connection, [{ evidence: 'start', groupIds: [groupId] }]);
   }
 
   #find(partition: TopicPartition, clientId: string): Consumers | undefined {

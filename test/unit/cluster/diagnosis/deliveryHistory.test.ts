@@ -338,7 +338,14 @@ describe('the progress of a group after a repeat', () => {
 
   it('warns of a duplicate until the consumer that received it is replaced, and keeps its mark', () => {
     const scenario = new HistoryScenario();
-    const consumer = scenario.start().fetch(0, 1).remove('sessionTimeout').join().fetch(0, 1).commit(1);
+    const consumer = scenario
+      .start()
+      .fetch(0, 1)
+      .prefetch(1)
+      .remove('sessionTimeout')
+      .join()
+      .fetch(0, 1)
+      .commit(1);
     consumer.remove('left').join().fetch(1, 1);
     assert.match(describeGroup(scenario), /^! received again after a timeout/);
     consumer.remove('left').disconnect();
@@ -363,7 +370,7 @@ describe('the progress of a group after a repeat', () => {
   ] as const) {
     it(`warns of a duplicate after ${text}`, () => {
       const scenario = new HistoryScenario();
-      scenario.start().fetch(0, 1).remove(cause, clientReason).join().fetch(0, 1).commit(1);
+      scenario.start().fetch(0, 1).prefetch(1).remove(cause, clientReason).join().fetch(0, 1).commit(1);
       assert.equal(
         describeGroup(scenario),
         `! received again after a timeout: orders-0: Received offset 0 again after ${text}, so it may have processed it twice.`,

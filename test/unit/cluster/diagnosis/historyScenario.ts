@@ -113,6 +113,12 @@ class PlayedConsumer {
     return this.#send({ type: 'fetchCompleted', client, delivered });
   }
 
+  /** Sends the next fetch, as a Java consumer does when it passes messages to the application. */
+  prefetch(offset: number): this {
+    const position = { topic: this.#scenario.topic, partition: 0, offset };
+    return this.#send({ type: 'fetched', client: this.#fetcher, ...position, readsCommitted: true });
+  }
+
   /** Receives the first message of each partition from its own broker, `gapMs` apart. */
   fetchFromBrokers(partitions: readonly number[], gapMs: number): this {
     const { topic, cluster } = this.#scenario;

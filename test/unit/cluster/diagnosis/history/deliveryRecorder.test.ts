@@ -23,19 +23,19 @@ describe('DeliveryRecorder', () => {
   });
 
   it('keeps the reason of a handover through a request of a monitoring tool', () => {
-    const consumer = scenario.start().fetch(0, 2).remove('sessionTimeout').join();
+    const consumer = scenario.start().fetch(0, 2).prefetch(2).remove('sessionTimeout').join();
     new PlayedConnection(scenario, 'monitor').readOffset('billing');
     consumer.fetch(0, 2);
     scenario.expectStates('received 2 sessionTimeout !, received 2 sessionTimeout !');
   });
 
   it('waits for the new owner while the previous one still fetches', () => {
-    const previous = scenario.start().fetch(0, 1).commit(0).remove('sessionTimeout');
+    const previous = scenario.start().fetch(0, 1).commit(0).prefetch(1).remove('sessionTimeout');
     const next = scenario.start();
     next.fetch(0, 0);
     previous.fetch(1, 2);
     next.fetch(0, 2);
-    scenario.expectStates('received 2 sessionTimeout !, received 2 sessionTimeout !');
+    scenario.expectStates('received 2 sessionTimeout !, received 2 sessionTimeout');
   });
 
   it('does not blame a later seek on a handover that repeated nothing', () => {
@@ -44,7 +44,15 @@ describe('DeliveryRecorder', () => {
   });
 
   it('counts a message once for a handover, although a seek interrupts the repeated responses', () => {
-    scenario.start().fetch(0, 3).remove('sessionTimeout').join().fetch(0, 2).fetch(0, 1).fetch(1, 3);
+    scenario
+      .start()
+      .fetch(0, 3)
+      .prefetch(3)
+      .remove('sessionTimeout')
+      .join()
+      .fetch(0, 2)
+      .fetch(0, 1)
+      .fetch(1, 3);
     scenario.expectStates('received 3 seek !, received 2 sessionTimeout !, received 2 sessionTimeout !');
   });
 
@@ -52,14 +60,14 @@ describe('DeliveryRecorder', () => {
     const consumer = scenario.start().fetch(0, 2).commit(2).remove('left').commit(0).fetch(2, 3);
     consumer.join().fetch(0, 2).fetch(0, 2);
     scenario.expectStates('received 3 seek, received 2 offsetReset');
-    consumer.remove('sessionTimeout').join().fetch(0, 2);
+    consumer.prefetch(2).remove('sessionTimeout').join().fetch(0, 2);
     scenario.expectStates('received 4 sessionTimeout !, received 3 sessionTimeout !');
   });
 
   it('does not take a repeated commit for an offset reset', () => {
     const consumer = scenario.start().fetch(0, 2).commit(1).commit(1);
     scenario.expectStates('committed 1, received 1');
-    consumer.remove('sessionTimeout').join().fetch(1, 2);
+    consumer.prefetch(2).remove('sessionTimeout').join().fetch(1, 2);
     scenario.expectStates('committed 1, received 2 sessionTimeout !');
   });
 

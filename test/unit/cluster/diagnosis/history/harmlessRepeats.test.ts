@@ -73,7 +73,15 @@ describe('A message that is fetched again after a handover', () => {
   });
 
   it('keeps the mark of an earlier timeout', () => {
-    scenario.start().fetch(0, 2).remove('sessionTimeout').join().fetch(0, 2).remove('left').disconnect();
+    scenario
+      .start()
+      .fetch(0, 2)
+      .prefetch(2)
+      .remove('sessionTimeout')
+      .join()
+      .fetch(0, 2)
+      .remove('left')
+      .disconnect();
     scenario.start().fetch(0, 2);
     scenario.expectStates('received 3 restart !, received 3 restart !');
   });
@@ -121,7 +129,7 @@ describe('A message whose consumer has lost the partition without a leave reques
   ] as const) {
     it(title, () => {
       scenario.history.handovers.addGeneration('billing', ['app-1']);
-      receive('app-1');
+      receive('app-1').fetch(1);
       scenario.history.handovers.addGeneration('billing', memberIds);
       receive('app-2');
       scenario.expectStates(expected);

@@ -69,7 +69,12 @@ describe('The retries of a group', () => {
   it('name the first message that the latest timeout has repeated', () => {
     const scenario = start(0);
     for (const offset of [0, 2]) {
-      scenario.publish(2).fetch(offset).remove('sessionTimeout').join().fetch(offset);
+      scenario
+        .publish(2)
+        .fetch(offset, offset + 2)
+        .remove('sessionTimeout')
+        .join()
+        .fetch(offset);
       assert.doesNotMatch(jump(scenario.commit(offset), 1), new RegExp(`offset ${offset} again`));
       assert.match(jump(scenario.commit(offset + 2), 1), new RegExp(`offset ${offset} again`));
     }
