@@ -81,6 +81,8 @@ export interface ProgressSource extends Pick<ClusterState, 'now' | 'openTransact
   readonly reportsFetches: boolean;
   /** Set for a polled cluster, so that a verdict can wait until a group's commit interval is known. */
   readonly firstPolledAt?: number | undefined;
+  /** Undefined for a polled cluster, whose request budget has no room for it. */
+  readonly readMessages?: ClusterState['readMessages'];
   /** Returns 0 for an unknown topic. */
   countPartitions(topic: string): number;
   /** Counts from `offset` to the last stable offset. */

@@ -9,6 +9,7 @@ import type { Reader } from '../history/reader.ts';
 import {
   getAllowedDelayMs,
   getMaxCommitDelayMs,
+  isQueued,
   isSuspectedStall,
   maxCommitDelayMs,
 } from '../progress/judgePartition.ts';
@@ -45,6 +46,8 @@ export interface Stall
   readonly durationMs: number;
   /** The time for which a message can wait for a regular commit of `client`. */
   readonly allowedDelayMs: number;
+  /** The size of a batch that the consumer can still be processing. */
+  readonly possibleBatchSize: number | undefined;
   readonly backlog: Backlog;
   /** Empty without client activity. */
   readonly readers: readonly Reader[];
@@ -92,6 +95,8 @@ export class StallSampler {
       return undefined;
     const durationMs = state.now - wait.since - wait.pausedMs;
     if (durationMs < readAfterMs) return undefined;
+    const isConnected = !readers.at(-1)?.connection.isClosed;
+    if (isQueued(waitingPartition) && isConnected && measurement.redeliveries.length === 0) return undefined;
     if (!waitingPartition.source.reportsFetches && !isSuspectedStall(waitingPartition)) return undefined;
     const backlog = {
       end: range.lastStable,
@@ -100,7 +105,9 @@ export class StallSampler {
     };
     const outliers = this.#findOutliers(state, waitingPartition, wait, backlog);
     if (outliers === undefined || durationMs < maxCommitDelayMs) return undefined;
+    const fact = waitingPartition.work?.fact;
     return {
+      possibleBatchSize: fact?.type === 'slowOrBlocked' ? fact.count : undefined,
       ...{ groupId, topic, partition, committed, ownedSince, group, readers, durationMs },
       client: consumer,
       allowedDelayMs: Math.max(

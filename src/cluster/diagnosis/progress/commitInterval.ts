@@ -28,7 +28,9 @@ export class CommitInterval {
   }
 
   /** Records a wait that a commit of the same consumer has ended. */
-  add({ since, ownedMs, messageAgeMs = 0, wasRetried }: Wait, at: number): void {
+  add(wait: Wait, at: number): void {
+    const { since, queuedMs = 0, messageAgeMs = 0, wasRetried } = wait;
+    const ownedMs = wait.ownedMs - queuedMs;
     if (wasRetried || ownedMs > maxIntervalMs) return;
     // The first wait has started before the first poll.
     const usesTimestamp = this.#commits.length === 0 && messageAgeMs <= maxIntervalMs;

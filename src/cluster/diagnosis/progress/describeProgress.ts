@@ -36,6 +36,7 @@ export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Loc
   if (fact?.type === 'paused') return l10n.t('paused in debugger');
   if (fact?.type === 'held' || fact?.type === 'possiblyPaused') return l10n.t('possibly paused');
   if (fact?.type === 'rejoinedAfterPause') return l10n.t('rejoined after a pause');
+  if (fact?.type === 'slowOrBlocked') return l10n.t('slow or blocked');
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
   if (isAddedPartitionSkip(fact)) return l10n.t('skipped messages');
@@ -99,6 +100,8 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
         fact.offset,
         roundedAgeText(fact.ageMs, l10n),
       );
+    case 'slowOrBlocked':
+      return describePossibleBatch(fact, l10n);
     case 'publishing':
       return l10n.t('Has not committed yet, but its application published at {0}.', l10n.time(fact.at));
     case 'lagGrowing':
@@ -136,6 +139,16 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     default:
       return describeMembers(fact, l10n);
   }
+}
+
+function describePossibleBatch(
+  { count, isReceived }: Extract<ProgressFact, { type: 'slowOrBlocked' }>,
+  l10n: ProgressLocalizer,
+): string {
+  const observation = isReceived
+    ? l10n.t('A consumer has received {0} messages, and has not committed them.', l10n.count(count))
+    : l10n.t('A consumer has {0} waiting messages, and has not committed them.', l10n.count(count));
+  return `${observation} ${l10n.t('Until it commits, a slow batch and a blocked handler look the same.')}`;
 }
 
 function describeWait(

@@ -3,6 +3,7 @@
 import type { CloseReason } from '../../../base/closureIndex.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import type { RepeatReason } from '../history/messageHistory.ts';
+import { type Pace, sumPaces } from './pace.ts';
 
 /** The statuses, from the one that needs the most attention to the one that needs none. */
 export const progressStatuses = [
@@ -113,6 +114,15 @@ export type ProgressFact =
   | { readonly type: 'notCommitted'; readonly offset: number; readonly at: number }
   /** The next message has an old timestamp, but the group has not been observed for long enough. */
   | { readonly type: 'oldMessage'; readonly offset: number; readonly ageMs: number }
+  /** The commit is overdue, but the member can still be processing a batch of up to `count` messages. */
+  | {
+      readonly type: 'slowOrBlocked';
+      readonly count: number;
+      /** False if the messages wait, and it is unknown whether the member has received them. */
+      readonly isReceived: boolean;
+      /** True if even a batch should have ended. */
+      readonly isOverdue: boolean;
+    }
   /** The commit is overdue, but the consumer's application has published at `at`. */
   | { readonly type: 'publishing'; readonly at: number }
   /** The consumer commits, but has been falling behind since `at` or longer. */
@@ -189,6 +199,8 @@ export interface Progress {
   /** The age of the oldest waiting message, according to its timestamp. */
   readonly oldestAgeMs: number | undefined;
   readonly fact: ProgressFact | undefined;
+  /** Set while the consumers work through a backlog at a known rate. */
+  readonly pace?: Pace | undefined;
 }
 
 export interface PartitionProgress extends Progress, TopicPartition {
@@ -287,6 +299,7 @@ export function summarizeProgress(
     isApproximate: counts.length < partitions.length || partitions.some(({ isApproximate }) => isApproximate),
     oldestAgeMs: ages.length === 0 ? undefined : ages.reduce((oldest, age) => Math.max(oldest, age)),
     fact: noted && addOtherPartitions(noted, partitions),
+    pace: worst?.status === 'reading' ? sumPaces(partitions) : undefined,
     subject: isAboutGroup ? undefined : { topic: noted.topic, partition: noted.partition },
   };
 }
@@ -337,12 +350,14 @@ export function compareProgress(a: Progress, b: Progress): number {
 
 function rankStatus({ status, fact }: Progress): number {
   if (fact?.type === 'lagGrowing') return progressStatuses.indexOf('stopped') - 0.5;
+  // A doubt must not hide a known problem.
+  if (fact?.type === 'slowOrBlocked' && !fact.isOverdue) return progressStatuses.indexOf('reading') - 0.5;
   return progressStatuses.indexOf(status);
 }
 
 /** Until its commit interval is known, a healthy group differs from a stuck one only by newer messages. */
 function getStallAgeMs({ fact, oldestAgeMs = 0 }: Progress): number {
-  return fact?.type === 'notCommitted' ? oldestAgeMs : 0;
+  return fact?.type === 'notCommitted' || fact?.type === 'slowOrBlocked' ? oldestAgeMs : 0;
 }
 
 /** An abrupt departure ranks highest, especially in the partition whose message the member had received. */
@@ -384,5 +399,7 @@ const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'notConnected',
   'notReconnected',
   'publishing',
+  'slowOrBlocked',
+  'lagGrowing',
   'sharedClientId',
 ]);

@@ -7,7 +7,7 @@ import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
 import { findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
-import { minLoopRestarts } from './partitionHistory.ts';
+import { minLoopRestarts, minOvertakes } from './partitionHistory.ts';
 
 export type Verdict = Pick<Progress, 'status' | 'isFine' | 'fact'>;
 
@@ -29,8 +29,8 @@ const maxRetryAgeMs = 20_000;
 export const lossNoteMs = 5 * 60_000;
 /** A message that waits longer on a retry topic is overdue. */
 const maxBackoffMs = 5 * 60_000;
-/** The default of `max.poll.interval.ms`, which limits the processing of one batch. */
-const maxBatchMs = 5 * 60_000;
+/** A partition that waits longer for a working member is reported, even if nothing has overtaken it. */
+const maxQueuedMs = 30 * 60_000;
 /** A few offsets that were not read can be transaction markers, which many clients never commit. */
 const maxMarkerOffsets = 10;
 
@@ -60,11 +60,12 @@ export function judgePartition(view: PartitionView, measurement: Measurement): V
 
 /** Judges waiting messages whose commit is not overdue. */
 function judgeBacklog(view: PartitionView, measurement: Measurement): Verdict {
-  const { advancedAt, trend } = view.history;
+  const { advancedAt = -Infinity } = view.history;
+  const { isWorking, growingSince } = view.work ?? {};
   const status = 'reading';
-  if (trend?.growingSince !== undefined)
-    return { status, isFine: false, fact: { type: 'lagGrowing', at: trend.growingSince } };
-  if (advancedAt !== undefined && view.source.now - advancedAt <= getAllowedDelayMs(view))
+  if (isWorking && growingSince !== undefined)
+    return { status, isFine: false, fact: { type: 'lagGrowing', at: growingSince } };
+  if (isQueued(view) || view.source.now - advancedAt <= getAllowedDelayMs(view))
     return { status, isFine: true, fact: findLateStart(view, measurement) };
   return {
     status,
@@ -133,8 +134,22 @@ export function getAllowedDelayMs({ source, group, commitInterval }: PartitionVi
   return repeatedDurationMs < defaultMs ? defaultMs : repeatedDurationMs + learnedMarginMs;
 }
 
+/** Returns true if the partition only waits for its turn at a member that is working. */
+export function isQueued(view: PartitionView): boolean {
+  return view.work?.isWorking === true && !isNeglected(view);
+}
+
+/** Returns true if the owner's work in other partitions does not explain the wait. */
+function isNeglected({ history: { wait } }: PartitionView): boolean {
+  if (wait === undefined) return false;
+  if (wait.wasRetried || wait.restarts >= minLoopRestarts) return true;
+  return (wait.overtaken?.count ?? 0) >= minOvertakes || (wait.queuedMs ?? 0) >= maxQueuedMs;
+}
+
 function isCommitOverdue(view: PartitionView): boolean {
-  return (view.history.wait?.ownedMs ?? 0) >= getAllowedDelayMs(view);
+  const { ownedMs = 0, queuedMs = 0 } = view.history.wait ?? {};
+  if (view.work === undefined || isNeglected(view)) return ownedMs >= getAllowedDelayMs(view);
+  return ownedMs - queuedMs >= view.work.allowedMs;
 }
 
 /** During the first polls, a group that commits rarely differs from a stuck one only by newer messages. */
@@ -172,26 +187,12 @@ function checkCommits(view: PartitionView, measurement: Measurement): Verdict | 
   if (wait.receivedAt !== undefined && wait.ownedMs < maxBackoffMs && isRetryName(history.topic))
     return { status: 'reading', isFine: false, fact: { type: 'backoff', offset, at: wait.receivedAt } };
   if (!isOverdue || mayCommitRarely(view)) return undefined;
-  const publishedAt = findResultTime(view);
-  if (publishedAt !== undefined)
-    return { status: 'reading', isFine: false, fact: { type: 'publishing', at: publishedAt } };
+  const excuse = isNeglected(view) ? undefined : view.work?.fact;
+  if (excuse?.type === 'publishing') return { status: 'reading', isFine: false, fact: excuse };
+  if (excuse !== undefined) return { status: 'not-committing', isFine: false, fact: excuse };
   const type = source.reportsFetches && !measurement.isAmbiguous ? 'notReceived' : 'notCommitted';
   const fact = findDelivery(view, measurement) ?? { type, offset, at: wait.since };
   return { status: 'not-committing', isFine: false, fact };
-}
-
-/**
- * Returns the time of the latest result if the consumer appears to work through a batch. An application can
- * also publish for other reasons, so its output excuses only the time that the waiting messages can take.
- */
-function findResultTime(view: PartitionView): number | undefined {
-  const { source, history, owner, outputs } = view;
-  if (owner === undefined || outputs === undefined || history.wait === undefined) return undefined;
-  const { ownedMs, peakGroupLag = 0, restarts } = history.wait;
-  if (restarts >= minLoopRestarts) return undefined;
-  if (ownedMs >= Math.min(maxBatchMs, peakGroupLag * maxCommitDelayMs)) return undefined;
-  const at = outputs.getLatestTime(owner);
-  return source.now - at < getAllowedDelayMs(view) ? at : undefined;
 }
 
 function checkTransaction({ source, history }: PartitionView): Verdict | undefined {

@@ -8,11 +8,11 @@ import type {
 } from '../clusterState.ts';
 import type { Reader } from '../history/reader.ts';
 import type { CommitInterval } from './commitInterval.ts';
-import type { Redelivery } from './groupProgress.ts';
-import { updateLagTrend } from './lagTrend.ts';
+import type { ProgressFact, Redelivery } from './groupProgress.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
 import type { MemberIndex } from './memberIndex.ts';
 import type { OutputIndex } from './outputIndex.ts';
+import type { Pace } from './pace.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
 import { type Deliveries, readDeliveries } from './readDeliveries.ts';
 
@@ -28,6 +28,24 @@ export interface PartitionView {
   readonly reportedLag: number | undefined;
   readonly commitInterval?: CommitInterval;
   readonly outputs?: OutputIndex;
+  /** Set after all partitions are measured, if messages wait for the owner. */
+  work?: WorkVerdict | undefined;
+  pace?: Pace | undefined;
+}
+
+/** The verdict on a member, which all its partitions share. */
+export interface WorkVerdict {
+  /** The time that the member may take until its next commit in any partition. */
+  readonly allowedMs: number;
+  readonly isWorking: boolean;
+  readonly growingSince: number | undefined;
+  /** A possible harmless reason for an overdue commit. */
+  readonly fact: ProgressFact | undefined;
+}
+
+export interface MeasuredPartition {
+  readonly view: PartitionView;
+  readonly measurement: Measurement;
 }
 
 export interface Measurement extends Deliveries {
@@ -59,7 +77,6 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
   const from = start ?? (history.committed === undefined ? history.firstEnd : undefined);
   let waiting = from === undefined ? undefined : countWaiting(view, range, from, deliveries);
   if (start === undefined) waiting = waiting?.count ? { ...waiting, isApproximate: true } : undefined;
-  advanceTrend(view, range);
   const next = waiting?.first?.offset;
   // With a shared client ID, a retry of any other message can belong to another group.
   const redeliveries = listRedeliveries(
@@ -117,13 +134,6 @@ function countWaiting(
   return unstableCount === 0
     ? stable
     : { ...stable, count: stable.count + unstableCount, isApproximate: true };
-}
-
-function advanceTrend({ source, history, owner }: PartitionView, { lastStable }: PartitionRange): void {
-  const { trend, committed, advancedAt } = history;
-  if (source.reportsFetches || owner === undefined || committed === undefined) history.trend = undefined;
-  else if (trend === undefined || advancedAt === source.now)
-    history.trend = updateLagTrend(trend, committed, lastStable, source.now);
 }
 
 function advanceWait(

@@ -22,6 +22,7 @@ export function needsAttention(
   if (progress === undefined || progress.isFine || isUnsubscribed(progress) || isPaused(progress))
     return false;
   const { status, fact, waiting } = progress;
+  if (fact?.type === 'slowOrBlocked') return fact.isOverdue;
   // Many applications end without leaving. After the session timeout, that matters if messages may wait.
   if (fact?.type === 'departed' && fact.cause === 'disconnected') return !fact.isOrderly && waiting !== 0;
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
@@ -46,6 +47,7 @@ export function findNotableMessage(
   // The next message has nothing to do with the skipped ones.
   if (isAddedPartitionSkip(progress.fact)) return undefined;
   for (const { topic, partition, isFine, fact, next } of progress.partitions.toSorted(compareProgress)) {
+    if (fact?.type === 'slowOrBlocked' || fact?.type === 'lagGrowing') continue;
     const offset = fact?.type === 'redeliveredAndCommitted' ? fact.offset : next;
     if (!isFine && !isUnsubscribed({ fact }) && offset !== undefined) return { topic, partition, offset };
   }

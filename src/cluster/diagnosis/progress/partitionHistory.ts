@@ -3,7 +3,6 @@
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import type { MemberState } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
-import type { LagTrend } from './lagTrend.ts';
 
 export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
 
@@ -30,8 +29,12 @@ export interface Wait {
   messageAgeMs?: number | undefined;
   /** True if the consumer has retried a message during the wait. */
   wasRetried?: boolean;
-  /** The highest lag of the whole group during the wait. */
-  peakGroupLag?: number;
+  /** The part of `ownedMs` until the owner's latest commit in another partition. */
+  queuedMs?: number;
+  /** Counts how often the owner has committed newer messages in other partitions. */
+  overtaken?: { readonly count: number; readonly at: number } | undefined;
+  /** True if the wait was too long even for a slow batch. */
+  wasOverdue?: boolean;
   /** The number of later members that received the partition and left. */
   restarts: number;
   restartedAt?: number | undefined;
@@ -39,6 +42,8 @@ export interface Wait {
 
 /** Fewer restarts without a commit are not a crash loop. */
 export const minLoopRestarts = 2;
+/** A client can process the partitions of one fetch in any order, so one overtake is normal. */
+export const minOvertakes = 2;
 
 export class PartitionHistory implements TopicPartition {
   readonly groupId: string;
@@ -74,8 +79,6 @@ export class PartitionHistory implements TopicPartition {
    */
   firstEnd: number | undefined;
   wait: Wait | undefined;
-  /** Only for a cluster that does not report fetches. */
-  trend: LagTrend | undefined;
   /** The last stable offset while it is below the end, and since when it has been there. */
   blocked: { readonly offset: number; readonly since: number } | undefined;
 
@@ -91,10 +94,7 @@ export class PartitionHistory implements TopicPartition {
     const hasAdvanced = (committed ?? -1) > (this.committed ?? -1);
     this.previousAdvancedAt = hasAdvanced ? this.advancedAt : undefined;
     this.advancedAt = hasAdvanced ? now : undefined;
-    if (!hasAdvanced) {
-      this.rewoundAt = now;
-      this.trend = undefined;
-    }
+    if (!hasAdvanced) this.rewoundAt = now;
     this.committed = committed;
     this.wait = undefined;
   }
@@ -115,6 +115,9 @@ export class PartitionHistory implements TopicPartition {
     }
     if (isReplacement && wait.restarts >= minLoopRestarts) return;
     wait.ownedMs = 0;
+    wait.queuedMs = 0;
+    wait.overtaken = undefined;
+    wait.wasOverdue = false;
     wait.ownedAt = undefined;
   }
 }

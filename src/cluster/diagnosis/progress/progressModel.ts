@@ -25,6 +25,7 @@ import {
   type PartitionProgress,
   summarizeProgress,
 } from './groupProgress.ts';
+import { GroupWork } from './groupWork.ts';
 import { isOwnChangelog } from './isOwnChangelog.ts';
 import { judgeIdleGroup, judgeMembers } from './judgeMembers.ts';
 import type { Verdict } from './judgePartition.ts';
@@ -52,6 +53,8 @@ interface GroupHistory {
   readonly partitions: Map<string, PartitionHistory>;
   readonly commitInterval: CommitInterval;
   readonly addedPartitions: AddedPartitions;
+  /** Exists only while messages wait. */
+  work?: GroupWork | undefined;
   rebalancingSince?: number | undefined;
   emptySince?: number | undefined;
   /** The member that has sent the latest request. */
@@ -201,11 +204,16 @@ export class ProgressModel {
       advancedAt: views.reduce((latest, view) => Math.max(latest, view.history.advancedAt ?? 0), 0),
       isManual: members.length === 0 && views.some(hasManualConsumer),
     };
-    const partitions = [...views, ...listUnreadViews(source, group, views)].flatMap((view) => {
-      const measurement = measurePartition(view, this.members);
+    const measurements = [...views, ...listUnreadViews(source, group, views)].map((view) => ({
+      view,
+      measurement: measurePartition(view, this.members),
+    }));
+    const hasWork = group.kind !== 'share' && views.some((view) => view.owner && view.history.wait);
+    history.work = hasWork ? (history.work ?? new GroupWork()) : undefined;
+    history.work?.update(measurements, source.now);
+    const partitions = measurements.flatMap(({ view, measurement }) => {
       const verdict = judgePause(membership, view, judgeMembers(membership, view, measurement));
-      if (verdict.status === 'retrying' && view.history.wait !== undefined)
-        view.history.wait.wasRetried = true;
+      recordVerdict(view.history, verdict);
       if (isUnsubscribed(verdict)) {
         view.history.consumer = undefined;
         if (view.history.committed === undefined) return [];
@@ -214,10 +222,6 @@ export class ProgressModel {
       return history.addedPartitions.markSkip(view, measurement, measured);
     });
     const progress = { groupId, ...summarizeProgress(partitions), partitions };
-    for (const view of views) {
-      const { wait } = view.history;
-      if (wait !== undefined) wait.peakGroupLag = Math.max(wait.peakGroupLag ?? 0, progress.waiting ?? 0);
-    }
     const idleCount = members.filter(({ assignment }) => assignment.length === 0).length;
     if (partitions.length === 0 || (members.length > 0 && idleCount === members.length))
       return { ...progress, ...judgeIdleGroup(membership), subject: undefined };
@@ -317,6 +321,12 @@ export class ProgressModel {
   }
 }
 
+function recordVerdict({ wait }: PartitionHistory, { status, fact }: Verdict): void {
+  if (wait === undefined) return;
+  if (status === 'retrying') wait.wasRetried = true;
+  if (status === 'not-committing' && fact?.type !== 'slowOrBlocked') wait.wasOverdue = true;
+}
+
 /** A wait that has ended after a restart or an offset reset does not show the interval. */
 function learnCommitInterval(history: GroupHistory, { members, offsets }: GroupState, now: number): void {
   const memberIds = new Set(members.map(({ memberId }) => memberId));
@@ -363,10 +373,11 @@ function listExpectedTopics(group: GroupState, views: readonly PartitionView[]):
 }
 
 function toPartitionProgress(
-  { source, history, owner }: PartitionView,
+  { source, history, owner, pace }: PartitionView,
   { waiting, position, from, redeliveries }: Measurement,
   verdict: Verdict,
 ): PartitionProgress {
+  const isWorking = verdict.isFine || verdict.fact?.type === 'lagGrowing';
   const timestamp = waiting?.first?.timestamp ?? -1;
   return {
     topic: history.topic,
@@ -380,5 +391,6 @@ function toPartitionProgress(
     from,
     isOwned: owner !== undefined,
     redeliveries,
+    pace: isWorking ? pace : undefined,
   };
 }

@@ -28,6 +28,8 @@ interface Symptom {
 export interface StuckEvidence extends Symptom {
   /** The service whose settings require the type header that the message lacks. */
   readonly headerRequiredBy?: string;
+  /** The size of a batch that a slow consumer would still be processing. */
+  readonly possibleBatchSize?: number | undefined;
   readonly durationMs: number;
   readonly hasCommitted: boolean;
   readonly isLastMessage: boolean;
@@ -61,7 +63,8 @@ export const stuckConsumer: Rule<StuckEvidence> = {
     const { outlier, durationMs, headerRequiredBy } = evidence;
     const blamesMessage = outlier !== undefined || headerRequiredBy !== undefined;
     const seconds = Math.round(durationMs / 1000);
-    if (evidence.mayHaveSkipped && outlier !== undefined) {
+    const batchSize = headerRequiredBy === undefined ? evidence.possibleBatchSize : undefined;
+    if (outlier !== undefined && (evidence.mayHaveSkipped || batchSize !== undefined)) {
       const fact = l10n.t(
         'Group {0} has not committed {1}, partition {2}, offset {3}, for {4} s.',
         groupId,
@@ -70,6 +73,7 @@ export const stuckConsumer: Rule<StuckEvidence> = {
         offset,
         seconds,
       );
+      if (batchSize !== undefined) return explainPossibleBatch(fact, outlier, batchSize, l10n);
       return explainPossibleSkip(fact, outlier, l10n);
     }
     const sentences = [
@@ -204,9 +208,12 @@ function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem
   ];
 }
 
-export function toStuckEvidence({ durationMs, committed, backlog }: Stall, symptom: Symptom): StuckEvidence {
+export function toStuckEvidence(stall: Stall, symptom: Symptom): StuckEvidence {
+  const { durationMs, committed, backlog } = stall;
+  const mayBeSlow = symptom.symptom === 'waiting' && !symptom.mayHaveSkipped;
   return {
     ...symptom,
+    possibleBatchSize: mayBeSlow ? stall.possibleBatchSize : undefined,
     durationMs,
     hasCommitted: committed !== undefined,
     isLastMessage: backlog.hasOneMessage,
@@ -226,6 +233,28 @@ function explainPossibleSkip(fact: string, { difference, publisher }: Outlier, l
     fix: l10n.t(
       "Check the consumer's log, or publish a valid message to this partition. If the group commits that one, it is not blocked, and only needs to commit the messages that it skips.",
     ),
+  };
+}
+
+function explainPossibleBatch(
+  fact: string,
+  { difference, publisher }: Outlier,
+  batchSize: number,
+  l10n: Localizer,
+): Explanation {
+  const sentences = [
+    fact,
+    describeDifference(difference, l10n),
+    publisher && describePublisher(publisher, l10n),
+    l10n.t(
+      'The consumer may be blocked, or may still be processing a batch of up to {0} messages.',
+      batchSize,
+    ),
+  ];
+  return {
+    label: l10n.t('slow or blocked'),
+    message: sentences.filter(Boolean).join(' '),
+    fix: l10n.t("Check the consumer's log. Skip the message only if the consumer fails on it."),
   };
 }
 

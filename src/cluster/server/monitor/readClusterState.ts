@@ -54,6 +54,7 @@ export function readProgressSource(
         lastStable: leader.lastStableOffset,
       };
     },
+    readMessages: createMessageReader(inspector),
     countPartitions: (topic) => inspector.countPartitions(topic),
     countMessages(partition, offset) {
       const leader = findLeader(partition);
@@ -67,8 +68,27 @@ export function readClusterState(
   { now, openTransactions, getRange }: ProgressSource,
   groups: readonly GroupState[],
 ): ClusterState {
+  const readMessages = createMessageReader(inspector, (message) => {
+    const clientId = publishers.find(message);
+    return clientId === undefined ? undefined : { clientId, family: getFamily(clientId) };
+  });
+  return {
+    now,
+    groups: groups.filter(isApplicationGroup),
+    topics: inspector.listTopics(),
+    openTransactions,
+    getRange,
+    readMessages,
+    hasSchema,
+  };
+}
+
+function createMessageReader(
+  inspector: ClusterInspector,
+  findPublisher?: (message: TopicPartition & { readonly offset: number }) => SampledMessage['publisher'],
+): ClusterState['readMessages'] {
   let remainingBytes = maxBytesPerEvaluation;
-  const readMessages = (partition: TopicPartition, from: number, maxCount: number) => {
+  return (partition, from, maxCount) => {
     const leader = inspector.findLeader(partition);
     if (leader === undefined || remainingBytes <= 0) return undefined;
     const messages: SampledMessage[] = [];
@@ -77,8 +97,7 @@ export function readClusterState(
       for (const record of readCommittedRecords(leader, from, codecs)) {
         remainingBytes -= record.storedSize;
         if (record.offset < from) continue;
-        const clientId = publishers.find({ ...partition, offset: record.offset });
-        const publisher = clientId === undefined ? undefined : { clientId, family: getFamily(clientId) };
+        const publisher = findPublisher?.({ ...partition, offset: record.offset });
         messages.push({ ...record, publisher });
         if (messages.length >= maxCount || remainingBytes < untilBytes) break;
       }
@@ -89,14 +108,5 @@ export function readClusterState(
       if (messages.length === 0) return undefined;
     }
     return messages;
-  };
-  return {
-    now,
-    groups: groups.filter(isApplicationGroup),
-    topics: inspector.listTopics(),
-    openTransactions,
-    getRange,
-    readMessages,
-    hasSchema,
   };
 }

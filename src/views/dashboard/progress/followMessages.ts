@@ -174,7 +174,7 @@ function describeWait(
   for (const { topic, partition, first, last, progress } of suspects) {
     if (progress?.status !== 'retrying' && progress?.status !== 'not-committing') continue;
     const { next: offset, fact } = progress;
-    if (offset === undefined || offset > last) continue;
+    if (offset === undefined || offset > last || fact?.type === 'slowOrBlocked') continue;
     // The group cannot be stuck on a message that it has not received.
     if (fact?.type === 'notReceived') return { state: 'stuckEarlier', fact };
     const [cause] = findBlockingMessages(group);

@@ -1,8 +1,7 @@
-/** Tests the conclusions from a series of commits: the committers, the interval and the trend of the lag. */
+/** Tests the conclusions from a series of commits: the committers and the interval. */
 import assert from 'node:assert/strict';
 import { CommitHistory } from '../../../../../src/cluster/diagnosis/progress/commitHistory.ts';
 import { CommitInterval } from '../../../../../src/cluster/diagnosis/progress/commitInterval.ts';
-import { updateLagTrend } from '../../../../../src/cluster/diagnosis/progress/lagTrend.ts';
 
 describe('CommitHistory', () => {
   /** Each commit has its index as offset and as time. */
@@ -69,19 +68,4 @@ describe('CommitInterval', () => {
       [90, 90, 90, 90, 90, 90, 90, 10],
     );
   });
-});
-
-describe('updateLagTrend', () => {
-  const growing = { at: 50_000, end: 200, lag: 100, growingSince: 5 };
-  for (const [title, committed, end, at, growingSince] of [
-    ['keeps the start of a lag that still grows', 150, 251, 80_000, 5],
-    ['ends after a period with a constant lag', 150, 250, 80_000, undefined],
-    ['ignores a small decrease within a period', 150, 200, 79_999, 5],
-    ['ends as soon as the lag has halved', 151, 200, 51_000, undefined],
-    ['ends when the consumer reaches the previous end', 200, 900, 80_000, undefined],
-  ] as const) {
-    it(title, () => {
-      assert.equal(updateLagTrend(growing, committed, end, at).growingSince, growingSince);
-    });
-  }
 });

@@ -152,12 +152,12 @@ describe('A consumer in a long batch', () => {
       work(scenario, 30),
       'reading 60 Has not committed yet, but its application published at 20 s.',
     );
-    assert.match(showAfter(scenario, 5), /^! not-committing/);
+    assert.match(showAfter(scenario, 5), /^not-committing 60 .*slow batch/);
   });
 
   it('is not excused by input, dead letters or another client', () => {
     for (const [topic, clientId] of [['orders'], ['orders-dlt'], ['labels', 'other']])
-      assert.match(work(receive(60), 30, topic, clientId), /^! not-committing/);
+      assert.match(work(receive(60), 30, topic, clientId), /^not-committing 60 .*slow batch/);
   });
 
   it('is not excused for longer than its messages can take', () => {
@@ -168,7 +168,7 @@ describe('A consumer in a long batch', () => {
   it('is identified by its process instead of its client ID', () => {
     for (const [clientId, id, expected] of [
       ['producer-1', 1, /^reading/],
-      ['app', 2, /^! not-committing/],
+      ['app', 2, /^not-committing 60 .*slow batch/],
     ] as const) {
       const scenario = receive(60);
       const producer = fakeClient(clientId, 'java', 9);

@@ -317,8 +317,8 @@ describe('The wait of a group', () => {
   for (const event of ['an offset reset', 'a stop']) {
     it(`is no longer a growing lag after ${event}`, () => {
       const scenario = startRemote(3).commit(0);
-      jump(scenario, 30);
-      assert.match(jump(scenario.publish(9).commit(1), 1), /^reading 11 .*growing since 0 s/);
+      for (const offset of [0, 1, 2]) jump(scenario.publish(9).commit(offset), 10);
+      assert.match(jump(scenario.publish(9).commit(3), 1), /^reading 36 .*growing since 10 s/);
       if (event === 'a stop') scenario.stop().run(1);
       else scenario.commit(0);
       assert.doesNotMatch(jump(scenario.start(), 1), /growing/);

@@ -1,0 +1,64 @@
+/** Turns the pace of a group that is behind into text. */
+import { roundedAgeText } from '../../../base/duration.ts';
+import type { Localizer } from '../../../base/localizer.ts';
+import { formatPartition } from '../clusterState.ts';
+import type { ProgressLocalizer } from '../progressLocalizer.ts';
+import type { Pace, ScalingAdvice } from './pace.ts';
+
+/** Returns the rates, the time to catch up and the advice. */
+export function describePace(pace: Pace, l10n: ProgressLocalizer): string {
+  const { catchUpMs, advice } = pace;
+  const outlook =
+    catchUpMs === undefined
+      ? l10n.t('It does not catch up at this rate.')
+      : l10n.t('It catches up in about {0}.', formatEstimate(catchUpMs, l10n));
+  const sentences = [describeRates(pace, l10n), outlook];
+  if (advice !== undefined) sentences.push(describeAdvice(advice, l10n));
+  return sentences.join(' ');
+}
+
+/** Returns a few words for a lens, or undefined if the group does not catch up. */
+export function describeCatchUp(pace: Pace | undefined, l10n: Localizer): string | undefined {
+  if (pace?.catchUpMs === undefined) return undefined;
+  return l10n.t('catches up in about {0}', formatEstimate(pace.catchUpMs, l10n));
+}
+
+function describeRates({ processedPerSecond, arrivingPerSecond }: Pace, l10n: ProgressLocalizer): string {
+  const processed = formatRate(processedPerSecond, l10n);
+  if (arrivingPerSecond < processedPerSecond / 100)
+    return l10n.t('Works through its backlog at {0} messages/s.', processed);
+  const arriving = formatRate(arrivingPerSecond, l10n);
+  return l10n.t('Works through its backlog at {0} messages/s, while {1}/s arrive.', processed, arriving);
+}
+
+function describeAdvice(advice: ScalingAdvice, l10n: Localizer): string {
+  switch (advice.type) {
+    case 'addConsumers':
+      return l10n.t('More consumers would help, up to {0}, one per partition.', advice.partitionCount);
+    case 'addPartitions':
+      return l10n.t(
+        'Only one consumer of a group can read a partition. Make the consumer faster, or add partitions to spread new messages over more consumers.',
+      );
+    case 'hotKey':
+      return l10n.t(
+        'One key in {0} has most of the lag, so more consumers or partitions would not help. Make the consumer faster, or use more distinct keys.',
+        formatPartition(advice),
+      );
+    case 'hotPartition':
+      return l10n.t(
+        'Most of the lag is in {0}, which only one consumer can read. Make the consumer faster, or spread the messages more evenly.',
+        formatPartition(advice),
+      );
+  }
+}
+
+function formatRate(perSecond: number, l10n: ProgressLocalizer): string {
+  const rounded = Number(perSecond.toPrecision(2));
+  return rounded < 10 ? String(rounded) : l10n.count(rounded);
+}
+
+/** Rounds to the nearest step of `roundedAgeText`, which rounds down. */
+function formatEstimate(durationMs: number, l10n: Localizer): string {
+  const stepMs = durationMs < 60_000 ? 10_000 : 60_000;
+  return roundedAgeText(Math.max(stepMs, durationMs + stepMs / 2), l10n);
+}

@@ -1,0 +1,73 @@
+/** Judges the members of one group that have waiting messages, and estimates when they catch up. */
+import { addTo } from '../../../base/multimap.ts';
+import { judgeWork } from './judgeWork.ts';
+import type { MeasuredPartition } from './measurePartition.ts';
+import { MemberWork } from './memberWork.ts';
+import { ScalingAdvisor } from './scalingAdvisor.ts';
+
+/** A smaller backlog is normal between two commits. */
+const minBacklogMs = 3_000;
+/** A member that catches up sooner needs no help. */
+const minAdvisedMs = 10_000;
+/** A smaller difference between the rates gives no usable estimate. */
+const minSurplusShare = 0.05;
+
+export class GroupWork {
+  readonly #members = new Map<string, MemberWork>();
+  readonly #advisor = new ScalingAdvisor();
+
+  /** Sets `work` and `pace` in the views of the partitions. */
+  update(partitions: readonly MeasuredPartition[], now: number): void {
+    const byMember = new Map<string, MeasuredPartition[]>();
+    for (const partition of partitions) {
+      const { owner } = partition.view;
+      if (owner !== undefined) addTo(byMember, owner.memberId, partition);
+    }
+    for (const memberId of this.#members.keys()) if (!byMember.has(memberId)) this.#members.delete(memberId);
+    for (const [memberId, owned] of byMember) this.#updateMember(memberId, owned, now);
+    const members = [...this.#members.values()];
+    const groupLoad = members.reduce((sum, work) => sum + countTotalLoad(work), 0);
+    for (const work of members) this.#addPace(work, groupLoad);
+  }
+
+  #updateMember(memberId: string, owned: readonly MeasuredPartition[], now: number): void {
+    const waiting = owned.find(({ view }) => view.history.wait !== undefined);
+    if (waiting === undefined) {
+      this.#members.delete(memberId);
+      return;
+    }
+    const work = this.#members.get(memberId) ?? new MemberWork();
+    this.#members.set(memberId, work);
+    work.update(owned, now);
+    const verdict = judgeWork(work, waiting.view);
+    for (const { view } of owned) view.work = verdict;
+  }
+
+  #addPace(work: MemberWork, groupLoad: number): void {
+    const { rate, partitions, initialLag, lag, quietMs } = work;
+    if (rate === undefined || !partitions[0]?.view.work?.isWorking) return;
+    const { processedPerSecond, arrivingPerSecond } = rate;
+    if (initialLag < 2 || (1_000 * initialLag) / processedPerSecond < minBacklogMs) return;
+    const surplus = processedPerSecond - arrivingPerSecond;
+    // The lag includes the processed part of the current batch.
+    const remaining = Math.max(1, lag - (processedPerSecond * quietMs) / 1_000);
+    const isCatchingUp = surplus > minSurplusShare * processedPerSecond;
+    const catchUpMs = isCatchingUp ? (1_000 * remaining) / surplus : undefined;
+    const needsHelp = catchUpMs === undefined || catchUpMs >= minAdvisedMs;
+    const advice = needsHelp ? this.#advisor.advise(work, groupLoad) : undefined;
+    for (const { view, measurement } of partitions) {
+      if (!measurement.waiting?.count) continue;
+      const share = measurement.waiting.count / lag;
+      view.pace = {
+        processedPerSecond: share * processedPerSecond,
+        arrivingPerSecond: share * arrivingPerSecond,
+        catchUpMs,
+        advice,
+      };
+    }
+  }
+}
+
+function countTotalLoad(work: MemberWork): number {
+  return work.partitions.reduce((sum, partition) => sum + work.countLoad(partition), 0);
+}

@@ -1,0 +1,151 @@
+/**
+ * Follows the work of one member in all its partitions. Most clients process one partition after another, and
+ * many commit only after a batch, so a single partition does not show whether its consumer is working.
+ */
+import { addCommitStep, type CommitRate, type CommitStep, measureCommitRate } from './commitRate.ts';
+import type { MeasuredPartition } from './measurePartition.ts';
+import { minOvertakes, type PartitionHistory } from './partitionHistory.ts';
+
+/** One partition at the previous update. */
+interface PartitionWork {
+  /** The offset at which the member's current backlog began. */
+  readonly start: number;
+  from: number;
+  /** Below 1 if the backlog contains transaction markers or compacted offsets. */
+  messagesPerOffset: number;
+  receivedAt: number | undefined;
+  /** A round ends when the member has committed all messages that were waiting at its start. */
+  round: { readonly since: number; readonly end: number } | undefined;
+}
+
+/** The messages that arrive this soon after the first one belong to the same burst. */
+const burstMs = 3_000;
+/** Without fetches, this many commits within a backlog show that a member commits regularly. */
+const minRegularSteps = 3;
+
+export class MemberWork {
+  partitions: readonly MeasuredPartition[] = [];
+  lag = 0;
+  /** The lag at the start of `quietMs`. The current batch cannot be larger. */
+  initialLag = 0;
+  /** The time for which the member has had waiting messages, and has committed in no partition. */
+  quietMs = 0;
+  /** True if the member has committed since its backlog began. */
+  hasCommitted = false;
+  /** True if the member does not wait for the end of the fetched messages before it commits. */
+  commitsWithinBatch = false;
+  /** Undefined unless the member is behind. Otherwise, its commits only show the rate of the producer. */
+  rate: CommitRate | undefined;
+  readonly #states = new Map<PartitionHistory, PartitionWork>();
+  #steps: CommitStep[] = [];
+  #updatedAt = 0;
+
+  update(partitions: readonly MeasuredPartition[], now: number): void {
+    const isSameAssignment =
+      partitions.length === this.partitions.length &&
+      partitions.every(({ view }, index) => view.history === this.partitions[index]?.view.history);
+    const wasRewound = partitions.some(({ view }) => view.history.rewoundAt >= this.#updatedAt);
+    if (!isSameAssignment || wasRewound) this.#restart();
+    this.partitions = partitions;
+    this.lag = partitions.reduce((sum, { measurement }) => sum + (measurement.waiting?.count ?? 0), 0);
+    const processed = partitions.reduce((sum, partition) => sum + this.#countProcessed(partition), 0);
+    if (processed > 0) this.#addCommit(processed, now);
+    this.quietMs = 0;
+    for (const partition of partitions) this.#track(partition, now);
+    const isInBurst = !this.hasCommitted && this.quietMs <= burstMs;
+    if (processed > 0 || isInBurst || !isSameAssignment) this.initialLag = this.lag;
+    this.#updatedAt = now;
+  }
+
+  /** Returns the waiting and the processed messages of a partition since the backlog began. */
+  countLoad({ view, measurement }: MeasuredPartition): number {
+    const { start = 0, from = 0, messagesPerOffset = 1 } = this.#states.get(view.history) ?? {};
+    return Math.max(0, from - start) * messagesPerOffset + (measurement.waiting?.count ?? 0);
+  }
+
+  #restart(): void {
+    this.#states.clear();
+    this.#steps = [];
+    this.rate = undefined;
+    this.hasCommitted = false;
+  }
+
+  #countProcessed({ view: { history }, measurement: { from } }: MeasuredPartition): number {
+    const state = this.#states.get(history);
+    // Retention and seeks also move the start of a backlog.
+    if (state === undefined || from === undefined || from !== history.committed) return 0;
+    return Math.max(0, from - state.from) * state.messagesPerOffset;
+  }
+
+  #addCommit(processed: number, now: number): void {
+    const reportsFetches = this.partitions[0]?.view.source.reportsFetches;
+    const { quietMs } = this;
+    const durationMs = quietMs + now - this.#updatedAt;
+    const arrived = Math.max(0, this.lag + processed - this.initialLag);
+    // A poll sees a commit late, so it also counts the messages that have arrived since.
+    const isBehind = this.lag >= (reportsFetches ? arrived / 2 : arrived);
+    // Polls can start in the middle of a batch.
+    const isWholeStep = reportsFetches || this.hasCommitted;
+    if (!isBehind) this.#steps = [];
+    else if (isWholeStep && durationMs > 0)
+      addCommitStep(this.#steps, { startedAt: now - durationMs, durationMs, quietMs, processed, arrived });
+    this.#updateRate();
+    this.hasCommitted = true;
+    this.commitsWithinBatch = reportsFetches
+      ? this.partitions.some((partition) => this.#hasSplitDelivery(partition))
+      : this.#steps.length >= minRegularSteps;
+    this.#creditWaits(now);
+  }
+
+  #updateRate(): void {
+    const growingSince = this.rate?.growingSince;
+    this.rate = measureCommitRate(this.#steps);
+    if (growingSince !== undefined && this.rate?.growingSince !== undefined)
+      this.rate = { ...this.rate, growingSince };
+  }
+
+  #hasSplitDelivery(partition: MeasuredPartition): boolean {
+    const { history } = partition.view;
+    const receivedAt = history.wait?.receivedAt;
+    if (receivedAt === undefined || this.#countProcessed(partition) === 0) return false;
+    return receivedAt === this.#states.get(history)?.receivedAt;
+  }
+
+  /** A commit explains the waits in the other partitions, unless its messages are newer than theirs. */
+  #creditWaits(now: number): void {
+    let newestRoundSince = 0;
+    for (const [{ committed = 0 }, { round, from }] of this.#states) {
+      if (committed <= from || committed < (round?.end ?? 0)) continue;
+      newestRoundSince = Math.max(newestRoundSince, round?.since ?? now);
+    }
+    for (const { wait } of this.#states.keys()) {
+      if (wait === undefined) continue;
+      const { count = 0, at = 0 } = wait.overtaken ?? {};
+      const isOvertaken = newestRoundSince > wait.since && newestRoundSince >= at;
+      if (isOvertaken) wait.overtaken = { count: count + 1, at: now };
+      wait.queuedMs = wait.ownedMs;
+      // A message that the member commits promptly must not end the report of a stall in another partition.
+      if (isOvertaken && wait.wasOverdue) wait.overtaken = { count: minOvertakes, at: now };
+    }
+  }
+
+  #track({ view: { history }, measurement: { from, range, waiting } }: MeasuredPartition, now: number): void {
+    if (from === undefined || range === undefined) return;
+    let state = this.#states.get(history);
+    if (state === undefined) {
+      state = { start: from, from, messagesPerOffset: 1, receivedAt: undefined, round: undefined };
+      this.#states.set(history, state);
+    }
+    const { wait } = history;
+    state.from = from;
+    state.receivedAt = wait?.receivedAt;
+    if (wait === undefined || waiting === undefined) {
+      state.round = undefined;
+      return;
+    }
+    state.messagesPerOffset = waiting.count / Math.max(waiting.count, range.lastStable - from);
+    if (state.round === undefined || from >= state.round.end)
+      state.round = { since: now, end: range.lastStable };
+    this.quietMs = Math.max(this.quietMs, wait.ownedMs - (wait.queuedMs ?? 0));
+  }
+}

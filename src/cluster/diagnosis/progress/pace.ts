@@ -1,0 +1,36 @@
+/** The speed of consumers that are behind, and the change that would help them, as JSON data. */
+import type { TopicPartition } from '../../../base/topicPartition.ts';
+
+export type ScalingAdvice =
+  | { readonly type: 'addConsumers'; readonly partitionCount: number }
+  | { readonly type: 'addPartitions' }
+  /** One key, or one partition with other or unknown keys, has most of the lag. */
+  | ({ readonly type: 'hotKey' | 'hotPartition' } & TopicPartition);
+
+/** Rates belong to a member. Each of its partitions has a share by lag, so that the rates can be added up. */
+export interface Pace {
+  readonly processedPerSecond: number;
+  readonly arrivingPerSecond: number;
+  /** The time that the slowest member needs. Undefined if it does not catch up at these rates. */
+  readonly catchUpMs: number | undefined;
+  /** Undefined if the member catches up soon. */
+  readonly advice: ScalingAdvice | undefined;
+}
+
+/** Returns undefined if no partition has a pace. */
+export function sumPaces(partitions: readonly { readonly pace?: Pace | undefined }[]): Pace | undefined {
+  let total: Pace | undefined;
+  for (const { pace } of partitions) {
+    if (pace !== undefined) total = total === undefined ? pace : addPaces(total, pace);
+  }
+  return total;
+}
+
+function addPaces(a: Pace, b: Pace): Pace {
+  const slower = (a.catchUpMs ?? Infinity) >= (b.catchUpMs ?? Infinity) ? a : b;
+  return {
+    ...slower,
+    processedPerSecond: a.processedPerSecond + b.processedPerSecond,
+    arrivingPerSecond: a.arrivingPerSecond + b.arrivingPerSecond,
+  };
+}

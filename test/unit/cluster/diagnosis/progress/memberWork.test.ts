@@ -1,0 +1,144 @@
+/** Tests one consumer of several partitions: its status, its rate and the advice for its backlog. */
+import assert from 'node:assert/strict';
+import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
+import { describePace } from '../../../../../src/cluster/diagnosis/progress/describePace.ts';
+import { describeStatus } from '../../../../../src/cluster/diagnosis/progress/describeProgress.ts';
+import type { GroupProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import {
+  findNotableMessage,
+  needsAttention,
+} from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
+import { stuckConsumer } from '../../../../../src/cluster/diagnosis/rules/stuckConsumer.ts';
+import { FakeCluster, fakeClient, fakeGroup, fakeMember } from '../fakeCluster.ts';
+import { readGroups, summarize } from '../summarizeGroup.ts';
+
+const client = fakeClient('app');
+const topic = 'orders';
+
+class Backlog {
+  readonly cluster = new FakeCluster(stuckConsumer);
+  readonly #offsets: { readonly topic: string; readonly partition: number; offset: number }[];
+
+  constructor(counts: readonly number[], { reportsFetches = true, keyCount = 50 } = {}) {
+    this.#offsets = counts.map((_, partition) => ({ topic, partition, offset: 0 }));
+    this.cluster.reportsFetches = reportsFetches;
+    this.cluster.createTopic(topic, counts.length);
+    this.cluster.groups = [fakeGroup('billing', [fakeMember('app', ...this.#offsets)], this.#offsets)];
+    for (const [partition, count] of counts.entries()) this.publish(partition, count, keyCount);
+  }
+
+  /** Publishes messages, which the consumer fetches immediately. */
+  publish(partition: number, count: number, keyCount = 50): this {
+    const { cluster } = this;
+    const offset = cluster.getRange({ topic, partition })?.end ?? 0;
+    for (let index = 0; index < count; index++)
+      cluster.append({ topic, partition }, { key: Buffer.from(`key-${index % keyCount}`) });
+    if (!cluster.reportsFetches || count === 0) return this;
+    cluster.observe({ type: 'fetched', client, topic, partition, offset });
+    cluster.observe({
+      type: 'fetchCompleted',
+      client,
+      delivered: [{ topic, partition, until: offset + count }],
+    });
+    return this;
+  }
+
+  wait(seconds: number): GroupProgress {
+    for (let second = 0; second < seconds; second++) {
+      if (this.cluster.reportsFetches) this.cluster.sendHeartbeats();
+      this.cluster.run(1);
+    }
+    return readGroups(this.cluster)[0] ?? assert.fail();
+  }
+
+  /** Commits `count` more messages after the given time. */
+  process(partition: number, count: number, seconds: number): GroupProgress {
+    this.wait(seconds);
+    (this.#offsets[partition] ?? assert.fail()).offset += count;
+    return this.wait(0);
+  }
+}
+
+function showStatus(progress: GroupProgress): string {
+  return (needsAttention(progress) ? '! ' : '') + describeStatus(progress, englishFormatter);
+}
+
+function showPace({ pace }: GroupProgress): string {
+  return describePace(pace ?? assert.fail('no pace'), englishFormatter);
+}
+
+for (const reportsFetches of [true, false])
+  describe(`A member with a backlog on ${reportsFetches ? 'an Eddy' : 'another'} cluster`, () => {
+    const start = (...counts: number[]): Backlog => new Backlog(counts, { reportsFetches });
+
+    it('is slow or blocked before its first commit, and gets a warning after five minutes', () => {
+      const backlog = start(40, 40, 40);
+      assert.equal(showStatus(backlog.wait(15)), 'slow or blocked');
+      assert.match(summarize(backlog.wait(0)), /^not-committing 120 A consumer has (received )?120 /);
+      assert.equal(showStatus(backlog.wait(285)), '! slow or blocked');
+      assert.equal(findNotableMessage(backlog.wait(0)), undefined);
+    });
+
+    it('is working between whole batches, until a batch takes twice as long', () => {
+      const backlog = start(100, 100, 100);
+      assert.equal(summarize(backlog.process(0, 100, 30)), 'reading ✓ 200');
+      backlog.process(1, 100, 30);
+      assert.equal(
+        showPace(backlog.wait(10)),
+        'Works through its backlog at 3.3 messages/s. It catches up in about 20 s. More consumers would help, up to 3, one per partition.',
+      );
+      assert.equal(summarize(backlog.wait(45)), 'reading ✓ 100');
+      assert.equal(showStatus(backlog.wait(6)), '! not committing');
+      assert.equal(backlog.wait(0).pace, undefined);
+    });
+
+    it('is reported promptly when its automatic commits end', () => {
+      const backlog = start(200, 200);
+      for (let step = 0; step < 8; step++) assert.ok(backlog.process(0, 15, 5).isFine);
+      assert.equal(showStatus(backlog.wait(15)), '! not committing');
+    });
+
+    it('is reported for a partition that it keeps skipping', () => {
+      const backlog = start(0, 100);
+      for (let step = 0; step < 8; step++) backlog.publish(0, 1).process(0, 1, 2);
+      assert.match(summarize(backlog.wait(0)), /^not-committing 100 orders-1: /);
+    });
+
+    it('is still reported after a single commit in another partition', () => {
+      const backlog = start(0, 1);
+      backlog.wait(20);
+      assert.equal(showStatus(backlog.publish(0, 1).process(0, 1, 1)), '! not committing');
+    });
+
+    it('falls behind a faster producer, but not after one burst', () => {
+      const backlog = start(100);
+      for (let step = 0; step < 7; step++) backlog.process(0, 10, 5);
+      assert.ok(backlog.publish(0, 200).process(0, 10, 5).isFine);
+      for (let step = 0; step < 7; step++) backlog.publish(0, 20).process(0, 10, 5);
+      assert.equal(showStatus(backlog.wait(0)), '! falling behind');
+      assert.match(
+        showPace(backlog.wait(0)),
+        /2 messages\/s, while 4\/s arrive. It does not .* add partitions/,
+      );
+      assert.equal(findNotableMessage(backlog.wait(0)), undefined);
+    });
+  });
+
+describe('A backlog', () => {
+  it('in one partition is not helped by consumers, and with one key not by partitions either', () => {
+    const advise = (keyCount: number) => showPace(new Backlog([10, 300, 10], { keyCount }).process(1, 20, 5));
+    assert.match(advise(1), /One key in orders-1/);
+    assert.match(advise(2), /Most of the lag is in orders-1/);
+  });
+
+  it('with an unusual first message is a doubt, which a commit in another partition ends', () => {
+    const backlog = new Backlog([100, 1]);
+    const [first] = backlog.cluster.readMessages({ topic, partition: 1 }, 0, 1);
+    Object.assign(first ?? assert.fail(), { value: Buffer.from('plain text') });
+    backlog.publish(1, 99).wait(20);
+    assert.partialDeepStrictEqual(backlog.cluster.run(), [{ label: 'slow or blocked' }]);
+    backlog.process(0, 100, 10);
+    backlog.wait(20);
+    assert.deepEqual(backlog.cluster.run(), []);
+  });
+});
