@@ -114,30 +114,11 @@ function describePace(
     ];
   const rates = l10n.t(
     '{0} processes {1} of the {2} messages that arrive per second.',
-    pace.consumer ?? l10n.t('Consumer'),
+    l10n.t('Consumer'),
     consumed,
     produced,
   );
-  if (pace.consumer === null) return [lead, rates];
-  if (pace.ownedByConsumer > 1)
-    return [
-      lead,
-      rates,
-      l10n.t(
-        '{0} reads {1} partitions. Add a consumer to share the load.',
-        pace.consumer,
-        pace.ownedByConsumer,
-      ),
-    ];
-  return [
-    lead,
-    rates,
-    pace.idleConsumers > 0
-      ? l10n.t('Only one consumer of a group can read a partition, so idle consumers cannot help.')
-      : l10n.t(
-          'Only one consumer of a group can read a partition. Make the consumer faster or add partitions.',
-        ),
-  ];
+  return [lead, rates];
 }
 
 /**

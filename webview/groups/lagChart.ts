@@ -200,7 +200,7 @@ export class LagChart {
         index,
       ) => html`<span class="lb end rate" ${inlineStyle({ top: `${tops[index] ?? 0}px` })}>
         <i class="dash ${line}"></i><span>${label}</span>
-        <b>${value === null ? '–' : l10n.t('{0}/s', numbers.count(value))}</b>
+        <b>${value === null ? '–' : l10n.t('{0}/s', value > 0 && value < 10 ? numbers.rate(value) : numbers.count(value))}</b>
       </span>`,
     );
   }

@@ -9,6 +9,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import type { GroupDetail, GroupPartition } from '../../client/model.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
 import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
+import { describePace } from '../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import {
   findIdleReason,
@@ -158,5 +159,6 @@ function listNotes({ groupId, protocolType, progress, failure }: GroupDetail): r
   const notes = [progress, ...progress.partitions.map((partition) => summarizeProgress([partition]))].flatMap(
     (item) => describeNote(item, englishFormatter) ?? [],
   );
+  if (progress.pace !== undefined) notes.push(describePace(progress.pace, englishFormatter));
   return [...new Set(notes)].map((note) => `${groupId}: ${note}`);
 }

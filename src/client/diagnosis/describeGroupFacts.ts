@@ -1,19 +1,22 @@
 /** Formats the facts of the groups that are not known to be fine, for the command line, tests and agents. */
+
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describePace } from '../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { compareProgress, type GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 
 const maxListedGroups = 20;
 
 /**
- * Returns one line per group, worst first. A late start is listed too, because it explains missing messages.
+ * Returns one line per group, worst first. A late start and a backlog are listed too, because they explain
+ * missing messages.
  */
 export function describeGroupFacts(
   groups: readonly Omit<GroupProgress, 'partitions'>[],
   l10n: FormattingLocalizer,
 ): readonly string[] {
   const listed = groups
-    .filter(({ isFine, fact }) => !isFine || fact?.type === 'startedLate')
+    .filter(({ isFine, fact, pace }) => !isFine || pace !== undefined || fact?.type === 'startedLate')
     .sort(compareProgress);
   const lines = listed.slice(0, maxListedGroups).map((progress) => {
     const { groupId, waiting, isApproximate } = progress;
@@ -28,7 +31,8 @@ export function describeGroupFacts(
             `${isApproximate ? '~' : ''}${l10n.count(waiting)}`,
           );
     const note = describeNote(progress, l10n);
-    return note === undefined ? summary : `${summary} ${note}`;
+    const pace = progress.pace && describePace(progress.pace, l10n);
+    return [summary, note, pace].filter(Boolean).join(' ');
   });
   if (listed.length === lines.length) return lines;
   return [...lines, l10n.t('Groups that are not listed: {0}.', l10n.count(listed.length - lines.length))];

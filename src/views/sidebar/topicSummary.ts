@@ -4,6 +4,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { MessageCount } from '../../cluster/diagnosis/clusterState.ts';
+import { describeCatchUp } from '../../cluster/diagnosis/progress/describePace.ts';
 import { isUnsubscribed } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
 import {
@@ -162,7 +163,8 @@ export function chooseLensAction(
 
 function groupStatusText({ group, progress }: GroupOfTopic, l10n: FormattingLocalizer): string {
   const { groupId, lastWarning }: PolledGroup = group;
-  let status = progressTexts(progress, l10n).join(', ');
+  const catchUp = describeCatchUp(progress?.pace, l10n);
+  let status = [...progressTexts(progress, l10n), catchUp].filter(Boolean).join(', ');
   if (lastWarning !== undefined) status = l10n.t('last known: {0}', status);
   const text = l10n.t('{0}: {1}', groupId, status);
   return needsAttention(progress) ? withIcon('warning', text) : text;

@@ -10,8 +10,13 @@ import { defaultSessionTimeoutMs } from '../../../client/consume/groupReader.ts'
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../../client/model.ts';
-import { type Progress, summarizeProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import {
+  type PartitionProgress,
+  type Progress,
+  summarizeProgress,
+} from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { findNotableMessage } from '../../../cluster/diagnosis/progress/needsAttention.ts';
+import { sumPaces } from '../../../cluster/diagnosis/progress/pace.ts';
 import type {
   ConsumerRow,
   GroupEvent,
@@ -60,6 +65,9 @@ export interface PracticeConsumerInfo {
   readonly killed: boolean;
 }
 
+/** A shorter wait for a commit does not distort the sampled rates. */
+const minBatchMs = 3_000;
+
 /** Converts a group's offsets and progress into one sample, indexed by partition number. */
 export function createLagSample(
   detail: GroupDetail,
@@ -78,7 +86,20 @@ export function createLagSample(
     }),
     lags: rows.map(({ progress }) => progress?.waiting),
     ages: rows.map(({ progress }) => progress && getAgeMs(progress)),
+    processedPerSecond: findBatchRate(rows.flatMap(({ progress }) => progress ?? [])),
   };
+}
+
+/** Returns the rate across whole batches, null if it is still unknown, and undefined without a backlog. */
+function findBatchRate(partitions: readonly PartitionProgress[]): number | null | undefined {
+  const pace = sumPaces(partitions);
+  if (pace !== undefined) return pace.processedPerSecond;
+  return partitions.some(mayBeInBatch) ? null : undefined;
+}
+
+function mayBeInBatch({ status, fact, oldestAgeMs = 0 }: PartitionProgress): boolean {
+  if (fact?.type === 'slowOrBlocked' || fact?.type === 'publishing') return true;
+  return status === 'reading' && fact?.type === 'received' && oldestAgeMs >= minBatchMs;
 }
 
 function findPartition({ partitions, progress }: GroupDetail, topic: string, partition: number) {
@@ -103,9 +124,12 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
   );
   const consumers = buildConsumerRows(detail, topic.name, names, rates, practice);
   const total = summarizeProgress(progress?.partitions.filter((item) => item.topic === topic.name) ?? []);
-  const idleCount = detail.members.filter(({ assignment }) =>
-    assignment.every((entry) => entry.partitions.length === 0),
-  ).length;
+  const totalRates =
+    total.pace === undefined
+      ? sumRates(rates)
+      : { producedPerSecond: total.pace.arrivingPerSecond, consumedPerSecond: total.pace.processedPerSecond };
+  const isRateHidden = samples.at(-1)?.processedPerSecond === null;
+  const hasOwners = detail.type !== 'share' && detail.members.length > 0;
   const ratedRows = partitions.map((row, index) => ({ ...row, ...(rates[index] ?? noRates) }));
   return {
     group: detail.groupId,
@@ -125,10 +149,10 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     partitions,
     consumers,
     ...toLagFields(total),
-    trend: computeLagTrend(sumRates(rates), total.waiting),
+    trend: computeLagTrend(isRateHidden ? noRates : totalRates, total.waiting),
     progress: progress === undefined ? null : toStatusText(progress, input.l10n),
     message: findNotableMessage(progress) ?? null,
-    pace: progress === undefined ? null : measurePace(progress, ratedRows, idleCount),
+    pace: progress === undefined ? null : measurePace(progress, ratedRows, hasOwners),
     sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,
     isLagRecorded: input.isLagRecorded,
     reset: since === Number.NEGATIVE_INFINITY,
@@ -245,7 +269,7 @@ function toLagFields(progress: Progress | undefined): LagFields {
 }
 
 function buildConsumerRows(
-  { members, type }: GroupDetail,
+  { members, type, progress }: GroupDetail,
   topic: string,
   names: ReadonlyMap<string, string>,
   rates: readonly PartitionRates[],
@@ -253,9 +277,13 @@ function buildConsumerRows(
 ): readonly ConsumerRow[] {
   // A share group does not report progress per consumer.
   const isShare = type === 'share';
+  const inTopic = progress?.partitions.filter((item) => item.topic === topic);
+  const measured = new Map(inTopic?.map((item) => [item.partition, item]));
   const rows = members.map((member): ConsumerRow => {
     const partitions = getAssignedPartitions(member, topic);
-    const consumed = sumRates(partitions.map((partition) => rates[partition] ?? noRates)).consumedPerSecond;
+    const batchRate = findBatchRate(partitions.flatMap((partition) => measured.get(partition) ?? []));
+    const sampled = sumRates(partitions.map((partition) => rates[partition] ?? noRates));
+    const consumed = batchRate === undefined ? sampled.consumedPerSecond : batchRate;
     return {
       name: names.get(member.memberId) ?? member.clientId,
       clientId: member.clientId,

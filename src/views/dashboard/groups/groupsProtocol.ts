@@ -232,13 +232,8 @@ export type GroupPace =
   | {
       readonly kind: 'fallingBehind';
       readonly partition: number;
-      /** null if the consumer is not a member, because it assigns its partitions itself. */
-      readonly consumer: string | null;
       readonly consumedPerSecond: number;
       readonly producedPerSecond: number;
-      /** The number of this topic's partitions that are assigned to the same consumer. */
-      readonly ownedByConsumer: number;
-      readonly idleConsumers: number;
     }
   | {
       readonly kind: 'catchingUp';

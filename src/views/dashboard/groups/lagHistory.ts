@@ -24,6 +24,8 @@ export interface LagSample {
   readonly lags: readonly (number | undefined)[];
   /** The ages of the oldest waiting messages, in milliseconds. */
   readonly ages: readonly (number | undefined)[];
+  /** Replaces the rate of `committed` during a backlog. It is null while a batch hides the rate. */
+  readonly processedPerSecond?: number | null | undefined;
   /** True if the time since the previous sample is no gap, because only the resolution is lower. */
   readonly isConnected?: boolean;
 }

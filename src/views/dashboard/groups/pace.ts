@@ -3,33 +3,39 @@ import { isPaused, type Progress } from '../../../cluster/diagnosis/progress/gro
 import type { GroupPace, PartitionRow } from '../dashboardProtocol.ts';
 import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 
-export type PacePartition = PartitionRates & Pick<PartitionRow, 'partition' | 'lag' | 'consumer'>;
+export type PacePartition = PartitionRates & Pick<PartitionRow, 'partition' | 'lag'>;
 
-/** Returns null if the rates are unknown, or if they add nothing to the status. */
+/**
+ * Returns null if the rates are unknown, or if they add nothing to the status.
+ * @param hasOwners true if members own the partitions. The progress model then describes their backlog.
+ */
 export function measurePace(
-  { status, isFine, fact }: Pick<Progress, 'status' | 'isFine'> & Partial<Pick<Progress, 'fact'>>,
+  {
+    status,
+    isFine,
+    fact,
+    pace,
+  }: Pick<Progress, 'status' | 'isFine' | 'pace'> & Partial<Pick<Progress, 'fact'>>,
   partitions: readonly PacePartition[],
-  idleConsumers: number,
+  hasOwners: boolean,
 ): GroupPace | null {
   if (status !== 'reading' && status !== 'caught-up') return null;
-  if (isPaused({ fact })) return null;
+  if (isPaused({ fact }) || pace !== undefined) return null;
   const total = sumRates(partitions);
   const { producedPerSecond, consumedPerSecond } = total;
   if (producedPerSecond === undefined || consumedPerSecond === undefined) return null;
-  const fallingBehind = findFallingBehind(partitions, idleConsumers);
-  if (fallingBehind !== undefined) return fallingBehind;
+  const fallingBehind = findFallingBehind(partitions);
+  if (fallingBehind !== undefined) return hasOwners ? null : fallingBehind;
   const lag = partitions.reduce((sum, partition) => sum + (partition.lag ?? 0), 0);
   if (computeLagTrend(total, lag).kind === 'falling') {
+    if (hasOwners) return null;
     const seconds = estimateSecondsToCatchUp(partitions);
     return { kind: 'catchingUp', seconds, consumedPerSecond, producedPerSecond };
   }
   return isFine && producedPerSecond > 0 ? { kind: 'keepingUp', producedPerSecond } : null;
 }
 
-function findFallingBehind(
-  partitions: readonly PacePartition[],
-  idleConsumers: number,
-): GroupPace | undefined {
+function findFallingBehind(partitions: readonly PacePartition[]): GroupPace | undefined {
   const rising = partitions.flatMap((row) => {
     const trend = computeLagTrend(row, row.lag ?? undefined);
     return trend.kind === 'rising' ? { row, perSecond: trend.perSecond } : [];
@@ -39,11 +45,8 @@ function findFallingBehind(
   return {
     kind: 'fallingBehind',
     partition: worst.partition,
-    consumer: worst.consumer,
     consumedPerSecond: worst.consumedPerSecond ?? 0,
     producedPerSecond: worst.producedPerSecond ?? 0,
-    ownedByConsumer: partitions.filter(({ consumer }) => consumer === worst.consumer).length,
-    idleConsumers,
   };
 }
 

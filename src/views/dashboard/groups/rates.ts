@@ -102,10 +102,18 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
           ? null
           : known.reduce((sum, lag) => sum + lag, 0),
       produced: sumPartitionRates(window, partitions, (point, partition) => point.ends[partition]),
-      consumed: sumPartitionRates(window, partitions, (point, partition) => point.committed[partition]),
+      consumed: getProcessedRate(window, partitions),
     });
   });
   return points;
+}
+
+function getProcessedRate(window: readonly LagSample[], partitions: readonly number[]): number | null {
+  const measured = window.at(-1)?.processedPerSecond;
+  if (measured !== undefined) return measured;
+  // The commit that ends a long batch would look like a burst of work.
+  const start = window.findLastIndex(({ processedPerSecond }) => processedPerSecond !== undefined) + 1;
+  return sumPartitionRates(window.slice(start), partitions, (point, partition) => point.committed[partition]);
 }
 
 function takeRateWindow(samples: readonly LagSample[]): readonly LagSample[] {

@@ -1,5 +1,7 @@
 /** Formats the progress of a group or a partition for the webview, which cannot import the model. */
+
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { describePace } from '../../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import type { GroupProgress, PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
@@ -11,10 +13,11 @@ export function toStatusText(
 ): StatusText {
   const { status, isFine } = progress;
   const note = isInStatusLine(progress) ? undefined : describeNote(progress, l10n);
+  const pace = 'groupId' in progress && progress.pace && describePace(progress.pace, l10n);
   return {
     status,
     label: describeStatus(progress, l10n),
-    note: note ?? '',
+    note: [note, pace].filter(Boolean).join(' '),
     isFine,
     isWarning: needsAttention(progress),
   };

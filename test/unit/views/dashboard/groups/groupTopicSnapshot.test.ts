@@ -58,11 +58,11 @@ describe('group snapshot', () => {
     );
   });
 
-  it('reports that partition 1 falls behind', () => {
-    assert.ok(snapshot.pace?.kind === 'fallingBehind');
-    assert.equal(snapshot.pace.partition, 1);
-    assert.equal(snapshot.pace.consumer, 'practice-3');
-    assert.equal(snapshot.pace.idleConsumers, 2);
+  it('shows the rate across whole batches instead of the sampled one', () => {
+    const pace = { processedPerSecond: 1.1, arrivingPerSecond: 0, catchUpMs: 100_000, advice: undefined };
+    const slow = sampleGroupTopicSnapshot({}, { pace });
+    assert.match(slow.progress?.note ?? '', /at 3\.3 messages\/s\. It catches up in about 2 min/);
+    assert.deepEqual([slow.pace, slow.trend.kind, slow.consumers[0]?.perSecond], [null, 'falling', 1.1]);
   });
 
   it('shows the waiting messages as lag, and has no time lag behind a marker', () => {
@@ -152,7 +152,16 @@ describe('createLagSample', () => {
       ages: [40, undefined, undefined],
       ends: [20_512, 77, undefined],
       committed: [20_500, undefined, undefined],
+      processedPerSecond: undefined,
     });
+  });
+
+  it('has no rate while a batch hides it', () => {
+    const fact = { type: 'slowOrBlocked', count: 50, isReceived: true, isOverdue: false } as const;
+    assert.equal(
+      createLagSample(withProgress(detail, { fact }), topic, new Map(), 5).processedPerSecond,
+      null,
+    );
   });
 
   it('measures a share group by its reported lag, not by its start offset', () => {
