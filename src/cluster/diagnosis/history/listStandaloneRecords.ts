@@ -2,12 +2,14 @@
  * Finds the consumers without a group in the history of deliveries. It runs only on request and stores
  * nothing. A connection that can belong to a group is omitted.
  */
+
 import { addTo } from '../../../base/multimap.ts';
 import { isHiddenTopic } from '../../../formats/naming/derivedTopics.ts';
 import type { GroupState } from '../clusterState.ts';
 import type { ConnectState } from '../connect/connectState.ts';
 import { parseConnectClientId } from '../connect/parseConnectClientId.ts';
 import { findRoleByClient } from '../connect/topicRole.ts';
+import type { ProcessState } from '../connections/connection.ts';
 import type { DeliveryRecorder } from './deliveryRecorder.ts';
 import type { RecordSource } from './groupRecord.ts';
 import type { Reader } from './reader.ts';
@@ -115,8 +117,8 @@ function groupByConsumer(all: readonly PartitionFetches[]): ReadonlyMap<string, 
   const consumers = new Map<string, PartitionFetches[]>();
   for (const fetches of all.toSorted((a, b) => a.reader.startedAt - b.reader.startedAt)) {
     const { client, connection } = fetches.reader;
-    const toKey = (index: number): string =>
-      `${index} ${connection.processState?.process.id} ${client.clientId}`;
+    const processState = connection.processState ?? inferProcess(fetches.reader, all);
+    const toKey = (index: number): string => `${index} ${processState?.process.id} ${client.clientId}`;
     let instance = 0;
     while (consumers.get(toKey(instance))?.some(({ reader }) => areParallel(reader, fetches.reader)))
       instance++;
@@ -124,6 +126,17 @@ function groupByConsumer(all: readonly PartitionFetches[]): ReadonlyMap<string, 
   }
   for (const fetches of consumers.values()) fetches.sort((a, b) => a.reader.activeAt - b.reader.activeAt);
   return consumers;
+}
+
+/** The process of a new connection is found later. Until then, it continues the one that stopped there. */
+function inferProcess(next: Reader, all: readonly PartitionFetches[]): ProcessState | undefined {
+  const previous = all.find(({ reader }) => {
+    const { processState } = reader.connection;
+    if (processState === undefined || processState.exitedAt !== undefined) return false;
+    if (reader.client.clientId !== next.client.clientId || areParallel(reader, next)) return false;
+    return reader.position === next.startOffset;
+  });
+  return previous?.reader.connection.processState;
 }
 
 /** One consumer never reads a partition on two connections to the same broker. */
