@@ -16,7 +16,6 @@ import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import { RegistryWatcher, schemasTopic } from '../../services/clusters/live/registryWatcher.ts';
 import type { ProgramNames } from '../../services/flow/programNames.ts';
-import { RisingLagTracker } from '../../views/dashboard/groups/risingLagTracker.ts';
 import { editFocus } from '../../views/dashboard/host/editFocus.ts';
 import type { AclsState } from '../../views/sidebar/aclItems.ts';
 import { expandedBrokersId } from '../../views/sidebar/brokerItems.ts';
@@ -59,7 +58,6 @@ interface ClusterSources {
 
 export class Explorer implements vscode.Disposable {
   readonly registry = new RegistryWatcher(() => this.#render());
-  readonly #risingLag = new RisingLagTracker();
   readonly #clients = new ClientWatcher();
   readonly #clusters: WindowClusters;
   readonly #live: LiveCluster;
@@ -367,7 +365,6 @@ export class Explorer implements vscode.Disposable {
       programs: this.#programs,
       failure: this.#live.failure,
       diagnosis: this.#findings.state,
-      risingLagGroups: this.#risingLag.update(snapshot),
       showInternal: this.#showInternal,
       streamsTopics: this.#streamsTopics,
       viewOptions: {

@@ -63,8 +63,6 @@ export interface ExplorerState {
   readonly showInternal: boolean;
   readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
-  /** The IDs of the groups whose lag is rising. */
-  readonly risingLagGroups?: ReadonlySet<string>;
   readonly activities: readonly RunningActivity[];
   /** The topics of the workspace that the user may not describe. */
   readonly deniedTopics?: readonly string[];

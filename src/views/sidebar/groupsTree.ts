@@ -31,8 +31,7 @@ export function groupsTree(
     failure,
     viewOptions,
     diagnosis,
-    risingLagGroups,
-  }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions' | 'diagnosis' | 'risingLagGroups'>,
+  }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions' | 'diagnosis'>,
   l10n: FormattingLocalizer,
 ): GroupsTree {
   if (snapshot === undefined) {
@@ -42,13 +41,9 @@ export function groupsTree(
   }
   const { groups, at } = snapshot;
   const arranged = arrangeGroups(groups, viewOptions);
-  const groupRows = arranged.visible.map((group) => {
-    const row = groupNode(group, l10n);
-    // Any other status is more important.
-    const isReading = group.progress?.isFine && group.progress.status === 'reading';
-    const isFallingBehind = isReading && risingLagGroups?.has(group.groupId);
-    return markGroupAge(isFallingBehind ? markFallingBehind(row, l10n) : row, snapshot, group, l10n);
-  });
+  const groupRows = arranged.visible.map((group) =>
+    markGroupAge(groupNode(group, l10n), snapshot, group, l10n),
+  );
   const rows = [...markFindings(groupRows, diagnosis.findings, l10n), ...moreNodes('groups', arranged, l10n)];
   const countText = rowCountText(arranged, l10n);
   const counted = arranged.focusCount === undefined ? groups : arranged.visible;
@@ -61,13 +56,6 @@ export function groupsTree(
     rows,
     description: groups.length === 0 ? '' : joinLabels([countText, ...countStatuses(counted, l10n)]),
   };
-}
-
-function markFallingBehind(row: TreeNode, l10n: FormattingLocalizer): TreeNode {
-  const status = l10n.t('falling behind');
-  const description = joinLabels([row.view.description, status]);
-  const accessibilityLabel = joinLabels([row.view.accessibilityLabel, status]);
-  return { ...row, view: { ...row.view, icon: 'arrow-up', description, accessibilityLabel } };
 }
 
 /** Returns, for example, `1 retrying` and `2 stopped`. */

@@ -81,7 +81,7 @@ export function hasData(lines: readonly string[]): boolean {
 export function listStuckGroups(lines: readonly string[]): readonly string[] {
   return lines
     .flatMap((line) => line.split('. '))
-    .filter((sentence) => /not committing/i.test(sentence))
+    .filter((sentence) => /not committing|slow or blocked/i.test(sentence))
     .flatMap((sentence) => sentence.match(/\w+-(?:live|batch|stuck|minute|late)[\w-]*/g) ?? []);
 }
 
