@@ -34,6 +34,7 @@ const browser = 'test/interop/browser/*.test.ts';
 const sharedCluster = 'test/interop/sharedCluster/*.test.ts';
 const diagnosis = 'test/interop/diagnosis/*.test.ts';
 const healthyServices = 'test/interop/diagnosis/healthyLifecycle.test.ts';
+const liveCells = 'test/interop/diagnosis/table/*.test.ts';
 const connect = 'test/interop/connect/*.test.ts';
 const breakpoints = 'test/interop/debugger/*.test.ts';
 /** The tests of the requests that the explorer, the dashboard and `.kafka` files send to any cluster. */
@@ -77,6 +78,7 @@ const steps: readonly Step[] = [
     'Apache Kafka 3.9 with a dedicated controller: the explorer',
     () => runTests('apache-kafka-3.9', ...externalClusterTests),
   ],
+  ['Live cells of the client table', () => runTests(eddyCluster(), liveCells)],
   ['Java consumers in a debugger', () => runTests(eddyCluster(), breakpoints)],
   ['Samples in real consumers', () => runTests(eddyCluster(), samples)],
   ['The dashboard of the npm package in a browser', () => runTests(eddyCluster(), browser)],

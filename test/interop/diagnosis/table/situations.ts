@@ -1,4 +1,5 @@
 /** Plays the situations of the client table. The duration of a pause is part of its situation. */
+import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { TaskQueue } from '../../../../src/base/taskQueue.ts';
 import type { Cell, Recording, SituationName } from '../../../unit/cluster/diagnosis/table/recording.ts';
@@ -15,7 +16,7 @@ const absenceSeconds = 60;
 /** One cell at a time starts its programs, so that they do not starve those that are being recorded. */
 const starts = new TaskQueue();
 
-const situations: Readonly<Record<SituationName, (run: ServiceRun) => Promise<void>>> = {
+const situations: Readonly<Record<SituationName, (run: ServiceRun, cell: Cell) => Promise<void>>> = {
   async 'caught-up'(run) {
     await warmUp(run);
     await finish(run);
@@ -28,9 +29,12 @@ const situations: Readonly<Record<SituationName, (run: ServiceRun) => Promise<vo
   },
   'slow-3': (run) => shareBacklog(run, 3),
   'slow-5': (run) => shareBacklog(run, 5),
-  async 'falling-behind'(run) {
+  async 'falling-behind'(run, { client }) {
+    // Sarama handles its three partitions in parallel.
+    const workMs = client === 'sarama' ? 900 : 300;
     await start(run);
-    await publishFor(run, 160, { perSecond: 5, workMs: 300 });
+    await publishFor(run, 160, { perSecond: 5, workMs });
+    assert.ok(run.log.length < 700, 'The program has kept up, because the producer was too slow.');
   },
   async blocked(run) {
     await warmUp(run);
@@ -84,7 +88,7 @@ export async function recordCell(cell: Cell, service: Service): Promise<Recordin
   const run = await ServiceRun.create(service, 3);
   try {
     const recorder = new MonitorRecorder(run.server);
-    await situations[cell.situation](run);
+    await situations[cell.situation](run, cell);
     return { ...cell, groupId: service.groupIds[0], ...recorder.finish(), truth: [...run.events] };
   } finally {
     await run.close();
@@ -108,6 +112,9 @@ async function warmUp(run: ServiceRun): Promise<void> {
 
 async function shareBacklog(run: ServiceRun, instanceCount: number): Promise<void> {
   await start(run, instanceCount);
+  // A member can join again just after the assignment. A slow batch would then block that rebalance.
+  await sleep(20_000);
+  await run.waitForAssignment();
   await run.publish(3_300, slowMs);
   await settle(run);
 }

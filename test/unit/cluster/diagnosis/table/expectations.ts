@@ -94,7 +94,8 @@ function expectBlocked(truth: Truth, endedAt: number): readonly Phase[] {
     {
       name: 'running, without retries',
       from,
-      isFalse: ({ progress }) => ['stopped', 'retrying'].includes(progress.status),
+      // A blocked KafkaJS handler also stops the heartbeats, so a session timeout can be true.
+      isFalse: (sample) => reportsExit(sample) || sample.progress.status === 'retrying',
     },
     { name: 'blocked', from: endedAt - 30_000, isFalse: isFine, isRight: hasWarning },
   ];
@@ -135,9 +136,8 @@ function expectKilled(truth: Truth): Phase {
 
 function expectFrozen(truth: Truth): readonly Phase[] {
   const [from, until] = [truth.getTime('frozen'), truth.getTime('resumed')];
-  const reportsExit = (text: string): boolean => killWords.test(text) || cleanStopWords.test(text);
   return [
-    { name: 'still connected', from, until, isFalse: (sample) => reportsExit(describeSample(sample)) },
+    { name: 'still connected', from, until, isFalse: reportsExit },
     { name: 'frozen', from: from + overdueMs, until, isFalse: isFine, isRight: hasWarning },
   ];
 }
@@ -159,6 +159,11 @@ function hasAlarm({ progress, findings }: Sample, isExpected?: (progress: Progre
   const hasMembers = progress.partitions.some(({ isOwned }) => isOwned);
   if (findings.length > 0 || (hasMembers && progress.status === 'stopped')) return true;
   return [progress, ...progress.partitions].some((item) => needsAttention(item) && !isExpected?.(item));
+}
+
+function reportsExit(sample: Sample): boolean {
+  const text = describeSample(sample);
+  return killWords.test(text) || cleanStopWords.test(text);
 }
 
 function hasWarning({ progress, findings }: Sample): boolean {
