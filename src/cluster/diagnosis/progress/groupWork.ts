@@ -44,8 +44,9 @@ export class GroupWork {
   }
 
   #addPace(work: MemberWork, groupLoad: number): void {
-    const { rate, partitions, initialLag, lag, quietMs } = work;
-    if (rate === undefined || !partitions[0]?.view.work?.isWorking) return;
+    const { partitions, initialLag, lag, quietMs } = work;
+    const rate = partitions[0]?.view.work?.rate;
+    if (rate === undefined) return;
     const { processedPerSecond, arrivingPerSecond } = rate;
     if (initialLag < 2 || (1_000 * initialLag) / processedPerSecond < minBacklogMs) return;
     const surplus = processedPerSecond - arrivingPerSecond;

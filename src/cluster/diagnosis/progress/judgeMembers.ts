@@ -45,7 +45,7 @@ function judgeOwner(
 ): Verdict {
   const { index, now } = membership;
   // A stored cluster restores its members. Those that have ended stay until their session expires.
-  if (view.source.reportsFetches && index.isUnseen(memberId)) return stopped({ type: 'notConnected' });
+  if (mayBeRestored(membership, view) && index.isUnseen(memberId)) return stopped({ type: 'notConnected' });
   // A static member keeps its partitions after it has left (KIP-848).
   const leave = index.findLeave(memberId);
   if (leave !== undefined) return stopped(findDepartureFact(membership, view, measurement, leave));
@@ -66,6 +66,12 @@ function judgeOwner(
   if (verdict.fact?.type === 'redelivered' || verdict.fact?.type === 'noLeader') return verdict;
   if (verdict.fact?.type === 'received') return { ...verdict, fact: { ...verdict.fact, isSilent: true } };
   return { ...verdict, isFine: false, fact: { type: 'silent', at } };
+}
+
+/** A classic rebalance removes absent dynamic members. A new member can own partitions before its SyncGroup. */
+function mayBeRestored({ group, hasRebalanced }: Membership, { source, owner }: PartitionView): boolean {
+  const hasJoined = hasRebalanced && group.kind === 'classic' && owner?.instanceId === undefined;
+  return source.reportsFetches && !hasJoined;
 }
 
 /** Between the two rounds of a cooperative rebalance, a moving partition has no owner (KIP-429). */

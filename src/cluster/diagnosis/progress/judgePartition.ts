@@ -61,9 +61,9 @@ export function judgePartition(view: PartitionView, measurement: Measurement): V
 /** Judges waiting messages whose commit is not overdue. */
 function judgeBacklog(view: PartitionView, measurement: Measurement): Verdict {
   const { advancedAt = -Infinity } = view.history;
-  const { isWorking, growingSince } = view.work ?? {};
+  const growingSince = view.work?.rate?.growingSince;
   const status = 'reading';
-  if (isWorking && growingSince !== undefined)
+  if (growingSince !== undefined)
     return { status, isFine: false, fact: { type: 'lagGrowing', at: growingSince } };
   if (isQueued(view) || view.source.now - advancedAt <= getAllowedDelayMs(view))
     return { status, isFine: true, fact: findLateStart(view, measurement) };
@@ -140,7 +140,7 @@ export function isQueued(view: PartitionView): boolean {
 }
 
 /** Returns true if the owner's work in other partitions does not explain the wait. */
-function isNeglected({ history: { wait } }: PartitionView): boolean {
+export function isNeglected({ history: { wait } }: PartitionView): boolean {
   if (wait === undefined) return false;
   if (wait.wasRetried || wait.restarts >= minLoopRestarts) return true;
   return (wait.overtaken?.count ?? 0) >= minOvertakes || (wait.queuedMs ?? 0) >= maxQueuedMs;

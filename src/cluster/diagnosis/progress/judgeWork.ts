@@ -1,6 +1,7 @@
 /** Decides whether a member with waiting messages is working. Its partitions are judged afterwards. */
+import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
 import type { ProgressFact } from './groupProgress.ts';
-import { getAllowedDelayMs, getMaxCommitDelayMs, maxCommitDelayMs } from './judgePartition.ts';
+import { getAllowedDelayMs, getMaxCommitDelayMs, isNeglected, maxCommitDelayMs } from './judgePartition.ts';
 import type { MeasuredPartition, PartitionView, WorkVerdict } from './measurePartition.ts';
 import type { MemberWork } from './memberWork.ts';
 
@@ -17,12 +18,19 @@ const batchTolerance = 2;
 export function judgeWork(work: MemberWork, view: PartitionView): WorkVerdict {
   const allowedMs = Math.max(getAllowedDelayMs(view), estimateBatchMs(work, view));
   const isOverdue = work.quietMs >= allowedMs;
+  const isWorking = work.hasCommitted && !isOverdue;
+  const isLimitedBySpeed = isWorking && !work.partitions.some(isHeldBack);
   return {
     allowedMs,
-    isWorking: work.hasCommitted && !isOverdue,
-    growingSince: work.rate?.growingSince,
+    isWorking,
+    rate: isLimitedBySpeed ? work.rate : undefined,
     fact: isOverdue ? (findOutput(work, view) ?? findPossibleBatch(work, view)) : undefined,
   };
+}
+
+/** Returns true if a faster consumer would not shorten the wait. */
+function isHeldBack({ view }: MeasuredPartition): boolean {
+  return view.history.wait !== undefined && (isNeglected(view) || isRetryName(view.history.topic));
 }
 
 /** Returns the time that the next batch may take, or 0 for a member that commits at short intervals. */

@@ -8,6 +8,7 @@ import type {
 } from '../clusterState.ts';
 import type { Reader } from '../history/reader.ts';
 import type { CommitInterval } from './commitInterval.ts';
+import type { CommitRate } from './commitRate.ts';
 import type { ProgressFact, Redelivery } from './groupProgress.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
 import type { MemberIndex } from './memberIndex.ts';
@@ -38,7 +39,8 @@ export interface WorkVerdict {
   /** The time that the member may take until its next commit in any partition. */
   readonly allowedMs: number;
   readonly isWorking: boolean;
-  readonly growingSince: number | undefined;
+  /** Set if the member is working, and only its speed causes its backlog. */
+  readonly rate: CommitRate | undefined;
   /** A possible harmless reason for an overdue commit. */
   readonly fact: ProgressFact | undefined;
 }

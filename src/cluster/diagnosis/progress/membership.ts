@@ -16,6 +16,8 @@ export interface Membership {
   readonly advancedAt: number;
   /** True if the group is empty, and a consumer has assigned one of its partitions to itself. */
   readonly isManual: boolean;
+  /** True if an update has seen a rebalance. */
+  readonly hasRebalanced: boolean;
 }
 
 /** Includes the assigned topics, because a subscription can be a pattern or a topology. */

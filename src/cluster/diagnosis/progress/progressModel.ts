@@ -56,6 +56,7 @@ interface GroupHistory {
   /** Exists only while messages wait. */
   work?: GroupWork | undefined;
   rebalancingSince?: number | undefined;
+  hasRebalanced?: boolean;
   emptySince?: number | undefined;
   /** The member that has sent the latest request. */
   lastMemberId?: string | undefined;
@@ -189,6 +190,7 @@ export class ProgressModel {
       members.length > 0 && members.every(({ memberId }) => this.members.findLeave(memberId) !== undefined);
     history.rebalancingSince =
       isRebalancing(group.state) && !haveAllLeft ? (history.rebalancingSince ?? source.now) : undefined;
+    history.hasRebalanced ||= history.rebalancingSince !== undefined;
     history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
     this.#adoptManualConsumers(source, history);
     learnCommitInterval(history, group, source.now);
@@ -199,6 +201,7 @@ export class ProgressModel {
       index: this.members,
       now: source.now,
       rebalancingSince: history.rebalancingSince,
+      hasRebalanced: history.hasRebalanced,
       lastDeparture: this.#findLastDeparture(history, source.now),
       topics: views.every(({ owner }) => owner !== undefined) ? undefined : findCurrentTopics(group),
       advancedAt: views.reduce((latest, view) => Math.max(latest, view.history.advancedAt ?? 0), 0),

@@ -102,6 +102,7 @@ for (const reportsFetches of [true, false])
       const backlog = start(0, 100);
       for (let step = 0; step < 8; step++) backlog.publish(0, 1).process(0, 1, 2);
       assert.match(summarize(backlog.wait(0)), /^not-committing 100 orders-1: /);
+      assert.equal(backlog.publish(0, 1).wait(1).partitions[0]?.pace, undefined);
     });
 
     it('is still reported after a single commit in another partition', () => {
