@@ -16,8 +16,8 @@ import {
   type GroupProgress,
   isUnsubscribed,
   type PartitionProgress,
-  summarizeProgress,
 } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import { printError, type TerminalInfo } from '../common/output.ts';
 import { type Cell, formatCount, formatTable, formatTimeSpan } from '../common/table.ts';
 

@@ -3,7 +3,8 @@
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { describePace } from '../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
-import { compareProgress, type GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { compareProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 
 const maxListedGroups = 20;
 

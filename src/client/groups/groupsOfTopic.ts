@@ -6,8 +6,8 @@ import {
   type GroupProgress,
   isUnsubscribed,
   type PartitionProgress,
-  summarizeProgress,
 } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../model.ts';
 

@@ -10,11 +10,8 @@ import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
-import {
-  findIdleReason,
-  type Progress,
-  summarizeProgress,
-} from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { findIdleReason, type Progress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import { NameLinter } from '../../formats/naming/nameLinter.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
 import { findNearestConfig, toLintConfig } from '../../services/lint/namingConfig.ts';

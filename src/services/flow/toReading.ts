@@ -1,10 +1,7 @@
 /** Selects the progress of one subscription from the progress model's results. */
-import {
-  compareProgress,
-  type GroupProgress,
-  summarizeProgress,
-} from '../../cluster/diagnosis/progress/groupProgress.ts';
+import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { findNotableMessage, needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
+import { compareProgress, summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type { FlowProblem, FlowReading } from './flowGraph.ts';
 import { compareIds } from './flowIds.ts';
 import type { Subscription } from './subscriptions.ts';

@@ -1,7 +1,7 @@
 /** Finds the retry and dead-letter topics whose folding would hide a reader or a warning. */
 import { addTo } from '../../base/multimap.ts';
-import { summarizeProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
+import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type { DerivedTopic } from '../../formats/naming/derivedTopics.ts';
 import type { CodeIndex } from './codeIndex.ts';
 import { type Owner, toOwner } from './owner.ts';

@@ -6,7 +6,7 @@ import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
-import { summarizeProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import { readExpectation } from '../../formats/kafkaFile/expectation.ts';
 import { findProperty, type KafkaFile } from '../../formats/kafkaFile/syntax.ts';
 import { createBlockScope } from '../../formats/kafkaFile/variables/scope.ts';

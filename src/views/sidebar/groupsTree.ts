@@ -4,7 +4,7 @@
  */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { describeNotableStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
-import { compareProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { compareProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
 import type { ExplorerState } from './clusterTree.ts';
 import { markFindings } from './findingItems.ts';

@@ -4,7 +4,8 @@ import { formatPartition, type GroupState, listSubscribedTopics } from '../clust
 import { isElectionGroup } from '../isElectionGroup.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import { describeNote } from './describeProgress.ts';
-import { type GroupProgress, type PartitionProgress, summarizeProgress } from './groupProgress.ts';
+import type { GroupProgress, PartitionProgress } from './groupProgress.ts';
+import { summarizeProgress } from './summarizeProgress.ts';
 
 const maxListedPartitions = 10;
 

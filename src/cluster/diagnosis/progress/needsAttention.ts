@@ -2,7 +2,6 @@
 
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import {
-  compareProgress,
   findIdleReason,
   type GroupProgress,
   isAbruptDeparture,
@@ -11,6 +10,7 @@ import {
   isUnsubscribed,
   type Progress,
 } from './groupProgress.ts';
+import { compareProgress } from './summarizeProgress.ts';
 
 /**
  * Returns true if the views show a warning. A group that was stopped, is rebalancing or is about to commit is

@@ -19,12 +19,7 @@ import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
 import { AddedPartitions } from './addedPartitions.ts';
 import { CommitInterval } from './commitInterval.ts';
-import {
-  type GroupProgress,
-  isUnsubscribed,
-  type PartitionProgress,
-  summarizeProgress,
-} from './groupProgress.ts';
+import { type GroupProgress, isUnsubscribed, type PartitionProgress } from './groupProgress.ts';
 import { GroupWork } from './groupWork.ts';
 import { isOwnChangelog } from './isOwnChangelog.ts';
 import { judgeIdleGroup, judgeMembers } from './judgeMembers.ts';
@@ -37,6 +32,7 @@ import { findCurrentTopics, type Membership } from './membership.ts';
 import { OutputIndex } from './outputIndex.ts';
 import { PartitionHistory } from './partitionHistory.ts';
 import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
+import { summarizeProgress } from './summarizeProgress.ts';
 
 /** A partition in which a message waits for a group, with the observations behind its progress. */
 export interface WaitingPartition extends PartitionView {

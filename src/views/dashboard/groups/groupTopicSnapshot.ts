@@ -10,13 +10,10 @@ import { defaultSessionTimeoutMs } from '../../../client/consume/groupReader.ts'
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../../client/model.ts';
-import {
-  type PartitionProgress,
-  type Progress,
-  summarizeProgress,
-} from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import type { PartitionProgress, Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { findNotableMessage } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import { sumPaces } from '../../../cluster/diagnosis/progress/pace.ts';
+import { summarizeProgress } from '../../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type {
   ConsumerRow,
   GroupEvent,

@@ -2,11 +2,9 @@
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
 import { describeNote } from '../../../../src/cluster/diagnosis/progress/describeProgress.ts';
-import {
-  compareProgress,
-  type GroupProgress,
-} from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import type { GroupProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../../../src/cluster/diagnosis/progress/needsAttention.ts';
+import { compareProgress } from '../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import { OtherKafka } from './otherKafka.ts';
 
 function createKafka(changes: Partial<OtherKafka> = {}): OtherKafka {

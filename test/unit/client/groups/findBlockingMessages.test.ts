@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict';
 import { findBlockingMessages } from '../../../../src/client/groups/findBlockingMessages.ts';
-import {
-  type PartitionProgress,
-  summarizeProgress,
-} from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import type { PartitionProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import { withProgress } from '../../views/dashboard/withProgress.ts';
 import { FakeGroupService } from './fakeGroupService.ts';
 

@@ -1,8 +1,6 @@
 /** Builds inputs for the tests of the flow graph. */
-import {
-  type PartitionProgress,
-  summarizeProgress,
-} from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import type { PartitionProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import type { FlowGraph, ServiceNode, TopicNode } from '../../../../src/services/flow/flowGraph.ts';
 import type {
   FlowCluster,

@@ -1,6 +1,6 @@
 /** Tests which message a reading points to. */
 import assert from 'node:assert/strict';
-import { summarizeProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import { buildFlowGraph } from '../../../../src/services/flow/buildFlowGraph.ts';
 import { createGroup, createInput } from './flowSamples.ts';
 

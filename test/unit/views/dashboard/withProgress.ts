@@ -1,9 +1,7 @@
 /** Builds the progress of groups for the tests of the views that format it. */
 import type { GroupDetail } from '../../../../src/client/model.ts';
-import {
-  type PartitionProgress,
-  summarizeProgress,
-} from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import type { PartitionProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 
 /** By default, the group is fine, and its waiting messages equal its lag. */
 export function withProgress(group: GroupDetail, change: Partial<PartitionProgress> = {}): GroupDetail {

@@ -6,11 +6,11 @@ import {
 } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import type { PartitionInfo, TopicInfo } from '../../../../src/client/model.ts';
-import {
-  type GroupProgress,
-  type PartitionProgress,
-  summarizeProgress,
+import type {
+  GroupProgress,
+  PartitionProgress,
 } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import type { ClusterSnapshot } from '../../../../src/services/clusters/live/clusterSnapshot.ts';
 import type { BlockedPartition } from '../../../../src/services/clusters/live/openTransactions.ts';
 

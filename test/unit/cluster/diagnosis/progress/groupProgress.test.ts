@@ -11,18 +11,20 @@ import {
   formatList,
 } from '../../../../../src/cluster/diagnosis/progress/findObstacle.ts';
 import {
-  compareProgress,
   findIdleReason,
   type GroupProgress,
   type PartitionProgress,
   type ProgressFact,
   type ProgressStatus,
-  summarizeProgress,
 } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import {
   findNotableMessage,
   needsAttention,
 } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
+import {
+  compareProgress,
+  summarizeProgress,
+} from '../../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import { fakeGroup, fakeMember } from '../fakeCluster.ts';
 
 const orders = { topic: 'orders', partition: 0 };
