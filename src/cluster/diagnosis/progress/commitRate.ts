@@ -13,6 +13,7 @@ export interface CommitStep {
 export interface CommitRate {
   readonly processedPerSecond: number;
   readonly arrivingPerSecond: number;
+  readonly durationMs: number;
   readonly longestQuietMs: number;
   /** Set if messages have been arriving faster than the member processes them. */
   readonly growingSince: number | undefined;
@@ -49,6 +50,7 @@ export function measureCommitRate(steps: readonly CommitStep[]): CommitRate | un
   return {
     processedPerSecond,
     arrivingPerSecond,
+    durationMs,
     longestQuietMs: Math.max(...steps.map(({ quietMs }) => quietMs)),
     growingSince: isGrowing ? steps[0]?.startedAt : undefined,
   };

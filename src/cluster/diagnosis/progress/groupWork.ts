@@ -7,7 +7,7 @@ import { ScalingAdvisor } from './scalingAdvisor.ts';
 
 /** A smaller backlog is normal between two commits. */
 const minBacklogMs = 3_000;
-/** A member that catches up sooner needs no help. */
+/** Advice needs a backlog that has lasted this long, and will last as long again. */
 const minAdvisedMs = 10_000;
 /** A smaller difference between the rates gives no usable estimate. */
 const minSurplusShare = 0.05;
@@ -48,14 +48,15 @@ export class GroupWork {
     const rate = partitions[0]?.view.work?.rate;
     if (rate === undefined) return;
     const { processedPerSecond, arrivingPerSecond } = rate;
-    if (initialLag < 2 || (1_000 * initialLag) / processedPerSecond < minBacklogMs) return;
+    if ((1_000 * initialLag) / processedPerSecond < minBacklogMs) return;
     const surplus = processedPerSecond - arrivingPerSecond;
     // The lag includes the processed part of the current batch.
     const remaining = Math.max(1, lag - (processedPerSecond * quietMs) / 1_000);
     const isCatchingUp = surplus > minSurplusShare * processedPerSecond;
     const catchUpMs = isCatchingUp ? (1_000 * remaining) / surplus : undefined;
     const needsHelp = catchUpMs === undefined || catchUpMs >= minAdvisedMs;
-    const advice = needsHelp ? this.#advisor.advise(work, groupLoad) : undefined;
+    const isSettled = rate.durationMs >= minAdvisedMs;
+    const advice = needsHelp && isSettled ? this.#advisor.advise(work, groupLoad) : undefined;
     for (const { view, measurement } of partitions) {
       if (!measurement.waiting?.count) continue;
       const share = measurement.waiting.count / lag;

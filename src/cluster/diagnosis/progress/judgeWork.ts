@@ -13,13 +13,16 @@ const maxMessageMs = 5_000;
 const intervalMarginMs = 8_000;
 /** A batch may take this much longer than the measured rate predicts. */
 const batchTolerance = 2;
+/** Fewer messages also wait for a consumer that keeps up. */
+const minBacklogSize = 10;
 
 /** @param view any partition of the member */
 export function judgeWork(work: MemberWork, view: PartitionView): WorkVerdict {
   const allowedMs = Math.max(getAllowedDelayMs(view), estimateBatchMs(work, view));
   const isOverdue = work.quietMs >= allowedMs;
   const isWorking = work.hasCommitted && !isOverdue;
-  const isLimitedBySpeed = isWorking && !work.partitions.some(isHeldBack);
+  const isLimitedBySpeed =
+    isWorking && work.initialLag >= minBacklogSize && !work.partitions.some(isHeldBack);
   return {
     allowedMs,
     isWorking,

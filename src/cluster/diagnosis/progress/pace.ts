@@ -13,7 +13,7 @@ export interface Pace {
   readonly arrivingPerSecond: number;
   /** The time that the slowest member needs. Undefined if it does not catch up at these rates. */
   readonly catchUpMs: number | undefined;
-  /** Undefined if the member catches up soon. */
+  /** Undefined if the member catches up soon, or has only just fallen behind. */
   readonly advice: ScalingAdvice | undefined;
 }
 

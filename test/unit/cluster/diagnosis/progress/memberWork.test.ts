@@ -127,7 +127,8 @@ for (const reportsFetches of [true, false])
 
 describe('A backlog', () => {
   it('in one partition is not helped by consumers, and with one key not by partitions either', () => {
-    const advise = (keyCount: number) => showPace(new Backlog([10, 300, 10], { keyCount }).process(1, 20, 5));
+    const advise = (keyCount: number) =>
+      showPace(new Backlog([10, 300, 10], { keyCount }).process(1, 20, 10));
     assert.match(advise(1), /One key in orders-1/);
     assert.match(advise(2), /Most of the lag is in orders-1/);
   });

@@ -49,7 +49,7 @@ export function listPhases(
     case 'slow-1':
     case 'slow-3':
     case 'slow-5':
-      return [healthyUntil(endedAt), expectSlow(samples), fine];
+      return [healthyUntil(endedAt), expectSlow(samples, truth, situation === 'slow-1'), fine];
     case 'falling-behind':
       return [
         { name: 'working', isFalse: (sample) => hasAlarm(sample, isFallingBehind) },
@@ -78,14 +78,27 @@ export function listPhases(
 }
 
 /** Before the first commit, a slow batch and a blocked handler can look the same. */
-function expectSlow(samples: readonly Sample[]): Phase {
+function expectSlow(samples: readonly Sample[], truth: Truth, isAlone: boolean): Phase {
   const behind = samples.filter(({ progress: { waiting = 0 } }) => waiting > 0);
   const until = behind.at(-1)?.at ?? 0;
   const firstCommit = behind.find(({ progress }) => progress.partitions.some(({ from = 0 }) => from > 0));
   const knownAt = (firstCommit?.at ?? until) + noticeMs;
   // If the whole backlog is one batch, all of it counts, so the cell can remain unknown.
   const from = knownAt < until ? knownAt : (behind[0]?.at ?? 0);
-  return { name: 'working through a backlog', from, until, isRight: isFine };
+  const remedy = isAlone ? 'addConsumers' : 'addPartitions';
+  return {
+    name: 'working through a backlog',
+    from,
+    until,
+    isFalse: ({ progress }) => (progress.pace?.advice?.type ?? remedy) !== remedy,
+    isRight: (sample) => isFine(sample) && hasTrueRate(sample, truth),
+  };
+}
+
+/** Allows an error of a third, compared with the program's log of the last ten seconds. */
+function hasTrueRate({ at, progress }: Sample, truth: Truth): boolean {
+  const perSecond = (truth.countEvents('handled', at) - truth.countEvents('handled', at - 10_000)) / 10;
+  return Math.abs((progress.pace?.processedPerSecond ?? 0) - perSecond) <= perSecond / 3;
 }
 
 function expectBlocked(truth: Truth, endedAt: number): readonly Phase[] {
