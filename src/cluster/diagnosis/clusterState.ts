@@ -123,7 +123,9 @@ export function isApplicationGroup({ members }: GroupState): boolean {
 }
 
 export function listSubscribedTopics({ members }: Pick<GroupState, 'members'>): readonly string[] {
-  return [...new Set(members.flatMap(({ subscription }) => subscription))];
+  const topics = new Set<string>();
+  for (const { subscription } of members) for (const topic of subscription) topics.add(topic);
+  return [...topics];
 }
 
 /** Returns a name that identifies the member. Only a classic member ID starts with the client ID. */

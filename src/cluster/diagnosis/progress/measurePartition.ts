@@ -87,7 +87,8 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
     deliveries.isAmbiguous ? undefined : next,
   ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
   advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
-  return { range, from, waiting, redeliveries, ...deliveries };
+  const { position, isAmbiguous } = deliveries;
+  return { range, from, waiting, redeliveries, start: deliveries.start, position, isAmbiguous };
 }
 
 /** Returns true if the owner is disconnected, or waits for the other members in a rebalance. */

@@ -4,15 +4,8 @@
  */
 
 import { BoundedMap } from '../../../base/boundedMap.ts';
-import { addTo } from '../../../base/multimap.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
-import {
-  formatPartition,
-  type GroupState,
-  listSubscribedTopics,
-  type MemberState,
-  type ProgressSource,
-} from '../clusterState.ts';
+import { formatPartition, type GroupState, type MemberState, type ProgressSource } from '../clusterState.ts';
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
@@ -25,6 +18,7 @@ import { isOwnChangelog } from './isOwnChangelog.ts';
 import { judgeIdleGroup, judgeMembers } from './judgeMembers.ts';
 import type { Verdict } from './judgePartition.ts';
 import { judgePause } from './judgePause.ts';
+import { listUnreadViews } from './listUnreadViews.ts';
 import { findManualConsumer, hasManualConsumer } from './manualConsumer.ts';
 import { type Measurement, measurePartition, type PartitionView } from './measurePartition.ts';
 import { type Departure, MemberIndex } from './memberIndex.ts';
@@ -59,6 +53,8 @@ interface GroupHistory {
   /** The client ID of the latest commit, which identifies a consumer that assigns its partitions itself. */
   committerId?: string;
 }
+
+type Offsets = Map<PartitionHistory, GroupState['offsets'][number]>;
 
 const maxGroups = 20_000;
 const rebalancingStates: ReadonlySet<string> = new Set([
@@ -165,7 +161,7 @@ export class ProgressModel {
       if (known !== undefined) known.nonMemberRead = { clientId: client.clientId, at };
       return;
     }
-    const history = this.#getPartition(groupId, activity, offset);
+    const history = getHistory(this.#getGroup(groupId).partitions, groupId, activity, offset);
     history.setCommitted(offset, at);
     history.commits.add(offset, at);
     history.hasStartedWithoutCommit ||= offset === undefined;
@@ -189,7 +185,6 @@ export class ProgressModel {
     history.hasRebalanced ||= history.rebalancingSince !== undefined;
     history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
     this.#adoptManualConsumers(source, history);
-    learnCommitInterval(history, group, source.now);
     history.addedPartitions.resetIfUnused(group);
     const views = this.#listViews(source, group);
     const membership: Membership = {
@@ -203,24 +198,27 @@ export class ProgressModel {
       advancedAt: views.reduce((latest, view) => Math.max(latest, view.history.advancedAt ?? 0), 0),
       isManual: members.length === 0 && views.some(hasManualConsumer),
     };
-    const measurements = [...views, ...listUnreadViews(source, group, views)].map((view) => ({
+    const unread = isRebalancing(group.state) ? [] : listUnreadViews(source, group, views);
+    const measurements = [...views, ...unread].map((view) => ({
       view,
       measurement: measurePartition(view, this.members),
     }));
     const hasWork = group.kind !== 'share' && views.some((view) => view.owner && view.history.wait);
     history.work = hasWork ? (history.work ?? new GroupWork()) : undefined;
     history.work?.update(measurements, source.now);
-    const partitions = measurements.flatMap(({ view, measurement }) => {
+    const partitions: PartitionProgress[] = [];
+    for (const { view, measurement } of measurements) {
       const verdict = judgePause(membership, view, judgeMembers(membership, view, measurement));
       recordVerdict(view.history, verdict);
       if (isUnsubscribed(verdict)) {
         view.history.consumer = undefined;
-        if (view.history.committed === undefined) return [];
-      } else if (view.history.wait !== undefined) waitingPartitions.push({ measurement, ...view });
+        if (view.history.committed === undefined) continue;
+      } else if (view.history.wait !== undefined)
+        waitingPartitions.push(Object.assign(view, { measurement }));
       const measured = toPartitionProgress(view, measurement, verdict);
-      return history.addedPartitions.markSkip(view, measurement, measured);
-    });
-    const progress = { groupId, ...summarizeProgress(partitions), partitions };
+      partitions.push(history.addedPartitions.markSkip(view, measurement, measured));
+    }
+    const progress = Object.assign(summarizeProgress(partitions), { groupId, partitions });
     const idleCount = members.filter(({ assignment }) => assignment.length === 0).length;
     if (partitions.length === 0 || (members.length > 0 && idleCount === members.length))
       return { ...progress, ...judgeIdleGroup(membership), subject: undefined };
@@ -251,20 +249,17 @@ export class ProgressModel {
   #listViews(source: ProgressSource, group: GroupState): readonly PartitionView[] {
     const { groupId, members, state } = group;
     const { partitions, committerId, commitInterval } = this.#getGroup(groupId);
-    const offsets = new Map(group.offsets.map((item) => [formatPartition(item), item]));
-    const owners = new Map<string, MemberState>();
-    for (const item of group.offsets) this.#getPartition(groupId, item, item.offset);
-    for (const member of members) {
-      for (const partition of member.assignment) {
-        owners.set(formatPartition(partition), member);
-        this.#getPartition(groupId, partition, undefined);
-      }
-    }
+    const offsets: Offsets = new Map();
+    const owners = new Map<PartitionHistory, MemberState>();
+    for (const item of group.offsets) offsets.set(getHistory(partitions, groupId, item, item.offset), item);
+    for (const member of members)
+      for (const item of member.assignment) owners.set(getHistory(partitions, groupId, item), member);
+    learnCommitInterval(commitInterval, members, offsets, source.now);
     const hasLeft = (memberId: string): boolean => !members.some((member) => member.memberId === memberId);
     const isSettled = members.length > 0 && !isRebalancing(state);
     const views: PartitionView[] = [];
     for (const [key, history] of partitions) {
-      const [owner, offset] = [owners.get(key), offsets.get(key)];
+      const [owner, offset] = [owners.get(history), offsets.get(history)];
       // A consumer that has left without a commit still has messages waiting, unless its offsets were
       // deleted.
       const isAbandoned =
@@ -310,14 +305,20 @@ export class ProgressModel {
       addedPartitions: new AddedPartitions(),
     }));
   }
+}
 
-  #getPartition(groupId: string, partition: TopicPartition, committed: number | undefined): PartitionHistory {
-    const { partitions } = this.#getGroup(groupId);
-    const key = formatPartition(partition);
-    const history = partitions.get(key) ?? new PartitionHistory(groupId, partition, committed);
-    partitions.set(key, history);
-    return history;
-  }
+function getHistory(
+  partitions: GroupHistory['partitions'],
+  groupId: string,
+  partition: TopicPartition,
+  committed?: number,
+): PartitionHistory {
+  const key = formatPartition(partition);
+  const known = partitions.get(key);
+  if (known !== undefined) return known;
+  const history = new PartitionHistory(groupId, partition, committed);
+  partitions.set(key, history);
+  return history;
 }
 
 function recordVerdict({ wait }: PartitionHistory, { status, fact }: Verdict): void {
@@ -327,48 +328,17 @@ function recordVerdict({ wait }: PartitionHistory, { status, fact }: Verdict): v
 }
 
 /** A wait that has ended after a restart or an offset reset does not show the interval. */
-function learnCommitInterval(history: GroupHistory, { members, offsets }: GroupState, now: number): void {
-  const memberIds = new Set(members.map(({ memberId }) => memberId));
-  for (const item of offsets) {
-    const { wait, consumer } = history.partitions.get(formatPartition(item)) ?? {};
-    if (wait === undefined || consumer === undefined || item.offset <= wait.from) continue;
-    const wasMember = wait.initialMembers.some(({ memberId }) => memberId === consumer.memberId);
-    if (wasMember && memberIds.has(consumer.memberId)) history.commitInterval.add(wait, now);
+function learnCommitInterval(
+  interval: CommitInterval,
+  members: readonly MemberState[],
+  offsets: Offsets,
+  now: number,
+): void {
+  for (const [{ wait, consumer }, { offset }] of offsets) {
+    if (wait === undefined || consumer === undefined || offset <= wait.from) continue;
+    const isConsumer = ({ memberId }: MemberState): boolean => memberId === consumer.memberId;
+    if (wait.initialMembers.some(isConsumer) && members.some(isConsumer)) interval.add(wait, now);
   }
-}
-
-/**
- * Returns the partitions of the group's topics that `views` omits, unless they are known to be empty. They
- * have neither an owner nor a commit, so their lag depends on the `auto.offset.reset` of a future owner.
- */
-function listUnreadViews(
-  source: ProgressSource,
-  group: GroupState,
-  views: readonly PartitionView[],
-): readonly PartitionView[] {
-  const listedByTopic = new Map<string, number[]>();
-  for (const { history } of views) addTo(listedByTopic, history.topic, history.partition);
-  const unread: PartitionView[] = [];
-  for (const topic of listExpectedTopics(group, views)) {
-    const listed = new Set(listedByTopic.get(topic));
-    const count = source.countPartitions(topic);
-    for (let partition = 0; partition < count; partition++) {
-      if (listed.has(partition)) continue;
-      const range = source.getRange({ topic, partition });
-      if (range !== undefined && range.end <= range.start) continue;
-      const history = new PartitionHistory(group.groupId, { topic, partition }, undefined);
-      unread.push({ source, group, history, owner: undefined, readers: [], reportedLag: undefined });
-    }
-  }
-  return unread;
-}
-
-/** Returns the topics of which the group should read every partition. */
-function listExpectedTopics(group: GroupState, views: readonly PartitionView[]): Iterable<string> {
-  if (isRebalancing(group.state)) return [];
-  if (group.members.length > 0)
-    return listSubscribedTopics(group).filter((topic) => !isOwnChangelog(group, topic));
-  return views.some(hasManualConsumer) ? [] : new Set(views.map(({ history }) => history.topic));
 }
 
 function toPartitionProgress(
@@ -381,7 +351,9 @@ function toPartitionProgress(
   return {
     topic: history.topic,
     partition: history.partition,
-    ...verdict,
+    status: verdict.status,
+    isFine: verdict.isFine,
+    fact: verdict.fact,
     waiting: waiting?.count,
     isApproximate: waiting?.isApproximate ?? false,
     oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),

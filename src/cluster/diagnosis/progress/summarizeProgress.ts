@@ -22,11 +22,11 @@ export function summarizeProgress(
 ): Omit<GroupProgress, 'groupId' | 'partitions'> {
   const current = all.filter((partition) => !isUnsubscribed(partition));
   const partitions = current.length > 0 ? current : all;
-  const counts = partitions.flatMap(({ waiting }) => waiting ?? []);
+  const counts = partitions.map(({ waiting }) => waiting).filter((count) => count !== undefined);
   const total = counts.reduce((sum, count) => sum + count, 0);
   // A partial sum is a useful lower bound, unless it is 0.
   const isKnown = total > 0 || (counts.length > 0 && counts.length === partitions.length);
-  const ages = partitions.flatMap(({ oldestAgeMs }) => oldestAgeMs ?? []);
+  const ages = partitions.map(({ oldestAgeMs }) => oldestAgeMs).filter((age) => age !== undefined);
   // A partition without an owner does not matter while nothing waits there.
   const relevant = partitions.filter(({ status, waiting }) => status !== 'unassigned' || waiting !== 0);
   const sorted = (relevant.length > 0 ? relevant : partitions).toSorted(compareProgress);
