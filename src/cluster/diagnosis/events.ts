@@ -71,7 +71,7 @@ export interface FetchCompleted extends ClientEvent {
 }
 
 /**
- * A fetch session (KIP-227) has started or ended. The start is reported only for clients that are known to end
+ * A fetch session (KIP-227) has started or ended. The start is reported only for clients that end
  * their sessions in `close()`.
  */
 interface FetchSessionChanged extends ClientEvent {

@@ -32,7 +32,7 @@ interface ExpectedRepeat {
 }
 
 const maxOtherCommitters = 8;
-/** These clients handle a batch before they fetch again, so their session can expire without another fetch. */
+/** These clients fetch again only after a batch, so their session can expire without another fetch. */
 const sequentialFamilies: readonly ClientFamily[] = ['kafkajs', 'eddy'];
 
 export class DeliveryRecorder {
@@ -222,7 +222,7 @@ export class DeliveryRecorder {
     if (!isFailing) this.#seek = undefined;
   }
 
-  /** A consumer that resumes after its session timeout fetches once more, and usually discards the response. */
+  /** A consumer that resumes after its session timeout fetches again, and often discards the response. */
   #setTaken(until: number): void {
     const member = this.#claim?.member;
     if (member?.removal === undefined && !member?.isDropped) this.#takenUntil = until;
