@@ -33,7 +33,7 @@ describe('a consumer without a group in the flow graph', () => {
       graph.edges.map(({ isSeen, readers }) => [isSeen, readers]),
       [[true, [exited]]],
     );
-    assert.equal(findService(graph, 'labeller').processState, 'exited');
+    assert.equal(findService(graph, 'labeller')?.processState, 'exited');
   });
 
   it('shows a tool only while it is connected', () => {
