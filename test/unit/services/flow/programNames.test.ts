@@ -59,7 +59,7 @@ describe('the names of programs', () => {
     const { names } = createNames();
     names.update(undefined);
     const event = { type: 'fastRejoin', groupId: 'invoices', at: 0, clientId: 'shop', savedMs: 1 } as const;
-    const { events } = buildGroupTimeline([{ type: 'group', event }], names);
+    const { events } = buildGroupTimeline([{ type: 'group', at: 0, event }], names);
     assert.partialDeepStrictEqual(events, [{ name: 'billing' }]);
     assert.equal(names.findMember('shop-1'), 'billing');
   });
