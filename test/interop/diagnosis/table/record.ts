@@ -7,6 +7,7 @@ import '../../../kafkaJsWarning.ts';
 import {
   type Cell,
   formatCell,
+  type Recording,
   selectCells,
   writeRecording,
 } from '../../../unit/cluster/diagnosis/table/recording.ts';
@@ -19,19 +20,24 @@ const folder = await mkdtemp(join(tmpdir(), 'eddy-table-'));
 try {
   for (const client of new Set(selected.map((cell) => cell.client))) {
     const service = await buildSorter(client, folder);
-    await Promise.all(selected.filter((cell) => cell.client === client).map((cell) => record(cell, service)));
+    const column = selected.filter((cell) => cell.client === client);
+    const recordings = await Promise.all(column.map((cell) => record(cell, service)));
+    // Writing blocks this thread, which also runs the brokers, so it waits for the last cell.
+    for (const recording of recordings) if (recording !== undefined) writeRecording(recording);
   }
 } finally {
   await rm(folder, { recursive: true, force: true, maxRetries: 3 });
 }
 process.exit();
 
-async function record(cell: Cell, service: Service): Promise<void> {
+async function record(cell: Cell, service: Service): Promise<Recording | undefined> {
   try {
-    writeRecording(await recordCell(cell, service));
+    const recording = await recordCell(cell, service);
     console.log(`Recorded ${formatCell(cell)}.`);
+    return recording;
   } catch (error) {
     console.error(`Could not record ${formatCell(cell)}: ${errorMessage(error)}`);
     process.exitCode = 1;
+    return undefined;
   }
 }

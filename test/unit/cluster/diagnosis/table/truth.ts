@@ -10,8 +10,13 @@ export class Truth {
   readonly #events = new Map<ServiceEvent['type'], ServiceEvent[]>();
   readonly #handledTimes = new Map<string | undefined, number[]>();
 
-  constructor({ truth }: Recording) {
-    for (const event of truth) addTo(this.#events, event.type, event);
+  constructor(recording: Recording) {
+    const appendTimes = indexAppendTimes(recording);
+    for (const event of recording.truth) {
+      const appendedAt = event.type === 'published' ? appendTimes.get(event.key) : undefined;
+      addTo(this.#events, event.type, { ...event, at: appendedAt ?? event.at });
+    }
+    this.#events.get('published')?.sort((a, b) => a.at - b.at);
     const handledEnds = new Map<number, number>();
     for (const { key = '', at } of this.#list('handled')) {
       addTo(this.#handledTimes, key, at);
@@ -43,6 +48,19 @@ export class Truth {
   #list(type: ServiceEvent['type']): readonly ServiceEvent[] {
     return this.#events.get(type) ?? [];
   }
+}
+
+/** On a busy machine, a message can reach the broker seconds after the test has sent it. */
+function indexAppendTimes({ startedAt, observations }: Recording): ReadonlyMap<string | undefined, number> {
+  const times = new Map<string, number>();
+  let at = startedAt;
+  for (const [delayMs, observation] of observations) {
+    at += delayMs;
+    if (observation.type !== 'appended' || observation.batch.topic !== 'parcels') continue;
+    const { partition, firstOffset, lastOffset } = observation.batch;
+    for (let offset = firstOffset; offset <= lastOffset; offset++) times.set(`${partition}@${offset}`, at);
+  }
+  return times;
 }
 
 function parseKey(key: string): [partition: number, offset: number] {
