@@ -28,6 +28,9 @@ export function describeFlowReader(reader: FlowReader): string {
   if (positions.length > listed.length) listed.push('…');
   const parts = [l10n.t('no group'), describeReaderActivity(reader, l10n)];
   if (unfetchedCount > 0) parts.push(l10n.t('{0} not fetched', numbers.value.count(unfetchedCount)));
-  parts.push(l10n.t('position: {0}', listed.join(', ')));
+  // In a single partition, the last received messages already show the position.
+  const isImplied =
+    positions.length === 1 && reader.status !== 'fetching' && reader.lastReceived !== undefined;
+  if (!isImplied) parts.push(l10n.t('position: {0}', listed.join(', ')));
   return parts.join(' · ');
 }

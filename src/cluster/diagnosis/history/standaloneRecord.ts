@@ -78,6 +78,8 @@ export class StandaloneRecord {
       return { ...reader, state: 'received', receivedAt };
     }
     if (offset >= latest.position) return { ...reader, state: 'waiting' };
+    // Its first deliveries can be in the log of a group for which it was mistaken.
+    if (fetches.some((item) => item.reader.hasReceived(offset))) return { ...reader, state: 'received' };
     const isComplete = fetches.every(({ completeFrom }) => offset >= completeFrom);
     return { ...reader, state: isComplete ? 'skipped' : 'unknown' };
   }

@@ -28,6 +28,7 @@ interface Consumers {
 export type OwnerLister = (partition: TopicPartition, clientId: string) => readonly string[];
 
 const maxPartitions = 10_000;
+const maxUnconfirmedReaders = 1_000;
 const maxReadersPerPartition = 16;
 
 export class ReaderIndex {
@@ -37,6 +38,8 @@ export class ReaderIndex {
    * The entries of `#consumers` by connection, topic and partition. Building their keys costs 2 % of a fetch.
    */
   #lookups = new WeakMap<ObservedClient, Map<string, Map<number, Consumers>>>();
+  /** The first fetch of each reader whose inferred group a process can still disprove. */
+  readonly #unconfirmed = new BoundedMap<Reader, Fetched>(maxUnconfirmedReaders);
   readonly #history: DeliveryHistory;
   readonly #listOwners: OwnerLister;
 
@@ -59,6 +62,9 @@ export class ReaderIndex {
         break;
       case 'commitSent':
         this.#addCommit(activity);
+        break;
+      case 'processFound':
+        this.#moveDisprovedReaders();
         break;
       case 'topicDeleted':
         this.#lookups = new WeakMap();
@@ -111,6 +117,7 @@ export class ReaderIndex {
       const connection = this.#connections.getOrCreate(client, at);
       this.#identify(connection, consumers, fetch);
       reader = new Reader(client, connection, offset, at);
+      if (connection.certainty === 'inferred') this.#unconfirmed.set(reader, fetch);
       removeClosedReader(consumers);
       consumers.readers.set(client.connectionId, reader);
     }
@@ -119,6 +126,18 @@ export class ReaderIndex {
     this.#history.addFetch(reader, fetch);
     const { groupIds } = reader.connection;
     if (groupIds.length === 1) consumers.expected.delete(groupIds[0] as string);
+  }
+
+  /** In a fetch session, an idle consumer does not name its partitions again, so no fetch would move it. */
+  #moveDisprovedReaders(): void {
+    for (const [reader, fetch] of this.#unconfirmed) {
+      const { certainty, isConfirmedByProcess, isClosed } = reader.connection;
+      if (certainty === 'inferred' && !isConfirmedByProcess && !isClosed) continue;
+      this.#unconfirmed.delete(reader);
+      const isTracked =
+        this.#find(fetch, fetch.client.clientId)?.readers.get(fetch.client.connectionId) === reader;
+      if (certainty === 'unknown' && isTracked) this.#history.addFetch(reader, fetch);
+    }
   }
 
   #addResponse({ at, client, delivered }: FetchCompleted): void {

@@ -103,6 +103,16 @@ describe('consumers without a group', () => {
     assert.deepEqual(read(5), []);
   });
 
+  it('lists a consumer that was mistaken for a starting member, without a further fetch', () => {
+    const client = runIn(
+      { id: 2, pid: 2 },
+      { connectionId: ++connectionId, clientId: 'app', family: 'python' },
+    );
+    scenario.cluster.observe({ type: 'offsetRead', client, groupId: 'billing', ...orders, offset: 0 });
+    runIn(labeller, receive(0, 1));
+    assert.deepEqual(read(0), ['received, fetching at offset 1']);
+  });
+
   it('omits the internal consumers of Eddy, Streams and Connect', () => {
     receive(0, 1, { clientId: 'eddy', family: 'eddy' });
     for (const clientId of [
