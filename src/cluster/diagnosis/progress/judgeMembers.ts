@@ -68,7 +68,7 @@ function judgeOwner(
   return { ...verdict, isFine: false, fact: { type: 'silent', at } };
 }
 
-/** A classic rebalance removes absent dynamic members. A new member can own partitions before its SyncGroup. */
+/** A classic rebalance removes absent dynamic members. A new one has partitions before its SyncGroup. */
 function mayBeRestored({ group, hasRebalanced }: Membership, { source, owner }: PartitionView): boolean {
   const hasJoined = hasRebalanced && group.kind === 'classic' && owner?.instanceId === undefined;
   return source.reportsFetches && !hasJoined;

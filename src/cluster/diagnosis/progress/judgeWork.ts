@@ -44,7 +44,7 @@ function estimateBatchMs({ rate, initialLag }: MemberWork, { group }: PartitionV
   return Math.min(batchTolerance * backlogMs, limitMs);
 }
 
-/** An application can also publish for other reasons, so output excuses only the time that a batch can take. */
+/** An application can also publish for other reasons, so output excuses only the time of one batch. */
 function findOutput({ quietMs, lag }: MemberWork, view: PartitionView): ProgressFact | undefined {
   const { source, owner, outputs } = view;
   if (owner === undefined || outputs === undefined) return undefined;
