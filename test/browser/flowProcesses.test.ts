@@ -27,7 +27,7 @@ describe('programs in the Flow view', () => {
   };
   const bed = new TestBed({ files });
 
-  it('shows each program as a service, also in Messages, in Trace and after its exit', async function () {
+  it('shows each program as a service, also in Groups, Messages and Trace, and after its exit', async function () {
     // Windows does not report the program.
     if (process.platform === 'win32') this.skip();
     const { page, brokers } = await bed.startCluster();
@@ -46,6 +46,9 @@ describe('programs in the Flow view', () => {
       await page.getByRole('radio', { name: 'Services' }).click();
       await page.getByRole('row', { name: /sorter .*running · consumers: 1.*parcels/ }).waitFor();
       await page.getByRole('row', { name: /printer .*running · consumers: 1.*receipts/ }).waitFor();
+      await openView(page, 'Groups');
+      await page.getByRole('rowheader', { name: /^(sorter|printer) / }).waitFor();
+      await openView(page, 'Flow');
     } finally {
       for (const program of programs) program.kill();
       await Promise.all(exits);
