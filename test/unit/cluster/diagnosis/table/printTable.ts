@@ -1,13 +1,11 @@
 /** Prints the grades of the client table. With patterns as arguments, it prints those cells' timelines. */
-import { existsSync } from 'node:fs';
 import { judgeCell } from './judgeCell.ts';
-import { getRecordingPath, readRecording, selectCells } from './recording.ts';
+import { readRecording, selectCells } from './recording.ts';
 
 const patterns = process.argv.slice(2);
 const counts = { right: 0, unknown: 0, false: 0 };
 const rows: Record<string, Record<string, string>> = {};
 for (const cell of selectCells(patterns)) {
-  if (!existsSync(getRecordingPath(cell))) continue;
   const judgement = judgeCell(readRecording(cell));
   counts[judgement.grade]++;
   rows[cell.situation] = { ...rows[cell.situation], [cell.client]: judgement.grade };

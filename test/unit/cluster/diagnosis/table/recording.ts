@@ -116,7 +116,7 @@ export function selectCells(patterns: readonly string[]): readonly Cell[] {
   return cells.filter((cell) => pattern.test(formatCell(cell)));
 }
 
-export function getRecordingPath(cell: Cell): string {
+function getRecordingPath(cell: Cell): string {
   return join(import.meta.dirname, 'recordings', `${formatCell(cell)}.json.br`);
 }
 

@@ -87,7 +87,8 @@ class Player {
   advanceTo(at: number): void {
     for (; this.#nextSampleAt < at; this.#nextSampleAt += sampleIntervalMs) {
       this.now = this.#nextSampleAt;
-      this.#addSample();
+      // A cell can wait for minutes until its program starts.
+      if (this.#inspector.listGroups().length > 0) this.#addSample();
     }
     this.now = at;
   }
