@@ -193,7 +193,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     ...registerSubjectCommands(context, clusters, explorer.registry),
     ...topicCommands({ clusters, explorer, recreationNotice, nameRules: () => naming.rules() }),
     ...topicActions(clusters, publishedFiles, payloads),
-    ...groupActions,
+    ...groupActions(liveFlow.programs),
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),
     ...registerLearning(context, { ...shared, rules: naming, topicsChanged }),

@@ -183,7 +183,7 @@ export interface GroupMember {
   readonly clientId: string;
   readonly host: string;
   readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
-  /** The name of the member's program. Only the views add it. */
+  /** The name of the member's program. Only text for people has it. */
   readonly program?: string | undefined;
   /** Set for a static member (KIP-345). */
   readonly groupInstanceId?: string | undefined;
@@ -249,7 +249,7 @@ export interface GroupPartition {
 }
 
 export interface GroupDetail extends GroupSummary {
-  /** The name of the group's program, if it differs from the group ID. Only the views add it. */
+  /** The name of the group's program, if it differs from the group ID. Only text for people has it. */
   readonly program?: string | undefined;
   /**
    * Set if the group could not be described. Only the fields from ListGroups are then valid, and members and

@@ -20,7 +20,9 @@ import { formatTable } from '../common/table.ts';
 import { joinNegativeValues, parsePartitions } from '../read/readArguments.ts';
 import {
   addOtherEnds,
+  addTerminalNames,
   formatProgressTable,
+  hasPrograms,
   listOmittedPartitions,
   toPipedGroup,
   toProgressFields,
@@ -81,7 +83,7 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
   const isPipedText = format === 'text' && terminal === undefined;
   const reader = new ProgressReader(service);
   const measured = await reader.addProgress([described], { readsMessages: !isPipedText });
-  const [detail = described] = await addOtherEnds(service, measured);
+  const [detail = described] = await addTerminalNames(service, await addOtherEnds(service, measured), format);
   const { state, type = 'classic', coordinator } = detail;
   const assignor = detail.protocol || undefined;
   const members = detail.members.map(({ memberId, clientId, host, groupInstanceId, assignment }) => ({
@@ -108,11 +110,7 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
       [[group, state, type, assignor, coordinator]],
       terminal,
     ),
-    formatTable(
-      ['member', 'client', 'host', 'partitions'],
-      detail.members.map((member) => [member.memberId, member.clientId, member.host, countAssigned(member)]),
-      terminal,
-    ),
+    formatMembers(detail, terminal),
     terminal ? formatProgressTable([detail], terminal) : formatOffsets(toPipedGroup(detail), undefined),
   ];
   const { waiting, approximate, status, note, reason } = toProgressFields(detail.progress);
@@ -208,6 +206,19 @@ async function requireGroup(service: ClusterService, group: string): Promise<Gro
   const detail = await service.describeGroup(group);
   if (detail.state === 'Dead') throw new UsageError(`consumer group not found: ${group}`);
   return detail;
+}
+
+function formatMembers(group: GroupDetail, terminal: TerminalInfo | undefined): string {
+  const headings = ['member', 'client', 'host', 'partitions'];
+  const toCells = (member: GroupMember) => [
+    member.memberId,
+    member.clientId,
+    member.host,
+    countAssigned(member),
+  ];
+  if (!hasPrograms(group)) return formatTable(headings, group.members.map(toCells), terminal);
+  const rows = group.members.map((member) => [member.program, ...toCells(member)]);
+  return formatTable(['program', ...headings], rows, terminal);
 }
 
 function countAssigned({ assignment }: GroupMember): number {

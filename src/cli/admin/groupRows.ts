@@ -6,7 +6,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { GroupDetail, GroupPartition } from '../../client/model.ts';
+import type { GroupDetail, GroupMember, GroupPartition } from '../../client/model.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
 import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
 import { describePace } from '../../cluster/diagnosis/progress/describePace.ts';
@@ -18,6 +18,7 @@ import {
   type PartitionProgress,
 } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
+import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { printError, type TerminalInfo } from '../common/output.ts';
 import { type Cell, formatCount, formatTable, formatTimeSpan } from '../common/table.ts';
 
@@ -114,6 +115,23 @@ export function toProgressFields(progress: GroupRow['progress']) {
   };
 }
 
+/** Adds the programs of the members, if the output is text on a terminal. */
+export async function addTerminalNames(
+  service: ClusterService,
+  groups: readonly GroupWithEnds[],
+  format: string,
+): Promise<readonly GroupWithEnds[]> {
+  if (groups.every(({ members }) => members.length === 0)) return groups;
+  const names = await openTerminalNames(service, format);
+  if (names === undefined) return groups;
+  const programs = await names.readPrograms();
+  return groups.map((group) => programs.addPrograms(group));
+}
+
+export function hasPrograms({ members }: GroupDetail): boolean {
+  return members.some(({ program }) => program !== undefined);
+}
+
 /** Formats a table for a terminal. The notes follow it, because a table truncates its rows. */
 export function formatProgressTable(groups: readonly GroupWithEnds[], terminal: TerminalInfo): string {
   const rows = groups.flatMap(listGroupRows);
@@ -129,7 +147,8 @@ export function formatProgressTable(groups: readonly GroupWithEnds[], terminal: 
   ];
   if (rows.some(({ offsets }) => offsets?.removed))
     columns.push(['removed', ({ offsets }) => offsets?.removed]);
-  columns.push(['client', findClientId]);
+  if (groups.some(hasPrograms)) columns.push(['program', (row) => findOwner(row)?.program]);
+  columns.push(['client', (row) => findOwner(row)?.clientId]);
   const formatRows = (selected: readonly GroupRow[]): string =>
     formatTable(
       columns.map(([heading]) => heading),
@@ -143,8 +162,8 @@ export function formatProgressTable(groups: readonly GroupWithEnds[], terminal: 
   return notes.length === 0 ? table : `${table}\n${notes.join('')}`;
 }
 
-function findClientId({ group, offsets }: GroupRow): string | undefined {
-  return group.members.find(({ memberId }) => memberId === offsets?.memberId)?.clientId;
+function findOwner({ group, offsets }: GroupRow): GroupMember | undefined {
+  return group.members.find(({ memberId }) => memberId === offsets?.memberId);
 }
 
 function formatAge(ageMs: number | undefined): string | undefined {

@@ -11,6 +11,7 @@ import { getTerminal, printError, writeStyled } from '../common/output.ts';
 import { formatTable } from '../common/table.ts';
 import {
   addOtherEnds,
+  addTerminalNames,
   formatProgressTable,
   type GroupRow,
   listGroupRows,
@@ -35,7 +36,7 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
     const isPipedText = format === 'text' && terminal === undefined;
     const readsMessages = format === 'json' || (name !== undefined && !isPipedText);
     const measured = await new ProgressReader(service).addProgress(sorted, { readsMessages });
-    const groups = await addOtherEnds(service, measured);
+    const groups = await addTerminalNames(service, await addOtherEnds(service, measured), format);
     if (isPipedText) {
       await writeStyled(formatPipedTable(groups.map(toPipedGroup).flatMap(listGroupRows)));
       for (const warning of groups.flatMap(beyondEndWarnings)) printError(warning);

@@ -25,6 +25,7 @@ import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts'
 import { parseDurationOption } from '../common/durationOption.ts';
 import { formatFindingText, locateFindings } from '../common/findingText.ts';
 import { parseFormat } from '../common/formats.ts';
+import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
 
 const options = {
@@ -43,7 +44,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
   ignoreBrokenPipe();
   const { values, positionals } = parseClusterArguments(args, options);
   if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
-  const isJson = parseFormat(values.format, ['text', 'json']) === 'json';
+  const format = parseFormat(values.format, ['text', 'json']);
   const durationMs =
     values.duration === undefined ? undefined : parseDurationOption('--duration', values.duration);
   const path = values.file ?? (await findClusterFile(process.cwd()));
@@ -65,8 +66,10 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     for (const fact of await describeLateStarts(service, report.connect)) printError(fact);
     for (const fact of await describeDeadLetters(service, groups, () => code.read())) printError(fact);
     for (const problem of await checkServicesFile(findProjectFolder(path))) printError(problem);
-    const findings = await locateFindings(report.findings, path);
-    if (isJson) await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
+    const names = await openTerminalNames(service, format, path);
+    const findings = await locateFindings(report.findings, path, names);
+    if (format === 'json')
+      await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
     else await writeStdout(`${findings.map(formatFindingText).join('')}${formatSummary(report)}\n`);
     return findings.length === 0 ? 0 : 1;
   });

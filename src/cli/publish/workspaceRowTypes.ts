@@ -1,14 +1,13 @@
 /** Finds the types of CSV columns for `publish`. */
-import { readdirSync, statSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { isManifest } from '../../analysis/workspace/model/services.ts';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { createRowTypeFinder } from '../../client/produce/rowTypes.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { RowType } from '../../formats/messages/csvTypes.ts';
+import { isProject } from '../../services/project/findProjectFolder.ts';
 
 /** @throws {UsageError} if the workspace is not a folder */
 export function createWorkspaceRowTypeFinder(
@@ -26,13 +25,5 @@ export function createWorkspaceRowTypeFinder(
       if (workspace === undefined && !isProject(folder)) return undefined;
       return await (await import('../../services/lint/runLint.ts')).findPayloads(folder, topic);
     },
-  );
-}
-
-/** `publish` runs in any folder, and a scan of a folder such as Downloads would be slow and misleading. */
-function isProject(folder: string): boolean {
-  return (
-    folder !== homedir() &&
-    readdirSync(folder).some((name) => name === '.git' || name === '.eddy' || isManifest(name))
   );
 }

@@ -19,6 +19,10 @@ import {
 import type { GroupDelivery, MessageHistory } from '../../cluster/diagnosis/history/messageHistory.ts';
 import { escapeUnsafeCharacters, writeJsonLine } from '../../formats/messages/jsonLine.ts';
 import { findProgramName } from '../../services/flow/program.ts';
+import type {
+  NamedDelivery,
+  NamedHistory,
+} from '../../views/dashboard/messages/deliveries/deliveriesProtocol.ts';
 import type { TerminalInfo } from '../common/output.ts';
 
 interface HistoryLine {
@@ -38,7 +42,8 @@ export function writeJsonWithHistory(record: RecordWithHistory): string {
 /** Returns the cells `publisher` and `deliveries`, or none if the history was not requested. */
 export function listHistoryCells({ history }: RecordWithHistory): readonly string[] {
   if (history === undefined) return [];
-  const lines = listLines(history, summarizeDelivery);
+  // Scripts expect only groups in this column.
+  const lines = listLines(history && { ...history, readers: undefined }, summarizeDelivery);
   return [history?.publisher ?? '-', lines.map(({ text }) => text).join('; ')].map(escapeUnprintable);
 }
 
@@ -57,8 +62,8 @@ function findPublisherProgram(history: MessageHistory | null): string | undefine
   return history?.publisherProcess && findProgramName(history.publisherProcess);
 }
 
-function describePublisher(history: MessageHistory | null): string | undefined {
-  const program = findPublisherProgram(history);
+function describePublisher(history: NamedHistory | null): string | undefined {
+  const program = history?.service ?? findPublisherProgram(history);
   const clientId = history?.publisher;
   if (program === undefined || program === clientId) return clientId;
   return clientId === undefined ? program : `${program} (client ID ${clientId})`;
@@ -71,21 +76,25 @@ function formatTerminalLine({ text, isExceptional }: HistoryLine, { isColoured }
 }
 
 function listLines(
-  history: MessageHistory | null,
+  history: NamedHistory | null,
   describe: (delivery: GroupDelivery) => string,
 ): HistoryLine[] {
   if (history === null) return [{ text: 'deliveries unknown' }];
   const lines: HistoryLine[] = history.deliveries.map((delivery) => ({
-    text: `${delivery.group}: ${describe(delivery)}`,
+    text: `${describeGroup(delivery)}: ${describe(delivery)}`,
     isExceptional: delivery.isExceptional,
   }));
   for (const reader of history.readers ?? []) {
     const program = reader.process && findProgramName(reader.process);
-    const name = describeReaderName(program ?? reader.clientId, englishFormatter);
+    const name = describeReaderName(reader.service ?? program ?? reader.clientId, englishFormatter);
     lines.push({ text: `${name}: ${describeReaderDelivery(reader, englishFormatter)}` });
   }
   if (lines.length === 0) lines.push({ text: 'no group is known to read it' });
   return [...listLinkLines(history), ...lines];
+}
+
+function describeGroup({ group, service }: NamedDelivery): string {
+  return service === undefined ? group : `${group} (${service})`;
 }
 
 function listLinkLines(history: MessageHistory): readonly HistoryLine[] {

@@ -19,6 +19,7 @@ import { getUncommittedStatus, toJsonString } from '../../formats/messages/jsonL
 import { JsonLinesWriter } from '../../formats/messages/jsonLines.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { withCluster } from '../common/clusterCommand.ts';
+import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
 import { formatScanProgress } from '../common/terminalProgress.ts';
 import { createDecoding } from './decoding.ts';
@@ -56,7 +57,8 @@ async function read(
   const formatRecords = createFormatter(query, topics, decoding !== undefined);
   if (query.format === 'csv') await writeStdout(formatCsvHeader(query, decoding !== undefined));
   const write = query.format === 'text' ? writeStyled : writeStdout;
-  const lookup = new HistoryLookup(cluster, printError);
+  const names = query.deliveries ? await openTerminalNames(cluster, query.format) : undefined;
+  const lookup = new HistoryLookup(cluster, printError, names);
   const printHistories = async (records: readonly StoredRecord[]): Promise<void> => {
     for (let start = 0; start < records.length; start += historiesPerWrite)
       await write(formatRecords(await lookup.addHistories(records.slice(start, start + historiesPerWrite))));

@@ -15,6 +15,7 @@ import {
 import { looksUnique } from '../../client/trace/valueMatcher.ts';
 import { listDecodingWarnings } from '../../formats/messages/decoded.ts';
 import { withCluster } from '../common/clusterCommand.ts';
+import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
 import { clearProgress, formatScanProgress, showProgress } from '../common/terminalProgress.ts';
 import { HistoryLookup } from '../read/historyLookup.ts';
@@ -27,7 +28,8 @@ export async function traceCommand(args: readonly string[]): Promise<number> {
   limitYoungGeneration();
   return await withCluster(query.cluster, async (service, registry) => {
     const result = await trace(service, registry, query);
-    const lookup = new HistoryLookup(service, printError);
+    const names = query.deliveries ? await openTerminalNames(service, query.format) : undefined;
+    const lookup = new HistoryLookup(service, printError, names);
     const steps = query.deliveries ? await addHistories(result.steps, lookup) : result.steps;
     if (query.format === 'json') await writeStdout(formatTraceJson(steps));
     else await writeStyled(formatTraceText(steps, getTerminal()));

@@ -10,6 +10,7 @@ import { Activities } from '../../services/clusters/live/activities.ts';
 import { openFindingSource } from '../../services/clusters/live/findingSource.ts';
 import { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
+import type { ProgramNames } from '../../services/flow/programNames.ts';
 import { openScanner } from '../../services/lint/openScanner.ts';
 import { mergeServerOptions } from '../../services/project/mergeServerOptions.ts';
 import type { DashboardClusterAccess, DashboardInputs } from '../../views/dashboard/dashboardInputs.ts';
@@ -80,7 +81,8 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
   return {
     getInputs({ l10n, translations }) {
       const key = JSON.stringify(translations);
-      const findings = findingsByTranslations.get(key) ?? watchFindings(cluster, live, project, l10n);
+      const findings =
+        findingsByTranslations.get(key) ?? watchFindings(cluster, live, project, liveFlow.programs, l10n);
       findingsByTranslations.set(key, findings);
       const onChanged = () => void live.refresh();
       return {
@@ -181,6 +183,7 @@ function watchFindings(
   cluster: ConnectedCluster,
   live: LiveCluster,
   project: FolderProject,
+  programs: ProgramNames,
   l10n: Localizer,
 ) {
   const findings = new LiveFindings();
@@ -193,6 +196,7 @@ function watchFindings(
           isRemote: cluster.remote !== undefined,
           live,
           l10n,
+          programs,
           // A browser cannot open the code or the cluster file.
           hasProject: () => false,
           readDisabledRules: async () => project.settings.clusterFile.disabledRules ?? [],

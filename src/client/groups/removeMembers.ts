@@ -4,7 +4,7 @@ import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';
 import { createOutdatedResult, type GroupPlan } from './groupPlan.ts';
-import { isRemovable } from './members.ts';
+import { getMemberName, isRemovable } from './members.ts';
 
 export interface MemberRemovalPlan extends GroupPlan {
   readonly member: GroupMember;
@@ -24,7 +24,7 @@ export async function executeMemberRemoval(
   await evictMembers(service, group, [member]);
   return {
     status: 'done',
-    summary: (l10n) => l10n.t('Removed member {0} from {1}.', member.clientId, groupId),
+    summary: (l10n) => l10n.t('Removed member {0} from {1}.', getMemberName(member), groupId),
   };
 }
 

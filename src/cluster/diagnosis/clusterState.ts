@@ -129,7 +129,7 @@ export function listSubscribedTopics({ members }: Pick<GroupState, 'members'>): 
 }
 
 /** Returns a name that identifies the member. Only a classic member ID starts with the client ID. */
-export function formatMember({ memberId, clientId }: MemberState): string {
+export function formatMember({ memberId, clientId }: Pick<MemberState, 'memberId' | 'clientId'>): string {
   return memberId.startsWith(clientId) ? memberId : `${clientId} (${memberId})`;
 }
 

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { openFindingSource } from '../../services/clusters/live/findingSource.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { FindingSource } from '../../services/clusters/live/liveFindings.ts';
+import type { ProgramNames } from '../../services/flow/programNames.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { listProjectFolders } from '../project/projectFolders.ts';
@@ -14,12 +15,14 @@ export function createFindingSource(
   live: LiveCluster,
   disabledRules: DisabledRules,
   names: WorkspaceNames,
+  programs: ProgramNames,
 ): FindingSource | undefined {
   if (current === undefined) return undefined;
   return openFindingSource({
     service: current.service,
     isRemote: remote !== undefined,
     live,
+    programs,
     l10n: vscode.l10n,
     hasProject: () => listProjectFolders().length > 0,
     readDisabledRules: () => disabledRules.read(),

@@ -32,7 +32,8 @@ export function registerFindings(
 ) {
   const disabledRules = new DisabledRules(log, () => void findings.refresh());
   const diagnostics = new FindingDiagnostics(findings, sources.names, liveFlow);
-  const connect = () => findings.connect(createFindingSource(clusters, live, disabledRules, sources.names));
+  const connect = () =>
+    findings.connect(createFindingSource(clusters, live, disabledRules, sources.names, liveFlow.programs));
   connect();
   context.subscriptions.push(
     disabledRules,

@@ -1,8 +1,12 @@
 /** The names of the programs behind groups, members and publishers, so that all views agree with Flow. */
 import { BoundedMap } from '../../base/boundedMap.ts';
+import type { Localizer } from '../../base/localizer.ts';
 import { addTo } from '../../base/multimap.ts';
 import { isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
+import { formatMember } from '../../cluster/diagnosis/clusterState.ts';
 import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
+import type { GroupProgress, Progress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import type { Finding } from '../../cluster/diagnosis/rule.ts';
 import { CodeIndex } from './codeIndex.ts';
 import { findClientConnector } from './connectorIndex.ts';
 import type { FlowGroup, FlowInput } from './flowInput.ts';
@@ -19,10 +23,13 @@ interface NamedMember {
 
 interface GroupMembers {
   readonly groupId: string;
-  readonly members: readonly { readonly memberId: string }[];
+  readonly members: readonly { readonly memberId: string; readonly clientId: string }[];
+  readonly progress?: GroupProgress | undefined;
 }
 
 const maxMembers = 5_000;
+/** A rejected client is neither a member nor a publisher, so its ID could match another program. */
+const rulesOfRejectedClients: ReadonlySet<string> = new Set(['rejected-requests', 'duplicate-instance-id']);
 
 /** Only processes and the user's assignments count, because these views cannot mark a name as inferred. */
 export class ProgramNames {
@@ -69,11 +76,42 @@ export class ProgramNames {
     return [...new Set(this.#publishers.get(`${topic} ${clientId}`))].sort();
   }
 
-  /** Returns the group with the `program` of itself and of its members. */
+  /** Returns the message of a finding, followed by its client's program if that has another name. */
+  addToMessage(
+    message: string,
+    { rule, subject }: Pick<Finding, 'rule' | 'subject'>,
+    l10n: Localizer,
+  ): string {
+    const { role, groupId, topic = '', clientId } = subject;
+    if (clientId === undefined || rulesOfRejectedClients.has(rule)) return message;
+    const program =
+      role === 'consumer'
+        ? this.findGroupClient(groupId ?? '', clientId)
+        : findOnly(this.listPublishers(topic, clientId));
+    if (program === undefined || program === (groupId ?? clientId)) return message;
+    if (role === 'consumer') return `${message} ${l10n.t('The consumer runs in {0}.', program)}`;
+    return `${message} ${l10n.t('Client {0} runs in {1}.', clientId, program)}`;
+  }
+
+  /** Returns the group with the `program` of itself and of its members, also in rebalance notes. */
   addPrograms<Group extends GroupMembers>(group: Group): Group {
     if (this.#members.size === 0 && this.#groups.size === 0) return group;
     const members = group.members.map((member) => ({ ...member, program: this.findMember(member.memberId) }));
-    return { ...group, members, program: this.findGroup(group.groupId) };
+    const progress = group.progress && {
+      ...this.#nameAwaitedMember(group.progress, group),
+      partitions: group.progress.partitions.map((partition) => this.#nameAwaitedMember(partition, group)),
+    };
+    return { ...group, members, progress, program: this.findGroup(group.groupId) };
+  }
+
+  /** The member ID remains, because it distinguishes the instances of one program. */
+  #nameAwaitedMember<Item extends Progress>(progress: Item, { members }: GroupMembers): Item {
+    const { fact } = progress;
+    if (fact?.type !== 'rebalancing') return progress;
+    const { memberId = '' } = members.find((member) => formatMember(member) === fact.member) ?? {};
+    const program = this.findMember(memberId);
+    if (program === undefined) return progress;
+    return { ...progress, fact: { ...fact, member: `${program} (${memberId})` } };
   }
 
   #addGroup(code: CodeIndex, { groupId, members, processes = [] }: FlowGroup): void {

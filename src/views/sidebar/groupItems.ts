@@ -96,7 +96,7 @@ function electionGroupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeN
     view: {
       label: groupId,
       description,
-      tooltip: [explanation, ...members.map(({ clientId }) => clientId)].join('\n'),
+      tooltip: [explanation, ...members.map(getMemberName)].join('\n'),
       icon: 'organization',
       context: groupContext(group),
       collapsible: 'none',

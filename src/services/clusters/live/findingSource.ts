@@ -6,6 +6,7 @@ import type { Localizer } from '../../../base/localizer.ts';
 import { matchesPattern } from '../../../base/wildcard.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import type { KnownState } from '../../../client/diagnosis/knownState.ts';
+import type { Finding } from '../../../cluster/diagnosis/rule.ts';
 import type { WorkspaceFindingsReader } from '../../project/workspaceFindingsReader.ts';
 import type { LiveCluster } from './liveCluster.ts';
 import type { FindingSource } from './liveFindings.ts';
@@ -16,6 +17,8 @@ interface FindingSourceOptions {
   readonly isRemote: boolean;
   readonly live: LiveCluster;
   readonly l10n: Localizer;
+  /** The names of the local cluster's applications. */
+  readonly programs?: { addToMessage(message: string, finding: Finding, l10n: Localizer): string };
   /** Returns true if the actions that open or edit the project's files are available. */
   hasProject(): boolean;
   readDisabledRules(): Promise<readonly string[]>;
@@ -25,6 +28,7 @@ interface FindingSourceOptions {
 
 export function openFindingSource(options: FindingSourceOptions): FindingSource {
   const { service, isRemote, live, l10n, readCode, checkTypeId } = options;
+  const programs = isRemote ? undefined : options.programs;
   let reader: WorkspaceFindingsReader | undefined;
   let disabledIds: readonly string[] = [];
   return {
@@ -47,7 +51,14 @@ export function openFindingSource(options: FindingSourceOptions): FindingSource 
       if (isScheduled && known === undefined) return { findings: [], unavailableRules: [], isPaused: false };
       const currentReader = reader;
       const report = await live.charge(() => currentReader.read(known));
-      const findings = report.findings.map((finding) => ({ ...finding, ...explainFinding(finding, l10n) }));
+      const findings = report.findings.map((finding) => {
+        const { message, ...explanation } = explainFinding(finding, l10n);
+        return {
+          ...finding,
+          ...explanation,
+          message: programs?.addToMessage(message, finding, l10n) ?? message,
+        };
+      });
       return { ...report, findings };
     },
   };

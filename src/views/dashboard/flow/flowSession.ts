@@ -20,6 +20,7 @@ import { type FocusSelection, remotePageSize } from '../../../services/clusters/
 import { buildFlowGraph } from '../../../services/flow/buildFlowGraph.ts';
 import { listAssignmentTargets } from '../../../services/flow/listAssignmentTargets.ts';
 import { listClaims } from '../../../services/flow/listClaims.ts';
+import type { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { DashboardUpdate, DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { createFlowTopics, type TopicCreationDependencies } from './createFlowTopics.ts';
@@ -41,6 +42,7 @@ export interface FlowDependencies extends TopicCreationDependencies {
   readonly flowCode: FlowCodeSource;
   assignToService(targets: readonly AssignmentTarget[]): Promise<void>;
   readonly liveFlow?: Pick<LiveFlow, 'observations' | 'recall' | 'applyGrace' | 'onDidChange'>;
+  readonly programs?: ProgramNames;
   forgetObservations?(): Promise<void>;
   denyClaims(claims: readonly Claim[]): Promise<void>;
   restoreDenials(): Promise<void>;
@@ -180,12 +182,19 @@ export class FlowSession implements ViewSession {
     this.#inputs = inputs;
     const focus = snapshot && live.focus.select(snapshot.cluster.topics, snapshot.groups);
     if (connection && snapshot && !isFailing) void this.#readDeadLetters(connection, snapshot, focus);
+    const groups = snapshot?.groups.map((group) => this.#deps.programs?.addPrograms(group) ?? group) ?? [];
     const joined = buildFlowGraph({
       ...code,
       observations: this.#deps.liveFlow?.recall(),
       latestDeadLetters,
       cluster: snapshot && {
-        ...toFlowCluster(snapshot, watcher?.publishers, findings, live.deniedTopics, watcher?.members),
+        ...toFlowCluster(
+          { ...snapshot, groups },
+          watcher?.publishers,
+          findings,
+          live.deniedTopics,
+          watcher?.members,
+        ),
         readers: watcher?.readers,
         connect,
       },

@@ -9,11 +9,13 @@ import { PublisherWatcher } from './publisherWatcher.ts';
  * Returns undefined, after a single request, if the cluster reports no application.
  * @throws {KafkaError}
  */
-export async function readTraffic(service: ReadableCluster): Promise<FlowCluster | undefined> {
-  const watcher = new PublisherWatcher(service);
+export async function readTraffic(
+  service: ReadableCluster,
+  watcher = new PublisherWatcher(service),
+): Promise<FlowCluster | undefined> {
   await watcher.refresh();
   const publishers = watcher.publishers?.filter(({ clientId }) => !isEddyClientId(clientId)) ?? [];
-  if (publishers.length === 0) return undefined;
+  if (publishers.length === 0 && watcher.readers.length === 0) return undefined;
   const [{ topics }, groups] = await Promise.all([service.metadata(), service.describeGroups()]);
   return {
     topics: topics.map(({ name }) => ({ name, messageCount: undefined, rate: undefined })),

@@ -7,13 +7,18 @@ import type { HostDialogs } from '../host/dashboardHost.ts';
 import { createTopic } from '../topics/createTopic.ts';
 import { deleteGroup, removeMember } from './groupDialogs.ts';
 import type { GroupAction } from './groupsRequests.ts';
+import type { GroupTarget } from './groupTarget.ts';
 import { resetOffsets } from './resetOffsets.ts';
 import { confirmSkip, skipFindingMessage } from './skipDialogs.ts';
 
-const groupDialogs = { resetOffsets, removeMember, delete: deleteGroup };
-
 export function createGroupActions(inputs: ActionInputs) {
   const { host } = inputs;
+  const groupDialogs = {
+    resetOffsets,
+    removeMember: (dialogs: HostDialogs, target: GroupTarget) =>
+      removeMember(dialogs, target, inputs.cluster.liveFlow.programs),
+    delete: deleteGroup,
+  };
   return {
     groupAction: (action: GroupAction, group: string) =>
       runWrite(inputs, [`eddy.group.${action}`, { group }], ({ service }) =>

@@ -5,9 +5,10 @@ import { toKafkaError } from '../../../client/errors.ts';
 import { executeGroupDeletion, planGroupDeletion } from '../../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../../client/groups/deleteOffsets.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
-import { isRemovable } from '../../../client/groups/members.ts';
+import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
 import type { GroupPartition } from '../../../client/model.ts';
+import type { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { confirmGroupPlan } from './confirmGroupPlan.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
@@ -52,9 +53,11 @@ export async function deleteOffsets(
 export async function removeMember(
   host: HostDialogs,
   { service, group, member }: GroupTarget,
+  programs?: ProgramNames,
 ): Promise<void> {
   const { l10n } = host;
-  const detail = await service.describeGroup(group);
+  const described = await service.describeGroup(group);
+  const detail = programs?.addPrograms(described) ?? described;
   const members = detail.members.filter((candidate) => isRemovable(detail, candidate));
   if (members.length === 0 && detail.members.length > 0) {
     const message = l10n.t(
@@ -63,12 +66,16 @@ export async function removeMember(
     await host.confirm({ severity: 'warning', message, actions: [] });
     return;
   }
-  const items = members.map((value) => ({ label: value.clientId, description: value.host, value }));
+  const items = members.map((value) => ({
+    label: getMemberName(value),
+    description: l10n.t('Client {0} at {1}', value.clientId, value.host),
+    value,
+  }));
   const title = l10n.t('Remove Member from {0}', group);
   const selected = members.find(({ memberId }) => memberId === member) ?? (await host.pick(items, { title }));
   if (selected === undefined) return;
   const action = l10n.t('Remove');
-  const question = l10n.t('Remove {0} from {1}?', selected.clientId, group);
+  const question = l10n.t('Remove {0} from {1}?', getMemberName(selected), group);
   const consequence = l10n.t(
     'Its partitions are assigned to the other members. If the consumer is still running, it rejoins the group automatically.',
   );

@@ -44,6 +44,27 @@ describe('the output of --deliveries', () => {
     assert.equal(isMessageLine(line), true);
   });
 
+  it('lists readers without a group on a terminal, but not in the column for scripts', () => {
+    const reader = {
+      clientId: 'app',
+      process: undefined,
+      status: 'fetching',
+      lastReceived: undefined,
+      state: 'received',
+      position: 1,
+    } as const;
+    const read = { ...record(0), history: { publisher: 'shop', deliveries: [], readers: [reader] } };
+    assert.equal(formatHistorySuffix(read, undefined), '\tshop\tno group is known to read it');
+    assert.match(formatHistorySuffix(read, { columns: 80, isColoured: false }), /shop\n {4}app \(no group\)/);
+  });
+
+  it('uses the names of services on a terminal', () => {
+    const deliveries = history.deliveries.map((delivery) => ({ ...delivery, service: 'depot' }));
+    const named = { ...record(0), history: { publisher: 'shop', service: 'billing', deliveries } };
+    const text = formatHistorySuffix(named, { columns: 80, isColoured: false });
+    assert.match(text, /published by billing \(client ID shop\)\n {2}! stock \(depot\): /);
+  });
+
   it('has null for an unknown count in JSON', () => {
     const { deliveries } = JSON.parse(writeJsonWithHistory(message));
     assert.deepEqual([deliveries[0].count, deliveries[1].count], [4, null]);

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
 import type { GroupDetail } from '../../../../src/client/model.ts';
+import type { GroupProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import type { Finding } from '../../../../src/cluster/diagnosis/rule.ts';
 import { ProgramNames } from '../../../../src/services/flow/programNames.ts';
 import { buildGroupTimeline } from '../../../../src/views/dashboard/groups/groupTimeline.ts';
 import { assignMemberNames } from '../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
@@ -53,6 +55,30 @@ describe('the names of programs', () => {
     const { names } = createNames();
     assert.deepEqual(names.listPublishers('orders', 'producer-1'), ['billing', 'weigher']);
     assert.deepEqual(names.listPublishers('orders', 'scales'), ['scales']);
+  });
+
+  it('names the member for which a rebalance waits', () => {
+    const { names, group } = createNames();
+    const fact = { type: 'rebalancing', at: 0, member: 'shop-1' };
+    const progress = { fact, partitions: [{ fact }] } as unknown as GroupProgress;
+    const named = { fact: { member: 'billing (shop-1)' } };
+    assert.partialDeepStrictEqual(names.addPrograms({ ...group, progress }).progress, {
+      ...named,
+      partitions: [named],
+    });
+  });
+
+  it('names the program of a finding, unless the client can belong to another one', () => {
+    const { names } = createNames();
+    const add = (rule: Finding['rule'], subject: Finding['subject']) =>
+      names.addToMessage('Failed.', { rule, subject }, englishFormatter);
+    const consumer = { role: 'consumer', groupId: 'invoices', clientId: 'shop' } as const;
+    assert.equal(add('stuck-consumer', consumer), 'Failed. The consumer runs in billing.');
+    assert.equal(add('rejected-requests', consumer), 'Failed.');
+    assert.equal(
+      add('mixed-formats', { role: 'producer', topic: 'orders', clientId: 'producer-1' }),
+      'Failed.',
+    );
   });
 
   it('names a former member in the timeline', () => {

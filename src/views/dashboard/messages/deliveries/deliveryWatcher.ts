@@ -11,6 +11,7 @@ import type { ServiceNameReader } from '../../flow/serviceNameReader.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
 import type { DeliveriesState, GroupDelivery, MessageHistory, ShownHistory } from './deliveriesProtocol.ts';
+import { nameHistory } from './nameHistory.ts';
 import { RangeSet } from './rangeSet.ts';
 
 export interface DeliveryDependencies {
@@ -125,17 +126,7 @@ async function readShown(
 
 function addServices(shown: ShownHistory, names: ServiceNames | undefined): ShownHistory {
   if (names === undefined) return shown;
-  const { publisherProcess, ...history } = shown.history;
-  const deliveries = history.deliveries.map((delivery) => {
-    const { service, processState } = names.findGroup(shown.topic, delivery.group);
-    return { ...delivery, service, processState: delivery.state === 'waiting' ? processState : undefined };
-  });
-  const service = names.findPublisher(shown.topic, history.publisher, publisherProcess);
-  const readers = history.readers?.map((reader) => ({
-    ...reader,
-    service: names.findReader(shown.topic, reader),
-  }));
-  return { ...shown, history: { ...history, service, deliveries, readers } };
+  return { ...shown, history: nameHistory(shown.topic, shown.history, names) };
 }
 
 function rank({ isExceptional, state }: GroupDelivery): number {
