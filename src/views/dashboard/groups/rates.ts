@@ -17,6 +17,8 @@ const idleWindowMs = 5_000;
 /** The window for sparse samples. One commit more or less must not look like a trend. */
 const sparseWindowMs = 60_000;
 const minSpanMs = 900;
+/** The rate of a batch applies until the next batch has taken this many times as long. */
+const maxBatchFactor = 2;
 /** The lag that 0.5 messages per second cause between two commits that are a minute apart. */
 const maxSlowLag = 30;
 
@@ -30,7 +32,8 @@ export function computePartitionRates(samples: readonly LagSample[], partition: 
   if (samples.at(-1)?.isConnected) return computeSparseRates(samples, partition);
   const recent = takeSinceLastGap(samples);
   const busySamples = takeBusyPeriod(recent, partition);
-  const consumedPerSecond = computeRate(busySamples, (sample) => sample.committed[partition]);
+  const commitSamples = takeLongBatch(recent, partition) ?? busySamples;
+  const consumedPerSecond = computeRate(commitSamples, (sample) => sample.committed[partition]);
   // With the short window, a backlog that only grows would look steady between two messages.
   const isStalled = consumedPerSecond === 0 && busySamples.every(({ lags }) => (lags[partition] ?? 0) > 0);
   const produceSamples = isStalled ? busySamples : takeWindow(recent, produceWindowMs);
@@ -192,4 +195,29 @@ function takeBusyPeriod(recent: readonly LagSample[], partition: number): readon
   const samples = takeWindow(recent, commitWindowMs);
   const start = samples.findLastIndex((sample) => sample.lags[partition] === 0);
   return start <= 0 ? samples : samples.slice(start);
+}
+
+/**
+ * Returns the samples of the last batch of a working consumer, if the commit window is too short for two such
+ * batches. The result is empty if the batch began before the first sample.
+ */
+function takeLongBatch(recent: readonly LagSample[], partition: number): readonly LagSample[] | undefined {
+  const last = recent.at(-1);
+  if (!last?.processedPerSecond || !last.lags[partition]) return undefined;
+  const idleIndex = recent.findLastIndex(({ lags }) => lags[partition] === 0);
+  const backlog = recent.slice(Math.max(0, idleIndex));
+  const endIndex = findLastCommit(backlog, partition);
+  if (endIndex === 0) return undefined;
+  const startIndex = findLastCommit(backlog.slice(0, endIndex), partition);
+  const endedAt = (backlog[endIndex] as LagSample).at;
+  const durationMs = endedAt - (backlog[startIndex] as LagSample).at;
+  if (durationMs <= commitWindowMs / 2 || last.at - endedAt > maxBatchFactor * durationMs) return undefined;
+  if (startIndex === 0 && idleIndex < 0) return [];
+  return backlog.slice(startIndex, endIndex + 1);
+}
+
+/** Returns the index of the sample in which the committed offset last changed, or 0 if it never changed. */
+function findLastCommit(samples: readonly LagSample[], partition: number): number {
+  const offset = samples.at(-1)?.committed[partition];
+  return samples.findLastIndex(({ committed }) => committed[partition] !== offset) + 1;
 }

@@ -25,6 +25,28 @@ function steady(count: number, from: number, step: number): readonly number[] {
   return Array.from({ length: count }, (_, index) => from + index * step);
 }
 
+describe('partition rates of a consumer that commits 100 messages every 20 s', () => {
+  const committed = [...steady(20, 0, 0), ...steady(20, 100, 0), ...steady(60, 200, 0)];
+  const samples = samplesPerSecond([0, ...steady(99, 1_000, 0)], committed).map((sample) => ({
+    ...sample,
+    processedPerSecond: 5,
+  }));
+  const getRate = (from: number, until: number): number | undefined =>
+    computePartitionRates(samples.slice(from, until), 0).consumedPerSecond;
+
+  it('has the same rate just after a commit and just before the next one', () => {
+    assert.deepEqual([getRate(0, 21), getRate(0, 40), getRate(0, 41), getRate(0, 60)], [5, 5, 5, 5]);
+  });
+
+  it('has no rate if the start of the batch was not sampled', () => {
+    assert.equal(getRate(5, 21), undefined);
+  });
+
+  it('drops to zero when the consumer has moved on to other partitions', () => {
+    assert.equal(getRate(0, 100), 0);
+  });
+});
+
 describe('partition rates', () => {
   it('computes produced and consumed messages per second', () => {
     const rates = computePartitionRates(samplesPerSecond(steady(20, 0, 32), steady(20, 0, 21)), 0);
