@@ -20,6 +20,7 @@ import {
   renderYLabel,
   toPercent,
 } from './chartLabels.ts';
+import { getKnownRate } from './describeGroup.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
 import { Plot } from './plot.ts';
 import { listTicks, nextScale, type Scale, spreadLabels } from './scale.ts';
@@ -182,11 +183,12 @@ export class LagChart {
   #renderRateLabels(
     last: LagPoint | undefined,
     frame: ChartFrame,
-    { numbers }: ChartInput,
+    { group, numbers }: ChartInput,
   ): readonly TemplateResult[] {
+    const processed = getKnownRate(last?.consumed ?? null, group.snapshot.partitions);
     const labels = [
       { label: l10n.t('published'), line: 'produced', value: last?.produced ?? null },
-      { label: l10n.t('processed'), line: 'consumed', value: last?.consumed ?? null },
+      { label: l10n.t('processed'), line: 'consumed', value: processed },
     ];
     const height = this.#sizes.value.rate;
     const tops = spreadLabels(
