@@ -12,6 +12,7 @@ import {
   isQueued,
   isSuspectedStall,
   maxCommitDelayMs,
+  mayBeBlockedAlone,
 } from '../progress/judgePartition.ts';
 import type { Consumer, PartitionHistory, Wait } from '../progress/partitionHistory.ts';
 import type { ConsumerState, WaitingPartition } from '../progress/progressModel.ts';
@@ -96,7 +97,8 @@ export class StallSampler {
     const durationMs = state.now - wait.since - wait.pausedMs;
     if (durationMs < readAfterMs) return undefined;
     const isConnected = !readers.at(-1)?.connection.isClosed;
-    if (isQueued(waitingPartition) && isConnected && measurement.redeliveries.length === 0) return undefined;
+    const isInQueue = isQueued(waitingPartition) && isConnected && measurement.redeliveries.length === 0;
+    if (isInQueue && !mayBeBlockedAlone(waitingPartition)) return undefined;
     if (!waitingPartition.source.reportsFetches && !isSuspectedStall(waitingPartition)) return undefined;
     const backlog = {
       end: range.lastStable,
@@ -105,9 +107,10 @@ export class StallSampler {
     };
     const outliers = this.#findOutliers(state, waitingPartition, wait, backlog);
     if (outliers === undefined || durationMs < maxCommitDelayMs) return undefined;
-    const fact = waitingPartition.work?.fact;
+    const startsWithOutlier = outliers.some((item) => item.offset === backlog.firstOffset && !isUntyped(item));
+    if (isInQueue && !startsWithOutlier) return undefined;
     return {
-      possibleBatchSize: fact?.type === 'slowOrBlocked' ? fact.count : undefined,
+      possibleBatchSize: findPossibleBatchSize(waitingPartition),
       ...{ groupId, topic, partition, committed, ownedSince, group, readers, durationMs },
       client: consumer,
       allowedDelayMs: Math.max(
@@ -165,4 +168,10 @@ export function keepOnePerGroup<Item extends { readonly key: string }>(
   const first = new Map<string, Item>();
   for (const item of items) if (!first.has(item.key)) first.set(item.key, item);
   return [...first.values()];
+}
+
+function findPossibleBatchSize(partition: WaitingPartition): number | undefined {
+  const { fact, lag } = partition.work ?? {};
+  if (isQueued(partition)) return lag;
+  return fact?.type === 'slowOrBlocked' ? fact.count : undefined;
 }

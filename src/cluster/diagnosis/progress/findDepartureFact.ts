@@ -66,6 +66,8 @@ function hasFailed(
 function findLastCommitted(view: PartitionView, departure: Departure): DepartureFact['lastCommitted'] {
   const { source, history, readers } = view;
   if (history.committed === undefined) return undefined;
+  // KafkaJS commits a message only after its handler has returned.
+  if (history.consumer?.family === 'kafkajs') return undefined;
   const offset = history.committed - 1;
   const receivedAt = findLastDeliveryTime(view, offset, findDeliveryTime(readers, offset), departure);
   if (receivedAt === undefined || departure.at - receivedAt > maxCloseDelayMs) return undefined;

@@ -1,6 +1,7 @@
 /** Decides the status of a group in one partition, and selects the fact that explains it. */
 
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
+import { getClientLibrary } from '../clientFamily.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import { parseConnectClientId } from '../connect/parseConnectClientId.ts';
 import { findSkip } from './findSkip.ts';
@@ -140,10 +141,23 @@ export function isQueued(view: PartitionView): boolean {
 }
 
 /** Returns true if the owner's work in other partitions does not explain the wait. */
-export function isNeglected({ history: { wait } }: PartitionView): boolean {
+export function isNeglected({ owner, history: { wait } }: PartitionView): boolean {
   if (wait === undefined) return false;
   if (wait.wasRetried || wait.restarts >= minLoopRestarts) return true;
-  return (wait.overtaken?.count ?? 0) >= minOvertakes || (wait.queuedMs ?? 0) >= maxQueuedMs;
+  const { queuedMs = 0, overtaken } = wait;
+  if ((overtaken?.count ?? 0) >= minOvertakes) return true;
+  // Sarama processes its partitions in parallel, so none of them waits for its turn.
+  const isParallel = owner?.family === 'go' && getClientLibrary(owner) === 'sarama';
+  return queuedMs >= (isParallel ? maxCommitDelayMs : maxQueuedMs);
+}
+
+/**
+ * Returns true if a working member has committed up to a message, and has not continued there in time. An
+ * application can process its partitions in parallel, so it can be blocked in only one of them.
+ */
+export function mayBeBlockedAlone(view: PartitionView): boolean {
+  const { committed = 0, wait } = view.history;
+  return committed > 0 && isQueued(view) && (wait?.ownedMs ?? 0) >= getAllowedDelayMs(view);
 }
 
 function isCommitOverdue(view: PartitionView): boolean {
@@ -165,7 +179,7 @@ function mayCommitRarely({ source, history, commitInterval }: PartitionView): bo
 
 /** Returns true if the offsets and members justify reading the waiting messages of a polled cluster. */
 export function isSuspectedStall(view: PartitionView): boolean {
-  return isCommitOverdue(view) || (view.history.wait?.restarts ?? 0) > 0;
+  return isCommitOverdue(view) || mayBeBlockedAlone(view) || (view.history.wait?.restarts ?? 0) > 0;
 }
 
 /** A share group commits no offsets, and the broker limits the deliveries of a message. */

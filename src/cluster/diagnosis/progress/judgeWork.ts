@@ -26,6 +26,7 @@ export function judgeWork(work: MemberWork, view: PartitionView): WorkVerdict {
   return {
     allowedMs,
     isWorking,
+    lag: work.lag,
     rate: isLimitedBySpeed ? work.rate : undefined,
     fact: isOverdue ? (findOutput(work, view) ?? findPossibleBatch(work, view)) : undefined,
   };

@@ -39,6 +39,7 @@ export interface WorkVerdict {
   /** The time that the member may take until its next commit in any partition. */
   readonly allowedMs: number;
   readonly isWorking: boolean;
+  readonly lag: number;
   /** Set if the member is working, and only its speed causes its backlog. */
   readonly rate: CommitRate | undefined;
   /** A possible harmless reason for an overdue commit. */

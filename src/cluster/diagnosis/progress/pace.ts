@@ -17,13 +17,25 @@ export interface Pace {
   readonly advice: ScalingAdvice | undefined;
 }
 
-/** Returns undefined if no partition has a pace. */
-export function sumPaces(partitions: readonly { readonly pace?: Pace | undefined }[]): Pace | undefined {
+interface PartitionPace {
+  readonly pace?: Pace | undefined;
+  readonly waiting: number | undefined;
+}
+
+/** A member that keeps up has no pace, but it has a small lag between its commits. */
+const maxUnmeasuredShare = 0.2;
+
+/** Returns undefined unless the pace is known for nearly all of the lag. */
+export function sumPaces(partitions: readonly PartitionPace[]): Pace | undefined {
+  let lag = 0;
+  let unmeasuredLag = 0;
   let total: Pace | undefined;
-  for (const { pace } of partitions) {
-    if (pace !== undefined) total = total === undefined ? pace : addPaces(total, pace);
+  for (const { pace, waiting = 0 } of partitions) {
+    lag += waiting;
+    if (pace === undefined) unmeasuredLag += waiting;
+    else total = total === undefined ? pace : addPaces(total, pace);
   }
-  return total;
+  return unmeasuredLag > maxUnmeasuredShare * lag ? undefined : total;
 }
 
 function addPaces(a: Pace, b: Pace): Pace {

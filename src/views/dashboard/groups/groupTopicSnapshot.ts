@@ -94,7 +94,8 @@ function findBatchRate(partitions: readonly PartitionProgress[]): number | null 
   return partitions.some(mayBeInBatch) ? null : undefined;
 }
 
-function mayBeInBatch({ status, fact, oldestAgeMs = 0 }: PartitionProgress): boolean {
+function mayBeInBatch({ status, fact, pace, oldestAgeMs = 0 }: PartitionProgress): boolean {
+  if (pace !== undefined) return true;
   if (fact?.type === 'slowOrBlocked' || fact?.type === 'publishing') return true;
   return status === 'reading' && fact?.type === 'received' && oldestAgeMs >= minBatchMs;
 }

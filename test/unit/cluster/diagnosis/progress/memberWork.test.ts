@@ -27,6 +27,13 @@ class Backlog {
     for (const [partition, count] of counts.entries()) this.publish(partition, count, keyCount);
   }
 
+  assign(partitionsByClientId: Readonly<Record<string, readonly number[]>>): void {
+    const members = Object.entries(partitionsByClientId).map(([clientId, partitions]) =>
+      fakeMember(clientId, ...partitions.map((partition) => ({ topic, partition }))),
+    );
+    this.cluster.groups = [fakeGroup('billing', members, this.#offsets)];
+  }
+
   /** Publishes messages, which the consumer fetches immediately. */
   publish(partition: number, count: number, keyCount = 50): this {
     const { cluster } = this;
@@ -105,6 +112,15 @@ for (const reportsFetches of [true, false])
       assert.equal(backlog.publish(0, 1).wait(1).partitions[0]?.pace, undefined);
     });
 
+    it('has a finding if it stops at an unusual message, while it works in another partition', () => {
+      const backlog = start(1_000, 100);
+      const [unusual] = backlog.cluster.readMessages({ topic, partition: 1 }, 20, 1);
+      Object.assign(unusual ?? assert.fail(), { value: Buffer.from('plain text') });
+      backlog.process(1, 20, 2);
+      for (let step = 0; step < 4; step++) backlog.process(0, 10, 5);
+      assert.partialDeepStrictEqual(backlog.cluster.run(), [{ label: 'slow or blocked' }]);
+    });
+
     it('is still reported after a single commit in another partition', () => {
       const backlog = start(0, 1);
       backlog.wait(20);
@@ -126,6 +142,23 @@ for (const reportsFetches of [true, false])
   });
 
 describe('A backlog', () => {
+  it('does not explain the wait in another partition of Sarama, which processes them in parallel', () => {
+    const backlog = new Backlog([1_000, 100], { reportsFetches: false });
+    backlog.assign({ sarama: [0, 1] });
+    for (let step = 0; step < 4; step++) backlog.process(0, 10, 5);
+    assert.match(summarize(backlog.wait(0)), /^not-committing 1060 orders-1: /);
+  });
+
+  it('has no total rate while the rate of a member that is behind is unknown', () => {
+    const getRate = (secondCount: number): number | undefined => {
+      const backlog = new Backlog([300, secondCount], { reportsFetches: false });
+      backlog.assign({ first: [0], second: [1] });
+      backlog.process(0, 10, 5);
+      return backlog.process(0, 10, 5).pace?.processedPerSecond;
+    };
+    assert.deepEqual([getRate(300), getRate(2)], [undefined, 2]);
+  });
+
   it('in one partition is not helped by consumers, and with one key not by partitions either', () => {
     const advise = (keyCount: number) =>
       showPace(new Backlog([10, 300, 10], { keyCount }).process(1, 20, 10));

@@ -61,7 +61,7 @@ export function listPhases(
         },
       ];
     case 'blocked':
-      return [healthyUntil(truth.getTime('trap')), ...expectBlocked(truth, endedAt)];
+      return [healthyUntil(truth.getTime('trap')), ...expectBlocked(truth)];
     case 'failing':
       return [healthyUntil(truth.getTime('trap')), expectFailing(truth, endedAt)];
     case 'stopped':
@@ -91,17 +91,23 @@ function expectSlow(samples: readonly Sample[], truth: Truth, isAlone: boolean):
     from,
     until,
     isFalse: ({ progress }) => (progress.pace?.advice?.type ?? remedy) !== remedy,
-    isRight: (sample) => isFine(sample) && hasTrueRate(sample, truth),
+    isRight: (sample) => isFine(sample) && hasTrueRate(sample, truth) && hasTrueEstimate(sample, until),
   };
 }
 
 /** Allows an error of a third, compared with the program's log of the last ten seconds. */
 function hasTrueRate({ at, progress }: Sample, truth: Truth): boolean {
-  const perSecond = (truth.countEvents('handled', at) - truth.countEvents('handled', at - 10_000)) / 10;
+  const perSecond = truth.getRate(at, 10_000);
   return Math.abs((progress.pace?.processedPerSecond ?? 0) - perSecond) <= perSecond / 3;
 }
 
-function expectBlocked(truth: Truth, endedAt: number): readonly Phase[] {
+/** Allows an error of a third, and the time that the last commit can take. */
+function hasTrueEstimate({ at, progress }: Sample, caughtUpAt: number): boolean {
+  const remainingMs = caughtUpAt - at;
+  return Math.abs((progress.pace?.catchUpMs ?? Infinity) - remainingMs) <= remainingMs / 3 + noticeMs;
+}
+
+function expectBlocked(truth: Truth): readonly Phase[] {
   const from = truth.getTime('trap');
   return [
     {
@@ -110,7 +116,7 @@ function expectBlocked(truth: Truth, endedAt: number): readonly Phase[] {
       // A blocked KafkaJS handler also stops the heartbeats, so a session timeout can be true.
       isFalse: (sample) => reportsExit(sample) || sample.progress.status === 'retrying',
     },
-    { name: 'blocked', from: endedAt - 30_000, isFalse: isFine, isRight: hasWarning },
+    { name: 'blocked', from: from + overdueMs, isFalse: isFine, isRight: hasWarning },
   ];
 }
 

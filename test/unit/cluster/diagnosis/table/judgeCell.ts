@@ -22,6 +22,7 @@ export interface Judgement {
 const minRightShare = 0.8;
 /** The program's log and the broker's state can be this far apart. */
 const toleranceMs = 3_000;
+const maxRateFactor = 1.5;
 const maxListedKeys = 5;
 
 export function judgeCell(recording: Recording): Judgement {
@@ -35,6 +36,8 @@ export function judgeCell(recording: Recording): Judgement {
       name: 'not failing on that message',
       isFalse: (sample) => listBlamed(sample).some((key) => key !== truth.trap),
     },
+    { name: 'not stopping after that message', isFalse: (sample) => suggestsOtherMessage(sample, truth) },
+    { name: 'working at another rate', isFalse: (sample) => hasFalseRate(sample, truth) },
   ];
   const objections = [
     ...phases.flatMap((phase) => judgePhase(phase, samples, recording) ?? []),
@@ -68,6 +71,20 @@ function hidesBacklog({ at, progress }: Sample, truth: Truth): boolean {
   if (progress.status !== 'caught-up') return false;
   const doneCount = truth.countEvents('handled', at + toleranceMs) + truth.missed.length;
   return doneCount < truth.countEvents('published', at - toleranceMs);
+}
+
+/** A rate is measured up to the latest commit, so it may match a short or a long period. */
+function hasFalseRate({ at, progress: { pace } }: Sample, truth: Truth): boolean {
+  if (pace === undefined) return false;
+  const rates = [2_000, 10_000, 30_000].map((windowMs) => truth.getRate(at, windowMs));
+  const shown = pace.processedPerSecond;
+  return shown < Math.min(...rates) / maxRateFactor || shown > Math.max(...rates) * maxRateFactor;
+}
+
+/** After a failure, a note that names the last committed message suggests that it is the cause. */
+function suggestsOtherMessage({ progress: { fact, subject } }: Sample, { trap }: Truth): boolean {
+  if (trap === undefined || fact?.type !== 'departed' || fact.lastCommitted === undefined) return false;
+  return `${subject?.partition}@${fact.lastCommitted.offset}` !== trap;
 }
 
 /** Returns the messages that are named as the cause. The oldest uncommitted message is only a position. */

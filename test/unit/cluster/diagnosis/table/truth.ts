@@ -45,6 +45,12 @@ export class Truth {
     return this.#list(type).findLastIndex(({ at }) => at <= until) + 1;
   }
 
+  /** Returns the handled messages per second in the period that ends at `until`. */
+  getRate(until: number, durationMs: number): number {
+    const count = this.countEvents('handled', until) - this.countEvents('handled', until - durationMs);
+    return (1_000 * count) / durationMs;
+  }
+
   #list(type: ServiceEvent['type']): readonly ServiceEvent[] {
     return this.#events.get(type) ?? [];
   }
