@@ -107,7 +107,9 @@ export class StallSampler {
     };
     const outliers = this.#findOutliers(state, waitingPartition, wait, backlog);
     if (outliers === undefined || durationMs < maxCommitDelayMs) return undefined;
-    const startsWithOutlier = outliers.some((item) => item.offset === backlog.firstOffset && !isUntyped(item));
+    const startsWithOutlier = outliers.some(
+      (item) => item.offset === backlog.firstOffset && !isUntyped(item),
+    );
     if (isInQueue && !startsWithOutlier) return undefined;
     return {
       possibleBatchSize: findPossibleBatchSize(waitingPartition),

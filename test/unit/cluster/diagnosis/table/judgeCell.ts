@@ -73,12 +73,19 @@ function hidesBacklog({ at, progress }: Sample, truth: Truth): boolean {
   return doneCount < truth.countEvents('published', at - toleranceMs);
 }
 
-/** A rate is measured up to the latest commit, so it may match a short or a long period. */
 function hasFalseRate({ at, progress: { pace } }: Sample, truth: Truth): boolean {
   if (pace === undefined) return false;
-  const rates = [2_000, 10_000, 30_000].map((windowMs) => truth.getRate(at, windowMs));
+  // The next seconds exclude a member that has just finished.
+  const rates = [
+    truth.getRate(at + toleranceMs, toleranceMs),
+    truth.getRate(at, toleranceMs),
+    truth.getRate(at, 10_000),
+    truth.getRate(at, 30_000),
+  ];
+  // Kafka Streams commits up to 30 s after it has finished.
+  const highest = Math.max(...rates, truth.getRate(at - 30_000, 10_000));
   const shown = pace.processedPerSecond;
-  return shown < Math.min(...rates) / maxRateFactor || shown > Math.max(...rates) * maxRateFactor;
+  return shown < Math.min(...rates) / maxRateFactor || shown > highest * maxRateFactor;
 }
 
 /** After a failure, a note that names the last committed message suggests that it is the cause. */
