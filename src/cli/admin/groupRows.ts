@@ -14,6 +14,7 @@ import { describeNote, describeStatus } from '../../cluster/diagnosis/progress/d
 import {
   findIdleReason,
   type GroupProgress,
+  isAddedPartitionSkip,
   isUnsubscribed,
   type PartitionProgress,
 } from '../../cluster/diagnosis/progress/groupProgress.ts';
@@ -175,9 +176,13 @@ function listNotes({ groupId, protocolType, progress, failure }: GroupDetail): r
   if (failure === undefined && isElectionGroup({ protocolType }))
     return [`${groupId}: This group only coordinates its members (protocol type: ${protocolType}).`];
   if (progress === undefined) return failure === undefined ? [] : [`${groupId}: ${failure.message}`];
-  const notes = [progress, ...progress.partitions.map((partition) => summarizeProgress([partition]))].flatMap(
-    (item) => describeNote(item, englishFormatter) ?? [],
-  );
+  const skipping = progress.partitions.filter(({ skipped }) => skipped !== undefined);
+  // The note of skipped messages names no partition, so it must have the total.
+  const summaries = progress.partitions
+    .filter(({ fact }) => !isAddedPartitionSkip(fact))
+    .map((partition) => summarizeProgress([partition]));
+  if (skipping.length > 0) summaries.push(summarizeProgress(skipping));
+  const notes = [progress, ...summaries].flatMap((item) => describeNote(item, englishFormatter) ?? []);
   if (progress.pace !== undefined) notes.push(describePace(progress.pace, englishFormatter));
   return [...new Set(notes)].map((note) => `${groupId}: ${note}`);
 }

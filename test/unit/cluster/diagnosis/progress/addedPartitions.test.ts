@@ -1,6 +1,7 @@
 /** Tests the status and the finding of a group that skips messages in added partitions. */
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
+import { formatProgressTable } from '../../../../../src/cli/admin/groupRows.ts';
 import { describeGroupFacts } from '../../../../../src/client/diagnosis/describeGroupFacts.ts';
 import { needsAttention } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
 import { skippedMessages } from '../../../../../src/cluster/diagnosis/rules/skippedMessages.ts';
@@ -53,6 +54,26 @@ describe('added partitions', () => {
       'Group "shipping": skipped messages, lag 0. Partitions were added, and it started at their end. Skipped messages: 6.',
     ]);
     assert.ok(needsAttention(readGroups()[0]));
+  });
+
+  it('has one note with the total below the table of a terminal', () => {
+    const { run, join, readGroups } = addPartitions();
+    join(3);
+    run(10);
+    const [progress] = readGroups();
+    assert.ok(progress);
+    const group = {
+      groupId: 'shipping',
+      state: 'Stable',
+      protocol: '',
+      protocolType: 'consumer',
+      coordinator: 1,
+      members: [],
+      partitions: [],
+      progress,
+    } as const;
+    const table = formatProgressTable([group], { columns: 200, isColoured: false });
+    assert.deepEqual(table.match(/Skipped messages: \d+/g), ['Skipped messages: 6']);
   });
 
   it('ends the warning after an offset reset', () => {
