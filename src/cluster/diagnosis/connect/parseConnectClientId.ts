@@ -47,3 +47,8 @@ export function parseConnectClientId(clientId: string): ConnectClient | undefine
   const topicPrefix = schemaHistoryPattern.exec(clientId)?.[1];
   return topicPrefix === undefined ? undefined : { kind: 'schemaHistory', prefix: topicPrefix };
 }
+
+/** Runs for every member in each update of the progress, so it skips the slower patterns. */
+export function isSinkClientId(clientId: string): boolean {
+  return connectorPattern.exec(clientId)?.[1] === 'consumer';
+}

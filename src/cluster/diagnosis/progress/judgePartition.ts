@@ -3,7 +3,7 @@
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
 import { getClientLibrary } from '../clientFamily.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
-import { parseConnectClientId } from '../connect/parseConnectClientId.ts';
+import { isSinkClientId } from '../connect/parseConnectClientId.ts';
 import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
 import { findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
@@ -116,7 +116,7 @@ export function isStreamsApplication({ kind, members }: GroupClients): boolean {
 
 /** The group ID does not identify a sink, because a connector can override it. */
 export function isConnectSink({ members }: Pick<GroupClients, 'members'>): boolean {
-  return members.some(({ clientId }) => parseConnectClientId(clientId)?.kind === 'consumer');
+  return members.some(({ clientId }) => isSinkClientId(clientId));
 }
 
 /** Returns the time after which a commit is overdue with the default settings of the group's clients. */

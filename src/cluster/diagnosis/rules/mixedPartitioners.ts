@@ -119,6 +119,8 @@ function findConflict(topic: TopicState, placements: readonly Placement[]): Prob
   const { name, partitionCount } = topic;
   const fits = (placement: Placement, hash: HashName) =>
     placement.hashes[hash] % partitionCount === placement.partition;
+  // A conflict needs a key in two partitions, which one hash function cannot cause.
+  if (placements.every((placement) => fits(placement, 'murmur2'))) return undefined;
   for (const [firstHash, secondHash] of hashPairs) {
     if (!placements.every((placement) => fits(placement, firstHash) || fits(placement, secondHash))) continue;
     const onlyFirst = placements.filter((placement) => !fits(placement, secondHash));
