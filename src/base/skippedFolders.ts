@@ -18,6 +18,13 @@ export const generatedFolders: readonly string[] = [...vendoredFolders, ...build
 /** Adds the folders into which IDEs copy resources. Other projects keep their own scripts there. */
 export const generatedOrIdeFolders: readonly string[] = [...generatedFolders, 'out', 'bin'];
 
+/** Adds the folders that contain the output of tools if Git ignores them. */
+export const ignoredOutputFolders: readonly string[] = [
+  ...generatedOrIdeFolders,
+  ...'obj _build coverage .cache .history .kotlin .next .nuxt .nx .turbo .vs .yarn'.split(' '),
+  ...'.mypy_cache .pytest_cache .ruff_cache .tox'.split(' '),
+];
+
 /** Adds the folders with tests and JVM packages, which contain no settings of a running service. */
 export const nonSettingsFolders: readonly string[] = [
   ...generatedOrIdeFolders,

@@ -6,7 +6,7 @@
 import { join } from 'node:path';
 import { errorMessage } from '../../../base/errors.ts';
 import { type FolderEntry, readFolderSync } from '../../../base/readFolder.ts';
-import { vendoredFolders } from '../../../base/skippedFolders.ts';
+import { ignoredOutputFolders, vendoredFolders } from '../../../base/skippedFolders.ts';
 import {
   addIgnoreFiles,
   type FolderIgnoreRules,
@@ -32,7 +32,17 @@ export interface SkippedFile {
   readonly detail?: string;
 }
 
+/** Receives the paths that the walk does not yield. */
+interface OmittedPathListener {
+  /** Includes the files in ignored folders, except for build output. */
+  readonly onIgnored: (path: string) => void;
+  /** Receives symbolic links, sockets and other special files. */
+  readonly onSpecial: (path: string) => void;
+}
+
 const versionControlFolders = new Set(['.git', '.hg', '.svn']);
+/** The limit for one ignored folder with its subfolders. */
+const maxIgnoredEntries = 10_000;
 
 /**
  * Yields paths relative to `root` with forward slashes, folder by folder. It does not follow symbolic links.
@@ -40,6 +50,7 @@ const versionControlFolders = new Set(['.git', '.hg', '.svn']);
 export async function* walkFiles(
   root: string,
   onSkipped: (skipped: SkippedFile) => void,
+  omitted?: OmittedPathListener,
 ): AsyncGenerator<string> {
   const pending: { readonly folder: string; readonly inheritedRules: FolderIgnoreRules }[] = [
     { folder: '', inheritedRules: await loadInheritedRules(root) },
@@ -58,8 +69,34 @@ export async function* walkFiles(
       else if (entry.isDirectory() && !isIgnored(rules, `${name}/`)) {
         folders.push({ folder: path, inheritedRules: rulesForSubfolder(rules, name) });
       } else if (entry.isFile() && !isIgnored(rules, name)) yield path;
+      else if (omitted !== undefined) reportOmitted(root, { path, entry }, onSkipped, omitted);
     }
     pending.push(...folders.reverse());
+  }
+}
+
+/** Reports an ignored or special entry. All contents of an ignored folder are ignored too. */
+function reportOmitted(
+  root: string,
+  first: { readonly path: string; readonly entry: FolderEntry },
+  onSkipped: (skipped: SkippedFile) => void,
+  omitted: OmittedPathListener,
+): void {
+  const pending = [first];
+  for (const { path, entry } of pending) {
+    if (versionControlFolders.has(entry.name)) continue;
+    if (entry.isFile()) omitted.onIgnored(path);
+    else if (ignoredOutputFolders.includes(entry.name)) continue;
+    else if (!entry.isDirectory()) omitted.onSpecial(path);
+    else if (pending.length > maxIgnoredEntries) {
+      onSkipped({ path: first.path, reason: 'large' });
+      return;
+    } else {
+      const children = readEntries(join(root, path), path, onSkipped);
+      // A virtual environment of Python can have any name.
+      if (children.some(({ name }) => name === 'pyvenv.cfg')) continue;
+      for (const child of children) pending.push({ path: `${path}/${child.name}`, entry: child });
+    }
   }
 }
 
