@@ -1,0 +1,88 @@
+/** Finds the old names in the text of files, and compares each match with the linter's results. */
+import { LineIndex } from '../../base/lineIndex.ts';
+import { removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
+import { hasDeadLetterWord } from '../../formats/naming/nameHint.ts';
+import {
+  type RenameEdit,
+  type RenameFolder,
+  type RenameInput,
+  type Renames,
+  type RenameText,
+  toFileKey,
+  toPlaceKey,
+} from './renamePlan.ts';
+
+export interface NameMatch<File extends RenameText = RenameText> {
+  readonly edit: RenameEdit<File>;
+  /** `topic` is a name that the linter found. For the other kinds, see `RenameDoubt`. */
+  readonly kind: 'topic' | 'text' | 'partial';
+}
+
+const maxNameLength = 249;
+/** A letter or digit before the name makes it another word, unless it ends an escape such as `\n` or `%22`. */
+const wordStart = /(?<=^|[^A-Za-z0-9]|\\[nrtbQ]|%[0-9A-Fa-f]{2}|\\u[0-9A-Fa-f]{4})/;
+const wordEnd = /(?![A-Za-z0-9])/;
+
+/** @param topics all topic names of the workspace */
+export function findNameMatches<File extends RenameText>(
+  { renames, folders, texts }: Omit<RenameInput<File>, 'unsearched'>,
+  topics: ReadonlySet<string>,
+): readonly NameMatch<File>[] {
+  if (renames.size === 0) return [];
+  const knownNames = indexKnownNames(folders, renames);
+  const pattern = createNamePattern([...renames.keys()]);
+  const matches: NameMatch<File>[] = [];
+  for (const file of texts) {
+    const lines = new LineIndex(file.text);
+    for (const { 0: oldName, index: offset } of file.text.matchAll(pattern)) {
+      const { line, column } = lines.positionAt(offset);
+      const edit = { file, offset, line, column, oldName, newName: renames.get(oldName) ?? oldName };
+      const isKnown = knownNames.get(`${toFileKey(file)}:${line}:${column}`) === oldName;
+      const kind = isKnown ? 'topic' : classifyText(edit, topics);
+      if (kind !== undefined) matches.push({ edit, kind });
+    }
+  }
+  return matches;
+}
+
+/** Returns the replaceable old names by file, line and column. */
+function indexKnownNames(folders: readonly RenameFolder[], renames: Renames): ReadonlyMap<string, string> {
+  const knownNames = new Map<string, string>();
+  for (const { root, files } of folders) {
+    for (const { path, names } of files) {
+      const renamed = names.filter(({ name, isVerbatim }) => isVerbatim && renames.has(name));
+      for (const { name, line, start } of renamed)
+        knownNames.set(`${toPlaceKey({ root, path, line })}:${start}`, name);
+    }
+  }
+  return knownNames;
+}
+
+/** The longest name matches first, so that `orders` does not hide `orders-eu`. */
+function createNamePattern(names: readonly string[]): RegExp {
+  const alternatives = names
+    .toSorted((a, b) => b.length - a.length)
+    .map((name) => name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  return new RegExp(`${wordStart.source}(?:${alternatives.join('|')})${wordEnd.source}`, 'g');
+}
+
+/** Returns undefined if the match is a part of another topic's name. */
+function classifyText(edit: RenameEdit, topics: ReadonlySet<string>): 'text' | 'partial' | undefined {
+  const wholeName = readWholeName(edit);
+  if (wholeName === edit.oldName) return 'text';
+  if (wholeName === edit.newName) return undefined;
+  if (!topics.has(wholeName)) return 'partial';
+  // An application can configure its own suffix, as in `orders-dlt-billing`.
+  const hasFailureWord = hasDeadLetterWord(wholeName.replace(edit.oldName, ''));
+  const owner = removeFailureSuffix(wholeName);
+  const hasOtherOwner = owner !== wholeName && topics.has(owner);
+  return hasFailureWord && !hasOtherOwner ? 'partial' : undefined;
+}
+
+/** Extends a match over the characters of a topic name. Punctuation at either end is not included. */
+function readWholeName({ file: { text }, offset, oldName }: RenameEdit): string {
+  const end = offset + oldName.length;
+  const before = /\w[\w.-]*$/.exec(text.slice(Math.max(0, offset - maxNameLength), offset))?.[0] ?? '';
+  const after = /^[\w.-]*\w/.exec(text.slice(end, end + maxNameLength))?.[0] ?? '';
+  return before + oldName + after;
+}
