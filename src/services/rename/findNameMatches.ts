@@ -19,8 +19,9 @@ export interface NameMatch<File extends RenameText = RenameText> {
 }
 
 const maxNameLength = 249;
-/** A letter or digit before the name makes it another word, unless it ends an escape such as `\n` or `%22`. */
-const wordStart = /(?<=^|[^A-Za-z0-9]|\\[nrtbQ]|%[0-9A-Fa-f]{2}|\\u[0-9A-Fa-f]{4})/;
+const escapeSequence = /\\[nrtbQ]|%[0-9A-Fa-f]{2}|\\u[0-9A-Fa-f]{4}/g;
+/** A letter or digit before the name makes it another word, unless it ends an escape sequence. */
+const wordStart = new RegExp(`(?<=^|[^A-Za-z0-9]|${escapeSequence.source})`);
 const wordEnd = /(?![A-Za-z0-9])/;
 
 /** @param topics all topic names of the workspace */
@@ -82,7 +83,8 @@ function classifyText(edit: RenameEdit, topics: ReadonlySet<string>): 'text' | '
 /** Extends a match over the characters of a topic name. Punctuation at either end is not included. */
 function readWholeName({ file: { text }, offset, oldName }: RenameEdit): string {
   const end = offset + oldName.length;
-  const before = /\w[\w.-]*$/.exec(text.slice(Math.max(0, offset - maxNameLength), offset))?.[0] ?? '';
+  const precedingText = text.slice(Math.max(0, offset - maxNameLength), offset).replace(escapeSequence, ' ');
+  const before = /\w[\w.-]*$/.exec(precedingText)?.[0] ?? '';
   const after = /^[\w.-]*\w/.exec(text.slice(end, end + maxNameLength))?.[0] ?? '';
   return before + oldName + after;
 }

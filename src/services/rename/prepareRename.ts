@@ -1,0 +1,55 @@
+/** Reads the files that the plan of a rename needs, and returns the plan. */
+import { join } from 'node:path';
+import { readSmallFile } from '../../base/readSmallFile.ts';
+import { listSearchTerms, planRename } from './planRename.ts';
+import {
+  type RenameFile,
+  type RenameFolder,
+  type RenamePlan,
+  type Renames,
+  type RenameText,
+  toFileKey,
+} from './renamePlan.ts';
+import { type SearchedText, searchText } from './searchText.ts';
+
+interface RenameOptions {
+  /** The texts of an editor, which replace the files on disk. */
+  readonly unsaved?: readonly (RenameFile & { readonly text: string })[];
+  readonly signal?: AbortSignal;
+}
+
+export async function prepareRename(
+  renames: Renames,
+  folders: readonly RenameFolder[],
+  { unsaved = [], signal }: RenameOptions = {},
+): Promise<RenamePlan<SearchedText>> {
+  const buffers = unsaved.map(
+    (file): SearchedText => ({ ...file, isIgnored: false, encoding: 'utf8', isGuessed: false }),
+  );
+  const declaringFiles = await readDeclaringFiles(renames, folders);
+  const terms = listSearchTerms({ renames, folders, texts: [...declaringFiles, ...buffers] });
+  const roots = folders.map(({ root }) => root);
+  const found = await searchText(roots, terms, signal);
+  const texts = new Map(found.texts.map((file) => [toFileKey(file), file]));
+  for (const buffer of buffers) {
+    const key = toFileKey(buffer);
+    texts.set(key, { ...(texts.get(key) ?? buffer), text: buffer.text });
+  }
+  return planRename({ renames, folders, texts: [...texts.values()], unsearched: found.unsearched });
+}
+
+/** The constants in these files become search terms, so that one pass over the folders is enough. */
+async function readDeclaringFiles(
+  renames: Renames,
+  folders: readonly RenameFolder[],
+): Promise<readonly RenameText[]> {
+  const oldNames = [...renames.keys()];
+  const texts: RenameText[] = [];
+  for (const { root, files } of folders) {
+    for (const { path, names } of files) {
+      if (!names.some(({ name }) => oldNames.some((oldName) => name.includes(oldName)))) continue;
+      texts.push({ root, path, text: await readSmallFile(join(root, path)), isIgnored: false });
+    }
+  }
+  return texts;
+}
