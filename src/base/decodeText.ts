@@ -45,6 +45,11 @@ export function decodeTextOrEmpty(bytes: Uint8Array): string {
   return decodeText(bytes)?.text ?? '';
 }
 
+/** Adds no byte order mark. */
+export function encodeText(text: string, encoding: TextEncoding): Buffer {
+  return encoding === 'utf8' ? Buffer.from(text) : iconv.encode(text, encoding);
+}
+
 /** A piece of this size is a small object for V8, which the garbage collector frees early. */
 const sliceBytes = 32 * 1024;
 /** The first piece must contain the header of a table. */

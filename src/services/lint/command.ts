@@ -141,6 +141,19 @@ export async function runLintCommand(
   }
 }
 
+export interface CheckedFolder {
+  readonly root: string;
+  readonly result: LintTarget['result'];
+  readonly names: readonly CheckedName[];
+}
+
+/** Checks one folder as the command does. The convention applies even if few names follow it. */
+export async function lintFolder(root: string, scan: Scanner['scan']): Promise<CheckedFolder> {
+  const targets = await scanPaths([root], scan, undefined);
+  const { names } = createCorrectedReport(targets, (checked) => createReport(checked, true));
+  return { root, result: (targets[0] as LintTarget).result, names };
+}
+
 /** These are notes instead of findings, so that they cannot fail a build. */
 function listScanNotes(target: LintTarget): readonly string[] {
   if (listSkippedPaths(target).some(isUnreadTarget)) return [];
