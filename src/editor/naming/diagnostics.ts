@@ -1,8 +1,9 @@
-/** Publishes the linter's findings as diagnostics, each on the affected segment of the topic name. */
+/** Publishes the linter's findings as one diagnostic per occurrence of a topic name. */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import type { FindingSeverity, NamingFinding } from '../../formats/naming/convention.ts';
+import type { FindingSeverity } from '../../formats/naming/convention.ts';
+import { type MergedFinding, mergeFindings } from '../../formats/naming/mergeFindings.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { manualLink } from '../common/manual.ts';
@@ -59,35 +60,32 @@ export class NamingDiagnostics implements vscode.Disposable {
   }
 
   #toDiagnostics(occurrences: readonly TopicOccurrence[]): readonly vscode.Diagnostic[] {
-    return occurrences.flatMap((occurrence) => toDiagnostics(occurrence, this.#sources));
+    return occurrences.flatMap((occurrence) => toDiagnostic(occurrence, this.#sources) ?? []);
   }
 }
 
-function toDiagnostics(occurrence: TopicOccurrence, { names }: NameSources): readonly vscode.Diagnostic[] {
-  return occurrence.findings.map((finding) => {
-    const diagnostic = new vscode.Diagnostic(
-      findingRange(occurrence, finding),
-      findingText(finding),
-      toDiagnosticSeverity(finding.severity),
-    );
-    diagnostic.source = diagnosticSource;
-    diagnostic.code = { value: finding.code, target: manualLink(`naming-rules.md#${finding.code}`) };
-    const location = names.getCounterpart(occurrence.name);
-    if (finding.counterpart !== undefined && location !== undefined) {
-      diagnostic.relatedInformation = [
-        new vscode.DiagnosticRelatedInformation(location, finding.counterpart.name),
-      ];
-    }
-    return diagnostic;
-  });
+function toDiagnostic(occurrence: TopicOccurrence, { names }: NameSources): vscode.Diagnostic | undefined {
+  const merged = mergeFindings(occurrence.name, occurrence.findings);
+  if (merged === undefined) return undefined;
+  const { primary, findings } = merged;
+  const diagnostic = new vscode.Diagnostic(
+    findingRange(occurrence, merged),
+    findings.map(findingText).join('\n'),
+    toDiagnosticSeverity(primary.severity),
+  );
+  diagnostic.source = diagnosticSource;
+  diagnostic.code = { value: primary.code, target: manualLink(`naming-rules.md#${primary.code}`) };
+  const [counterpart] = findings.flatMap((finding) => finding.counterpart ?? []);
+  const location = names.getCounterpart(occurrence.name);
+  if (counterpart !== undefined && location !== undefined) {
+    diagnostic.relatedInformation = [new vscode.DiagnosticRelatedInformation(location, counterpart.name)];
+  }
+  return diagnostic;
 }
 
-/**
- * Returns the range of the finding's segment. Uses the whole name if it is built from parts or the finding
- * has no segment.
- */
-function findingRange({ range, isVerbatim }: TopicOccurrence, { start, end }: NamingFinding): vscode.Range {
-  if (!isVerbatim || start === end) return range;
+/** Returns the range of the affected segments, or of the whole name if it is built from parts. */
+function findingRange({ range, isVerbatim }: TopicOccurrence, { start, end }: MergedFinding): vscode.Range {
+  if (!isVerbatim) return range;
   return new vscode.Range(range.start.translate(0, start), range.start.translate(0, end));
 }
 
