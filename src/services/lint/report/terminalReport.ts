@@ -27,7 +27,7 @@ export interface TerminalReportOptions {
   readonly terminal: TerminalInfo;
   /** True if names without findings are listed too. */
   readonly all: boolean;
-  /** True if informational findings fail the command. All of them are then shown. */
+  /** True if informational findings fail the command. Their details are then shown. */
   readonly failsOnInformation: boolean;
   /** The duration of the scan. */
   readonly elapsedSeconds: number;
@@ -64,15 +64,18 @@ export function formatTerminalReport(
 ): string {
   const paint = (style: TextStyle, text: string): string =>
     terminal.isColoured && style !== undefined ? styleText(style, text, { validateStream: false }) : text;
-  const skipsConvention = !failsOnInformation && report.names.some(({ usesConvention }) => !usesConvention);
-  const entries = groupByName(skipsConvention ? report.names.map(withoutConventionFindings) : report.names);
+  const entries = groupByName(report.names);
   const listsTopics = report.topics.length > 0 && !report.names.some(({ hasTeamConfig }) => hasTeamConfig);
-  const visibleEntries = entries.filter(
-    ({ findings, occurrences }) =>
-      all ||
-      findings.length > 0 ||
-      (skipsConvention && !listsTopics && occurrences.some((occurrence) => !occurrence.hasTeamConfig)),
-  );
+  const visibleEntries = entries.filter(({ findings }) => all || findings.length > 0);
+  const topicNames = new Set(report.topics.map(({ name }) => name));
+  const allowsBriefEntries = listsTopics && !all && !failsOnInformation;
+  const listEntry = (entry: NameEntry): ListedName => {
+    const listed = toListedName(entry);
+    // The list of topics already shows where the name is used.
+    const isBrief =
+      allowsBriefEntries && topicNames.has(entry.name) && entry.findings.every(isOptionalRename);
+    return isBrief ? { ...listed, problems: [], occurrences: [] } : listed;
+  };
   const shortPath = createPathShortener(report);
   const sections = sectionOrder.flatMap((section) => {
     const members = visibleEntries.filter((entry) => entry.section === section);
@@ -81,7 +84,7 @@ export function formatTerminalReport(
     const layout = { columns: terminal.columns, paint, style, shortPath };
     return [
       paint('bold', `${title}: ${members.length}`),
-      ...formatNameLines(members.map(toListedName), layout),
+      ...members.flatMap((entry) => formatNameLines(listEntry(entry), layout)),
       '',
     ];
   });
@@ -90,7 +93,7 @@ export function formatTerminalReport(
   const lines = [
     ...topicLines,
     ...sections,
-    formatSummary(entries, listsTopics),
+    formatSummary(entries),
     `Files read: ${formatCount(report.fileCount)} in ${elapsedSeconds.toFixed(1)} s.`,
     ...formatSkippedLines(report).map(escapeUnprintable),
     ...(advice.length === 0 ? [] : ['', ...advice]),
@@ -103,19 +106,11 @@ const conventionCodes: ReadonlySet<FindingCode> = new Set([
   'wrong-segment',
   'segment-order',
   'environment',
-  'derived-name',
 ]);
 
-/**
- * Removes the convention findings from a name that has no team configuration. Warnings and errors, such as
- * those in `.kafka` files, remain.
- */
-function withoutConventionFindings(checked: CheckedName): CheckedName {
-  if (checked.hasTeamConfig) return checked;
-  const findings = checked.findings.filter(
-    ({ code, severity }) => !conventionCodes.has(code) || severity === 'warning' || severity === 'error',
-  );
-  return findings.length === checked.findings.length ? checked : { ...checked, findings, verdict: 'ignored' };
+/** Returns true if the finding causes no warning, and the suggested name is enough to explain it. */
+function isOptionalRename({ code, severity, suggestion }: NamingFinding): boolean {
+  return conventionCodes.has(code) && severity === 'information' && suggestion !== undefined;
 }
 
 /** Returns a function that shortens each path of the report to its shortest unique suffix. */
@@ -156,16 +151,13 @@ function getSection({ findings, verdict }: CheckedName): ReportSection {
 
 function toListedName({ name, findings, occurrences }: NameEntry): ListedName {
   const findingWithSuggestion = findings.find(({ suggestion }) => suggestion !== undefined);
-  const problems = findings.map((finding) => ({
-    text: escapeUnprintable(formatShortMessage(finding)),
-    isImpliedBySuggestion: finding.code === 'missing-segment' && findingWithSuggestion !== undefined,
-  }));
+  const problems = findings.map((finding) => escapeUnprintable(formatShortMessage(finding)));
   return { name, problems, suggestion: findingWithSuggestion?.suggestion, occurrences };
 }
 
 /**
- * The short messages that are printed next to a topic name. They do not repeat the name or describe the fix,
- * because the line already shows the name and the suggested name.
+ * The short messages that are printed below a topic name. They do not repeat the name or describe the fix,
+ * because the first line already shows the name and the suggested name.
  */
 const shortMessages: Partial<Record<FindingCode, (values: readonly string[]) => string>> = {
   collision: ([, other]) => `collides with ${other}`,
@@ -192,10 +184,8 @@ function formatCount(count: number): string {
   return count.toLocaleString('en');
 }
 
-function formatSummary(entries: readonly NameEntry[], isFirstRun: boolean): string {
+function formatSummary(entries: readonly NameEntry[]): string {
   const total = `Topic names: ${formatCount(entries.length)}.`;
-  const problemCount = entries.filter(({ findings }) => findings.length > 0).length;
-  if (isFirstRun) return `${total} With problems: ${formatCount(problemCount)}.`;
   const violationCount = entries.filter(({ occurrences }) => occurrences.some(isViolation)).length;
   const conformingCount = entries.filter(({ occurrences }) =>
     occurrences.every(({ verdict }) => verdict === 'conforming'),

@@ -67,16 +67,26 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
     process.chdir(folder.root);
     const { code, stdout } = await lintInTerminal(terminal, []).finally(() => process.chdir(previous));
     assert.equal(code, 0);
-    assert.deepEqual(stdout.split('\n').slice(0, 8), [
-      'Topics: 2',
-      'orders',
-      '  publisher  shop  a.ts:3',
-      '  listener   mail  A.java:2',
-      'users',
-      '  listener   mail  A.java:2',
-      '',
-      'Topic names: 2. With problems: 0.',
-    ]);
+    assert.deepEqual(
+      stdout
+        .replace(/→ \S+\.v1$/gm, '→ NEW')
+        .split('\n')
+        .slice(0, 12),
+      [
+        'Topics: 2',
+        'orders',
+        '  publisher  shop  a.ts:3',
+        '  listener   mail  A.java:2',
+        'users',
+        '  listener   mail  A.java:2',
+        '',
+        'Information: 2',
+        'orders → NEW',
+        'users → NEW',
+        '',
+        'Topic names: 2. Conforming: 0, not conforming: 2, not checked: 0.',
+      ],
+    );
     folder.write({ '.eddy/naming.json': '{}' });
     assert.doesNotMatch((await lintInTerminal(terminal, [folder.root])).stdout, /^Topics:/m);
   });
@@ -138,7 +148,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
     const { code, stdout } = await lintInTerminal(terminal, [folder.root]);
     assert.match(
       stdout,
-      /\n\nWarnings: 1\norders {2}\S+a\.ts:3:31, 4:31 {2}lacks service, type, description, version → /,
+      /\n\nWarnings: 1\norders → \S+\n {2}lacks service, type, description, version\n {2}\S+a\.ts:3:31, 4:31\n/,
     );
     assert.match(stdout, /^Files read: 1 in \d+\.\d s\.$/m);
     assert.match(stdout, /^Naming convention: .* \(default\)$/m);

@@ -45,7 +45,10 @@ describe('eddy lint with mismatched topics', () => {
 
   it('reports the pair on a terminal', async () => {
     const { stdout } = await lint([folder.root], { columns: 300, isColoured: false });
-    assert.match(stdout, /parcel\.failed .*probably meant to match parcel\.create\.failed \(\S+a\.ts:3\)/);
+    assert.match(
+      stdout,
+      /parcel\.failed → .*\n.*probably meant to match parcel\.create\.failed \(\S+a\.ts:3\)/,
+    );
   });
 
   it('links the two places in JSON and SARIF', async () => {

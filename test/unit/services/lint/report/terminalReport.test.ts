@@ -81,7 +81,7 @@ describe('formatTerminalReport', () => {
     const through = { name: 'Topics.ORDERS', file: 'src/main/java/Post.java' };
     assert.match(
       report([{ name: 'orders', file: 'Topics.java', through }], { columns: 140 }),
-      /^orders {2}Topics\.java:1:5 .* {2}through Topics\.ORDERS in Post\.java$/m,
+      /^ {2}Topics\.java:1:5 {2}through Topics\.ORDERS in Post\.java$/m,
     );
   });
 
@@ -92,17 +92,21 @@ describe('formatTerminalReport', () => {
       through: { name: 'Topics', file: `apps/${app}/src/auth.handler.ts` },
     }));
     const text = report(uses, { columns: 200 });
-    assert.match(text, /a-orders .* in a\/src\/auth\.handler\.ts$/m);
-    assert.match(text, /b-orders .* in b\/src\/auth\.handler\.ts$/m);
+    assert.match(text, /:1:5 .* in a\/src\/auth\.handler\.ts$/m);
+    assert.match(text, /:2:5 .* in b\/src\/auth\.handler\.ts$/m);
   });
 
   it('prints one line per name with its locations, ordered by severity, then a summary', () => {
     assert.deepEqual(report(sampleUses).split('\n'), [
       'Errors: 1',
-      'or ders  a.ts:3:5  topic names cannot contain " " → shop.or.event.ders.v1',
+      'or ders → shop.or.event.ders.v1',
+      '  topic names cannot contain " "',
+      '  a.ts:3:5',
       '',
       'Warnings: 1',
-      'order.created  a.ts:1:5, 4:5  → shop.order.event.created.v1',
+      `order.created → ${suggested}`,
+      '  lacks service, type, version',
+      '  a.ts:1:5, 4:5',
       '',
       'Topic names: 4. Conforming: 1, not conforming: 2, not checked: 1.',
       'Files read: 1,200 in 2.3 s.',
@@ -111,40 +115,11 @@ describe('formatTerminalReport', () => {
     ]);
   });
 
-  it('groups the names that occur in a single file under its path', () => {
-    const file = 'src/topics.ts';
-    const names = ['order.created', 'order.paid', 'order.created', 'users'].map((name) => ({ name, file }));
-    const users = ['b.ts', 'c.ts'].map((other) => ({ name: 'users', file: other }));
-    const lines = report([...names, ...users], { columns: 140 }).split('\n');
-    assert.deepEqual(lines.slice(1, 8), [
-      'users  3 places  lacks service, type, description, version → shop.users.event.<description>.v1',
-      '  src/topics.ts:4:5',
-      '  b.ts:5:5',
-      '  c.ts:6:5',
-      'src/topics.ts',
-      `  1:5  order.created  lacks service, type, version → ${suggested}  also 3:5`,
-      '  2:5  order.paid     lacks service, type, version → shop.order.event.paid.v1',
-    ]);
+  it('never separates a name from its suggestion', () => {
+    assert.ok(report(sampleUses, { columns: 20 }).split('\n').includes(`order.created → ${suggested}`));
   });
 
-  it('prints the references once per file if they do not fit on the lines', () => {
-    const uses = ['created', 'paid', 'sent'].map((event) => ({
-      name: `order.${event}`,
-      file: 'topics.ts',
-      through: { name: `OrderTopics.${event.toUpperCase()}`, file: 'orderPublisher.ts' },
-    }));
-    assert.deepEqual(report(uses).split('\n').slice(1, 6), [
-      'topics.ts',
-      '  1:5  order.created  lacks service, type, version → shop.order.event.created.v1',
-      '  2:5  order.paid     lacks service, type, version → shop.order.event.paid.v1',
-      '  3:5  order.sent     lacks service, type, version → shop.order.event.sent.v1',
-      '  through OrderTopics.CREATED in orderPublisher.ts and 2 more',
-    ]);
-  });
-
-  it('uses the available width, and wraps lines between their parts', () => {
-    const wide = report(sampleUses, { columns: 140 }).split('\n');
-    assert.ok(wide.includes(`order.created  a.ts:1:5, 4:5  lacks service, type, version → ${suggested}`));
+  it('wraps problems and locations between their parts', () => {
     const names = ['Order.Created', 'order_created', 'order.created', 'prod.orders', 'cart.events'];
     const through = { name: 'CheckoutTopics.ORDERS_CREATED', file: 'src/main/java/CheckoutPublisher.java' };
     const distantUses = ['src/main/java/CheckoutTopics.java', 'b.ts'].map((file) => ({
@@ -165,10 +140,12 @@ describe('formatTerminalReport', () => {
     const lines = report(sampleUses, {}, { all: true }).split('\n');
     assert.deepEqual(lines.slice(lines.indexOf('Conforming: 1'), -4), [
       'Conforming: 1',
-      `${conforming}  a.ts:2:5`,
+      conforming,
+      '  a.ts:2:5',
       '',
       'Not checked: 1',
-      'orders-dlt  a.ts:5:5',
+      'orders-dlt',
+      '  a.ts:5:5',
       '',
     ]);
   });
@@ -176,15 +153,15 @@ describe('formatTerminalReport', () => {
   it('counts the omitted locations, and lists frequent names first', () => {
     const many = Array.from({ length: 12 }, (_, index) => ({ name: 'payments', file: `${index % 2}.ts` }));
     const lines = report([{ name: 'orders' }, ...many]).split('\n');
-    assert.match(lines[1] ?? '', /^payments {2}12 places /);
-    assert.deepEqual(lines.slice(2, 5), ['  0.ts:2:5, 4:5, 6:5', '  1.ts:3:5, 5:5', '  and 7 more']);
+    assert.match(lines[1] ?? '', /^payments → /);
+    assert.deepEqual(lines.slice(3, 6), ['  0.ts:2:5, 4:5, 6:5', '  1.ts:3:5, 5:5', '  and 7 more']);
     const singleFileReport = report(many.map(({ name }) => ({ name })));
-    assert.match(singleFileReport, /^payments {2}a\.ts:1:5, 2:5, 3:5, 4:5, 5:5 and 7 more$/m);
+    assert.match(singleFileReport, /^ {2}a\.ts:1:5, 2:5, 3:5, 4:5, 5:5\n {2}and 7 more$/m);
   });
 
   it('lists a name once if its severity differs between code and documentation', () => {
     const text = report([{ name: 'orders', file: 'README.md', mention: true }, { name: 'orders' }]);
-    assert.match(text, /^Warnings: 1\norders {2}2 places /);
+    assert.match(text, /^Warnings: 1\norders → .*\n.*\n {2}README\.md:1:5\n {2}a\.ts:2:5\n/);
     assert.doesNotMatch(text, /Hints/);
   });
 
@@ -193,7 +170,7 @@ describe('formatTerminalReport', () => {
 
     it('shows the default convention once, and how to change it', () => {
       const lines = report(sampleUses, {}, { hasTeamConfig: false }).split('\n');
-      assert.ok(lines.includes('order.created  a.ts:1:5, 4:5  → shop.order.event.created.v1'));
+      assert.ok(lines.includes(`order.created → ${suggested}`));
       const note = lines.slice(lines.indexOf(format));
       assert.match(note.join(' '), /Adopt Naming Convention….*create \.eddy\/naming\.json/);
       assert.ok('config' in readTeamConfig(note.at(-2) ?? '', defaultConvention));
@@ -201,20 +178,12 @@ describe('formatTerminalReport', () => {
       assert.ok(!report([], {}, { hasTeamConfig: false }).includes(format));
     });
 
-    it('reports only illegal names if no name follows the default convention', () => {
+    it('counts and lists every violation if no name follows the default convention', () => {
       const names = ['orders', 'or ders', 'payment-done'].map((name) => ({ name }));
       const lines = report(names, {}, { hasTeamConfig: false }).split('\n');
-      assert.deepEqual(lines.slice(0, 9), [
-        'Errors: 1',
-        'or ders  a.ts:2:5  topic names cannot contain " " → shop.or.event.ders.v1',
-        '',
-        'Not checked: 2',
-        'a.ts',
-        '  1:5  orders',
-        '  3:5  payment-done',
-        '',
-        'Topic names: 3. Conforming: 0, not conforming: 1, not checked: 2.',
-      ]);
+      const renamed = lines.flatMap((line) => /^(.+) → shop\./.exec(line)?.[1] ?? []);
+      assert.deepEqual(renamed, ['or ders', 'orders', 'payment-done']);
+      assert.ok(lines.includes('Topic names: 3. Conforming: 0, not conforming: 3, not checked: 0.'));
       assert.ok(lines.includes('Too few names follow it, so it causes no warnings in source files.'));
     });
 
@@ -226,7 +195,7 @@ describe('formatTerminalReport', () => {
       );
       assert.match(text, /^Warnings: 1\norders /);
       const strict = report([{ name: 'orders' }], {}, { hasTeamConfig: false, failsOnInformation: true });
-      assert.match(strict, /^Information: 1\norders .* → /);
+      assert.match(strict, /^Information: 1\norders → /);
     });
   });
 
