@@ -1,12 +1,13 @@
 /**
- * The Adopt Naming Convention command. It writes `.eddy/naming.json` with the convention, and exempts the
- * existing names that violate it. `eddy lint --write-baseline` does the same.
+ * The Adopt Naming Convention command. It writes `.eddy/naming.json` with the convention, and offers to rename
+ * the names that violate it. It exempts the remaining ones, as `eddy lint --write-baseline` does.
  */
 import * as vscode from 'vscode';
 import { type BaselineUpdate, mayHideNames, updateBaseline } from '../../formats/naming/baseline.ts';
 import { getVerdict } from '../../formats/naming/check.ts';
 import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../formats/naming/teamConfig.ts';
 import { showNotice } from '../common/showNotice.ts';
+import { offerRenameAll } from './offerRenameAll.ts';
 import { pickConvention } from './pickConvention.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { namingSection, readConvention } from './settings.ts';
@@ -19,31 +20,39 @@ const maxListedNames = 5;
 
 /**
  * @param resource A file in the workspace folder to use. If it is omitted, the user is prompted for a folder.
+ * The quick fix for new names only passes it, so no rename is offered then.
  */
-export async function adoptConvention({ names, conventions }: NameSources, resource: unknown): Promise<void> {
+export async function adoptConvention(sources: NameSources, resource: unknown): Promise<void> {
+  const { names, conventions } = sources;
   const folder =
     resource instanceof vscode.Uri ? vscode.workspace.getWorkspaceFolder(resource) : await pickFolder();
   if (folder === undefined || !(await scanWithProgress(names, folder))) return;
   const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
-  const occurrences = names.filesIn(folder).flatMap(({ uri, names: located }) =>
-    located.map((occurrence) => ({
-      ...occurrence,
-      path: relativePath(folder, uri),
-      verdict: names.check(uri, occurrence).verdict,
-    })),
-  );
+  const listOccurrences = () =>
+    names.filesIn(folder).flatMap(({ uri, names: located }) =>
+      located.map((occurrence) => ({
+        ...occurrence,
+        path: relativePath(folder, uri),
+        verdict: names.check(uri, occurrence).verdict,
+      })),
+    );
   const contextOf = (name: string) => ({
     service: conventions.service(folder.uri),
     origin: conventions.getOrigin(name),
   });
   const existingText = await readWorkspaceText(file);
-  const text = existingText ?? (await pickConvention(occurrences, readConvention(folder.uri), contextOf));
+  const text =
+    existingText ?? (await pickConvention(listOccurrences(), readConvention(folder.uri), contextOf));
   if (text === undefined) return;
   const parsed = readTeamConfig(text, readConvention(folder.uri));
   if ('problems' in parsed) return await showInvalidConfig(file);
+  const offersRename = !(resource instanceof vscode.Uri);
+  if (offersRename && !(await offerRenameAll(sources, folder, parsed.config))) return;
   const { baseline, convention } = parsed.config;
-  const update = updateBaseline(text, baseline, {
-    names: occurrences.map(({ name, verdict }) => {
+  // The rename may have changed the file.
+  const currentText = (await readWorkspaceText(file)) ?? text;
+  const update = updateBaseline(currentText, baseline, {
+    names: listOccurrences().map(({ name, verdict }) => {
       // The verdicts of the scan are for the settings, and a new file may have another convention.
       const isCurrent = existingText !== undefined || verdict === 'collision';
       return { name, verdict: isCurrent ? verdict : getVerdict(name, convention, contextOf(name)) };

@@ -1,59 +1,81 @@
 /** The prompts between the plan of a rename and its edit. */
 import * as vscode from 'vscode';
-import { formatPlace, type RenameChange } from './planRename.ts';
+import { describeDoubt, describeWarning } from '../../services/rename/describeRename.ts';
+import type {
+  RenameEdit,
+  RenameFile,
+  RenamePlace,
+  RenamePlan,
+  Renames,
+  RenameWarning,
+} from '../../services/rename/renamePlan.ts';
+import { toFileUri } from './workspaceFiles.ts';
 
-const maxListedGaps = 8;
+const maxListedWarnings = 8;
 const maxLineLength = 160;
 
 /** Returns false if the user cancels. */
-export async function confirmGaps(oldName: string, gaps: readonly string[]): Promise<boolean> {
-  if (gaps.length === 0) return true;
-  const lines = gaps.slice(0, maxListedGaps);
-  if (gaps.length > lines.length) lines.push(vscode.l10n.t('Other places: {0}', gaps.length - lines.length));
+export async function confirmWarnings(warnings: readonly RenameWarning[]): Promise<boolean> {
+  if (warnings.length === 0) return true;
+  const lines = warnings
+    .slice(0, maxListedWarnings)
+    .map((warning) => `${formatPlace(warning)}: ${describeWarning(warning, vscode.l10n)}`);
+  if (warnings.length > lines.length)
+    lines.push(vscode.l10n.t('Other places: {0}', warnings.length - lines.length));
   const choice = await vscode.window.showWarningMessage(
-    vscode.l10n.t('These places may still use {0} after the rename. Check them yourself.', oldName),
+    vscode.l10n.t('These places may still use the old name after the rename. Check them yourself.'),
     { modal: true, detail: lines.join('\n') },
-    vscode.l10n.t('Rename the Other Uses'),
+    vscode.l10n.t('Preview the Changes'),
   );
   return choice !== undefined;
 }
 
 /**
- * Returns the selected changes, or undefined if the user cancels. An extension can open VS Code's Refactor
+ * Returns the selected edits, or undefined if the user cancels. An extension can open VS Code's Refactor
  * Preview only with unselected changes, so this is a quick pick.
  */
-export async function previewChanges(
-  oldName: string,
-  newName: string,
-  changes: readonly RenameChange[],
-): Promise<readonly RenameChange[] | undefined> {
-  const descriptions = {
-    topic: '',
-    derived: vscode.l10n.t('retry or dead-letter topic'),
-    text: vscode.l10n.t('same text, may not be a topic name'),
-  };
-  const items = changes.map((change) => ({
-    label: formatPlace(change.document.uri, change.range.start.line),
-    description: descriptions[change.kind],
-    detail: formatChangedLine(change),
-    picked: change.kind !== 'text',
-    change,
-  }));
+export async function previewEdits(
+  renames: Renames,
+  { certain, doubtful }: RenamePlan,
+): Promise<readonly RenameEdit[] | undefined> {
+  const toItem = (edit: RenameEdit, description: string, picked: boolean) => ({
+    label: formatPlace({ ...edit.file, line: edit.line }),
+    description,
+    detail: formatChangedLine(edit),
+    picked,
+    edit,
+  });
+  const items = [
+    ...certain.map((edit) => toItem(edit, renames.size > 1 ? edit.oldName : '', true)),
+    ...doubtful.map((edit) => toItem(edit, describeDoubt(edit.doubt, vscode.l10n), false)),
+  ];
   const selected = await vscode.window.showQuickPick(items, {
-    title: `${oldName} → ${newName}`,
-    placeHolder: vscode.l10n.t('Press Enter to apply the selected changes'),
+    title:
+      renames.size > 1 ? vscode.l10n.t('Rename {0} topics', renames.size) : [...renames].flat().join(' → '),
+    placeHolder: formatInstruction(doubtful.length),
     canPickMany: true,
     ignoreFocusOut: true,
+    matchOnDescription: true,
   });
-  return selected?.map(({ change }) => change);
+  return selected?.map(({ edit }) => edit);
 }
 
-/** Omits the start of a long line, so that the name is visible. */
-function formatChangedLine({ document, range, newName }: RenameChange): string {
-  const { text } = document.lineAt(range.start.line);
-  const before = text
-    .slice(0, range.start.character)
-    .trimStart()
-    .slice(-maxLineLength / 4);
-  return (before + newName + text.slice(range.end.character)).slice(0, maxLineLength);
+/** The doubtful places are last, so a long list can hide them. */
+function formatInstruction(doubtfulCount: number): string {
+  if (doubtfulCount === 0) return vscode.l10n.t('Press Enter to apply the selected changes');
+  return vscode.l10n.t('Check the unselected places ({0}), then press Enter', doubtfulCount);
+}
+
+function formatPlace(place: RenameFile | RenamePlace): string {
+  const path = vscode.workspace.asRelativePath(toFileUri(place));
+  return 'line' in place ? `${path}:${place.line + 1}` : path;
+}
+
+/** Omits the start of a long line, so that the name is visible. An ignored file may contain passwords. */
+function formatChangedLine({ file, offset, column, oldName, newName }: RenameEdit): string {
+  if (file.isIgnored) return newName;
+  const before = file.text.slice(offset - Math.min(column, maxLineLength / 4), offset).trimStart();
+  const end = offset + oldName.length;
+  const [after = ''] = file.text.slice(end, end + maxLineLength).split(/[\r\n]/);
+  return (before + newName + after).slice(0, maxLineLength);
 }

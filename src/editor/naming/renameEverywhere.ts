@@ -3,13 +3,11 @@ import * as vscode from 'vscode';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { showInputBox } from '../common/inputBox.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { confirmGaps, previewChanges } from './confirmRename.ts';
 import { offerNewTopic } from './offerNewTopic.ts';
-import { planRename, type RenameChange } from './planRename.ts';
-import { scanWithProgress } from './scanWithProgress.ts';
+import { runRename } from './runRename.ts';
+import { scanWorkspace } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
 import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './topicOccurrences.ts';
-import { openWithDetectedEncoding } from './workspaceText.ts';
 
 /**
  * Without a valid `name` argument, uses the name at the cursor or prompts for one. Any extension can call the
@@ -38,28 +36,14 @@ export async function renameEverywhere(
   const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !otherNames.has(suggested);
   const newName = isFinal ? suggested : await promptForNewName(sources, match, suggested, otherNames);
   if (newName === undefined || newName === oldName) return;
-  const { changes, gaps } = await planRename(sources.names, occurrences, oldName, newName);
-  if (!(await confirmGaps(oldName, gaps))) return;
-  const isCertain = isAccepted && changes.every(({ kind }) => kind === 'topic');
-  const selected = isCertain ? changes : await previewChanges(oldName, newName, changes);
-  if (selected === undefined || selected.length === 0) return;
-  if (await applyChanges(selected)) {
-    void reportRename(oldName, selected);
-    return await offerNewTopic(sources.topics, oldName, newName);
-  }
-  void showNotice(
-    'error',
-    vscode.l10n.t('Nothing was renamed, because a file has changed or is read-only. Check it and try again.'),
-  );
+  const isRenamed = await runRename(sources.names, new Map([[oldName, newName]]), isAccepted);
+  if (isRenamed) await offerNewTopic(sources.topics, oldName, newName);
 }
 
 /** Returns undefined if the user cancels the scan. */
 async function findOccurrences(sources: NameSources): Promise<readonly TopicOccurrence[] | undefined> {
+  if (!(await scanWorkspace(sources.names))) return undefined;
   const folders = vscode.workspace.workspaceFolders ?? [];
-  for (const folder of folders) {
-    if (!(await scanWithProgress(sources.names, folder))) return undefined;
-  }
-  await sources.names.checkUnscannedDocuments();
   // A file in nested workspace folders is listed once for each folder.
   const files = folders.flatMap((folder) => sources.names.filesIn(folder));
   const uris = new Map(files.map(({ uri }) => [uri.toString(), uri]));
@@ -121,32 +105,4 @@ async function promptForNewName(
     },
   });
   return input?.trim();
-}
-
-/** Applies all changes or none. A file can change while a prompt is open. */
-async function applyChanges(changes: readonly RenameChange[]): Promise<boolean> {
-  const edit = new vscode.WorkspaceEdit();
-  for (const { document, range, oldName, newName } of changes) {
-    const current = await openWithDetectedEncoding(document.uri);
-    if (current?.getText(range) !== oldName) return false;
-    edit.replace(document.uri, range, newName);
-  }
-  return await vscode.workspace.applyEdit(edit, { isRefactoring: true });
-}
-
-/** VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on. */
-async function reportRename(oldName: string, changes: readonly RenameChange[]): Promise<void> {
-  const documents = [...new Set(changes.map(({ document }) => document))];
-  const text =
-    documents.length === 1
-      ? vscode.l10n.t('Renamed in 1 file. Existing messages stay in the topic {0}.', oldName)
-      : vscode.l10n.t(
-          'Renamed in {0} files. Existing messages stay in the topic {1}.',
-          documents.length,
-          oldName,
-        );
-  const unsaved = documents.filter(({ isDirty }) => isDirty);
-  const actions = unsaved.length === 0 ? [] : [vscode.l10n.t('Save Changed Files')];
-  if ((await showNotice('info', text, ...actions)) === undefined) return;
-  await Promise.all(unsaved.filter(({ isClosed }) => !isClosed).map((document) => document.save()));
 }

@@ -1,4 +1,4 @@
-/** Scans a workspace folder for topic names with a cancellable progress notification. */
+/** Scans workspace folders with a cancellable progress notification. */
 import * as vscode from 'vscode';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
@@ -8,18 +8,38 @@ export async function scanWithProgress(
   folder: vscode.WorkspaceFolder,
 ): Promise<boolean> {
   const title = vscode.l10n.t('Searching for topic names in {0}', folder.name);
+  const isScanned = await runCancellable(title, async (signal, progress) => {
+    await names.scan(folder, {
+      signal,
+      progress: (fileCount) => progress.report({ message: vscode.l10n.t('{0} files', fileCount) }),
+    });
+    return true;
+  });
+  return isScanned ?? false;
+}
+
+/** Scans all folders and the unsaved documents. Returns false if the user cancels. */
+export async function scanWorkspace(names: WorkspaceNames): Promise<boolean> {
+  for (const folder of vscode.workspace.workspaceFolders ?? []) {
+    if (!(await scanWithProgress(names, folder))) return false;
+  }
+  await names.checkUnscannedDocuments();
+  return true;
+}
+
+/** Returns undefined if the user cancels. */
+export async function runCancellable<Result>(
+  title: string,
+  task: (signal: AbortSignal, progress: vscode.Progress<{ message: string }>) => Promise<Result>,
+): Promise<Result | undefined> {
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-  return vscode.window.withProgress(options, async (progress, token) => {
+  return await vscode.window.withProgress(options, async (progress, token) => {
     const controller = new AbortController();
     token.onCancellationRequested(() => controller.abort());
     try {
-      await names.scan(folder, {
-        signal: controller.signal,
-        progress: (fileCount) => progress.report({ message: vscode.l10n.t('{0} files', fileCount) }),
-      });
-      return true;
+      return await task(controller.signal, progress);
     } catch (error) {
-      if (controller.signal.aborted) return false;
+      if (controller.signal.aborted) return undefined;
       throw error;
     }
   });

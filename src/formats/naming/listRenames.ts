@@ -1,4 +1,4 @@
-/** Finds the names and strings that the rename of a topic affects. */
+/** Finds the names that the rename of a topic affects. */
 import { findDerivedTopics } from './derivedTopics.ts';
 
 /**
@@ -17,20 +17,4 @@ export function listRenames(
     renames.set(name, name.slice(0, start) + newName + name.slice(start + oldName.length));
   }
   return renames;
-}
-
-/** Returns the offsets of the name where it is a whole string, as in `topic === 'orders'`. */
-export function findQuotedName(text: string, name: string): readonly number[] {
-  const strings = [...text.matchAll(/(["'`])(?=([^"'`\n]+)\1)/g)];
-  return strings.filter(([, , content]) => content === name).map(({ index }) => index + 1);
-}
-
-/** Returns the offsets of the name where it is the value of a variable in an `.env` or `.kafka` file. */
-export function findAssignedName(text: string, name: string): readonly number[] {
-  const assignments = [
-    ...text.matchAll(/^([ \t]*(?:@|export )?[\w.-]+[ \t]*=[ \t]*["']?)([\w.-]+)["']?[ \t]*(?:#.*)?$/gm),
-  ];
-  return assignments
-    .filter(([, , value]) => value === name)
-    .map(({ index, 1: start = '' }) => index + start.length);
 }

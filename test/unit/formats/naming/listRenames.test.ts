@@ -1,7 +1,7 @@
-/** Tests which names and strings the rename of a topic affects. */
+/** Tests which names the rename of a topic affects. */
 import assert from 'node:assert/strict';
 import { defaultConvention } from '../../../../src/formats/naming/convention.ts';
-import { findAssignedName, findQuotedName, listRenames } from '../../../../src/formats/naming/listRenames.ts';
+import { listRenames } from '../../../../src/formats/naming/listRenames.ts';
 import { NameLinter } from '../../../../src/formats/naming/nameLinter.ts';
 
 describe('renaming a topic', () => {
@@ -13,15 +13,6 @@ describe('renaming a topic', () => {
       'orders-retry-0': 'sales-retry-0',
       'dlq.orders': 'dlq.sales',
     });
-  });
-
-  it('finds the name only as a whole string', () => {
-    assert.deepEqual(findQuotedName(`'a.b' "a.b" 'a.bc' 'axb' a.b`, 'a.b'), [1, 7]);
-  });
-
-  it('finds the name as the whole value of a variable', () => {
-    const lines = ['@t = a.b', 'export T="a.b" # note', 'T=a.bc', '# T=a.b', 'URL=a.b/c'];
-    assert.deepEqual(findAssignedName(lines.join('\r\n'), 'a.b'), [5, 20]);
   });
 
   it('does not enable the convention until the last name is fixed', () => {

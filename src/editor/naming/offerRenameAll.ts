@@ -1,0 +1,77 @@
+/** The step of Adopt Naming Convention that renames every name that violates the convention. */
+import * as vscode from 'vscode';
+import { NameLinter, type UsedName } from '../../formats/naming/nameLinter.ts';
+import { conventionFor, type TeamConfig } from '../../formats/naming/teamConfig.ts';
+import { suggestRenames } from '../../services/rename/suggestRenames.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { runRename } from './runRename.ts';
+import { scanWorkspace } from './scanWithProgress.ts';
+import type { NameSources } from './topicOccurrences.ts';
+import { relativePath } from './workspaceFiles.ts';
+
+/**
+ * Returns false if the user cancels, or the rename fails.
+ * @param config the configuration to adopt. It is not saved yet, so that cancelling changes nothing.
+ */
+export async function offerRenameAll(
+  sources: NameSources,
+  folder: vscode.WorkspaceFolder,
+  config: TeamConfig,
+): Promise<boolean> {
+  const preliminary = suggestInFolder(sources, folder, config);
+  if (preliminary.renames.size + preliminary.unresolved.length === 0) return true;
+  const shouldRename = await promptForRename();
+  if (shouldRename === undefined) return false;
+  if (!shouldRename) return true;
+  if (!(await scanWorkspace(sources.names))) return false;
+  const { renames, unresolved } = suggestInFolder(sources, folder, config);
+  if (unresolved.length > 0) {
+    const text = vscode.l10n.t(
+      'Eddy cannot suggest a complete name for {0}. Use Rename Topic in Workspace to enter one.',
+      unresolved.join(', '),
+    );
+    void showNotice('warning', text);
+  }
+  if (renames.size === 0) return false;
+  return (await runRename(sources.names, renames, false)) && (await scanWorkspace(sources.names));
+}
+
+async function promptForRename(): Promise<boolean | undefined> {
+  const picked = await vscode.window.showQuickPick(
+    [
+      {
+        label: vscode.l10n.t('Rename the existing names…'),
+        detail: vscode.l10n.t('Shows a preview first. Existing messages stay in the old topics.'),
+        shouldRename: true,
+      },
+      {
+        label: vscode.l10n.t('Keep the existing names'),
+        detail: vscode.l10n.t('Only new names must follow the convention.'),
+        shouldRename: false,
+      },
+    ],
+    { placeHolder: vscode.l10n.t('Some names do not follow the convention') },
+  );
+  return picked?.shouldRename;
+}
+
+function suggestInFolder(
+  { names, conventions }: NameSources,
+  folder: vscode.WorkspaceFolder,
+  config: TeamConfig,
+): ReturnType<typeof suggestRenames> {
+  const linter = new NameLinter({
+    conventionFor: (path) => conventionFor(config, path),
+    baseline: config.baseline,
+    service: conventions.service(folder.uri),
+    originOf: (name) => conventions.getOrigin(name),
+    hasTeamConfig: true,
+  });
+  const usedNames = names
+    .filesIn(folder)
+    .flatMap((file): readonly UsedName[] =>
+      file.names.map(({ name, mention }) => ({ name, mention, path: relativePath(folder, file.uri) })),
+    );
+  for (const usedName of usedNames) linter.add(usedName);
+  return suggestRenames(usedNames.map((usedName) => ({ ...usedName, ...linter.evaluate(usedName) })));
+}

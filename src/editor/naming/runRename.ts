@@ -1,0 +1,102 @@
+/** Plans the rename of one or more topics, shows the preview if necessary, and applies it as one edit. */
+import * as vscode from 'vscode';
+import { isComplete } from '../../services/rename/planRename.ts';
+import { prepareRename } from '../../services/rename/prepareRename.ts';
+import type { RenameEdit, RenamePlan, Renames, RenameWarning } from '../../services/rename/renamePlan.ts';
+import { showNotice } from '../common/showNotice.ts';
+import { confirmWarnings, previewEdits } from './confirmRename.ts';
+import { runCancellable } from './scanWithProgress.ts';
+import { findFolder, relativePath, toFileUri } from './workspaceFiles.ts';
+import type { WorkspaceNames } from './workspaceNames.ts';
+import { openWithDetectedEncoding } from './workspaceText.ts';
+
+/**
+ * Returns true if files were changed. Call `scanWorkspace` first.
+ * @param isAccepted true if the user has already selected the new names. A complete plan then needs no preview.
+ */
+export async function runRename(
+  names: WorkspaceNames,
+  renames: Renames,
+  isAccepted: boolean,
+): Promise<boolean> {
+  const title = vscode.l10n.t('Searching all files for the old name');
+  const plan = await runCancellable(title, (signal) => planInWorkspace(names, renames, signal));
+  if (plan === undefined || !(await confirmWarnings(plan.warnings))) return false;
+  const edits = isAccepted && isComplete(plan) ? plan.certain : await previewEdits(renames, plan);
+  if (edits === undefined) return false;
+  if (edits.length === 0) {
+    void showNotice('info', vscode.l10n.t('Nothing was renamed, because no change was selected.'));
+    return false;
+  }
+  const documents = await applyEdits(edits);
+  if (documents === undefined) {
+    void showNotice(
+      'error',
+      vscode.l10n.t(
+        'Nothing was renamed, because a file has changed or is read-only. Check it and try again.',
+      ),
+    );
+    return false;
+  }
+  void reportRename(renames, documents);
+  return true;
+}
+
+async function planInWorkspace(
+  names: WorkspaceNames,
+  renames: Renames,
+  signal: AbortSignal,
+): Promise<RenamePlan> {
+  const folders = names.index.folders
+    .filter(({ root }) => findFolder(root)?.uri.scheme === 'file')
+    .map(({ root, files, uses, lastScan }) => ({
+      root,
+      files: [...files.values()],
+      uses,
+      skipped: lastScan?.skipped ?? [],
+    }));
+  // The positions of the names in an open document refer to the editor's text, even if it is saved.
+  const unsaved = vscode.workspace.textDocuments.flatMap((document) => {
+    const { uri, isDirty } = document;
+    const folder = vscode.workspace.getWorkspaceFolder(uri);
+    if (folder === undefined || (!isDirty && names.namesIn(uri).length === 0)) return [];
+    return [{ root: folder.uri.fsPath, path: relativePath(folder, uri), text: document.getText() }];
+  });
+  const plan = await prepareRename(renames, folders, { unsaved, signal });
+  const unscanned = names.index.folders
+    .filter(({ lastScan }) => lastScan === undefined)
+    .map(({ root }): RenameWarning => ({ kind: 'unanalyzed', root, path: '' }));
+  return { ...plan, warnings: [...plan.warnings, ...unscanned] };
+}
+
+/** Applies all edits or none, and returns the changed documents. A file can change while a prompt is open. */
+async function applyEdits(edits: readonly RenameEdit[]): Promise<readonly vscode.TextDocument[] | undefined> {
+  const workspaceEdit = new vscode.WorkspaceEdit();
+  const documents = new Set<vscode.TextDocument>();
+  for (const { file, line, column, oldName, newName } of edits) {
+    const document = await openWithDetectedEncoding(toFileUri(file));
+    const range = new vscode.Range(line, column, line, column + oldName.length);
+    if (document?.getText(range) !== oldName) return undefined;
+    workspaceEdit.replace(document.uri, range, newName);
+    documents.add(document);
+  }
+  const isApplied = await vscode.workspace.applyEdit(workspaceEdit, { isRefactoring: true });
+  return isApplied ? [...documents] : undefined;
+}
+
+/** VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on. */
+async function reportRename(renames: Renames, documents: readonly vscode.TextDocument[]): Promise<void> {
+  const unsaved = documents.filter(({ isDirty }) => isDirty);
+  const actions = unsaved.length === 0 ? [] : [vscode.l10n.t('Save Changed Files')];
+  if ((await showNotice('info', describeResult(renames, documents.length), ...actions)) === undefined) return;
+  await Promise.all(unsaved.filter(({ isClosed }) => !isClosed).map((document) => document.save()));
+}
+
+function describeResult(renames: Renames, fileCount: number): string {
+  if (renames.size > 1)
+    return vscode.l10n.t('Changed files: {0}. Existing messages stay in the old topics.', fileCount);
+  const [oldName = ''] = renames.keys();
+  if (fileCount === 1)
+    return vscode.l10n.t('Renamed in 1 file. Existing messages stay in the topic {0}.', oldName);
+  return vscode.l10n.t('Renamed in {0} files. Existing messages stay in the topic {1}.', fileCount, oldName);
+}
