@@ -87,7 +87,6 @@ describe('topic name linter in the workbench', function () {
       await page.locator('.quick-input-list .monaco-list-row', { hasText: file }).waitFor();
     }
     await page.screenshot({ path: join(screenshotDir, 'rename-preview.png') });
-    // The preview opens the other files, which must not change their diagnostics.
     await page.locator('[id="status.problems"][aria-label="Warnings: 4"]').waitFor();
     await input.press('Enter');
     const isRenamed = () => [java, yaml, script].every((file) => read(file).includes(renamed)) || undefined;
@@ -98,6 +97,7 @@ describe('topic name linter in the workbench', function () {
 
   it('baselines existing names when the convention is adopted, and reports new ones', async () => {
     await runCommand(page, 'Eddy: Adopt Naming Convention');
+    await pickItem(page, 'Some names do not follow the convention', 'Keep the existing names');
     await page.locator('.tab', { hasText: 'naming.json' }).waitFor({ timeout: 60_000 });
     assert.deepEqual(JSON.parse(read('.eddy/naming.json')), { preset: 'eddy', baseline: ['couponIssued'] });
     const late = read(script).replaceAll(renamed, 'refundIssued');
@@ -258,7 +258,9 @@ describe('topic name linter in the workbench', function () {
     );
     await page.keyboard.press('Enter');
     const warning = page.getByRole('dialog').filter({ hasText: 'Refunds.java:4' });
-    await warning.getByRole('button', { name: 'Rename the Other Uses' }).click();
+    await warning.getByRole('button', { name: 'Preview the Changes' }).click();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Refunds.java:3' }).waitFor();
+    await page.locator('.quick-input-box input').press('Enter');
     await page
       .locator('.notification-toast', { hasText: 'messages stay in the topic refundIssued' })
       .waitFor();

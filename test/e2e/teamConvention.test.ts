@@ -35,6 +35,7 @@ describe("a team's own convention in the workbench", function () {
     const { page, workspace } = workbench;
     await runCommand(page, 'Eddy: Adopt Naming Convention');
     await pickItem(page, 'Select the naming convention for new topics', `Matches ${topics.length} of`);
+    await pickItem(page, 'Some names do not follow the convention', 'Keep the existing names');
     await page.locator('.tab', { hasText: 'naming.json' }).waitFor({ timeout: 60_000 });
     const { template, baseline } = JSON.parse(readFileSync(join(workspace, '.eddy/naming.json'), 'utf8'));
     assert.match(template, /^\{\w+\}-\{\w+\+?\}$/);
