@@ -7,6 +7,7 @@ import { hasHelpOption } from './help/helpOption.ts';
 const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>> = new Map([
   ['init', async (args) => (await import('./init/initCommand.ts')).initCommand(args)],
   ['lint', async (args) => (await import('../services/lint/runLint.ts')).runLint(args, getTerminal())],
+  ['rename', async (args) => (await import('./rename/renameCommand.ts')).renameCommand(args)],
   ['topics', async (args) => (await import('./admin/topicsCommand.ts')).topicsCommand(args)],
   ['read', async (args) => (await import('./read/readCommand.ts')).readCommand(args)],
   ['ui', async (args) => (await import('./ui/uiCommand.ts')).uiCommand(args)],

@@ -10,12 +10,17 @@ export interface GeneratedFolder {
   readonly kinds: readonly ((id: string, topic: string | undefined) => SourceFile)[];
 }
 
-const mixed = [java, typescript, python, yaml, text];
+export const mixedKinds = [java, typescript, python, yaml, text];
 const filesPerModule = 60;
 
 export const generatedFolders: readonly GeneratedFolder[] = [
-  { description: 'without Kafka', files: 20_000, topicInterval: 0, kinds: mixed },
-  { description: 'of services, a topic in every twelfth', files: 3_600, topicInterval: 12, kinds: mixed },
+  { description: 'without Kafka', files: 20_000, topicInterval: 0, kinds: mixedKinds },
+  {
+    description: 'of services, a topic in every twelfth',
+    files: 3_600,
+    topicInterval: 12,
+    kinds: mixedKinds,
+  },
   {
     description: 'of Java that all import Kafka, a topic in every fifth',
     files: 6_000,

@@ -23,6 +23,7 @@ const otherTables = [
   'gcPauses',
   'simulation',
   'lint',
+  'rename',
   'sample',
   'kafkaFile',
   'terminal',

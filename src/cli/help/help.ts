@@ -17,6 +17,7 @@ import { doctorHelp } from './doctorHelp.ts';
 import { execHelp, temporaryClusterOptions } from './execHelp.ts';
 import { initHelp } from './initHelp.ts';
 import { mcpHelp } from './mcpHelp.ts';
+import { renameHelp } from './renameHelp.ts';
 import { sampleHelp } from './sampleHelp.ts';
 import { brokerUiOptions, uiHelp } from './uiHelp.ts';
 import { waitHelp } from './waitHelp.ts';
@@ -280,6 +281,7 @@ Exit codes: 0 success, 1 problems found, 2 invalid arguments, 3 an internal erro
       '--format sarif --fail-on error services > topics.sarif',
     ],
   },
+  rename: renameHelp,
   token: {
     summary: 'create a JSON Web Token for OAUTHBEARER tests',
     usage: '--user NAME [options]',

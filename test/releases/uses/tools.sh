@@ -41,3 +41,10 @@ eddy sample loans --type missing
 ## correct the arrows of the code (since 0.5.0)
 mkdir .eddy; echo '{"services":{"app":{"publishes":["reminders"]}},"ignore":{"topics":["Overdue_Fees"]}}' > .eddy/services.json
 eddy lint . --format mermaid
+
+## rename a topic in the code (since 0.6.0)
+cd app; echo .env > .gitignore; echo 'FEES_TOPIC=Overdue_Fees' > .env
+eddy rename Overdue_Fees library.fee.event.charged.v1
+eddy rename Overdue_Fees library.fee.event.charged.v1 --yes
+cat *.py .env
+eddy rename --all

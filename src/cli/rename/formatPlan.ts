@@ -1,0 +1,54 @@
+/** The output of `eddy rename`. It never contains text of an ignored file. */
+import { englishLocalizer } from '../../base/localizer.ts';
+import { addTo } from '../../base/multimap.ts';
+import { describeDoubt, describeWarning } from '../../services/rename/describeRename.ts';
+import type {
+  DoubtfulEdit,
+  RenameEdit,
+  RenamePlan,
+  RenameText,
+  RenameWarning,
+} from '../../services/rename/renamePlan.ts';
+import { applyToText } from '../../services/rename/writeEdits.ts';
+
+/** The number of characters on each side of a remaining name. */
+const maxContextLength = 60;
+
+export function formatRenames({ renames }: RenamePlan): readonly string[] {
+  return [...renames].map(([oldName, newName]) => `${oldName} → ${newName}`).sort();
+}
+
+/** Returns a unified diff without context lines. An edit in an ignored file is never certain. */
+export function formatDiff({ certain }: RenamePlan): readonly string[] {
+  const editsByFile = new Map<RenameText, RenameEdit[]>();
+  for (const edit of certain) addTo(editsByFile, edit.file, edit);
+  return [...editsByFile].flatMap(([{ path, text }, edits]) => {
+    const before = text.split(/\r?\n/);
+    const after = applyToText(text, edits).split(/\r?\n/);
+    const changedLines = [...new Set(edits.map(({ line }) => line))];
+    const hunks = changedLines.flatMap((line) => [
+      `@@ -${line + 1} +${line + 1} @@`,
+      `-${before[line]}`,
+      `+${after[line]}`,
+    ]);
+    return [`--- a/${path}`, `+++ b/${path}`, ...hunks];
+  });
+}
+
+/** Returns one entry for each place that the user must check. */
+export function formatRemainingPlaces({ doubtful, warnings }: RenamePlan): readonly string[] {
+  return [...new Set([...doubtful.map(formatDoubtfulEdit), ...warnings.map(formatWarning)])];
+}
+
+function formatDoubtfulEdit({ file, offset, line, column, oldName, doubt }: DoubtfulEdit): string {
+  const place = `${file.path}:${line + 1}: ${describeDoubt(doubt, englishLocalizer)}`;
+  if (file.isIgnored) return place;
+  const start = offset - Math.min(column, maxContextLength);
+  const [excerpt = ''] = file.text.slice(start, offset + oldName.length + maxContextLength).split('\n');
+  return `${place}\n    ${excerpt.trim()}`;
+}
+
+function formatWarning(warning: RenameWarning): string {
+  const place = 'line' in warning ? `${warning.path}:${warning.line + 1}` : warning.path;
+  return `${place}: ${describeWarning(warning, englishLocalizer)}`;
+}

@@ -1,0 +1,113 @@
+/** Plans a rename in a folder that the linter has checked, and prints or applies the plan. */
+import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
+import { UsageError } from '../../base/errors.ts';
+import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findCollidingName } from '../../formats/naming/validity.ts';
+import type { CheckedFolder } from '../../services/lint/command.ts';
+import { prepareRename } from '../../services/rename/prepareRename.ts';
+import type { RenamePlan, Renames } from '../../services/rename/renamePlan.ts';
+import { suggestRenames } from '../../services/rename/suggestRenames.ts';
+import { writeEdits } from '../../services/rename/writeEdits.ts';
+import { formatDiff, formatRemainingPlaces, formatRenames } from './formatPlan.ts';
+import type { RenameArguments } from './renameArguments.ts';
+
+interface RenameOutput {
+  readonly write: (text: string) => Promise<void>;
+  readonly note: (text: string) => void;
+}
+
+const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** Returns the exit code: 0 if nothing remains, and otherwise 1. */
+export async function runRename(
+  request: RenameArguments,
+  { root, result, names }: CheckedFolder,
+  { write, note }: RenameOutput,
+): Promise<number> {
+  const workTree = await findWorkTree(root);
+  if (workTree !== undefined && workTree !== root) {
+    note(
+      `only the current folder is searched. To include the whole repository, run the command in ${workTree}.`,
+    );
+  }
+  const occurrences = names.map(({ location, findings }) => ({ ...location, findings }));
+  const topics = [...new Set(occurrences.filter(({ mention }) => !mention).map(({ name }) => name))];
+  const { renames, unresolved } = selectRenames(request, suggestRenames(occurrences), topics);
+  for (const name of unresolved) note(describeMissingSuggestion(name));
+  if (renames.size === 0) {
+    if (unresolved.length > 0) return 1;
+    await write('No topic name needs a change.\n');
+    return 0;
+  }
+  const plan = await prepareRename(renames, [{ ...result, root }]);
+  const { oldName, applies } = request;
+  const isFound =
+    plan.certain.length + plan.doubtful.length > 0 || result.uses.some(({ name }) => name === oldName);
+  if (oldName !== undefined && !isFound && !topics.includes(oldName))
+    throw createNotFoundError(oldName, topics);
+  for (const text of describeConflicts(plan.renames, topics)) note(text);
+  const summary = applies ? applyPlan(plan) : describePreview(plan);
+  const places = formatRemainingPlaces(plan);
+  const remaining =
+    places.length === 0 ? ['No other place remains.'] : ['Check these places yourself:', ...places];
+  const sections = [formatRenames(plan), formatDiff(plan), remaining, [summary]].filter(
+    ({ length }) => length > 0,
+  );
+  await write(sections.map((lines) => `${lines.join('\n')}\n`).join('\n'));
+  return places.length + unresolved.length === 0 ? 0 : 1;
+}
+
+type Selection = ReturnType<typeof suggestRenames>;
+
+function selectRenames(
+  { oldName, newName }: RenameArguments,
+  suggested: Selection,
+  topics: readonly string[],
+): Selection {
+  if (oldName === undefined) return suggested;
+  const name = newName ?? suggested.renames.get(oldName);
+  if (name !== undefined) return { renames: new Map([[oldName, name]]), unresolved: [] };
+  if (!topics.includes(oldName)) throw createNotFoundError(oldName, topics);
+  throw new UsageError(describeMissingSuggestion(oldName));
+}
+
+function describeMissingSuggestion(name: string): string {
+  return `there is no complete suggestion for ${name}. Specify the new name: eddy rename ${name} NEW`;
+}
+
+function createNotFoundError(name: string, topics: readonly string[]): UsageError {
+  const similar = findSimilarName(name, topics)?.name;
+  const advice = similar === undefined ? '"eddy lint --all" lists the names.' : `Did you mean "${similar}"?`;
+  return new UsageError(`the topic name ${name} was not found in this folder. ${advice}`);
+}
+
+/** These are warnings, because a merge is the fix for a misspelled name. */
+function describeConflicts(renames: Renames, topics: readonly string[]): readonly string[] {
+  const unchanged = topics.filter((name) => !renames.has(name));
+  return [...renames].flatMap(([oldName, newName]) => {
+    if (!topics.includes(oldName)) return [];
+    if (unchanged.includes(newName))
+      return `the project already uses ${newName}, so the two topics become one.`;
+    const colliding = findCollidingName(newName, unchanged);
+    return colliding === undefined ? [] : `Kafka does not allow both ${newName} and ${colliding}.`;
+  });
+}
+
+function describePreview({ certain }: RenamePlan): string {
+  if (certain.length === 0) return 'No file was changed, because no change is certain.';
+  return 'No file was changed. To apply the diff, add --yes.';
+}
+
+/** Returns the summary. */
+function applyPlan(plan: RenamePlan): string {
+  if (plan.certain.length === 0) return describePreview(plan);
+  // Without a listener, a signal could end the process between two files.
+  const ignoreSignal = (): void => {};
+  for (const signal of stopSignals) process.on(signal, ignoreSignal);
+  try {
+    const count = writeEdits(plan.certain);
+    return `Changed ${count} ${count === 1 ? 'file' : 'files'}. Topics and messages in Kafka are unchanged.`;
+  } finally {
+    for (const signal of stopSignals) process.off(signal, ignoreSignal);
+  }
+}

@@ -1,0 +1,190 @@
+/** Tests `eddy rename` on real files, with the linter in this thread. */
+import assert from 'node:assert/strict';
+import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import iconv from 'iconv-lite';
+import { encodeText, type TextEncoding } from '../../../../src/base/decodeText.ts';
+import { readRenameArguments } from '../../../../src/cli/rename/renameArguments.ts';
+import { runRename } from '../../../../src/cli/rename/runRename.ts';
+import { lintFolder } from '../../../../src/services/lint/command.ts';
+import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
+import { TestFolder } from '../../analysis/workspace/testFolder.ts';
+
+const oldName = 'invoice-paid';
+const newName = 'shop.invoice.event.paid.v1';
+const setting = (name: string): string => `spring.kafka.template.default-topic=${name}`;
+
+describe('eddy rename', () => {
+  const folder = new TestFolder();
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+  const pathTo = (path: string): string => join(folder.root, path);
+  const read = (path: string): string => readFileSync(pathTo(path), 'utf8');
+  const write = (path: string, contents: string | Buffer): void => folder.write({ [path]: contents });
+
+  async function rename(...args: readonly string[]) {
+    const output = { stdout: '', notes: [] as string[] };
+    const code = await runRename(
+      readRenameArguments(args),
+      await lintFolder(folder.root, scannerInThisThread().scan),
+      {
+        write: async (text) => {
+          output.stdout += text;
+        },
+        note: (text) => output.notes.push(text),
+      },
+    );
+    return { code, ...output };
+  }
+
+  it('prints the diff, and changes nothing without --yes', async () => {
+    write('application.properties', setting(oldName));
+    const { code, stdout } = await rename(oldName, newName);
+    assert.equal(code, 0);
+    assert.ok(
+      stdout.includes(
+        `+++ b/application.properties\n@@ -1 +1 @@\n-${setting(oldName)}\n+${setting(newName)}\n`,
+      ),
+    );
+    assert.equal(read('application.properties'), setting(oldName));
+  });
+
+  it('reports the remaining places again, and prints no text of ignored files', async () => {
+    write('application.properties', setting(oldName));
+    write('.gitignore', 'local/\ntarget/\n*.log');
+    const secret = `password=hunter2\n${setting(oldName)} # hunter2\n`;
+    for (const path of ['local/application.properties', 'target/a.txt', 'node_modules/a.txt', 'app.log'])
+      write(path, secret);
+    for (const options of [[], ['--yes'], ['--yes']]) {
+      const { code, stdout, notes } = await rename(oldName, newName, ...options);
+      assert.deepEqual([code, notes], [1, []]);
+      assert.match(stdout, /yourself:\nlocal\/application.properties:2: in an ignored file\n\n/);
+      assert.doesNotMatch(stdout, /hunter2/);
+    }
+    assert.equal(read('application.properties'), setting(newName));
+    assert.equal(read('local/application.properties'), secret);
+  });
+
+  it('reports a text file that is too large, but not a binary file', async () => {
+    write('application.properties', setting(oldName));
+    write('dump.txt', Buffer.alloc(17 * 1024 * 1024, 'a'));
+    write('image.bin', Buffer.alloc(17 * 1024 * 1024));
+    assert.match(
+      (await rename(oldName, newName)).stdout,
+      /yourself:\ndump.txt: Eddy could not search it.\n\n/,
+    );
+  });
+
+  const headers: readonly (readonly [TextEncoding, Buffer])[] = [
+    ['utf8', Buffer.from('\uFEFF# 😀\r\n')],
+    ['utf8', Buffer.concat([Buffer.from('# 결제 완료 '), Buffer.from([0xff, 0xe2, 0x82, 0x0a])])],
+    ['utf16le', encodeText('\uFEFF# 결제\r\n', 'utf16le')],
+    ['utf16be', encodeText('# é\r', 'utf16be')],
+    ['euckr', encodeText('# 결제 완료\n', 'euckr')],
+    ['windows1252', Buffer.from('# caf\xe9 \x81\r', 'latin1')],
+  ];
+  for (const [encoding, header] of headers) {
+    it(`preserves the mode and all other bytes in ${encoding} after ${header.toString('hex', 0, 4)}`, async () => {
+      const toBytes = (name: string): Buffer =>
+        Buffer.concat([header, encodeText(`${setting(name)}\r\napp.kafka.topic=${name}\n`, encoding)]);
+      const path = pathTo('application.properties');
+      writeFileSync(path, toBytes(newName));
+      chmodSync(path, 0o770);
+      const { mode } = statSync(path);
+      assert.equal((await rename(newName, oldName, '--yes')).code, 0);
+      assert.deepEqual([readFileSync(path), statSync(path).mode], [toBytes(oldName), mode]);
+    });
+  }
+
+  it('changes no file if one is read-only', async () => {
+    for (const service of ['a', 'b']) write(`${service}/application.properties`, setting(oldName));
+    chmodSync(pathTo('b/application.properties'), 0o444);
+    await assert.rejects(
+      rename(oldName, newName, '--yes'),
+      /b\/application.properties: it is read-only. No file/,
+    );
+    assert.equal(read('a/application.properties'), setting(oldName));
+  });
+
+  it('uses the suggestions, and skips the baseline with --all', async () => {
+    write('.eddy/naming.json', '{"service":"shop","baseline":["order-sent"]}');
+    write('application.properties', `${setting(oldName)}\napp.kafka.topic=order-sent`);
+    assert.ok((await rename(oldName)).stdout.startsWith(`${oldName} → ${newName}\n`));
+    assert.equal((await rename('--all', '--yes')).code, 0);
+    assert.equal(read('application.properties'), `${setting(newName)}\napp.kafka.topic=order-sent`);
+    assert.equal((await rename('--all')).stdout, 'No topic name needs a change.\n');
+  });
+
+  it('warns if two topics become one', async () => {
+    write('application.properties', `${setting(oldName)}\napp.kafka.topic=${newName}`);
+    assert.match((await rename(oldName, newName)).notes.join(), /two topics become one/);
+  });
+
+  it('rejects invalid arguments', async () => {
+    write('application.properties', setting(oldName));
+    await assert.rejects(rename(), /missing topic name/);
+    await assert.rejects(rename('--all', oldName), /cannot be combined/);
+    await assert.rejects(rename(oldName, oldName), /the same/);
+    await assert.rejects(rename(oldName, 'a b'), /invalid new name/);
+    await assert.rejects(rename('invoice-piad', newName), /Did you mean "invoice-paid"/);
+  });
+
+  it('changes or reports every place where the name is planted', async () => {
+    const plantedFile = fc.record({
+      directory: fc.constantFrom('src', 'src/test', 'src/build', '.github', 'local', 'docs/한글 a'),
+      name: fc.constantFrom(
+        'App.java',
+        'app.py',
+        'app.ts',
+        'application.properties',
+        'a.yml',
+        '.env',
+        'a.md',
+        'a.sql',
+        'Makefile',
+      ),
+      encoding: fc.constantFrom<TextEncoding>('utf8', 'utf16le', 'euckr'),
+      lineEnding: fc.constantFrom('\n', '\r\n', '\r'),
+      lines: fc.array(
+        fc.constantFrom(
+          '# 결제 완료',
+          oldName,
+          setting(oldName),
+          `KAFKA_TOPIC: ${oldName}`,
+          `case "${oldName}":`,
+          `assertEquals("${oldName}", topic); // ${oldName}`,
+          `class A { @KafkaListener(topics = "\${app.topic:${oldName}}.DLT") void on() {} }`,
+          `producer.send({ topic: '${oldName}' })`,
+          `curl localhost/topics/${oldName}/records`,
+        ),
+        { minLength: 1, maxLength: 6 },
+      ),
+    });
+    const property = fc.asyncProperty(
+      fc.array(plantedFile, { minLength: 15, maxLength: 25 }),
+      async (planted) => {
+        folder.remove();
+        folder.create();
+        write('.gitignore', 'local/\n.env');
+        write('application.properties', setting(oldName));
+        const files = planted.map((file, index) => ({
+          ...file,
+          path: `m${index}/${file.directory}/${file.name}`,
+        }));
+        for (const { path, lines, lineEnding, encoding } of files)
+          write(path, encodeText(lines.join(lineEnding), encoding));
+        const { stdout } = await rename(oldName, newName, '--yes');
+        for (const { path, lines, lineEnding, encoding } of files) {
+          const text = iconv.decode(readFileSync(pathTo(path)), encoding);
+          assert.equal(text.replaceAll(newName, oldName), lines.join(lineEnding));
+          for (const [index, line] of text.split(lineEnding).entries()) {
+            const place = `\n${path}:${index + 1}: `;
+            if (line.includes(oldName)) assert.ok(stdout.includes(place), place + line);
+          }
+        }
+      },
+    );
+    await fc.assert(property, { numRuns: 5, endOnFailure: true });
+  }).timeout(60_000);
+});

@@ -1,0 +1,45 @@
+/** Tests that a failed rename leaves all files as they were. */
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { join } from 'node:path';
+import { mock } from 'node:test';
+import type { RenameEdit } from '../../../../src/services/rename/renamePlan.ts';
+import { writeEdits } from '../../../../src/services/rename/writeEdits.ts';
+import { TestFolder } from '../../analysis/workspace/testFolder.ts';
+
+describe('writing the edits of a rename', () => {
+  const folder = new TestFolder();
+  const paths = ['a', 'b'];
+  const readAll = (): string[] => paths.map((path) => fs.readFileSync(join(folder.root, path), 'utf8'));
+  const toEdit = (path: string): RenameEdit => ({
+    file: { root: folder.root, path, text: 'old', isIgnored: false },
+    offset: 0,
+    line: 0,
+    column: 0,
+    oldName: 'old',
+    newName: 'longer',
+  });
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+
+  it('writes nothing if a file has changed since the search', () => {
+    folder.write({ a: 'old', b: 'old, edited' });
+    assert.throws(() => writeEdits(paths.map(toEdit)), /cannot change b: it has changed/);
+    assert.deepEqual(readAll(), ['old', 'old, edited']);
+  });
+
+  it('restores all files if the second write fails halfway', () => {
+    folder.write({ a: 'old', b: 'old' });
+    const truncate = mock.method(fs, 'ftruncateSync');
+    truncate.mock.mockImplementationOnce(() => assert.fail('I/O error'), 1);
+    syncBuiltinESMExports();
+    try {
+      assert.throws(() => writeEdits(paths.map(toEdit)), /cannot change b: I\/O error. No file was changed/);
+    } finally {
+      truncate.mock.restore();
+      syncBuiltinESMExports();
+    }
+    assert.deepEqual(readAll(), ['old', 'old']);
+  });
+});
