@@ -55,6 +55,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/messages',
     'formats/naming',
   ],
+  'services/rename': ['analysis/workspace', 'formats/naming'],
   'services/savedClusters': ['client', 'analysis/workspace/settings'],
   'services/run': [
     'services/savedClusters',
@@ -160,6 +161,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'services/flow',
     'services/lint',
     'services/project',
+    'services/rename',
     'services/run',
     'services/savedClusters',
     'services/threads',
@@ -181,6 +183,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'services/clusters',
     'services/flow',
     'services/project',
+    'services/rename',
     'services/run',
     'services/savedClusters',
     'services/threads',
