@@ -1,6 +1,6 @@
 /**
- * The Adopt Naming Convention command. It writes `.eddy/naming.json` with the convention, and offers to rename
- * the names that violate it. It exempts the remaining ones, as `eddy lint --write-baseline` does.
+ * The Adopt Naming Convention command. It writes `.eddy/naming.json` with the convention, and offers to
+ * rename the names that violate it. It exempts the remaining ones, as `eddy lint --write-baseline` does.
  */
 import * as vscode from 'vscode';
 import { type BaselineUpdate, mayHideNames, updateBaseline } from '../../formats/naming/baseline.ts';

@@ -12,7 +12,7 @@ import { openWithDetectedEncoding } from './workspaceText.ts';
 
 /**
  * Returns true if files were changed. Call `scanWorkspace` first.
- * @param isAccepted true if the user has already selected the new names. A complete plan then needs no preview.
+ * @param isAccepted true if the user has selected the new names. A complete plan then needs no preview.
  */
 export async function runRename(
   names: WorkspaceNames,
