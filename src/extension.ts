@@ -108,7 +108,7 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
   const keys = new KeyStore(context.secrets, join(context.globalStorageUri.fsPath, 'certificates'));
   const local = createLocalCluster(context, files, keys, log);
   const clusters = new WindowClusters(local, remotes, context.workspaceState, log);
-  const conventions = new Conventions();
+  const conventions = new Conventions(context.workspaceState);
   const names = new WorkspaceNames(createLintThread(context), conventions, log, context.workspaceState);
   const live = new LiveCluster(clusters, {
     store: context.globalState,

@@ -25,6 +25,8 @@ import {
 import { hasConventionSettings, isEnforced, namingSection, readConvention, readService } from './settings.ts';
 import { readWorkspaceText } from './workspaceText.ts';
 
+const serviceWordKey = 'naming.serviceWord';
+
 /** The state of one workspace folder's `.eddy/naming.json`. */
 interface FolderConfig {
   readonly folder: vscode.WorkspaceFolder;
@@ -35,6 +37,7 @@ interface FolderConfig {
 }
 
 export class Conventions implements vscode.Disposable {
+  readonly #workspaceState: vscode.Memento;
   readonly #folders = new Map<string, FolderConfig>();
   /** The convention from the settings, by folder. The same object is returned until the settings change. */
   readonly #settingsCache = new Map<string, NamingConvention>();
@@ -67,7 +70,8 @@ export class Conventions implements vscode.Disposable {
   /** Fires when the findings for any name may have changed. */
   readonly onDidChange = this.#changed.event;
 
-  constructor() {
+  constructor(workspaceState: vscode.Memento) {
+    this.#workspaceState = workspaceState;
     this.#disposables.addAll(
       this.#changed.event(() => {
         this.#findingsCache = undefined;
@@ -142,7 +146,16 @@ export class Conventions implements vscode.Disposable {
   }
 
   getOrigin(name: string): TopicOrigin {
-    return this.#origins.getOrigin(name);
+    const origin = this.#origins.getOrigin(name);
+    if (origin.project === undefined || origin.project.service !== undefined) return origin;
+    const service = this.#workspaceState.get<string>(serviceWordKey);
+    return { ...origin, project: { ...origin.project, service } };
+  }
+
+  /** The word is not stored in the settings or in `.eddy/naming.json`, because both enable the convention. */
+  async saveServiceWord(word: string): Promise<void> {
+    await this.#workspaceState.update(serviceWordKey, word);
+    this.#changed.fire();
   }
 
   /** Returns the context for checking a name in a resource. */

@@ -18,6 +18,7 @@ import { matchTemplate, type SegmentSlot, type TemplateMatch } from './matchTemp
 import { getNameTemplate, type NameTemplate } from './nameTemplate.ts';
 import { type Sentence, sentence, toEnglish } from './sentence.ts';
 import { findNearDuplicate, findOtherVersion } from './similarNames.ts';
+import { suggestName } from './suggestName.ts';
 import { normalizeSpelling } from './typos.ts';
 import {
   findCollidingName,
@@ -62,9 +63,13 @@ export function checkTopicName(
     } as const;
     return [...findings, createFinding({ ...commonFields, code: 'derived-name', sentence: derivation })];
   }
+  const { suggestion } = suggestName(name, template, context, match);
   return [
     ...findings,
-    ...segmentFindings(name, match, template, convention.severity),
+    ...segmentFindings(name, match, template, convention.severity).map((finding) => ({
+      ...finding,
+      suggestion,
+    })),
     ...tenseFindings(name, match, template),
     ...similarNameFindings(name, match.suggestion, context),
   ];
@@ -142,7 +147,7 @@ export function getRulerSegments(
   ) {
     return [];
   }
-  return matchTemplate(name, template, context).slots.map(({ segment, text, state }) => ({
+  return suggestName(name, template, context).slots.map(({ segment, text, state }) => ({
     segment,
     text,
     state,

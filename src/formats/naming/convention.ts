@@ -45,9 +45,26 @@ export const defaultConvention: NamingConvention = {
   severity: 'warning',
 };
 
+/** The words that a project supplies for the suggested name of one topic. They never affect a finding. */
+export interface ProjectWords {
+  /** The product, such as `ecommerce`. A configured service takes precedence. */
+  readonly service: string | undefined;
+  /** The value of `--service`. It takes precedence over a configured service. */
+  readonly chosenService?: string | undefined;
+  /** The names of the product that a topic name can start with. */
+  readonly prefixes: readonly string[];
+  /** The business areas of all modules. */
+  readonly domains: readonly string[];
+  /** The domains of the modules that publish to the topic. */
+  readonly publishers: readonly string[];
+  /** The domains of the modules that read the topic. */
+  readonly readers: readonly string[];
+}
+
 /** Where a topic name comes from, according to the files of the workspace. */
 export interface TopicOrigin {
-  /** The service that publishes the topic, or the best guess for it. */
+  readonly project?: ProjectWords | undefined;
+  /** The module that publishes the topic, or the best guess. It decides which segments count as missing. */
   readonly service?: string | undefined;
   /** True if the topic name starts with the value of `service`, and that first word is not a domain. */
   readonly isPrefix?: boolean;

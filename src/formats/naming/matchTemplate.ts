@@ -1,7 +1,7 @@
 /**
  * Matches a topic name against the template. For each segment, it finds the actual text and the expected
- * text. The expected texts are joined into a suggested name. The result is used for findings and for the
- * segments that the Publish form shows. This module does not assign severities.
+ * text. The expected texts are joined into a suggested name. The result is used for findings, and
+ * `suggestName.ts` completes the suggestion. This module does not assign severities.
  */
 
 import { alignSegments } from './alignSegments.ts';
@@ -44,6 +44,12 @@ export function withoutFailureMarker(name: string): string {
     : name.replace(marker, (text) => /(?<=^[._-].+)[._-]$/.exec(text)?.[0] ?? '');
 }
 
+/** Returns the dead-letter or retry marker as a suffix, such as `-dlq`, or '' if the name has none. */
+export function getFailureSuffix(name: string): string {
+  const groups = failureMarkers.find((pattern) => pattern.test(name))?.exec(name)?.groups;
+  return groups === undefined ? '' : `${groups.joiner}${groups.word}`;
+}
+
 /**
  * Matches a name against the template. A dead-letter or retry marker is preserved and moves to the end of the
  * suggestion.
@@ -66,7 +72,7 @@ export function matchTemplate(
     name.slice(0, marker.index) + template.separator.repeat(length) + name.slice(marker.index + length);
   const { slots, ...rest } = buildMatch(withoutMarker, template, context);
   const last = slots.at(-1);
-  const markerSuffix = `${marker.groups?.joiner}${marker.groups?.word}`;
+  const markerSuffix = getFailureSuffix(name);
   return {
     ...rest,
     slots: last === undefined ? slots : slots.with(-1, { ...last, text: last.text + markerSuffix }),

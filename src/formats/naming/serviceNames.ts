@@ -1,6 +1,6 @@
-/** Derives the service segment of a suggested name from the name of a module. */
+/** Derives the words of a suggested name from the name of a module or a project. */
 import { isEnvironment } from './environments.ts';
-import { joinWords } from './words.ts';
+import { joinWords, listWords } from './words.ts';
 
 /** Words for a module's kind, layer or technology. They do not identify the service. */
 const noiseWords = new Set(
@@ -24,4 +24,24 @@ export function serviceSegment(name: string): string | undefined {
     .filter((word) => !noiseWords.has(word) && !isEnvironment(word));
   const segment = words.join('-');
   return words.length <= maxWords && /^[a-z][a-z\d-]+$/.test(segment) ? segment : undefined;
+}
+
+/** Words in the title of a repository that do not identify its product. */
+const titleWords = new Set(
+  [
+    'platform system architecture pattern patterns practice playground portfolio showcase template lab toy clone',
+    'saga outbox transactional sourcing choreography orchestration distributed reactive hexagonal clean eda',
+    'apache cloud docker kubernetes redis kotlin stream streams monorepo multi simple final be the for of in my',
+  ].flatMap((line) => line.split(' ')),
+);
+
+/** `e-commerce-msa-demo` → `ecommerce`. Returns undefined if the name does not identify a product. */
+export function productSegment(name: string): string | undefined {
+  const words = listWords(name.replace('gRPC', 'grpc').replace(/\be-?commerce/i, 'ecommerce'));
+  return serviceSegment(words.filter((word) => !titleWords.has(word) && !/^v?\d+$/.test(word)).join('-'));
+}
+
+/** Returns true if the user's text can be the service of a suggested name. */
+export function isServiceWord(text: string): boolean {
+  return text.length <= 50 && /^[a-z][a-z\d]*(?:-[a-z\d]+)*$/.test(text) && !isEnvironment(text);
 }

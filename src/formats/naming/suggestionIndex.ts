@@ -4,8 +4,9 @@
  */
 import { checkTopicName } from './check.ts';
 import type { NameContext, NamingConvention, NamingFinding, RulerSegment } from './convention.ts';
-import { matchTemplate } from './matchTemplate.ts';
+import { getFailureSuffix, withoutFailureMarker } from './matchTemplate.ts';
 import { getNameTemplate } from './nameTemplate.ts';
+import { suggestName } from './suggestName.ts';
 import { toMetricName } from './validity.ts';
 
 /** The names that would get the same suggestion. */
@@ -55,12 +56,25 @@ export class SuggestionIndex {
       const suggestion = finding.conflict?.suggestion ?? finding.suggestion;
       if (suggestion === undefined) return finding;
       const owner = this.#names.get(toMetricName(suggestion));
-      const number = this.#getRank(name, suggestion) + (owner === undefined ? 0 : 1);
+      const number = Math.max(this.#getNumber(name, suggestion), this.#getTopicNumber(name, suggestion));
       if (number === 0) return finding;
       const qualified = this.#qualify(name, finding, convention, { suggestion, number });
       // Kafka also rejects `a.b` while the old topic `a_b` exists, so a name can block its own suggestion.
       return owner === undefined || owner === name ? qualified : { ...qualified, existingName: owner };
     });
+  }
+
+  #getNumber(name: string, suggestion: string): number {
+    return this.#getRank(name, suggestion) + (this.#names.has(toMetricName(suggestion)) ? 1 : 0);
+  }
+
+  /** A retry or dead-letter name gets the placeholder of its topic, or it would follow the topic's rival. */
+  #getTopicNumber(name: string, suggestion: string): number {
+    if (getFailureSuffix(name) === '') return 0;
+    const topic = withoutFailureMarker(name);
+    const topicSuggestion = withoutFailureMarker(suggestion);
+    const isRenamed = this.#rivals.get(toMetricName(topicSuggestion))?.names.has(topic);
+    return isRenamed ? this.#getNumber(topic, topicSuggestion) : 0;
   }
 
   #getRank(name: string, suggestion: string): number {
@@ -81,7 +95,7 @@ export class SuggestionIndex {
   ): NamingFinding {
     const placeholder = `<qualifier${number === 1 ? '' : number}>`;
     const template = getNameTemplate(convention);
-    const slots = template === undefined ? [] : matchTemplate(name, template, this.#getContext(name)).slots;
+    const slots = template === undefined ? [] : suggestName(name, template, this.#getContext(name)).slots;
     const separator = template?.separator ?? '.';
     const countParts = (items: readonly RulerSegment[]) =>
       items.flatMap(({ text }) => text.split(separator)).length;

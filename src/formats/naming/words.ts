@@ -46,9 +46,31 @@ export function createNameSpan(text: string, start: number): NameSpan {
 
 /** Lowercases the words of a text and joins them with `joiner`. */
 export function joinWords(text: string, joiner: string): string {
-  return splitWords(createNameSpan(text, 0))
-    .map((piece) => piece.text.toLowerCase())
-    .join(joiner);
+  return listWords(text).join(joiner);
+}
+
+/** Returns the words of a text in lowercase. */
+export function listWords(text: string): readonly string[] {
+  return splitWords(createNameSpan(text, 0)).map((piece) => piece.text.toLowerCase());
+}
+
+/** Returns a key for comparisons, which is not always an English word. */
+export function toSingular(word: string): string {
+  return word.replace(/ies$/, 'y').replace(/s$/, '');
+}
+
+/** A project passes the same list of domains for each of its topics. */
+const keysByNames = new WeakMap<readonly string[], ReadonlySet<string>>();
+
+/** Returns the largest number of leading words that spell one of the names, in the singular or plural. */
+export function countPrefixWords(words: readonly string[], names: readonly string[]): number {
+  const keys =
+    keysByNames.get(names) ??
+    new Set(
+      names.filter((name) => name !== '').map((name) => toSingular(name.toLowerCase().replace(/[ _-]/g, ''))),
+    );
+  keysByNames.set(names, keys);
+  return words.findLastIndex((_word, index) => keys.has(toSingular(words.slice(0, index + 1).join('')))) + 1;
 }
 
 /**

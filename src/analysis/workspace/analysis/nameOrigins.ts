@@ -35,6 +35,7 @@ export function readNameOrigins(folder: string, build: BuildFiles, paths: readon
   ];
   return {
     serviceNames: { ...Object.fromEntries(modules), '.': rootNames },
+    productNames: listAncestors(resolve(folder)).toReversed().flatMap(readProductNames),
     connectorRules: paths
       .filter(mayDefineConnector)
       .flatMap((path) => findConnectorRules(path, readText(join(folder, path)))),
@@ -46,12 +47,24 @@ export function readNameOrigins(folder: string, build: BuildFiles, paths: readon
  * the repository.
  */
 function findRootNames(folder: string): readonly string[] {
+  return listAncestors(folder).flatMap(readModuleNames);
+}
+
+function readProductNames(folder: string): readonly string[] {
+  const settings = readText(join(folder, 'settings.gradle')) || readText(join(folder, 'settings.gradle.kts'));
+  const name = asLiteralName(/^[ \t]*rootProject\.name\s*=\s*["']([^"']*)/m.exec(settings)?.[1]);
+  const names = readModuleNames(folder);
+  return name === undefined ? names : [name, ...names];
+}
+
+/** Returns the folder and its parents in the repository. Outside of a repository, returns only the folder. */
+function listAncestors(folder: string): readonly string[] {
   const ancestors = [folder];
   for (let current = folder; !isRepository(current); current = dirname(current)) {
-    if (dirname(current) === current) return readModuleNames(folder);
+    if (dirname(current) === current) return [folder];
     ancestors.push(dirname(current));
   }
-  return ancestors.flatMap(readModuleNames);
+  return ancestors;
 }
 
 function readModuleNames(folder: string): readonly string[] {

@@ -4,11 +4,13 @@
  */
 
 import { isConfigPath, isTestPath } from '../../../base/projectPaths.ts';
-import type { TopicOrigin } from '../../../formats/naming/convention.ts';
+import type { ProjectWords, TopicOrigin } from '../../../formats/naming/convention.ts';
 import { type ConnectorRule, explainDerivedName } from '../../../formats/naming/derivedNames.ts';
 import { isEnvironment } from '../../../formats/naming/environments.ts';
+import { withoutFailureMarker } from '../../../formats/naming/matchTemplate.ts';
 import { serviceSegment } from '../../../formats/naming/serviceNames.ts';
-import { joinWords } from '../../../formats/naming/words.ts';
+import { joinWords, toSingular } from '../../../formats/naming/words.ts';
+import { findProjectVocabulary, type ProjectVocabulary } from './projectVocabulary.ts';
 import type { UsedTopic } from './topicMap.ts';
 
 /** The information about a folder that can only be obtained by reading its files. */
@@ -18,6 +20,8 @@ export interface NameOrigins {
    * the module folder, with `/` as separator. The scanned folder is `.`.
    */
   readonly serviceNames: Readonly<Record<string, readonly string[]>>;
+  /** The names of the repository and its root build file, with the best name first. */
+  readonly productNames?: readonly string[];
   readonly connectorRules: readonly ConnectorRule[];
 }
 
@@ -65,14 +69,26 @@ export class TopicOrigins {
    * service.
    */
   readonly #establishedService: string | undefined;
+  /** The names of the modules below the scanned folders. */
+  readonly #modules = new Set<string>();
+  readonly #vocabulary: ProjectVocabulary;
+  readonly #chosenService: string | undefined;
 
-  constructor(folders: readonly ScannedFolder[]) {
+  /** @param chosenService the value of `--service` */
+  constructor(folders: readonly ScannedFolder[], chosenService?: string) {
     this.#rules = folders.flatMap(({ origins }) => origins.connectorRules);
     this.#project = folders[0] && findService('.', folders[0].origins);
     for (const folder of folders) this.#add(folder);
     this.#establishedService = [...this.#references.keys()]
       .map((name) => /^([^.]+)\..+\.v\d+$/.exec(name)?.[1])
       .find((prefix) => prefix !== undefined && this.#systemNames.has(prefix));
+    const rootNames = folders.flatMap(({ origins }) => [
+      ...(origins.productNames ?? []),
+      ...(origins.serviceNames['.'] ?? []),
+    ]);
+    const topics = [...this.#references.keys()].filter((name) => name !== '');
+    this.#vocabulary = findProjectVocabulary(rootNames, [...this.#modules].sort(), topics);
+    this.#chosenService = chosenService;
   }
 
   /** A value that changes whenever `getOrigin` can return a different result. */
@@ -84,6 +100,7 @@ export class TopicOrigins {
       [...this.#services],
       [...this.#systemNames],
       this.#project,
+      this.#getProjectWords(''),
     ]);
   }
 
@@ -99,9 +116,27 @@ export class TopicOrigins {
       service: isPrefix
         ? words[0]
         : (this.#establishedService ?? this.#findOwner(references, this.#findServiceByPrefix(words))),
+      project: this.#getProjectWords(name),
       isPrefix,
       isOwn: derivation === undefined && (isPublishedByCode || this.#declaredNames.has(name)),
       derivation,
+    };
+  }
+
+  #getProjectWords(name: string): ProjectWords {
+    const { service, prefixes, domains, domainsByModule } = this.#vocabulary;
+    // A retry or dead-letter name follows its topic, whichever module publishes to it.
+    const references = this.#references.get(withoutFailureMarker(name)) ?? this.#references.get(name) ?? [];
+    const listDomains = (role: TopicReference['role']): readonly string[] => [
+      ...new Set(servicesWith(role, references).flatMap((module) => domainsByModule.get(module) ?? [])),
+    ];
+    return {
+      service,
+      chosenService: this.#chosenService,
+      prefixes,
+      domains,
+      publishers: listDomains('writes'),
+      readers: listDomains('reads'),
     };
   }
 
@@ -121,6 +156,10 @@ export class TopicOrigins {
     const services = new Set(
       [...modules, ...serviceByPath.values()].filter((service) => service !== undefined),
     );
+    const folderNames = Object.keys(origins.serviceNames).map((module) => serviceSegment(lastPart(module)));
+    for (const service of services) {
+      if (service !== project || folderNames.includes(service)) this.#modules.add(service);
+    }
     const words = [...services]
       .filter((service) => service !== project)
       .flatMap((service) => service.split('-').map((word) => [toSingular(word), service] as const));
@@ -201,10 +240,6 @@ function lastPart(path: string): string {
 
 function parentPath(path: string): string {
   return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.';
-}
-
-function toSingular(name: string): string {
-  return name.replace(/s$/, '');
 }
 
 /**

@@ -1,0 +1,79 @@
+/** Finds the service word of a project, and the domains that its modules stand for. */
+import { isNoise } from '../../../formats/naming/extract.ts';
+import { productSegment } from '../../../formats/naming/serviceNames.ts';
+import { isAction } from '../../../formats/naming/verbs.ts';
+import { countPrefixWords, listWords } from '../../../formats/naming/words.ts';
+
+export interface ProjectVocabulary {
+  readonly service: string | undefined;
+  readonly prefixes: readonly string[];
+  readonly domains: readonly string[];
+  /** The domains by module name. A technical module, such as a gateway, has none. */
+  readonly domainsByModule: ReadonlyMap<string, string>;
+}
+
+const technicalWords = new Set(
+  [
+    'gateway config discovery eureka registry saga orchestrator orchestration outbox relay batch scheduler web',
+    'rest client frontend stub model dataaccess data base kernel query command processor stream streams utils',
+  ].flatMap((line) => line.split(' ')),
+);
+
+/** @param rootNames the names of the root build file and of the repository, with the best name first */
+export function findProjectVocabulary(
+  rootNames: readonly string[],
+  modules: readonly string[],
+  topics: readonly string[],
+): ProjectVocabulary {
+  const products = rootNames.flatMap((name) => productSegment(name) ?? []);
+  const modulePrefix = findSharedWord(modules.map((module) => /^(\w+)-/.exec(module)?.[1]));
+  const domains = new Map<string, string>();
+  for (const module of modules) {
+    const words = listWords(module);
+    const prefixLength = countPrefixWords(words.slice(0, -1), [...products, modulePrefix ?? '']);
+    const domainWords = words.slice(prefixLength).filter((word) => !technicalWords.has(word));
+    if (domainWords.length > 0) domains.set(module, domainWords.join('-'));
+  }
+  const domainNames = [...new Set(domains.values())];
+  const isProduct = (name: string): boolean =>
+    countPrefixWords(listWords(name), domainNames) < listWords(name).length &&
+    !topics.some((topic) => isOnlyEntity(name, topic));
+  const conforming = topics.flatMap(
+    (name) => /^([a-z][a-z\d-]*)\.[\w-]+\.(?:event|cmd|log)\.\w+\.v\d+$/.exec(name)?.[1] ?? [],
+  );
+  const established = findMostFrequent(conforming);
+  const topicPrefix = findSharedWord(topics.map(findNamespace));
+  const prefixes = [established, topicPrefix, ...products, modulePrefix]
+    .filter((name) => name !== undefined)
+    .filter(isProduct);
+  const service = established ?? prefixes.find((name) => productSegment(name) !== undefined);
+  return { service, prefixes, domains: domainNames, domainsByModule: domains };
+}
+
+/** Returns true for `order` and `order-created`. Such a name is a domain, even if it names the repository. */
+function isOnlyEntity(name: string, topic: string): boolean {
+  const words = listWords(topic).filter((word) => !isNoise(word));
+  const length = countPrefixWords(words, [name]);
+  return length > 0 && words.slice(length).every((word) => isAction(word));
+}
+
+/** Returns `shop` for `shop.order.created`, but nothing for `order.create.failed` or `order.events.v1`. */
+function findNamespace(topic: string): string | undefined {
+  const [, first, second = ''] = /^([a-z][a-z\d-]+)\.([a-z]+)[._-](?!v\d)/.exec(topic) ?? [];
+  if (isAction(second) || /^(?:events?|commands?)$/.test(second)) return undefined;
+  return /^(?:com|org|io|net)$/.test(first ?? '') ? undefined : first;
+}
+
+/** Returns the word that occurs at least twice, and in more than two thirds of the entries. */
+function findSharedWord(words: readonly (string | undefined)[]): string | undefined {
+  const candidate = findMostFrequent(words.filter((word) => word !== undefined));
+  const count = words.filter((word) => word === candidate).length;
+  return count >= 2 && count * 3 > words.length * 2 ? candidate : undefined;
+}
+
+/** The alphabetical order decides a tie, so the order of the files does not matter. */
+function findMostFrequent(words: readonly string[]): string | undefined {
+  const counts = new Map<string, number>();
+  for (const word of words.toSorted()) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
+}

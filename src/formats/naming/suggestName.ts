@@ -1,0 +1,96 @@
+/**
+ * Builds the suggested name for a topic of a project. The findings come from `matchTemplate` alone, so a
+ * better suggestion never changes them.
+ */
+import type { NameContext } from './convention.ts';
+import { isEnvironment } from './environments.ts';
+import { isNoise } from './extract.ts';
+import { interpretWords } from './interpretWords.ts';
+import {
+  getFailureSuffix,
+  matchTemplate,
+  type SegmentSlot,
+  type TemplateMatch,
+  withoutFailureMarker,
+} from './matchTemplate.ts';
+import type { NameTemplate } from './nameTemplate.ts';
+import { countPrefixWords, listWords } from './words.ts';
+
+/** Returns the match with the slots of the suggested name. A conforming name is its own suggestion. */
+export function suggestName(
+  name: string,
+  template: NameTemplate,
+  context: NameContext,
+  match = matchTemplate(name, template, context),
+): TemplateMatch {
+  const hasProject = context.origin?.project !== undefined || context.service !== undefined;
+  if (match.suggestion === name || !hasProject) return match;
+  const topic = withoutFailureMarker(name);
+  const topicMatch = topic === name ? match : matchTemplate(topic, template, context);
+  const slots = fillSlots(topic, topicMatch, context).map((slot, index, { length }) =>
+    index === length - 1 ? { ...slot, text: slot.text + getFailureSuffix(name) } : slot,
+  );
+  return { ...match, slots, suggestion: slots.map(({ text }) => text).join(template.separator) };
+}
+
+function fillSlots(name: string, match: TemplateMatch, context: NameContext): readonly SegmentSlot[] {
+  const project = context.origin?.project;
+  const service = project?.chosenService ?? context.service ?? project?.service;
+  if (!needsInterpretation(match.slots, context)) {
+    return match.slots.map((slot) =>
+      slot.segment === 'service' && slot.state === 'added' ? fillSlot(slot, service) : slot,
+    );
+  }
+  const allWords = listMeaningfulWords(name, match);
+  const prefixLength = countPrefixWords(allWords, [service ?? '', ...(project?.prefixes ?? [])]);
+  const domains = match.slots.find(({ segment }) => segment === 'domain')?.rule.values ?? [];
+  const interpret = (words: readonly string[]) =>
+    interpretWords(words, {
+      domains: domains.length > 0 ? domains : (project?.domains ?? []),
+      publishers: project?.publishers ?? [],
+      readers: project?.readers ?? [],
+      namespaces: name.split('.').slice(0, -1),
+    });
+  let meaning = interpret(allWords.slice(prefixLength));
+  // A configured service can also be the domain, as `wallet` is in `wallet-created`.
+  if (meaning.domain === undefined) meaning = interpret(allWords);
+  return match.slots.map((slot) => {
+    if (slot.segment === 'service') return fillSlot(slot, service);
+    if (slot.segment === 'domain') return fillSlot(slot, meaning.domain);
+    if (slot.segment === 'description') return fillSlot(slot, meaning.description);
+    if (slot.rule.kind !== 'type' || slot.source !== undefined) return slot;
+    return { ...slot, text: slot.rule.repair(meaning.type) ?? slot.text };
+  });
+}
+
+/** Returns false if the name already has its structure, or if the template has segments of its own. */
+function needsInterpretation(slots: readonly SegmentSlot[], { origin }: NameContext): boolean {
+  const freeSlots = slots.filter(({ rule }) => rule.kind === 'free');
+  const segments = freeSlots.map(({ segment }) => segment).filter((segment) => segment !== 'service');
+  if (segments.toSorted().join() !== 'description,domain') return false;
+  if (!freeSlots.every(({ source }) => source?.whole)) return true;
+  const typeIndex = slots.findIndex(({ rule }) => rule.kind === 'type');
+  const [type, next] = slots.slice(typeIndex).map(({ source }) => source);
+  if (type?.whole && next !== undefined && type.start < next.start) return false;
+  // Without modules, nothing shows that the first part of `erp.order.created` is not a service.
+  return (origin?.project?.domains.length ?? 0) > 0;
+}
+
+function listMeaningfulWords(name: string, { slots, environments }: TemplateMatch): readonly string[] {
+  const isTaken = ({ rule, text }: SegmentSlot): boolean =>
+    rule.kind !== 'free' && !/^(?:event|cmd|command|log)s?$/.test(text);
+  const takenParts = [...environments, ...slots.filter(isTaken).flatMap(({ source }) => source ?? [])];
+  const takenWords = takenParts.flatMap(({ text }) => listWords(text));
+  // A reversed domain name identifies the company, and a prefix such as `t_` the kind of resource.
+  return listWords(name.replace(/^(?:(?:com|org|io|net)\.\w+\.|[qt][._-])/, '')).filter(
+    (word, index) => !isNoise(word) && !takenWords.includes(word) && !(index > 0 && word === 'service'),
+  );
+}
+
+function fillSlot(slot: SegmentSlot, words: string | undefined): SegmentSlot {
+  const repaired = words === undefined ? undefined : slot.rule.repair(words);
+  const isUsable = repaired !== undefined && (slot.segment === 'description' || !isEnvironment(repaired));
+  const text = isUsable ? repaired : `<${slot.segment}>`;
+  if (text === slot.text) return slot;
+  return { ...slot, text, state: slot.source === undefined ? 'added' : 'wrong' };
+}
