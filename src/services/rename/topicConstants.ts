@@ -3,6 +3,7 @@
  * does not resolve symbols, so a result is only a reason for a review.
  */
 import { isTestPath } from '../../base/projectPaths.ts';
+import { joinWords } from '../../formats/naming/words.ts';
 import { type RenameEdit, type RenamePlace, type RenameText, toPlaceKey } from './renamePlan.ts';
 
 interface TopicConstant {
@@ -39,8 +40,10 @@ const ownerDeclaration =
   /\b(?:class|interface|enum|object|module|mod) +(\w+)|\b(\w+) *= *(?:Object\.freeze\()?\{|^package (\w+)\r?$/gm;
 const stringOrComment = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\/\/.*|(?:^|\s)#\s.*|^\s*\/?\*.*/g;
 const importOrExport = /^\s*(?:import|from|using|use|export *\{|module\.exports|exports\.)|\brequire\(/;
-const logCall = /\b_?(?:log|logger|logging|slog|console)\s*\.|\bprint(?:ln|f)?!?\(/i;
+const logOrError = /\b_?(?:log|logger|logging|slog|console)\s*\.|\bprint(?:ln|f)?!?\(|\b(?:throw|raise) /i;
 const openLine = /(?:[(,[=+]|(?:[(=,:]|import|export|const) *\{)\s*$/;
+const otherResource =
+  /\b(?:table|collection|document|bucket|queues?|group|lock|sql|query)\b|cache|redis|rabbit|jms|sqs|jdbc|mongo/i;
 const otherLabel = /(?:group|\bid|client_?id|table|queue|key)\w*\s*[:=]\s*[\w.]*$/i;
 
 export function findTopicConstant({ file, offset }: RenameEdit): TopicConstant | undefined {
@@ -70,17 +73,25 @@ export function findOtherUse(
     for (const { line, before, after } of findReferences(lines, file, constant)) {
       const statementLines = listStatementLines(lines, line);
       const statement = `${lines.slice(statementLines[0], line).join(' ')} ${before} ${after}`;
-      if (importOrExport.test(statement) || /^\s*const *\{/.test(statement) || logCall.test(statement))
+      if (importOrExport.test(statement) || /^\s*const *\{/.test(statement) || logOrError.test(statement))
         continue;
       const isKnownUse = statementLines.some((index) =>
         topicLines.has(toPlaceKey({ root, path, line: index })),
       );
-      // This includes comparisons with the topic of a record, which must change together with the constant.
-      const isTopicUse = isKnownUse || /topic|\bcase\b/i.test(statement);
-      if (!isTopicUse || otherLabel.test(before)) return { root, path, line };
+      if (otherLabel.test(before)) return { root, path, line };
+      if (!isKnownUse && suggestsOtherUse(statement, constant)) return { root, path, line };
     }
   }
   return undefined;
+}
+
+/**
+ * A constant such as `Topics.ORDERS` often reaches Kafka through an outbox or a getter, so it needs evidence
+ * of another resource. Any other constant needs evidence of a topic, such as `record.topic()`.
+ */
+function suggestsOtherUse(statement: string, { name, owners }: TopicConstant): boolean {
+  if (otherResource.test(joinWords(statement.replace(/\W+/g, '_'), ' '))) return true;
+  return !/topic|outbox|\bcase\b/i.test([statement, name, ...owners].join(' '));
 }
 
 /** Tests are skipped, because their assertions and mocks are meant to follow the constant. */

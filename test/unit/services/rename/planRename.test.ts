@@ -112,7 +112,10 @@ describe('the plan of a rename', () => {
   };
 
   it('changes a constant that is only a topic', async () => {
-    const { certain, remaining } = await plan(constant);
+    const { certain, remaining } = await plan({
+      ...constant,
+      'Relay.java': 'class Relay { String target() { return Topics.SENT; } }',
+    });
     assert.equal(certain.length, 2);
     assert.deepEqual(remaining, []);
   });
