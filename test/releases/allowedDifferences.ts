@@ -1,6 +1,49 @@
 /** Every result that may differ from a recording: a corrected wrong result, or a conflict of two releases. */
 import type { AllowedDifference } from './findBreaks.ts';
 
+const lintReport = {
+  names: [
+    {
+      file: 'app/desk.py',
+      line: 3,
+      column: 27,
+      name: 'library.loan.event.created.v1',
+      verdict: 'conforming',
+    },
+    {
+      file: 'app/desk.py',
+      line: 5,
+      column: 16,
+      name: 'Overdue_Fees',
+      verdict: 'convention',
+      segment: 'type',
+      suggestion: 'library.overdue.event.fees.v1',
+    },
+  ],
+  topics: [
+    {
+      name: 'Overdue_Fees',
+      writes: [{ service: 'app', serviceFolder: '.', file: 'app/desk.py', line: 5 }],
+      reads: [],
+      named: [],
+    },
+    {
+      name: 'library.loan.event.created.v1',
+      writes: [],
+      reads: [
+        {
+          service: 'app',
+          serviceFolder: '.',
+          file: 'app/desk.py',
+          line: 3,
+          groupId: { kind: 'known', value: 'desk' },
+        },
+      ],
+      named: [],
+    },
+  ],
+};
+
 export const allowedDifferences: readonly AllowedDifference[] = [
   // 0.3.0 broke these scripts. Today's result is that of 0.2.0.
   {
@@ -185,6 +228,13 @@ export const allowedDifferences: readonly AllowedDifference[] = [
   },
 
   // Today's result is new.
+  {
+    use: 'lint as JSON',
+    command: '--format json | jq -c .',
+    releases: ['0.2.0', '0.3.0', '0.4.0', '0.5.0'],
+    reason: 'Corrected: the suggestion had a placeholder, and ignored the service of the conforming name.',
+    today: `${JSON.stringify(lintReport)}\n[exit 1]\n`,
+  },
   {
     use: "MCP resets while the user's stored cluster runs",
     command: 'precious',

@@ -268,6 +268,7 @@ that Kafka does not allow, and names that break the convention in the nearest .e
   --all                   list all topic names, not only those with problems
   --fail-on warning       lowest severity that causes exit code 1: error, warning, info or hint
   --config FILE           configuration to use instead of the nearest .eddy/naming.json
+  --service WORD          service in suggested names, such as ecommerce
   --suggest-convention    print the template that most names follow; --write-baseline also saves it
   --write-baseline        accept the existing names in .eddy/naming.json, and remove unused entries
   --no-cache              do not read or write the cache in EDDY_CACHE_DIR or your cache folder

@@ -10,6 +10,7 @@ It also searches ignored files, but prints only their paths and line numbers. It
 
   --yes                   apply the diff, to all files or none; the remaining places are not changed
   --all                   instead of OLD, rename every name that breaks the convention
+  --service WORD          service in suggested names, such as ecommerce
 
 Exit codes: 0 nothing remains, 1 places or names remain, 2 invalid arguments, 3 the scan or a write failed.`,
   examples: ['order-created', 'order-created shop.order.event.created.v1 --yes', '--all'],

@@ -2,12 +2,14 @@
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { parseOptions } from '../../base/parseOptions.ts';
+import { describeInvalidService } from '../../formats/naming/serviceNames.ts';
 import { validateTopicName } from '../../formats/naming/validity.ts';
 
 export interface RenameArguments {
   /** Undefined with `--all`. */
   readonly oldName: string | undefined;
   readonly newName: string | undefined;
+  readonly service?: string | undefined;
   readonly applies: boolean;
 }
 
@@ -15,7 +17,11 @@ export function readRenameArguments(args: readonly string[]): RenameArguments {
   const { values, positionals } = parseOptions({
     args: [...args],
     allowPositionals: true,
-    options: { all: { type: 'boolean', default: false }, yes: { type: 'boolean', default: false } },
+    options: {
+      all: { type: 'boolean', default: false },
+      service: { type: 'string' },
+      yes: { type: 'boolean', default: false },
+    },
   });
   const [oldName, newName, extra] = positionals;
   if (values.all && oldName !== undefined) throw new UsageError('--all cannot be combined with a topic name');
@@ -28,5 +34,7 @@ export function readRenameArguments(args: readonly string[]): RenameArguments {
       throw new UsageError(`invalid new name: ${englishLocalizer.t(reason.template, ...reason.values)}`);
     }
   }
-  return { oldName, newName, applies: values.yes };
+  const serviceProblem = describeInvalidService(values.service);
+  if (serviceProblem !== undefined) throw new UsageError(serviceProblem);
+  return { oldName, newName, service: values.service, applies: values.yes };
 }

@@ -72,7 +72,7 @@ function selectRenames(
 }
 
 function describeMissingSuggestion(name: string): string {
-  return `there is no complete suggestion for ${name}. Specify the new name: eddy rename ${name} NEW`;
+  return `there is no complete suggestion for ${name}. Specify the new name: eddy rename ${name} NEW. If only the service is missing, pass --service WORD`;
 }
 
 function createNotFoundError(name: string, topics: readonly string[]): UsageError {

@@ -4,6 +4,7 @@ import { NameLinter, type UsedName } from '../../formats/naming/nameLinter.ts';
 import { conventionFor, type TeamConfig } from '../../formats/naming/teamConfig.ts';
 import { suggestRenames } from '../../services/rename/suggestRenames.ts';
 import { showNotice } from '../common/showNotice.ts';
+import { promptForService } from './promptForService.ts';
 import { runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
 import type { NameSources } from './topicOccurrences.ts';
@@ -24,6 +25,7 @@ export async function offerRenameAll(
   if (shouldRename === undefined) return false;
   if (!shouldRename) return true;
   if (!(await scanWorkspace(sources.names))) return false;
+  if (!(await promptForService(sources.conventions, folder.uri))) return false;
   const { renames, unresolved } = suggestInFolder(sources, folder, config);
   if (unresolved.length > 0) {
     const text = vscode.l10n.t(

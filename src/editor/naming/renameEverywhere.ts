@@ -4,6 +4,7 @@ import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { showInputBox } from '../common/inputBox.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { offerNewTopic } from './offerNewTopic.ts';
+import { promptForService } from './promptForService.ts';
 import { runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
@@ -30,7 +31,12 @@ export async function renameEverywhere(
     const text = vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName);
     return void showNotice('info', text);
   }
-  const suggested = typeof suggestion === 'string' ? suggestion : suggestName(sources, match);
+  let suggested = typeof suggestion === 'string' ? suggestion : suggestName(sources, match);
+  if (suggested.includes('<service>')) {
+    if (!(await promptForService(sources.conventions, match.uri))) return;
+    const findings = sources.conventions.check(oldName, sources.topics.current, match.uri);
+    suggested = suggestName(sources, { ...match, findings });
+  }
   const otherNames = new Set(occurrences.map((occurrence) => occurrence.name));
   otherNames.delete(oldName);
   const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !otherNames.has(suggested);

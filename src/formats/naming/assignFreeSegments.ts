@@ -22,7 +22,7 @@ export function assignFreeSegments(
 }
 
 /** Returns true for a single letter, such as the `t` of `t_order`. */
-function isFragment(text: string): boolean {
+export function isFragment(text: string): boolean {
   return /^[a-z]\d*$/i.test(text);
 }
 

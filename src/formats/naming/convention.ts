@@ -53,6 +53,8 @@ export interface ProjectWords {
   readonly chosenService?: string | undefined;
   /** The names of the product that a topic name can start with. */
   readonly prefixes: readonly string[];
+  /** True if a file of the project contains the topic name. */
+  readonly isUsed: boolean;
   /** The business areas of all modules. */
   readonly domains: readonly string[];
   /** The domains of the modules that publish to the topic. */

@@ -15,7 +15,7 @@ import { countPrefixWords, listWords, toSingular } from './words.ts';
 
 type MessageType = 'event' | 'cmd' | 'log';
 
-interface Evidence extends Pick<ProjectWords, 'domains' | 'publishers' | 'readers'> {
+interface Evidence extends Pick<ProjectWords, 'domains' | 'publishers' | 'readers' | 'isUsed'> {
   /** The parts of the name that end in a dot. */
   readonly namespaces: readonly string[];
 }
@@ -64,7 +64,9 @@ export function interpretWords(allWords: readonly string[], evidence: Evidence):
   const spelling = subject.join('-');
   const domain =
     [toSingular(spelling), `${spelling}s`].find((name) => evidence.domains.includes(name)) ?? spelling;
-  return { domain, type, description: describe(rest, type) ?? describeStream(domain, type) };
+  // A new name such as `orders` is probably unfinished, so its description remains a placeholder.
+  const isStream = rest.length === 0 && (evidence.isUsed || typeIndex !== -1);
+  return { domain, type, description: isStream ? describeStream(domain, type) : describe(rest, type) };
 }
 
 function joinPhrases(words: readonly string[]): readonly string[] {

@@ -45,3 +45,9 @@ export function productSegment(name: string): string | undefined {
 export function isServiceWord(text: string): boolean {
   return text.length <= 50 && /^[a-z][a-z\d]*(?:-[a-z\d]+)*$/.test(text) && !isEnvironment(text);
 }
+
+/** Returns the usage error for the value of `--service`, or undefined if the value is valid or absent. */
+export function describeInvalidService(value: string | undefined): string | undefined {
+  if (value === undefined || isServiceWord(value)) return undefined;
+  return `--service: expected a lowercase word that is not an environment name, such as ecommerce, got "${value}"`;
+}

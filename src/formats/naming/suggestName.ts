@@ -2,6 +2,7 @@
  * Builds the suggested name for a topic of a project. The findings come from `matchTemplate` alone, so a
  * better suggestion never changes them.
  */
+import { isFragment } from './assignFreeSegments.ts';
 import type { NameContext } from './convention.ts';
 import { isEnvironment } from './environments.ts';
 import { isNoise } from './extract.ts';
@@ -49,6 +50,7 @@ function fillSlots(name: string, match: TemplateMatch, context: NameContext): re
       domains: domains.length > 0 ? domains : (project?.domains ?? []),
       publishers: project?.publishers ?? [],
       readers: project?.readers ?? [],
+      isUsed: project?.isUsed === true,
       namespaces: name.split('.').slice(0, -1),
     });
   let meaning = interpret(allWords.slice(prefixLength));
@@ -88,7 +90,8 @@ function listMeaningfulWords(name: string, { slots, environments }: TemplateMatc
 }
 
 function fillSlot(slot: SegmentSlot, words: string | undefined): SegmentSlot {
-  const repaired = words === undefined ? undefined : slot.rule.repair(words);
+  if (words === slot.text) return slot;
+  const repaired = words === undefined || isFragment(words) ? undefined : slot.rule.repair(words);
   const isUsable = repaired !== undefined && (slot.segment === 'description' || !isEnvironment(repaired));
   const text = isUsable ? repaired : `<${slot.segment}>`;
   if (text === slot.text) return slot;

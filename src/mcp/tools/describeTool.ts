@@ -12,6 +12,7 @@ import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { findIdleReason, type Progress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
+import { explainDerivedName } from '../../formats/naming/derivedNames.ts';
 import { NameLinter } from '../../formats/naming/nameLinter.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
 import { findNearestConfig, toLintConfig } from '../../services/lint/namingConfig.ts';
@@ -161,7 +162,14 @@ async function describeSubject({ registry }: ClusterHandle, subject: string) {
 async function checkName({ service }: ClusterHandle, name: string, root: string) {
   const code = getFolderIndex(root);
   const [{ topics }, { references, problem }] = await Promise.all([service.metadata(), code.read()]);
-  const linter = new NameLinter(toLintConfig(await findNearestConfig(root, new Map())));
+  const linter = new NameLinter({
+    ...toLintConfig(await findNearestConfig(root, new Map())),
+    originOf: (topic) => ({
+      // A folder without Kafka code is no evidence for the service.
+      project: references.length === 0 ? undefined : code.origins.getOrigin(topic).project,
+      derivation: explainDerivedName(topic),
+    }),
+  });
   const place = { path: '', mention: false };
   // The name itself is not added, so that a new name does not take the suggestion of an existing one.
   for (const known of [...topics, ...references]) linter.add({ ...place, name: known.name });

@@ -14,8 +14,7 @@ import { oneSidedTopics } from '../../analysis/workspace/model/oneSidedTopics.ts
 import { serviceTopics } from '../../analysis/workspace/model/topicMap.ts';
 import { TopicOrigins } from '../../analysis/workspace/model/topicOrigins.ts';
 import { buildWorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
-import { errorCode, errorMessage } from '../../base/errors.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { errorCode, UsageError } from '../../base/errors.ts';
 import { ProgressLine } from '../../base/progressLine.ts';
 import type { FindingSeverity } from '../../formats/naming/convention.ts';
 import { NameLinter } from '../../formats/naming/nameLinter.ts';
@@ -25,6 +24,7 @@ import { describeUnusedEntries, type LintTarget, withDefaultConfig, writeBaselin
 import { formatProposal, withProposal } from './conventionProposal.ts';
 import { createCorrectedReport } from './createCorrectedReport.ts';
 import { formatFileProgress } from './formatFileProgress.ts';
+import { readLintArguments, severityRanks } from './lintArguments.ts';
 import {
   findNearestConfig,
   type LoadedConfig,
@@ -43,19 +43,6 @@ import {
   formatSkippedLines,
   formatTextReport,
 } from './report/textReport.ts';
-
-/** An error in the arguments. The message explains how to fix it. */
-class UsageError extends Error {}
-
-const formats = ['text', 'json', 'sarif', 'asyncapi', 'mermaid'] as const;
-/** The values of `--fail-on`, with the rank of each severity. */
-const severityRanks: Readonly<Record<string, number>> = {
-  hint: 0,
-  info: 1,
-  information: 1,
-  warning: 2,
-  error: 3,
-};
 
 export type Scanner = Pick<LintThread, 'scan' | 'close'>;
 
@@ -79,8 +66,18 @@ export async function runLintCommand(
   { terminal, showsProgress = false, writeOutput, writeError }: CommandOutput,
 ): Promise<number> {
   try {
-    const { paths, format, all, failOn, isStrict, config, usesCache, writesBaseline, suggestsConvention } =
-      readArguments(args);
+    const {
+      paths,
+      format,
+      all,
+      failOn,
+      isStrict,
+      config,
+      service,
+      usesCache,
+      writesBaseline,
+      suggestsConvention,
+    } = readLintArguments(args);
     const writeNote = (text: string): void => writeError(`eddy: ${text}\n`);
     const startMs = performance.now();
     const scanner = openScanner(usesCache);
@@ -95,7 +92,7 @@ export async function runLintCommand(
       return scanner.close();
     });
     const targets = writesBaseline ? await adoptConvention(scanned, suggestsConvention, writeNote) : scanned;
-    const report = createCorrectedReport(targets, (checked) => createReport(checked, isStrict));
+    const report = createCorrectedReport(targets, (checked) => createReport(checked, isStrict, service));
     const printsProposal = suggestsConvention && !writesBaseline;
     if (printsProposal) writeOutput(formatProposal(targets, format === 'json'));
     else if (format === 'json') writeOutput(formatJsonReport(report, all));
@@ -148,9 +145,13 @@ export interface CheckedFolder {
 }
 
 /** Checks one folder as the command does. The convention applies even if few names follow it. */
-export async function lintFolder(root: string, scan: Scanner['scan']): Promise<CheckedFolder> {
+export async function lintFolder(
+  root: string,
+  scan: Scanner['scan'],
+  service?: string,
+): Promise<CheckedFolder> {
   const targets = await scanPaths([root], scan, undefined);
-  const { names } = createCorrectedReport(targets, (checked) => createReport(checked, true));
+  const { names } = createCorrectedReport(targets, (checked) => createReport(checked, true, service));
   return { root, result: (targets[0] as LintTarget).result, names };
 }
 
@@ -194,64 +195,6 @@ function documentTitle(paths: readonly string[]): string {
   return paths.map((path) => basename(resolve(path))).join(', ');
 }
 
-interface LintArguments {
-  readonly paths: readonly string[];
-  readonly format: (typeof formats)[number];
-  readonly all: boolean;
-  readonly failOn: number;
-  /** True if `--fail-on` is explicit. Such a check must not start to pass when violations are added. */
-  readonly isStrict: boolean;
-  readonly config: string | undefined;
-  readonly usesCache: boolean;
-  readonly writesBaseline: boolean;
-  readonly suggestsConvention: boolean;
-}
-
-function readArguments(args: readonly string[]): LintArguments {
-  const { values, positionals } = parseLintOptions(args);
-  const format = formats.find((candidate) => candidate === values.format);
-  if (format === undefined)
-    throw new UsageError(`--format: expected ${formats.join(', ')}, got "${values.format}"`);
-  const failOn = severityRanks[values['fail-on'] ?? 'warning'];
-  if (failOn === undefined)
-    throw new UsageError(`--fail-on: expected error, warning, info or hint, got "${values['fail-on']}"`);
-  const writesBaseline = values['write-baseline'];
-  const suggestsConvention = values['suggest-convention'];
-  if (suggestsConvention && format !== 'text' && format !== 'json')
-    throw new UsageError(`--suggest-convention: expected the format text or json, got "${format}"`);
-  return {
-    paths: positionals.length === 0 ? ['.'] : positionals,
-    format,
-    all: values.all,
-    failOn,
-    isStrict: values['fail-on'] !== undefined,
-    config: values.config,
-    usesCache: !values['no-cache'],
-    writesBaseline,
-    suggestsConvention,
-  };
-}
-
-function parseLintOptions(args: readonly string[]) {
-  try {
-    return parseOptions({
-      args: [...args],
-      allowPositionals: true,
-      options: {
-        format: { type: 'string', default: 'text' },
-        all: { type: 'boolean', default: false },
-        'fail-on': { type: 'string' },
-        config: { type: 'string' },
-        'write-baseline': { type: 'boolean', default: false },
-        'suggest-convention': { type: 'boolean', default: false },
-        'no-cache': { type: 'boolean', default: false },
-      },
-    });
-  } catch (error) {
-    throw new UsageError(`${errorMessage(error).replace(/(?<!\?)$/, '.')} Try --help.`);
-  }
-}
-
 async function scanPaths(
   paths: readonly string[],
   scan: Scanner['scan'],
@@ -270,7 +213,7 @@ async function scanPaths(
   return targets;
 }
 
-function createReport(targets: readonly LintTarget[], isStrict: boolean): LintReport {
+function createReport(targets: readonly LintTarget[], isStrict: boolean, service?: string): LintReport {
   const configs = [...new Set(targets.map(({ config }) => config))];
   // A service without uses is not in the report, so it must not lengthen the name of another one.
   const scans = targets.map(({ folder, result }) => ({ ...result, services: [], root: folder }));
@@ -287,7 +230,10 @@ function createReport(targets: readonly LintTarget[], isStrict: boolean): LintRe
     ...oneSidedTopics(hasOnlyFolders ? targets.flatMap(({ result }) => result.uses) : []),
     ...findMismatchedTopics(hasOnlyFolders ? topics : []),
   ]);
-  const origins = new TopicOrigins(targets.map(({ result }) => result));
+  const origins = new TopicOrigins(
+    targets.map(({ result }) => result),
+    service,
+  );
   const names = configs.flatMap((config) =>
     checkNames(
       targets.filter((target) => target.config === config),

@@ -25,12 +25,15 @@ export function runLint(args: readonly string[], terminal: TerminalInfo | undefi
   });
 }
 
-export async function checkFolder(root: string): Promise<CheckedFolder> {
+export async function checkFolder(root: string, service?: string): Promise<CheckedFolder> {
   const scanner = openScanner({ ownsProcess: true });
   const line = showsProgress ? new ProgressLine((text) => process.stderr.write(text)) : undefined;
   try {
-    return await lintFolder(root, (folder) =>
-      scanner.scan(folder, { progress: (progress) => line?.update(() => formatFileProgress(progress)) }),
+    return await lintFolder(
+      root,
+      (folder) =>
+        scanner.scan(folder, { progress: (progress) => line?.update(() => formatFileProgress(progress)) }),
+      service,
     );
   } finally {
     line?.clear();

@@ -55,6 +55,7 @@ export class TopicOrigins {
   readonly #references = new Map<string, TopicReference[]>();
   /** The names of the topics that Terraform files declare. */
   readonly #declaredNames = new Set<string>();
+  readonly #usedNames = new Set<string>();
   readonly #rules: readonly ConnectorRule[];
   /**
    * The services of all modules. Each service is indexed by its name, and by each word of its name that no
@@ -96,6 +97,7 @@ export class TopicOrigins {
     return JSON.stringify([
       [...this.#references],
       [...this.#declaredNames],
+      [...this.#usedNames],
       this.#rules,
       [...this.#services],
       [...this.#systemNames],
@@ -134,6 +136,7 @@ export class TopicOrigins {
       service,
       chosenService: this.#chosenService,
       prefixes,
+      isUsed: references.length > 0 || this.#usedNames.has(name),
       domains,
       publishers: listDomains('writes'),
       readers: listDomains('reads'),
@@ -141,6 +144,7 @@ export class TopicOrigins {
   }
 
   #add({ origins, uses, files = [] }: ScannedFolder): void {
+    for (const { name } of files.flatMap(({ names }) => names)) this.#usedNames.add(name);
     const declarations = files.filter(({ path }) => path.endsWith('.tf')).flatMap(({ names }) => names);
     for (const { name } of declarations) this.#declaredNames.add(name);
     const project = findService('.', origins);

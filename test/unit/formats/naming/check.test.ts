@@ -308,7 +308,7 @@ describe('suggestions', () => {
     );
     assert.equal(suggestion('ecommerce_order_created', 'ecommerce'), 'ecommerce.order.event.created.v1');
     assert.equal(suggestion('orderCreated', 'My Shop'), 'my-shop.order.event.created.v1');
-    assert.equal(suggestion('ecommerce.create', 'ecommerce'), 'ecommerce.<domain>.cmd.create.v1');
+    assert.equal(suggestion('wallet.created', 'wallet'), 'wallet.wallet.event.created.v1');
     assert.equal(suggestion('orderCreated', 'dev'), '<service>.order.event.created.v1');
   });
 

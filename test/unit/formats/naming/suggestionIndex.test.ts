@@ -37,6 +37,13 @@ describe('unique suggestions', () => {
     ]);
   });
 
+  it('gives a dead-letter name the placeholder of its topic', () => {
+    assert.equal(
+      suggest(['seat.held.dlq', 'seat.held', 'seat-held'])[0],
+      'shop.seat.event.held_<qualifier>.v1.dlq',
+    );
+  });
+
   it('reports a name in use separately from the suggestion', () => {
     const [finding] = lint(['seat-held', 'shop.seat.event.held.v1'])[0] ?? [];
     assert.equal(finding?.suggestion, 'shop.seat.event.held_<qualifier>.v1');
@@ -79,7 +86,7 @@ describe('the words of a suggestion', () => {
     ['delivery.failed', { origin: { service: 'deliveries' } }, '<service>.delivery.event.failed.v1'],
     ['seats', { origin: { service: 'seat-manager' } }, '<service>.seats.event.<description>.v1'],
     ['seat-held', { origin: { service: 'booking' } }, 'booking.seat.event.held.v1'],
-    ['create-seat', { service: 'seats' }, 'seats.<domain>.cmd.create.v1'],
+    ['create-seat', { service: 'seats' }, 'seats.seat.cmd.create.v1'],
     ['t_seat', shop, 'shop.seat.event.<description>.v1'],
     ['q-seat-created', shop, 'shop.seat.event.created.v1'],
     ['seats-a', shop, 'shop.seats.event.<description>.v1'],

@@ -96,7 +96,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       folder.write({ 'src/a.ts': producerSource('orders', conforming), 'b.ts': 'export {};\n' });
       const { code, stdout, stderr } = await lint(folder.root);
       assert.deepEqual(stdout.split('\n'), [
-        `${pathTo('src/a.ts')}:3:31: warning: "orders" is missing service, type, description, version. Expected format: {service}.{domain}.{type}.{description}.{version}. Suggested name: <service>.orders.event.<description>.v1 [missing-segment]`,
+        `${pathTo('src/a.ts')}:3:31: warning: "orders" is missing service, type, description, version. Expected format: {service}.{domain}.{type}.{description}.{version}. Suggested name: shop.orders.event.changed.v1 [missing-segment]`,
         '2 topic names in 1 of 2 files: 1 warning',
         '',
       ]);
@@ -181,7 +181,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
             name: 'Order.created',
             verdict: 'convention',
             segment: 'service',
-            suggestion: '<service>.order.event.created.v1',
+            suggestion: 'shop.order.event.created_<qualifier>.v1',
           },
           {
             file: pathTo('a.ts'),

@@ -1,5 +1,5 @@
 /**
- * Suggested names for whole projects: the service comes from the publishing module, and derived names are not
+ * Suggested names for whole projects: the domain comes from the publishing module, and derived names are not
  * renamed.
  */
 import assert from 'node:assert/strict';
@@ -18,13 +18,18 @@ describe('suggested names in a project', () => {
   beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
-  async function lint(files: Record<string, string>, format = 'text', path = ''): Promise<string> {
+  async function lint(
+    files: Record<string, string>,
+    format = 'text',
+    path = '',
+    options: readonly string[] = [],
+  ): Promise<string> {
     folder.write(files);
     let output = '';
     const writeOutput = (text: string) => {
       output += text;
     };
-    const args = ['--format', format, join(folder.root, path)];
+    const args = ['--format', format, ...options, join(folder.root, path)];
     const writeError = (text: string) =>
       assert.match(text, /^(?:Naming convention: |eddy: .* not enforced|$)/);
     await runLintCommand(args, scannerInThisThread, '1.2.3', { writeOutput, writeError });
@@ -37,8 +42,8 @@ describe('suggested names in a project', () => {
     return [...new Set(names.map(({ suggestion }) => suggestion))];
   }
 
-  describe('the service', () => {
-    const expected = ['billing.invoice.event.created.v1'];
+  describe('the domain', () => {
+    const expected = ['<service>.billing.event.invoice_created.v1'];
     const modules: Record<string, Record<string, string>> = {
       'spring.application.name in YAML': {
         'm/pom.xml': '<project><artifactId>other</artifactId></project>',
@@ -82,7 +87,7 @@ describe('suggested names in a project', () => {
     });
 
     const project = {
-      '.git/HEAD': '',
+      'package.json': '{ "name": "shop" }',
       'billing/package.json': '{}',
       'billing/src/a.ts': producerSource('invoice-created'),
       'mail/package.json': '{}',
@@ -91,55 +96,68 @@ describe('suggested names in a project', () => {
     };
 
     it('is the publisher for every occurrence, including those in consumers and tests', async () => {
-      assert.deepEqual(await suggestions(project), expected);
+      assert.deepEqual(await suggestions(project), ['shop.billing.event.invoice_created.v1']);
     });
+  });
 
-    it('is the enclosing module if a single file is checked', async () => {
-      assert.deepEqual(await suggestions(project, 'billing/src/a.ts'), expected);
-    });
-
-    it('is overridden by the team config', async () => {
-      const files = { ...project, '.eddy/naming.json': '{ "service": "shop" }' };
-      assert.deepEqual(await suggestions(files), ['shop.invoice.event.created.v1']);
-    });
-
-    it('is a placeholder if it would repeat the domain', async () => {
-      const files = { 'order-service/a.ts': producerSource('order-created') };
-      assert.deepEqual(await suggestions(files), ['<service>.order.event.created.v1']);
-    });
-
-    it('is a placeholder if no publisher is found and the name starts with a module', async () => {
-      const files = { 'acme-invoices/go.mod': '', 'mail-service/a.ts': consumerSource('invoice-created') };
-      assert.deepEqual(await suggestions(files), ['<service>.invoice.event.created.v1']);
-    });
-
-    it('is the project if the only use has an unknown direction', async () => {
-      const files = {
-        'package.json': '{ "name": "shop-gRPC-demo" }',
-        'mail-service/application.yml': 'kafka:\n  topic: invoice-created\n',
-      };
-      assert.deepEqual(await suggestions(files), ['shop.invoice.event.created.v1']);
-    });
-
-    it('is the project if the name starts with it', async () => {
-      const files = {
-        ...project,
+  describe('the service', () => {
+    const order = { 'order-service/a.ts': producerSource('order-created') };
+    const sources: Record<string, Record<string, string>> = {
+      'the team config': {
+        '.eddy/naming.json': '{ "service": "shop" }',
         'package.json': '{ "name": "acme" }',
-        'mail/b.ts': producerSource('acme-mails'),
+      },
+      'a conforming name': {
+        'b.ts': producerSource('shop.mail.event.sent.v1'),
+        'package.json': '{ "name": "acme" }',
+      },
+      'the Gradle settings': { 'settings.gradle': "rootProject.name = 'shop-msa-platform'" },
+      'the root manifest': { 'package.json': '{ "name": "shop-gRPC-demo" }' },
+    };
+    for (const [source, files] of Object.entries(sources)) {
+      it(`comes from ${source}`, async () => {
+        assert.deepEqual(await suggestions({ ...order, ...files }), ['shop.order.event.created.v1']);
+      });
+    }
+
+    it('comes from the repository if a single file is checked', async () => {
+      const files = {
+        ...order,
+        '.git/HEAD': '',
+        'package.json': '{ "name": "shop" }',
+        'order-service/go.mod': '',
       };
-      assert.deepEqual(await suggestions(files), [...expected, 'acme.mails.event.<description>.v1']);
+      assert.deepEqual(await suggestions(files, 'order-service/a.ts'), ['shop.order.event.created.v1']);
     });
 
-    it('is the project if versioned topics already use it as their service', async () => {
-      const existing = producerSource('acme.mail.event.sent.v1');
-      const files = { ...project, 'package.json': '{ "name": "acme" }', 'mail/b.ts': existing };
-      assert.deepEqual(await suggestions(files), ['acme.invoice.event.created.v1']);
+    it('is a placeholder until --service supplies it, which changes nothing else', async () => {
+      const before = await lint(order);
+      assert.match(before, /<service>\.order\.event\.created\.v1/);
+      assert.equal(await lint(order, 'text', '', ['--service', 'shop']), before.replace('<service>', 'shop'));
     });
+  });
 
-    it('is not a service that only reads the topic', async () => {
-      const files = { 'package.json': '{ "name": "mail" }', 'a.ts': consumerSource('invoice-created') };
-      assert.deepEqual(await suggestions(files), ['<service>.invoice.event.created.v1']);
-    });
+  it('interprets the names that the member module sends to the coupon module', async () => {
+    const expected = {
+      'sign-up-topic': 'shop.member.event.sign_up.v1',
+      'sign-up-topic-dlq': 'shop.member.event.sign_up.v1-dlq',
+      'member-events': 'shop.member.event.changed.v1',
+      'member-delete': 'shop.member.event.deleted.v1',
+      'update-member-status': 'shop.member.event.status_updated.v1',
+      'member.grade.raised': 'shop.member.event.grade_raised.v1',
+      'shop-member-joined': 'shop.member.event.joined.v1',
+      'coupon-cancel': 'shop.coupon.cmd.cancel.v1',
+      'coupon-issue-request': 'shop.coupon.cmd.issue_request.v1',
+      'coupon-cancel-result': 'shop.coupon.event.cancel_result.v1',
+    };
+    const files = {
+      'package.json': '{ "name": "shop" }',
+      'member-service/a.ts': Object.keys(expected)
+        .map((name) => producerSource(name))
+        .join(''),
+      'coupon-service/a.ts': Object.keys(expected).map(consumerSource).join(''),
+    };
+    assert.deepEqual(await suggestions(files), Object.values(expected));
   });
 
   describe('a derived name', () => {
