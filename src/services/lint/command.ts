@@ -66,28 +66,18 @@ export async function runLintCommand(
   { terminal, showsProgress = false, writeOutput, writeError }: CommandOutput,
 ): Promise<number> {
   try {
-    const {
-      paths,
-      format,
-      all,
-      failOn,
-      isStrict,
-      config,
-      service,
-      usesCache,
-      writesBaseline,
-      suggestsConvention,
-    } = readLintArguments(args);
+    const request = readLintArguments(args);
+    const { paths, format, all, failOn, isStrict, service, writesBaseline, suggestsConvention } = request;
     const writeNote = (text: string): void => writeError(`eddy: ${text}\n`);
     const startMs = performance.now();
-    const scanner = openScanner(usesCache);
+    const scanner = openScanner(request.usesCache);
     const progressLine = showsProgress ? new ProgressLine(writeError) : undefined;
     const scan: Scanner['scan'] = (folder, options) =>
       scanner.scan(folder, {
         ...options,
         progress: (progress) => progressLine?.update(() => formatFileProgress(progress)),
       });
-    const scanned = await scanPaths(paths, scan, config).finally(() => {
+    const scanned = await scanPaths(paths, scan, request.config).finally(() => {
       progressLine?.clear();
       return scanner.close();
     });
