@@ -8,7 +8,7 @@ import { confirmWarnings, previewEdits } from './confirmRename.ts';
 import { runCancellable } from './scanWithProgress.ts';
 import { findFolder, relativePath, toFileUri } from './workspaceFiles.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
-import { openWithDetectedEncoding } from './workspaceText.ts';
+import { hasUndecodedBytes, openWithDetectedEncoding } from './workspaceText.ts';
 
 /**
  * Returns true if files were changed. Call `scanWorkspace` first.
@@ -26,6 +26,15 @@ export async function runRename(
   if (edits === undefined) return false;
   if (edits.length === 0) {
     void showNotice('info', vscode.l10n.t('Nothing was renamed, because no change was selected.'));
+    return false;
+  }
+  const misread = await findMisreadFile(edits);
+  if (misread !== undefined) {
+    const text = vscode.l10n.t(
+      'Nothing was renamed, because saving {0} would damage its text. Reopen it with the correct encoding, or run "eddy rename".',
+      vscode.workspace.asRelativePath(misread),
+    );
+    void showNotice('error', text);
     return false;
   }
   const documents = await applyEdits(edits);
@@ -67,6 +76,15 @@ async function planInWorkspace(
     .filter(({ lastScan }) => lastScan === undefined)
     .map(({ root }): RenameWarning => ({ kind: 'unanalyzed', root, path: '' }));
   return { ...plan, warnings: [...plan.warnings, ...unscanned] };
+}
+
+/** A file that is already open keeps its encoding, such as UTF-8 for a file in EUC-KR. */
+async function findMisreadFile(edits: readonly RenameEdit[]): Promise<vscode.Uri | undefined> {
+  for (const file of new Set(edits.map((edit) => edit.file))) {
+    const document = await openWithDetectedEncoding(toFileUri(file));
+    if (document !== undefined && (await hasUndecodedBytes(document))) return document.uri;
+  }
+  return undefined;
 }
 
 /** Applies all edits or none, and returns the changed documents. A file can change while a prompt is open. */

@@ -26,6 +26,11 @@ export async function openWithDetectedEncoding(file: vscode.Uri): Promise<vscode
   );
 }
 
+/** Returns true if VS Code could not decode some bytes of the file. Saving the document would replace them. */
+export async function hasUndecodedBytes(document: vscode.TextDocument): Promise<boolean> {
+  return document.getText().includes('\uFFFD') && (await readFromDisk(document.uri))?.isGuessed === true;
+}
+
 /** An existing file is changed through its text document, which preserves unsaved edits and the encoding. */
 export async function writeWorkspaceText(file: vscode.Uri, text: string): Promise<void> {
   const document = await openWithDetectedEncoding(file);

@@ -23,6 +23,12 @@ export function describeWarning(warning: RenameWarning, l10n: Localizer): string
   switch (warning.kind) {
     case 'built':
       return l10n.t('The code builds the name {0} from several parts.', warning.name);
+    case 'dependent':
+      return l10n.t(
+        'The topic {0} may change too, because its name is built from {1}.',
+        warning.name,
+        warning.oldName,
+      );
     case 'pattern':
       return l10n.t('A pattern matches {0}, but not {1}.', warning.name, warning.newName);
     case 'unknownTopic':

@@ -60,7 +60,7 @@ function indexKnownNames(folders: readonly RenameFolder[], renames: Renames): Re
 }
 
 /** The longest name matches first, so that `orders` does not hide `orders-eu`. */
-function createNamePattern(names: readonly string[]): RegExp {
+export function createNamePattern(names: readonly string[]): RegExp {
   const alternatives = names
     .toSorted((a, b) => b.length - a.length)
     .map((name) => name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));

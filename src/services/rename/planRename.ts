@@ -3,6 +3,7 @@ import { isTestPath } from '../../base/projectPaths.ts';
 import { listRenames } from '../../formats/naming/listRenames.ts';
 import { mayBeOnlyUse } from '../../formats/naming/nameHint.ts';
 import { findBrokenPatterns, patternMarkers } from './findBrokenPatterns.ts';
+import { findBuiltNames, placeholderMarker } from './findBuiltNames.ts';
 import { findNameMatches, type NameMatch } from './findNameMatches.ts';
 import {
   type DoubtfulEdit,
@@ -38,7 +39,7 @@ export function planRename<File extends RenameText>(request: RenameInput<File>):
     else if (doubt !== undefined) doubtful.push({ ...edit, doubt });
     else certain.push(edit);
   }
-  return { renames, certain, doubtful, warnings: listWarnings(input, matches) };
+  return { renames, certain, doubtful, warnings: listWarnings(input, matches, topics) };
 }
 
 /** Returns true if the certain edits leave nothing to check. */
@@ -56,7 +57,7 @@ export function listSearchTerms(request: Omit<RenameInput, 'unsearched'>): reado
   const constants = findNameMatches({ ...request, renames }, topics)
     .filter(({ kind }) => kind === 'topic')
     .flatMap(({ edit }) => findTopicConstant(edit)?.name ?? []);
-  return [...new Set([...request.renames.keys(), ...constants, ...patternMarkers])];
+  return [...new Set([...request.renames.keys(), ...constants, ...patternMarkers, placeholderMarker])];
 }
 
 function listTopics(folders: readonly RenameFolder[]): ReadonlySet<string> {
@@ -104,10 +105,15 @@ function findSharedConstants(
 }
 
 /** Returns only the most specific warning of each place. */
-function listWarnings(input: RenameInput, matches: readonly NameMatch[]): readonly RenameWarning[] {
+function listWarnings(
+  input: RenameInput,
+  matches: readonly NameMatch[],
+  topics: ReadonlySet<string>,
+): readonly RenameWarning[] {
   const { folders, renames, texts, unsearched } = input;
   const warnings: readonly RenameWarning[] = [
     ...texts.flatMap((file) => findBrokenPatterns(file, renames)),
+    ...findBuiltNames(input, matches, topics),
     ...unsearched.map(({ root, path }) => ({ kind: 'unsearched' as const, root, path })),
     ...folders.flatMap((folder) => listUnmatchedNames(folder, renames, matches)),
     ...folders.flatMap((folder) => listScanGaps(folder, renames)),
@@ -130,11 +136,10 @@ function listUnmatchedNames(
   const declaredNames = new Set<string>();
   const warnings: RenameWarning[] = [];
   for (const { path, names } of files) {
-    for (const { name, line, isVerbatim } of names) {
+    for (const { name, isVerbatim } of names) {
       if (!renames.has(name)) continue;
       declaredNames.add(name);
-      if (!isVerbatim) warnings.push({ kind: 'built', root, path, line, name });
-      else if (!matchedFiles.has(toFileKey({ root, path })))
+      if (isVerbatim && !matchedFiles.has(toFileKey({ root, path })))
         warnings.push({ kind: 'unsearched', root, path });
     }
   }

@@ -31,9 +31,10 @@ export async function prepareRename(
   const roots = folders.map(({ root }) => root);
   const found = await searchText(roots, terms, signal);
   const texts = new Map(found.texts.map((file) => [toFileKey(file), file]));
+  const ignoredKeys = new Set(found.ignored.map(toFileKey));
   for (const buffer of buffers) {
     const key = toFileKey(buffer);
-    texts.set(key, { ...(texts.get(key) ?? buffer), text: buffer.text });
+    texts.set(key, { ...(texts.get(key) ?? buffer), text: buffer.text, isIgnored: ignoredKeys.has(key) });
   }
   return planRename({ renames, folders, texts: [...texts.values()], unsearched: found.unsearched });
 }

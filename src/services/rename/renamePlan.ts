@@ -65,6 +65,8 @@ export interface DoubtfulEdit<File extends RenameText = RenameText> extends Rena
 /** A place that may still use an old name, and that no replacement can fix. */
 export type RenameWarning =
   | (RenamePlace & { readonly kind: 'built'; readonly name: string })
+  /** Another topic, whose name is built from `oldName`. */
+  | (RenamePlace & { readonly kind: 'dependent'; readonly name: string; readonly oldName: string })
   | (RenamePlace & { readonly kind: 'pattern'; readonly name: string; readonly newName: string })
   | (RenamePlace & { readonly kind: 'unknownTopic' })
   | (RenameFile & { readonly kind: 'unsearched' | 'unanalyzed' });

@@ -41,6 +41,15 @@ interface OmittedPathListener {
 }
 
 const versionControlFolders = new Set(['.git', '.hg', '.svn']);
+const vendoringManifests = new Set([
+  'go.mod',
+  'go.work',
+  'Gopkg.toml',
+  'composer.json',
+  'Gemfile',
+  'Cargo.toml',
+]);
+const assetFolder = /(?:^|\/)(?:assets|public|static|webapp|wwwroot)\//;
 /** The limit for one ignored folder with its subfolders. */
 const maxIgnoredEntries = 10_000;
 
@@ -65,7 +74,9 @@ export async function* walkFiles(
       const { name } = entry;
       const path = folder === '' ? name : `${folder}/${name}`;
       if (versionControlFolders.has(name)) continue;
-      if (entry.isDirectory() && vendoredFolders.includes(name)) onSkipped({ path, reason: 'vendored' });
+      const isSearchedVendor = omitted !== undefined && name === 'vendor' && mayBeOwnCode(path, names);
+      if (entry.isDirectory() && vendoredFolders.includes(name) && !isSearchedVendor)
+        onSkipped({ path, reason: 'vendored' });
       else if (entry.isDirectory() && !isIgnored(rules, `${name}/`)) {
         folders.push({ folder: path, inheritedRules: rulesForSubfolder(rules, name) });
       } else if (entry.isFile() && !isIgnored(rules, name)) yield path;
@@ -73,6 +84,11 @@ export async function* walkFiles(
     }
     pending.push(...folders.reverse());
   }
+}
+
+/** `vendor` is also a business term, so a search that must be complete needs evidence of dependencies. */
+function mayBeOwnCode(path: string, siblings: readonly string[]): boolean {
+  return !assetFolder.test(path) && !siblings.some((name) => vendoringManifests.has(name));
 }
 
 /** Reports an ignored or special entry. All contents of an ignored folder are ignored too. */

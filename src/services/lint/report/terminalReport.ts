@@ -93,6 +93,7 @@ export function formatTerminalReport(
   const lines = [
     ...topicLines,
     ...sections,
+    ...formatRenameAdvice(entries),
     formatSummary(entries),
     `Files read: ${formatCount(report.fileCount)} in ${elapsedSeconds.toFixed(1)} s.`,
     ...formatSkippedLines(report).map(escapeUnprintable),
@@ -178,6 +179,12 @@ function formatShortMessage({ code, message, sentence: { template, values } }: N
     .replace(/\.(?:\s.*)?$/, '')
     .replace(/^[A-Z]/, (letter) => letter.toLowerCase());
   return shortMessages[code]?.(values) ?? toEnglish({ template: firstSentence, values });
+}
+
+function formatRenameAdvice(entries: readonly NameEntry[]): readonly string[] {
+  const findings = entries.flatMap((entry) => entry.findings);
+  if (findings.every(({ suggestion }) => suggestion === undefined)) return [];
+  return ['To preview a rename, run "eddy rename OLD" or "eddy rename --all".'];
 }
 
 function formatCount(count: number): string {

@@ -71,7 +71,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       stdout
         .replace(/→ \S+\.v1$/gm, '→ NEW')
         .split('\n')
-        .slice(0, 12),
+        .slice(0, 13),
       [
         'Topics: 2',
         'orders',
@@ -84,6 +84,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
         'orders → NEW',
         'users → NEW',
         '',
+        'To preview a rename, run "eddy rename OLD" or "eddy rename --all".',
         'Topic names: 2. Conforming: 0, not conforming: 2, not checked: 0.',
       ],
     );

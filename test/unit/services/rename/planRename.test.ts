@@ -120,6 +120,41 @@ describe('the plan of a rename', () => {
     assert.deepEqual(remaining, []);
   });
 
+  const settings = [
+    'app.topic=parcel-sent',
+    'app.prefix=parcel',
+    'app.suffix=sent',
+    `app.queue=\${app.prefix}-lost`,
+  ].join('\n');
+  const builtNames: readonly (readonly [expression: string, remaining: readonly string[]])[] = [
+    ['Topics.SENT + "-dlt"', []],
+    [`"\${app.topic}.DLT"`, []],
+    ['"parcel" + "-sent" + "-dlt"', ['built Inbox.java']],
+    [`"\${app.prefix}-sent"`, ['built Inbox.java']],
+    [`"\${app.prefix}-\${app.suffix}"`, ['built Inbox.java']],
+    ['Topics.SENT + "-audit"', ['dependent Inbox.java']],
+    [`"\${app.topic}-audit"`, ['dependent Inbox.java']],
+  ];
+  for (const [expression, expected] of builtNames) {
+    it(`${expected.length === 0 ? 'accepts' : 'reports'} a listener of ${expression}`, async () => {
+      const { remaining } = await plan({
+        ...constant,
+        'application.properties': settings,
+        'Main.java': listener(`topics = "\${app.topic}"`),
+        'Inbox.java': listener(`topics = ${expression}`),
+      });
+      assert.deepEqual(remaining, expected);
+    });
+  }
+
+  it('reports a setting that builds the name from another setting', async () => {
+    const { remaining } = await plan({
+      'application.properties': `app.prefix=parcel\napp.input=\${app.prefix}-sent`,
+      'Inbox.java': listener(`topics = "\${app.input}"`),
+    });
+    assert.deepEqual(remaining, ['built application.properties']);
+  });
+
   const otherUses = {
     table: '@Table(name = Topics.SENT) class Row {}',
     group: listener('topics = Topics.SENT, groupId = Topics.SENT'),

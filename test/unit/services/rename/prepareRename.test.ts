@@ -27,6 +27,31 @@ describe('preparing a rename', () => {
     );
   });
 
+  it("searches the project's own vendor package, but no dependencies", async () => {
+    const path = 'src/main/java/shop/vendor/Inbox.java';
+    folder.write({ [path]: 'orders', 'go.mod': '', 'vendor/a.go': 'orders', 'static/vendor/a.js': 'orders' });
+    const { doubtful } = await prepareRename(renames, [
+      { root: folder.root, files: [], uses: [], skipped: [] },
+    ]);
+    assert.deepEqual(
+      doubtful.map(({ file }) => file.path),
+      [path],
+    );
+  });
+
+  it('knows that a file is ignored if only its unsaved text contains the name', async () => {
+    folder.write({ '.gitignore': '.env', '.env': '' });
+    const { root } = folder;
+    const unsaved = [{ root, path: '.env', text: 'orders' }];
+    const { doubtful } = await prepareRename(renames, [{ root, files: [], uses: [], skipped: [] }], {
+      unsaved,
+    });
+    assert.deepEqual(
+      doubtful.map(({ doubt }) => doubt.kind),
+      ['ignored'],
+    );
+  });
+
   it('finds the other use of a constant in a file that does not contain the name', async () => {
     folder.write({
       'names.js': `${producerSource()}export const NAME = 'orders';\nproducer.send({ topic: NAME, messages: [] });`,

@@ -108,6 +108,7 @@ describe('formatTerminalReport', () => {
       '  lacks service, type, version',
       '  a.ts:1:5, 4:5',
       '',
+      'To preview a rename, run "eddy rename OLD" or "eddy rename --all".',
       'Topic names: 4. Conforming: 1, not conforming: 2, not checked: 1.',
       'Files read: 1,200 in 2.3 s.',
       'skipped, binary: b',
@@ -138,7 +139,7 @@ describe('formatTerminalReport', () => {
 
   it('lists every name with --all', () => {
     const lines = report(sampleUses, {}, { all: true }).split('\n');
-    assert.deepEqual(lines.slice(lines.indexOf('Conforming: 1'), -4), [
+    assert.deepEqual(lines.slice(lines.indexOf('Conforming: 1'), -5), [
       'Conforming: 1',
       conforming,
       '  a.ts:2:5',
