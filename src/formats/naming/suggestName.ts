@@ -27,21 +27,35 @@ export function suggestName(
   const hasProject = context.origin?.project !== undefined || context.service !== undefined;
   if (match.suggestion === name || !hasProject) return match;
   const topic = withoutFailureMarker(name);
+  const withSlots = (slots: readonly SegmentSlot[]): TemplateMatch => ({
+    ...match,
+    slots,
+    suggestion: slots.map(({ text }) => text).join(template.separator),
+  });
+  // A conforming name ends in at most one marker, so `retry` in `paid-retry-dlq` stays in the description.
+  if (getFailureSuffix(topic) !== '') return withSlots(fillMissingService(match.slots, context));
   const topicMatch = topic === name ? match : matchTemplate(topic, template, context);
-  const slots = fillSlots(topic, topicMatch, context).map((slot, index, { length }) =>
-    index === length - 1 ? { ...slot, text: slot.text + getFailureSuffix(name) } : slot,
+  return withSlots(
+    fillSlots(topic, topicMatch, context).map((slot, index, { length }) =>
+      index === length - 1 ? { ...slot, text: slot.text + getFailureSuffix(name) } : slot,
+    ),
   );
-  return { ...match, slots, suggestion: slots.map(({ text }) => text).join(template.separator) };
+}
+
+function getService({ origin, service }: NameContext): string | undefined {
+  return origin?.project?.chosenService ?? service ?? origin?.project?.service;
+}
+
+function fillMissingService(slots: readonly SegmentSlot[], context: NameContext): readonly SegmentSlot[] {
+  return slots.map((slot) =>
+    slot.segment === 'service' && slot.state === 'added' ? fillSlot(slot, getService(context)) : slot,
+  );
 }
 
 function fillSlots(name: string, match: TemplateMatch, context: NameContext): readonly SegmentSlot[] {
   const project = context.origin?.project;
-  const service = project?.chosenService ?? context.service ?? project?.service;
-  if (!needsInterpretation(match.slots, context)) {
-    return match.slots.map((slot) =>
-      slot.segment === 'service' && slot.state === 'added' ? fillSlot(slot, service) : slot,
-    );
-  }
+  const service = getService(context);
+  if (!needsInterpretation(match.slots, context)) return fillMissingService(match.slots, context);
   const allWords = listMeaningfulWords(name, match);
   const prefixLength = countPrefixWords(allWords, [service ?? '', ...(project?.prefixes ?? [])]);
   const domains = match.slots.find(({ segment }) => segment === 'domain')?.rule.values ?? [];
@@ -60,7 +74,10 @@ function fillSlots(name: string, match: TemplateMatch, context: NameContext): re
     if (slot.segment === 'service') return fillSlot(slot, service);
     if (slot.segment === 'domain') return fillSlot(slot, meaning.domain);
     if (slot.segment === 'description') return fillSlot(slot, meaning.description);
-    if (slot.rule.kind !== 'type' || slot.source !== undefined) return slot;
+    if (slot.rule.kind !== 'type') return slot;
+    // In `user-log-out`, the word `log` is not the type.
+    const isInPhrase = slot.text === 'log' && meaning.description?.includes('log_');
+    if (slot.source !== undefined && !isInPhrase) return slot;
     return { ...slot, text: slot.rule.repair(meaning.type) ?? slot.text };
   });
 }
@@ -91,7 +108,8 @@ function listMeaningfulWords(name: string, { slots, environments }: TemplateMatc
 
 function fillSlot(slot: SegmentSlot, words: string | undefined): SegmentSlot {
   if (words === slot.text) return slot;
-  const repaired = words === undefined || isFragment(words) ? undefined : slot.rule.repair(words);
+  const isMissing = words === undefined || (slot.segment !== 'service' && isFragment(words));
+  const repaired = isMissing ? undefined : slot.rule.repair(words);
   const isUsable = repaired !== undefined && (slot.segment === 'description' || !isEnvironment(repaired));
   const text = isUsable ? repaired : `<${slot.segment}>`;
   if (text === slot.text) return slot;

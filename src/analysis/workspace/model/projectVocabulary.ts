@@ -29,7 +29,7 @@ export function findProjectVocabulary(
   const modulePrefix = findSharedWord(modules.map((module) => /^(\w+)-/.exec(module)?.[1]));
   const domains = new Map<string, string>();
   for (const module of modules) {
-    const words = listWords(module);
+    const words = listWords(module.replace(/(?:micro)?services?$/, ''));
     const prefixLength = countPrefixWords(words.slice(0, -1), [...products, modulePrefix ?? '']);
     const domainWords = words.slice(prefixLength).filter((word) => !technicalWords.has(word));
     if (domainWords.length > 0) domains.set(module, domainWords.join('-'));

@@ -57,6 +57,7 @@ describe('suggested names in a project', () => {
         'm/pom.xml': '<parent><artifactId>other</artifactId></parent><artifactId>billing-api</artifactId>',
       },
       'the npm package name': { 'm/package.json': '{ "name": "@acme/billing-svc" }' },
+      'a name without a separator before "service"': { 'm/package.json': '{ "name": "billingservice" }' },
       'the Go module path': { 'm/go.mod': 'module example.com/acme/billing/v2\n' },
       'the Python project name': { 'm/pyproject.toml': '[project]\nname = "billing"\n' },
     };
@@ -130,6 +131,10 @@ describe('suggested names in a project', () => {
       assert.deepEqual(await suggestions(files, 'order-service/a.ts'), ['shop.order.event.created.v1']);
     });
 
+    it('can be a single letter', async () => {
+      assert.match(await lint(order, 'text', '', ['--service', 'x']), /x\.order\.event\.created\.v1/);
+    });
+
     it('is a placeholder until --service supplies it, which changes nothing else', async () => {
       const before = await lint(order);
       assert.match(before, /<service>\.order\.event\.created\.v1/);
@@ -142,6 +147,8 @@ describe('suggested names in a project', () => {
       'sign-up-topic': 'shop.member.event.sign_up.v1',
       'sign-up-topic-dlq': 'shop.member.event.sign_up.v1-dlq',
       'member-events': 'shop.member.event.changed.v1',
+      'member-log-out': 'shop.member.event.log_out.v1',
+      'member-left-retry-dlq': 'shop.member.event.left_retry.v1-dlq',
       'member-delete': 'shop.member.event.deleted.v1',
       'update-member-status': 'shop.member.event.status_updated.v1',
       'member.grade.raised': 'shop.member.event.grade_raised.v1',
