@@ -25,9 +25,10 @@ describe('eddy rename', () => {
 
   async function rename(...args: readonly string[]) {
     const output = { stdout: '', notes: [] as string[] };
+    const request = readRenameArguments(args);
     const code = await runRename(
-      readRenameArguments(args),
-      await lintFolder(folder.root, scannerInThisThread().scan),
+      request,
+      await lintFolder(folder.root, scannerInThisThread().scan, request.service),
       {
         write: async (text) => {
           output.stdout += text;
@@ -48,6 +49,28 @@ describe('eddy rename', () => {
       ),
     );
     assert.equal(read('application.properties'), setting(oldName));
+  });
+
+  for (const selection of [oldName, '--all']) {
+    it(`completes the suggestion for ${selection} with --service`, async () => {
+      write('application.properties', setting(oldName));
+      assert.equal((await rename(selection, '--service', 'shop', '--yes')).code, 0);
+      assert.equal(read('application.properties'), setting(newName));
+    });
+  }
+
+  it('prefers --service to the configured service', async () => {
+    write('application.properties', setting(oldName));
+    write('.eddy/naming.json', '{ "service": "acme" }');
+    await rename(oldName, '--service', 'shop', '--yes');
+    assert.equal(read('application.properties'), setting(newName));
+  });
+
+  it('rejects a missing or invalid service word', async () => {
+    write('application.properties', setting(oldName));
+    await assert.rejects(rename(oldName), /pass --service WORD/);
+    for (const word of ['', 'My Shop', 'a.b', 'prod', 'a'.repeat(51)])
+      await assert.rejects(rename(oldName, '--service', word), /--service: expected a lowercase word/);
   });
 
   it('reports the remaining places again, and prints no text of ignored files', async () => {
