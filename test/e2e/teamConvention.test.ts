@@ -1,9 +1,18 @@
 /** Tests the linter in a workspace whose topics follow a convention of their own. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { encodeText } from '../../src/base/decodeText.ts';
+import { eventually } from '../conformance/support.ts';
 import { producerSource } from '../unit/analysis/workspace/testFolder.ts';
-import { captureTestEnd, openWorkbench, pickItem, runCommand, type Workbench } from './workbench.ts';
+import {
+  captureTestEnd,
+  openWorkbench,
+  pickItem,
+  runCommand,
+  screenshotDir,
+  type Workbench,
+} from './workbench.ts';
 
 const events = ['packed', 'weighed', 'labelled', 'loaded', 'delivered', 'returned'];
 const topics = ['parcel', 'pallet', 'letter'].flatMap((item) => events.map((event) => `${item}-${event}`));
@@ -53,5 +62,47 @@ describe("a team's own convention in the workbench", function () {
     for (const text of ['"parcel-delivered" is never read', '"parcel_delivered" is never published to']) {
       await page.locator('.markers-panel .monaco-list-row', { hasText: text }).waitFor({ timeout: 60_000 });
     }
+  });
+
+  const toKoreanSource = (topic: string): Buffer =>
+    encodeText(`${producerSource(topic)}// 반품 접수\n`, 'euckr');
+
+  async function previewAdoption(file: string): Promise<void> {
+    const { page } = workbench;
+    await runCommand(page, 'Eddy: Adopt Naming Convention');
+    await pickItem(page, 'Some names do not follow the convention', 'Rename the existing names');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: file }).first().waitFor();
+  }
+
+  it('renames all new violations in one step, and leaves a doubtful place unchanged', async () => {
+    const { page, workspace } = workbench;
+    const read = (file: string): Buffer => readFileSync(join(workspace, file));
+    const notes = 'The crateOpened table';
+    writeFileSync(join(workspace, 'crates.js'), producerSource('crateOpened', 'crateOpened.DLT'));
+    writeFileSync(join(workspace, 'returns.js'), toKoreanSource('returnAccepted'));
+    writeFileSync(join(workspace, 'notes.txt'), notes);
+    await previewAdoption('notes.txt:1');
+    await page.screenshot({ path: join(screenshotDir, 'adopt-preview.png') });
+    await page.keyboard.press('Enter');
+    await page.locator('.notification-toast', { hasText: 'Baseline updated. Added: 0.' }).waitFor();
+    const isSaved = () => read('crates.js').includes('crate-') && read('returns.js').includes('return-');
+    await eventually('the new names in both files', () => isSaved() || undefined, 30_000);
+    assert.equal(String(read('crates.js')), producerSource('crate-opened', 'crate-opened.DLT'));
+    assert.deepEqual(read('returns.js'), toKoreanSource('return-accepted'));
+    assert.equal(String(read('notes.txt')), notes);
+  });
+
+  it('does not change a file that is open with the wrong encoding', async () => {
+    const { page, workspace } = workbench;
+    const path = join(workspace, 'claims.js');
+    writeFileSync(path, toKoreanSource('claimFiled'));
+    await page.keyboard.press('Control+P');
+    await page.locator('.quick-input-box input').fill(path);
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'claims.js' }).first().click();
+    await page.locator('.view-line', { hasText: 'claimFiled' }).waitFor();
+    await previewAdoption('claims.js:3');
+    await page.keyboard.press('Enter');
+    await page.locator('.notification-toast', { hasText: 'saving claims.js would damage' }).waitFor();
+    assert.deepEqual(readFileSync(path), toKoreanSource('claimFiled'));
   });
 });

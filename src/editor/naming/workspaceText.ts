@@ -26,7 +26,7 @@ export async function openWithDetectedEncoding(file: vscode.Uri): Promise<vscode
   );
 }
 
-/** Returns true if VS Code could not decode some bytes of the file. Saving the document would replace them. */
+/** Returns true if VS Code could not decode some bytes of the file. Saving would replace them. */
 export async function hasUndecodedBytes(document: vscode.TextDocument): Promise<boolean> {
   return document.getText().includes('\uFFFD') && (await readFromDisk(document.uri))?.isGuessed === true;
 }

@@ -29,6 +29,8 @@ interface NameTemplate {
 }
 
 export const placeholderMarker = '${';
+/** Scripts, environment files and classes such as `Topics` build names without a known use. */
+const otherTemplatePath = /\.(?:sh|tf)$|\.env\.|topic/i;
 const placeholder = /\$\{[^{}\n]{1,200}\}/;
 /** Each placeholder multiplies the time that a failing match can take, so their number is limited. */
 const templateText = new RegExp(`(?<![\\w.-])[\\w.-]*(?:${placeholder.source}[\\w.-]*){1,4}`, 'g');
@@ -85,7 +87,7 @@ function* checkTemplates(
   const usingFiles = new Set(uses.map(toFileKey));
   const usingLines = new Set(uses.map((use) => `${toPlaceKey(use)} ${use.name}`));
   const files = texts.filter(
-    (file) => isConfigPath(file.path) || usingFiles.has(toFileKey(file)) || /topic/i.test(file.path),
+    (file) => isConfigPath(file.path) || usingFiles.has(toFileKey(file)) || otherTemplatePath.test(file.path),
   );
   for (const { place, literals, pattern } of files.flatMap(readTemplates)) {
     // A template such as `${a}-${b}` matches most names, so it counts only where the topic is used.

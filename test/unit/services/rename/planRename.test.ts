@@ -67,6 +67,7 @@ describe('the plan of a rename', () => {
     ['a subject', 'partial', 'notes.txt', '/subjects/parcel-sent-value'],
     ['a custom dead-letter suffix', 'partial', 'Inbox.java', listener('topics = "parcel-sent-dlt-billing"')],
     ['a concatenation', 'built', 'Inbox.java', listener('topics = "parcel" + "-sent"')],
+    ['a name that a script builds', 'built', 'init.sh', `kafka-topics.sh --create --topic \${AREA}-sent`],
     ['the pattern of a listener', 'pattern', 'Inbox.java', listener('topicPattern = "parcel-\\\\w+"')],
     ['the pattern of a connector', 'pattern', 'sink.json', '{"topics.regex":"parcel-(sent|lost)"}'],
     ['a regular expression literal', 'pattern', 'a.js', 'const topics = [/^parcel-/];'],
